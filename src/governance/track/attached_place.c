@@ -287,6 +287,7 @@ enum conclave_code attached_make_effects(struct machine_context *context,
                     &placement->effects);
     }
     placement->is_heavy = placement->is_heavy && carried.size > 0;
+    placement->is_rival_amendment = placement->is_heavy && track->attaches == ATTACHES_OPTION;
     buffer_close(&fixed);
     buffer_close(&carried);
     main_close(&opened);

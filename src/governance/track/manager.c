@@ -7,6 +7,7 @@
 #include "governance/notice/notice.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/in_file.h"
+#include "governance/track/slate.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_run.h"
 
@@ -48,7 +49,10 @@ enum conclave_code manager_relation(struct kv_transaction *transaction, struct s
         code = is_named(transaction, &run, 0, member, now_ms, &named);
     }
     if (code == CONCLAVE_OK && named) {
-        code = effects_load(transaction, id, proposal.revision, &effects);
+        code = slate_load_winner(transaction, proposal.number, id, NULL, &proposal);
+    }
+    if (code == CONCLAVE_OK && named) {
+        code = effects_load(transaction, proposal.id, proposal.revision, &effects);
     }
     if (code == CONCLAVE_OK && effects.size > 0) {
         code = effects_name(transaction, effects, member, now_ms, &concerned);

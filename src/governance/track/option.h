@@ -1,5 +1,5 @@
 /* Options: attached proposals that add a rival text or a candidate to the vote on their main
- * proposal (docs/reference/CONSTITUTION.md, "Options").
+ * proposal (docs/reference/OPTIONS.md).
  *
  * An option qualifies when it reaches the step `enact` of its own track. It waits there, undecided
  * and without a timer, until the main proposal ends. The index ATTACHED_OPTIONS sorts qualified
@@ -89,10 +89,6 @@ enum conclave_code slate_open_vote(struct workflow *workflow, const struct track
 
 /* Ends the present step, which is a vote that is not held: it is unopposed, or has no candidate. */
 enum conclave_code slate_skip_vote(struct workflow *workflow) MUST_USE;
-
-/* Like workflow_proposal_copy, but loads the rival text instead if one has won the vote. */
-enum conclave_code slate_load_winner(const struct workflow *workflow, struct buffer *copy,
-                                     struct proposal *proposal) MUST_USE;
 
 /* Ends the options on the slate of a proposal that is decided, and removes the slate. If
  * `is_enacted`, the chosen ones are accepted. All others are rejected. */

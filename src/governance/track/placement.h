@@ -30,6 +30,7 @@ struct placement {
     uint32_t policy_version; /* of the policy for the category */
     uint32_t recused;        /* member number, or 0 */
     bool amends;             /* the track is the amending track */
+    bool is_rival_amendment; /* an option with effects, for a vote of the amending track */
     bool of_applicant;
     bool by_amendment;      /* an attached amendment makes this revision */
     bool is_heavy;          /* it counts towards its author's amendments of the day */

@@ -2,7 +2,6 @@
 #include "governance/track/slate.h"
 
 #include "common/base/mutant.h"
-#include "governance/proposal/proposal.h"
 
 #define SLATE_VERSION 1u
 
@@ -72,6 +71,22 @@ enum conclave_code slate_remove(struct machine_context *context, uint32_t propos
     struct key key;
     key_of_u32(&key, KEY_SLATE, proposal);
     return store_remove_if_present(context->transaction, &key);
+}
+
+enum conclave_code slate_load_winner(struct kv_transaction *transaction, uint32_t number,
+                                     struct slice id, struct buffer *copy, struct proposal *winner)
+{
+    struct slate slate;
+    enum conclave_code code = slate_load(transaction, number, &slate);
+    if (store_failed(code)) {
+        return code;
+    }
+    if (slate.decided != 0 && slate.options[0].candidate[0] == '\0' && !MUTANT(main_text_enacted)) {
+        id = slice_of_text(slate.options[0].proposal);
+    }
+    code = copy == NULL ? proposal_load(transaction, id, winner)
+                        : proposal_load_copy(transaction, id, copy, winner);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
 uint32_t slate_find(const struct slate *slate, struct slice proposal)

@@ -16,6 +16,7 @@
 #define GOVERNANCE_SLATE_H
 
 #include "governance/poll/poll.h"
+#include "governance/proposal/proposal.h"
 
 struct slate_option {
     char proposal[LIMIT_ID_BYTES + 1];
@@ -40,6 +41,12 @@ enum conclave_code slate_load(struct kv_transaction *transaction, uint32_t propo
 enum conclave_code slate_save(struct machine_context *context, uint32_t proposal,
                               const struct slate *slate) MUST_USE;
 enum conclave_code slate_remove(struct machine_context *context, uint32_t proposal) MUST_USE;
+
+/* Loads the rival text that has won the vote on a proposal, or else that proposal itself. The
+ * slices point into `copy`, or into the store if that is NULL. */
+enum conclave_code slate_load_winner(struct kv_transaction *transaction, uint32_t number,
+                                     struct slice id, struct buffer *copy, struct proposal *winner)
+    MUST_USE;
 
 /* Returns the place of an option's proposal on the slate, or slate->count. */
 uint32_t slate_find(const struct slate *slate, struct slice proposal);

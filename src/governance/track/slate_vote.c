@@ -284,22 +284,6 @@ enum conclave_code slate_skip_vote(struct workflow *workflow)
 
 /* --- The end --- */
 
-enum conclave_code slate_load_winner(const struct workflow *workflow, struct buffer *copy,
-                                     struct proposal *proposal)
-{
-    struct kv_transaction *transaction = workflow->context->transaction;
-    struct slate slate;
-    enum conclave_code code = slate_load(transaction, workflow->run.number, &slate);
-    if (store_failed(code)) {
-        return code;
-    }
-    const struct slate_option *first = &slate.options[0];
-    bool text_won = slate.decided != 0 && first->candidate[0] == '\0' && !MUTANT(main_text_enacted);
-    code = proposal_load_copy(
-        transaction, text_won ? slice_of_text(first->proposal) : workflow->run.id, copy, proposal);
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
 static enum conclave_code end_run(struct workflow *option, struct slice main_id, bool is_chosen)
 {
     if (is_chosen) {

@@ -11,6 +11,7 @@
 #include "governance/track/attached.h"
 #include "governance/track/election.h"
 #include "governance/track/option.h"
+#include "governance/track/slate.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/proposal.h"
 
@@ -186,7 +187,8 @@ enum conclave_code workflow_enact(struct workflow *workflow)
         return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
     }
     buffer_init(&copy, KV_VALUE_BYTES);
-    code = slate_load_winner(workflow, &copy, &proposal);
+    code = slate_load_winner(workflow->context->transaction, workflow->run.number, workflow->run.id,
+                             &copy, &proposal);
     if (code == CONCLAVE_OK) {
         code = enact(workflow, &proposal);
     }

@@ -94,7 +94,8 @@ static enum conclave_code announce(struct machine_context *context, const struct
                                   .proposal = proposal->id,
                                   .version = proposal->revision,
                                   .reason = proposal->title};
-    return placement->amends ? notice_add(context, &notice) : CONCLAVE_OK;
+    return placement->amends || placement->is_rival_amendment ? notice_add(context, &notice)
+                                                              : CONCLAVE_OK;
 }
 
 static void workflow_new(struct workflow *workflow, struct machine_context *context,

@@ -1,5 +1,6 @@
 /* Who manages a proposal, and the commands by which managers and authors move one. See
  * constitution.h. */
+#include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
 
@@ -52,9 +53,10 @@ bool audit_manages(const struct audit_constitution *constitution, const struct a
     bool manages = (own != NULL || current != NULL) &&
                    (own == NULL || is_named(constitution, own, person, proposal, now_ms)) &&
                    (current == NULL || is_named(constitution, current, person, proposal, now_ms));
-    for (uint32_t i = 0; manages && i < value_count(proposal->effects); i++) {
-        manages =
-            !is_concerned(&constitution->groups, value_item(proposal->effects, i), person, now_ms);
+    const struct audit_authorship *rival = audit_slate_rival(proposal);
+    const msgpack_object *effects = rival != NULL ? rival->effects : proposal->effects;
+    for (uint32_t i = 0; manages && i < value_count(effects); i++) {
+        manages = !is_concerned(&constitution->groups, value_item(effects, i), person, now_ms);
     }
     return manages;
 }

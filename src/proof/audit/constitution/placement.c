@@ -367,8 +367,10 @@ enum conclave_code audit_place_revision(struct audit_case *command,
     code = code == CONCLAVE_OK ? audit_steps_revised(audit, proposal, starts) : code;
     const struct audit_notice notice = {
         .kind = "amendment", .by = command->author->id, .proposal = proposal->id};
-    return code == CONCLAVE_OK && audit_file_amends(track) ? audit_expect_notice(audit, notice)
-                                                           : code;
+    bool amends = audit_file_amends(track) ||
+                  (decider_of(proposal) != proposal && value_count(proposal->effects) > 1 &&
+                   audit_file_amends(audit_steps_track(decider_of(proposal))));
+    return code == CONCLAVE_OK && amends ? audit_expect_notice(audit, notice) : code;
 }
 
 enum conclave_code audit_place_amendment(struct audit *audit, struct audit_authorship *proposal,
