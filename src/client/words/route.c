@@ -14,7 +14,7 @@ static const char *result_of(struct answer past)
     if (!answer_is(past, "next", "")) {
         return words_say(scope, "route.to_step", "step", step_name(past, "next"));
     }
-    if (answer_has(past, "exhausted") && answer_is(past, "end", "rejected")) {
+    if (answer_has(past, "exhausted")) {
         return words_say(scope, "route.exhausted");
     }
     const char *end = words_lookup(scope, "route.to.", answer_text(past, "end"), "");

@@ -96,9 +96,6 @@ static enum conclave_code stop_at(struct workflow *workflow, uint32_t target,
     bool can;
     ASSERT(target == ROUTE_AUTHOR || target == ROUTE_REJECT || target == ROUTE_POSTPONE);
     enum conclave_code code = can_stop(workflow, &was, &can);
-    if (code == CONCLAVE_OK && !can && departure.exhausted) { /* it was enacted */
-        return workflow_stop(workflow, &departure, RUN_DONE);
-    }
     if (code != CONCLAVE_OK || !can) {
         bool objected = departure.cause == ROUTE_OBJECTED + 1;
         return code == CONCLAVE_OK

@@ -210,15 +210,12 @@ static bool is_exhausted(const struct change *change, uint32_t place)
            change->run->begun[place] >= audit_route_attempts(&change->track.all[place]);
 }
 
-/* Like go_to, and uses an attempt of the step. Without one the proposal is rejected, or its track
- * ends if it was enacted. */
+/* Like go_to, and uses an attempt of the step. Without one the proposal is rejected. */
 static enum conclave_code attempt(struct change *change, uint32_t place)
 {
     struct audit_workflow_run *run = change->run;
     if (is_exhausted(change, place)) {
-        return change->proposal->accepted_by != NULL
-                   ? go_to(change, change->track.count)
-                   : stop_as(change, "rejected", AUDIT_RUN_REJECTED);
+        return stop_as(change, "rejected", AUDIT_RUN_REJECTED);
     }
     if (place < change->track.count) {
         run->begun[place]++;
