@@ -40,7 +40,7 @@ enum conclave_code audit_file_read(struct paged *heap, const msgpack_object *map
     }
     buffer_close(&packed);
     if (code == CONCLAVE_OK) {
-        code = audit_policies_read(&made->policies, heap, value_get(map, "policies"));
+        code = audit_policies_read(&made->policies, heap, value_get(made->map, "policies"));
     }
     if (code != CONCLAVE_OK) {
         audit_file_free(heap, made);
