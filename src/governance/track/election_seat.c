@@ -248,9 +248,10 @@ enum conclave_code election_write(struct kv_transaction *transaction, uint32_t p
         codec_write_nil(buffer);
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    codec_write_map(buffer, 4);
+    codec_write_map(buffer, 5);
     pair_text(buffer, "group", election.group);
     pair_u64(buffer, "seats", election.seats);
+    pair_bool(buffer, "vacant", election.stake.vacant);
     code = write_members(transaction, buffer, "seated", election.members, election.seated);
     return code == CONCLAVE_OK
                ? write_members(transaction, buffer, "skipped", election.members, election.skipped)

@@ -9,6 +9,7 @@
 #define AUDIT_RIGHTS_H
 
 #include "proof/audit/attendance.h"
+#include "proof/audit/constitution/election.h"
 #include "proof/audit/deadlines.h"
 #include "proof/audit/meeting_series.h"
 #include "proof/audit/links.h"
@@ -133,7 +134,7 @@ struct audit_debate {
 /* A proposal, with its author, its reviews and its workflow run. */
 struct audit_authorship {
     char id[LIMIT_ID_BYTES + 1];
-    uint32_t author;  /* the author's member number */
+    uint32_t author;  /* the author's member number, or AUDIT_NO_AUTHOR */
     uint32_t *former; /* owned; member numbers of its former authors */
     uint32_t former_count;
     char *title; /* owned; the title of the newest revision */
@@ -154,6 +155,7 @@ struct audit_authorship {
     struct audit_workflow_run run;
     struct audit_attachment attachment;
     struct audit_debate debate;
+    struct audit_election election;
     struct audit_slate *slate; /* owned (constitution/slate.h), or NULL */
     uint64_t concerns;         /* number of open concerns about the proposal */
     size_t last_concern;    /* the number of the latest comment that is a concern about it, or 0 */
@@ -306,6 +308,14 @@ enum conclave_code audit_action_apply(const struct audit_action *action) MUST_US
 
 /* Returns true if the person may own tasks, submit proposals and comment. */
 bool audit_contributes(const struct audit_person *person);
+
+/* Adds a proposal of the cluster itself, without an author and with an empty text. Its id is free.
+ * Errors: NO_MEMORY. */
+enum conclave_code audit_authorship_add_own(struct audit_rights *rights, struct slice id,
+                                            struct audit_authorship **proposal) MUST_USE;
+enum conclave_code audit_authorship_set_title(const struct audit_rights *rights,
+                                              struct audit_authorship *proposal, struct slice title)
+    MUST_USE;
 
 /* Records that an accepted proposal.submit is an application, because of its track. Fails as
  * audit_rights_apply does if the author was not an applicant, or had another open application. */

@@ -81,6 +81,19 @@ struct audit_subject audit_subject_find(const struct audit_rights *rights, struc
 
 /* --- Commands --- */
 
+enum conclave_code audit_authorship_set_title(const struct audit_rights *rights,
+                                              struct audit_authorship *proposal, struct slice title)
+{
+    char *copy = paged_allocate(rights->heap, 1, title.size + 1);
+    if (copy == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    memcpy(copy, title.data, title.size);
+    paged_free(rights->heap, proposal->title);
+    proposal->title = copy;
+    return CONCLAVE_OK;
+}
+
 /* Records the title, the category and the hash of the text, if the command has them. */
 static enum conclave_code note_text(const struct audit_action *action,
                                     struct audit_authorship *proposal)
@@ -102,18 +115,42 @@ static enum conclave_code note_text(const struct audit_action *action,
         auth_sha256(value_bytes(text), proposal->text_sha256);
         memcpy(proposal->sha256, proposal->text_sha256, sizeof proposal->sha256);
     }
-    if (title == NULL) {
-        return CONCLAVE_OK;
-    }
-    struct slice from = value_bytes(title);
-    char *copy = paged_allocate(action->rights->heap, 1, from.size + 1);
-    if (copy == NULL) {
+    return title == NULL ? CONCLAVE_OK
+                         : audit_authorship_set_title(action->rights, proposal, value_bytes(title));
+}
+
+static enum conclave_code add(struct audit_rights *rights, struct slice id, uint32_t author,
+                              struct audit_authorship **made)
+{
+    struct audit_authorship *proposal = paged_allocate(rights->heap, 1, sizeof *proposal);
+    if (proposal == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    memcpy(copy, from.data, from.size);
-    paged_free(action->rights->heap, proposal->title);
-    proposal->title = copy;
-    return CONCLAVE_OK;
+    memcpy(proposal->id, id.data, id.size);
+    proposal->author = author;
+    proposal->number = ++rights->proposal_count;
+    if (audit_index_put(&rights->proposals, rights->heap, proposal, slice_of_text(proposal->id)) !=
+        CONCLAVE_OK) {
+        paged_free(rights->heap, proposal);
+        return CONCLAVE_NO_MEMORY;
+    }
+    proposal->next = rights->first_proposal;
+    rights->first_proposal = proposal;
+    proposal->run.timer = (struct audit_deadline){.order = proposal->number, .owner = proposal};
+    *made = proposal;
+    return audit_deadlines_reserve(&rights->deadlines, rights->heap, rights->proposal_count);
+}
+
+enum conclave_code audit_authorship_add_own(struct audit_rights *rights, struct slice id,
+                                            struct audit_authorship **proposal)
+{
+    enum conclave_code code = add(rights, id, AUDIT_NO_AUTHOR, proposal);
+    if (code == CONCLAVE_OK) {
+        (*proposal)->revision = 1;
+        auth_sha256(slice_of("", 0), (*proposal)->text_sha256);
+        memcpy((*proposal)->sha256, (*proposal)->text_sha256, sizeof(*proposal)->sha256);
+    }
+    return code;
 }
 
 static enum conclave_code submit(const struct audit_action *action)
@@ -126,23 +163,8 @@ static enum conclave_code submit(const struct audit_action *action)
     if (id.size == 0 || id.size > LIMIT_ID_BYTES) {
         return audit_action_wrong(action, "the proposal has no valid id");
     }
-    struct audit_authorship *proposal = paged_allocate(rights->heap, 1, sizeof *proposal);
-    if (proposal == NULL) {
-        return CONCLAVE_NO_MEMORY;
-    }
-    memcpy(proposal->id, id.data, id.size);
-    proposal->author = action->author->number;
-    proposal->number = ++rights->proposal_count;
-    if (audit_index_put(&rights->proposals, rights->heap, proposal, slice_of_text(proposal->id)) !=
-        CONCLAVE_OK) {
-        paged_free(rights->heap, proposal);
-        return CONCLAVE_NO_MEMORY;
-    }
-    proposal->next = rights->first_proposal;
-    rights->first_proposal = proposal;
-    proposal->run.timer = (struct audit_deadline){.order = proposal->number, .owner = proposal};
-    enum conclave_code code =
-        audit_deadlines_reserve(&rights->deadlines, rights->heap, rights->proposal_count);
+    struct audit_authorship *proposal;
+    enum conclave_code code = add(rights, id, action->author->number, &proposal);
     return code == CONCLAVE_OK ? note_text(action, proposal) : code;
 }
 
@@ -274,6 +296,9 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
     bool transfers = audit_action_is(action, "proposal.transfer");
     if (!withdraws && !transfers && !audit_action_is(action, "proposal.revise")) {
         return CONCLAVE_OK;
+    }
+    if (proposal->author == AUDIT_NO_AUTHOR) {
+        return audit_action_wrong(action, "an election has no author and no manager");
     }
     const struct audit_person *author = action->rights->people->all[proposal->author];
     bool has_left = !audit_contributes(author) && !author->suspended;

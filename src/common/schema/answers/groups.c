@@ -45,6 +45,7 @@ const struct shape shapes_of_groups[] = {
     SHAPE("election", "",
         F("group", TEXT, ""),
         F("seats", NUMBER, "How many it fills"),
+        F("vacant", FLAG, "It is also for vacant seats whose term would go on"),
         F("seated", LIST(ID), "From its enactment on: those who got a seat, best first"),
         F("skipped", LIST(ID), "Those who lost theirs because they had left, or by the cap")),
 

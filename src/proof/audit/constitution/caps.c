@@ -60,11 +60,11 @@ enum conclave_code audit_cap_follow(struct audit *audit, struct audit_group *gro
 
 bool audit_cap_allows(struct audit *audit, struct audit_group *group,
                       const struct audit_person *person, const struct audit_stake *stake,
-                      uint64_t moment)
+                      uint64_t moment, uint32_t alike)
 {
     const uint32_t own = group->cap == 0 ? 0 : audit_affiliation_at(person, moment);
-    uint64_t present = 1;
-    uint64_t next = 1;
+    uint64_t present = 1 + alike;
+    uint64_t next = 1 + alike;
     if (own == 0) {
         return true;
     }
@@ -85,7 +85,7 @@ enum conclave_code audit_cap_check(struct audit *audit, struct audit_group *grou
                                    const struct audit_person *person,
                                    const struct audit_stake *stake)
 {
-    return audit_cap_allows(audit, group, person, stake, UINT64_MAX)
+    return audit_cap_allows(audit, group, person, stake, UINT64_MAX, 0)
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_SEATS,
                              "\"%s\" got a place in the group \"%s\" beyond its cap", person->id,

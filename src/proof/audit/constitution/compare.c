@@ -221,7 +221,8 @@ enum conclave_code audit_compare_touched(struct audit *audit)
         code = code == CONCLAVE_OK ? audit_attached_check_progress(audit, proposal) : code;
     }
     code = code == CONCLAVE_OK ? audit_convening_check(audit) : code;
-    return code == CONCLAVE_OK ? check_terms(audit) : code;
+    code = code == CONCLAVE_OK ? check_terms(audit) : code;
+    return code == CONCLAVE_OK ? audit_elections_check_timers(audit) : code;
 }
 
 static enum conclave_code compare_file(struct audit *audit)

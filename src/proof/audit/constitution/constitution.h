@@ -43,6 +43,7 @@ struct audit_constitution {
     struct audit_file *first, *file; /* the first version, and that in force; NULL: there is none */
     struct audit_groups groups;
     uint32_t restores;      /* since the first constitution */
+    uint64_t latest_ms;     /* the highest log time so far */
     uint64_t enacted_index; /* the latest entry with an enactment, or 0 */
 
     /* About the current part of the entry. */
@@ -163,10 +164,11 @@ void audit_cap_read(struct audit_group *group, const msgpack_object *cap);
 enum conclave_code audit_cap_follow(struct audit *audit, struct audit_group *group) MUST_USE;
 
 /* Returns true if the cap has room for the person, by the affiliations at `moment`. `stake` is NULL
- * for an addition. In an election, the holders of the seats at stake do not count. */
+ * for an addition. In an election, the holders of the seats at stake do not count, but `alike`
+ * other winners do. */
 bool audit_cap_allows(struct audit *audit, struct audit_group *group,
                       const struct audit_person *person, const struct audit_stake *stake,
-                      uint64_t moment);
+                      uint64_t moment, uint32_t alike);
 
 /* Records a fault unless the cap has room now. */
 enum conclave_code audit_cap_check(struct audit *audit, struct audit_group *group,

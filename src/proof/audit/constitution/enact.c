@@ -125,6 +125,9 @@ enum conclave_code audit_enact(struct audit *audit, const struct audit_event *ev
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(proposal->effects); i++) {
         code = run_effect(audit, proposal, track, value_item(proposal->effects, i));
     }
+    if (code == CONCLAVE_OK && proposal->election.group != NULL) {
+        code = audit_election_enact(audit, proposal);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }

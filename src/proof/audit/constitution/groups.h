@@ -42,7 +42,8 @@ struct audit_group {
     uint64_t inactive_after;
     struct audit_holder_absence *absences; /* owned; by member number */
     size_t absence_count;
-    uint64_t taken, active; /* number of its holders, and of those who count */
+    const struct audit_authorship *election; /* the latest, or NULL */
+    uint64_t taken, active;                  /* number of its holders, and of those who count */
     /* Owned; the member numbers of all who have joined since audit_group_tidy. */
     uint32_t *joined;
     size_t joined_count, joined_capacity;

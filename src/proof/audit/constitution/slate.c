@@ -7,13 +7,12 @@
 
 static bool is_election(const struct audit_authorship *proposal)
 {
-    return value_get(audit_steps_track(proposal), "elects") != NULL;
+    return proposal->election.group != NULL;
 }
 
 uint32_t audit_slate_seats(const struct audit_authorship *proposal)
 {
-    (void)proposal;
-    return 1;
+    return is_election(proposal) ? proposal->election.seats : 1;
 }
 
 /* --- Drawing up --- */

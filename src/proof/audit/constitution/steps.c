@@ -230,8 +230,14 @@ static enum conclave_code attempt(struct change *change, uint32_t place)
 static enum conclave_code start(struct change *change)
 {
     struct audit_workflow_run *run = change->run;
+    bool is_election = change->proposal->election.group != NULL;
+    if (is_election && (run->file != NULL || !audit_election_fits(change->audit, change->proposal,
+                                                                  change->event->track))) {
+        return unfounded(change, "began again, or on a track that does not elect its group");
+    }
     enum conclave_code code =
-        audit_place_check(change->audit, change->proposal, change->event->track);
+        is_election ? CONCLAVE_OK
+                    : audit_place_check(change->audit, change->proposal, change->event->track);
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -240,8 +246,10 @@ static enum conclave_code start(struct change *change)
     run->done = 0;
     run->kept_round = 0;
     change->proposal->admits = false; /* from now on only an effect admits its author */
-    struct audit_person *author = change->audit->people.all[change->proposal->author];
-    author->application = author->applies ? change->proposal : author->application;
+    if (!is_election) {
+        struct audit_person *author = change->audit->people.all[change->proposal->author];
+        author->application = author->applies ? change->proposal : author->application;
+    }
     forget_votes(change->audit, change->proposal);
     code = read_track(change->audit, change->proposal, &change->track);
     return code == CONCLAVE_OK ? attempt(change, 0) : code;
@@ -453,8 +461,29 @@ static enum conclave_code end_by_itself(struct change *change)
                : unfounded(change, "ended without a reason");
 }
 
+/* Returns the state in which an election ends for a reason that only elections have, or
+ * AUDIT_RUN_NONE. */
+static enum audit_workflow_run_state end_of_election(const struct change *change)
+{
+    const struct audit_workflow_run *run = change->run;
+    if (ends_as(change, "rejected") && change->turn == AUDIT_TURN_NONE &&
+        audit_election_is_stalled(change->audit, change->proposal)) {
+        return AUDIT_RUN_REJECTED;
+    }
+    if (ends_as(change, "withdrawn") && is_exposed(change)) {
+        return AUDIT_RUN_OVER;
+    }
+    return ends_as(change, "returned") && run->step.kind == AUDIT_STEP_ENACT &&
+                   !audit_election_fits(change->audit, change->proposal, run->track)
+               ? AUDIT_RUN_RETURNED
+               : AUDIT_RUN_NONE;
+}
+
 static enum conclave_code follow_step(struct change *change)
 {
+    if (change->proposal->election.group != NULL && end_of_election(change) != AUDIT_RUN_NONE) {
+        return stop(change, end_of_election(change));
+    }
     if (ends_as(change, "withdrawn") && audit_attached_is_over(change->audit, change->proposal)) {
         return stop(change, AUDIT_RUN_OVER);
     }
@@ -518,8 +547,7 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
     struct audit_authorship *proposal =
         audit_authorship_find(&audit->rights, slice_of_text(event->subject));
     if (proposal == NULL) {
-        return audit_break(audit, AUDIT_INVARIANT_STEPS,
-                           "proposal \"%s\" changed before it was submitted", event->subject);
+        return audit_election_begin(audit, event);
     }
     struct audit_workflow_run *run = &proposal->run;
     struct change change = {

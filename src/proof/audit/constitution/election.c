@@ -1,0 +1,314 @@
+/* See election.h. */
+#include "proof/audit/constitution/election.h"
+
+#include "proof/audit/constitution/affiliations.h"
+#include "proof/audit/constitution/slate.h"
+#include "proof/audit/core.h"
+
+#define PREFIX "election."
+
+/* The least and the most that the cluster waits from the start of one election to the next. */
+#define PAUSE_LEAST_MS UINT64_C(86400000)
+#define PAUSE_MOST_MS  (32 * PAUSE_LEAST_MS)
+
+static struct slice group_of(const msgpack_object *track)
+{
+    return value_bytes(value_get(value_get(track, "elects"), "group"));
+}
+
+static uint64_t before_ms(const msgpack_object *track)
+{
+    return value_u64(value_get(value_get(track, "elects"), "before"), 0);
+}
+
+bool audit_election_fits(const struct audit *audit, const struct audit_authorship *election,
+                         const char *track)
+{
+    return slice_is_text(group_of(audit_file_track(audit->constitution.file, slice_of_text(track))),
+                         election->election.group->name);
+}
+
+bool audit_election_is_stalled(const struct audit *audit, const struct audit_authorship *election)
+{
+    const struct audit_workflow_run *run = &election->run;
+    return audit_is_undecided(&audit->rights, election) &&
+           (run->state != AUDIT_RUN_ACTIVE || run->stuck ||
+            (run->late && run->step.kind != AUDIT_STEP_DISCUSSION));
+}
+
+/* --- When an election is due --- */
+
+/* Counts the seats at stake, without those that an amendment has abolished. */
+static uint64_t count_seats(const struct audit_group *group, const struct audit_stake *stake)
+{
+    uint64_t kept = group->term_ms > 0 ? 0 : stake->vacant ? group->taken : group->seat_limit;
+    for (size_t i = 0; group->term_ms > 0 && i < group->seat_count; i++) {
+        kept += !audit_seat_at_stake(&group->seats[i], stake);
+    }
+    return kept < group->seat_limit ? group->seat_limit - kept : 0;
+}
+
+static bool has_vacancy(const struct audit_group *group)
+{
+    return count_seats(group, &(struct audit_stake){.vacant = true}) > 0;
+}
+
+static bool can_vote(const struct audit *audit, const struct audit_group *group)
+{
+    return audit_groups_can_vote(&audit->constitution.groups, slice_of_text(group->name),
+                                 audit->times.now_ms);
+}
+
+/* Returns true if a term that needs a successor ends less than `before` after this time. */
+static bool term_ends(const struct audit_group *group, const msgpack_object *track,
+                      uint64_t time_ms)
+{
+    const struct audit_stake stake = {.until_ms = time_ms + before_ms(track) - 1};
+    return count_seats(group, &stake) > 0;
+}
+
+/* Returns why the election should not have begun, or NULL. `vacant`: it claims all vacant seats. */
+static const char *object_to_start(const struct audit *audit, const struct audit_group *group,
+                                   const msgpack_object *track, bool vacant)
+{
+    const struct audit_authorship *last = group->election;
+    const uint64_t now_ms = audit->times.now_ms;
+    bool must_refill = !can_vote(audit, group) && has_vacancy(group);
+    bool may_refill = last != NULL && last->election.stake.vacant && has_vacancy(group);
+    if (last != NULL && audit_is_undecided(&audit->rights, last)) {
+        return "the last one was not over";
+    }
+    if (last != NULL && !last->withdrawn && now_ms <= last->election.since_ms + PAUSE_LEAST_MS) {
+        return "the last one had begun within a day";
+    }
+    if (vacant ? !must_refill && !may_refill : must_refill) {
+        return "it is for other seats than it should be";
+    }
+    return vacant || term_ends(group, track, now_ms) ? NULL : "no term was about to end";
+}
+
+static const msgpack_object *track_of(const struct audit_file *file,
+                                      const struct audit_group *group)
+{
+    const msgpack_object *tracks = value_get(file->map, "tracks");
+    for (uint32_t i = 0; group != NULL && i < value_pairs(tracks); i++) {
+        if (slice_is_text(group_of(value_at(tracks, i)), group->name)) {
+            return value_at(tracks, i);
+        }
+    }
+    return NULL;
+}
+
+/* `shown` is the field `election` of the answer to proposal.get. */
+static enum conclave_code begin(struct audit *audit, const char *id, const msgpack_object *shown,
+                                struct audit_authorship **made)
+{
+    struct audit_group *group =
+        audit_groups_find(&audit->constitution.groups, value_bytes(value_get(shown, "group")));
+    const msgpack_object *track = track_of(audit->constitution.file, group);
+    const struct audit_stake stake = {.vacant = value_true(value_get(shown, "vacant")),
+                                      .until_ms = audit->times.now_ms + 2 * before_ms(track)};
+    const char *objection = track == NULL ? "no track elects its group"
+                                          : object_to_start(audit, group, track, stake.vacant);
+    uint64_t seats = objection == NULL ? count_seats(group, &stake) : 0;
+    seats = seats < LIMIT_OPTIONS ? seats : LIMIT_OPTIONS;
+    if (objection != NULL || seats != value_u64(value_get(shown, "seats"), 0)) {
+        return audit_break(audit, AUDIT_INVARIANT_SEATS,
+                           "the cluster began the election \"%s\", but %s", id,
+                           objection != NULL ? objection : "it has another number of seats");
+    }
+    enum conclave_code code = audit_authorship_add_own(&audit->rights, slice_of_text(id), made);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    (*made)->election = (struct audit_election){.group = group,
+                                                .stake = stake,
+                                                .seats = (uint32_t)seats,
+                                                .since_ms = audit->times.now_ms,
+                                                .moment = UINT64_MAX};
+    group->election = *made;
+    audit_steps_turn(audit, *made, AUDIT_TURN_START);
+    const struct audit_notice notice = {.kind = "election", .proposal = (*made)->id};
+    return audit_expect_notice(audit, notice);
+}
+
+enum conclave_code audit_election_begin(struct audit *audit, const struct audit_event *event)
+{
+    struct audit_authorship *election = NULL;
+    if (event->part.kind != PART_TIMER || event->type != AUDIT_EVENT_STAGE ||
+        strncmp(event->subject, PREFIX, strlen(PREFIX)) != 0) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "proposal \"%s\" changed before it was submitted", event->subject);
+    }
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code =
+        audit_ask(audit, "proposal.get", slice_of_text(event->subject), &answer, &tree);
+    if (!audit_is_failure(code)) {
+        code = begin(audit, event->subject, value_get(&tree.root, "election"), &election);
+    }
+    if (code == CONCLAVE_OK && election != NULL) {
+        code = audit_authorship_set_title(&audit->rights, election,
+                                          value_bytes(value_get(&tree.root, "title")));
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    return code;
+}
+
+enum conclave_code audit_elections_check_timers(struct audit *audit)
+{
+    struct audit_constitution *constitution = &audit->constitution;
+    const msgpack_object *tracks = value_get(constitution->file->map, "tracks");
+    const uint64_t timer_ms = audit->replay.next_due_ms - 1;
+    /* A timer for "at once" stays where it is if log time is set back. */
+    if (audit->times.now_ms > constitution->latest_ms) {
+        constitution->latest_ms = audit->times.now_ms;
+    }
+    if (audit->replay.events.count == 0 || timer_ms <= constitution->latest_ms ||
+        timer_ms <= audit->times.again_ms) {
+        return CONCLAVE_OK;
+    }
+    for (uint32_t i = 0; i < value_pairs(tracks); i++) {
+        const msgpack_object *track = value_at(tracks, i);
+        const struct audit_group *group = audit_groups_find(&constitution->groups, group_of(track));
+        const struct audit_authorship *last = group == NULL ? NULL : group->election;
+        bool is_missed;
+        if (last != NULL && audit_is_undecided(&audit->rights, last)) {
+            is_missed = last->run.state != AUDIT_RUN_ACTIVE;
+        } else {
+            uint64_t until_ms = timer_ms < UINT64_MAX / 2 ? timer_ms : UINT64_MAX / 2;
+            is_missed = group != NULL &&
+                        (last == NULL || timer_ms > last->election.since_ms + PAUSE_MOST_MS) &&
+                        (term_ends(group, track, until_ms) ||
+                         (!can_vote(audit, group) && has_vacancy(group)));
+        }
+        if (is_missed) {
+            return audit_break(audit, AUDIT_INVARIANT_PROGRESS,
+                               "no timer begins the next election of the group \"%s\" in time",
+                               group->name);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* --- Seating --- */
+
+/* Returns true if the person has room for one more group of this kind. */
+static bool has_room(const struct audit *audit, const struct audit_group *group,
+                     const struct audit_person *person)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < person->groups.count; i++) {
+        const struct audit_group *other =
+            audit_groups_find(&audit->constitution.groups, slice_of_text(person->groups.items[i]));
+        count += other != NULL && other != group && other->in_roles == group->in_roles;
+    }
+    return count < (group->in_roles ? LIMIT_ROLES : LIMIT_CLASSES);
+}
+
+struct winners {
+    struct audit_person *all[LIMIT_OPTIONS];
+    uint32_t count;
+};
+
+static bool can_be_seated(struct audit *audit, const struct audit_election *election,
+                          const struct winners *winners, const struct audit_person *person)
+{
+    struct audit_group *group = election->group;
+    const struct audit_seat *own = group->term_ms > 0 ? audit_seat_held(group, person) : NULL;
+    uint32_t alike = 0;
+    if (!audit_groups_take(person) || audit_seat_promised(group, person) != NULL ||
+        !has_room(audit, group, person) ||
+        (audit_group_has_place(group, person) &&
+         (own == NULL || own->until_ms > election->stake.until_ms))) {
+        return false;
+    }
+    for (uint32_t i = 0; i < winners->count; i++) {
+        alike += audit_affiliation_at(winners->all[i], election->moment) ==
+                 audit_affiliation_at(person, election->moment);
+    }
+    return audit_cap_allows(audit, group, person, &election->stake, election->moment, alike);
+}
+
+static void choose(struct audit *audit, struct audit_authorship *proposal, struct winners *winners)
+{
+    const struct audit_election *election = &proposal->election;
+    struct audit_slate *slate = proposal->slate;
+    if (slate == NULL || !slate->is_decided) {
+        return;
+    }
+    uint64_t seats = count_seats(election->group, &election->stake);
+    slate->chosen = 0;
+    for (uint32_t i = 0;
+         i < slate->passed && winners->count < slate->running && winners->count < seats; i++) {
+        struct audit_person *person =
+            audit_people_find(&audit->people, slice_of_text(slate->options[i]->member));
+        if (person != NULL && can_be_seated(audit, election, winners, person)) {
+            winners->all[winners->count++] = person;
+            slate->chosen |= 1u << i;
+        }
+    }
+}
+
+/* Holders come first, so that newcomers do not take their seats. */
+static enum conclave_code seat(struct audit *audit, const struct audit_election *election,
+                               const struct winners *winners)
+{
+    struct audit_group *group = election->group;
+    bool was_holder[LIMIT_OPTIONS];
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < winners->count; i++) {
+        was_holder[i] = audit_group_has_place(group, winners->all[i]);
+        if (was_holder[i]) {
+            code = audit_terms_seat(audit, group, winners->all[i], &election->stake);
+        }
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < winners->count; i++) {
+        if (!was_holder[i]) {
+            code = group->term_ms > 0
+                       ? audit_terms_seat(audit, group, winners->all[i], &election->stake)
+                       : audit_holder_join(audit, group, winners->all[i]);
+        }
+    }
+    audit_seats_settle(&audit->constitution.groups, group);
+    return code;
+}
+
+static enum conclave_code compare(struct audit *audit, const struct audit_authorship *election,
+                                  const struct winners *winners)
+{
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code =
+        audit_ask(audit, "proposal.get", slice_of_text(election->id), &answer, &tree);
+    const msgpack_object *seated = value_get(value_get(&tree.root, "election"), "seated");
+    bool same = value_count(seated) == winners->count;
+    for (uint32_t i = 0; same && i < winners->count; i++) {
+        same = value_is(value_item(seated, i), winners->all[i]->id);
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    return audit_is_failure(code) || same
+               ? code
+               : audit_break(audit, AUDIT_INVARIANT_SEATS,
+                             "the election \"%s\" seated others than its count and the cap say",
+                             election->id);
+}
+
+enum conclave_code audit_election_enact(struct audit *audit, struct audit_authorship *election)
+{
+    struct winners winners = {.count = 0};
+    if (!audit_election_fits(audit, election, election->run.track)) {
+        return audit_break(audit, AUDIT_INVARIANT_EFFECTS,
+                           "the track of \"%s\" no longer elected its group", election->id);
+    }
+    choose(audit, election, &winners);
+    enum conclave_code code = compare(audit, election, &winners);
+    code = code == CONCLAVE_OK ? seat(audit, &election->election, &winners) : code;
+    const struct audit_notice notice = {
+        .kind = "effect", .proposal = election->id, .command = slice_of_text("group.elect")};
+    return code == CONCLAVE_OK && winners.count > 0 ? audit_expect_notice(audit, notice) : code;
+}

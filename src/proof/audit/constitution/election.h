@@ -1,0 +1,42 @@
+/* Checks the elections that the cluster itself submits (docs/guides/ELECTIONS.md). Functions that
+ * return a code behave as in constitution.h. */
+#ifndef AUDIT_ELECTION_H
+#define AUDIT_ELECTION_H
+
+#include "proof/audit/constitution/groups.h"
+#include "proof/audit/events.h"
+
+/* The author of an election. No person has this number. */
+#define AUDIT_NO_AUTHOR UINT32_MAX
+
+struct audit;
+struct audit_authorship;
+
+/* All zeros for any other proposal. */
+struct audit_election {
+    struct audit_group *group;
+    struct audit_stake stake;
+    uint32_t seats;
+    uint64_t since_ms;
+    uint64_t moment; /* of the affiliations when its first vote opened; UINT64_MAX before that */
+};
+
+/* Checks that an election is due, and adds it. `event` is the first about an unknown proposal. */
+enum conclave_code audit_election_begin(struct audit *audit, const struct audit_event *event)
+    MUST_USE;
+
+/* Returns true if this track of the file in force elects the group of the election. */
+bool audit_election_fits(const struct audit *audit, const struct audit_authorship *election,
+                         const char *track);
+
+/* Returns true if the election would wait for an author or a manager. */
+bool audit_election_is_stalled(const struct audit *audit, const struct audit_authorship *election);
+
+/* Seats the winners of an election that is enacted, and compares them with the replayed state. */
+enum conclave_code audit_election_enact(struct audit *audit, struct audit_authorship *election)
+    MUST_USE;
+
+/* Requires a timer for the next election of each group, and for each that has stalled. */
+enum conclave_code audit_elections_check_timers(struct audit *audit) MUST_USE;
+
+#endif
