@@ -527,17 +527,24 @@ static void write_result(struct workflow *workflow, const struct workflow_run *c
 
 /* Sets `outdated` if the run's counts may differ from a new count, which reads all its reviews.
  * Every loss of a reviewer starts a sweep, but the sweep may not have run yet, and a term ends
- * before its timer runs. An admission starts no sweep. It matters only if the step lacks reviewers.
- */
+ * before its timer runs. An admission starts no sweep. It matters only if the step lacks reviewers,
+ * or is one of an amendment: a newcomer can raise the number of sponsors that it needs, or give the
+ * review back to its groups. */
 static enum conclave_code is_count_outdated(const struct workflow *workflow, bool *outdated)
 {
     const struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
     const struct track *track = &workflow->version.track;
     *outdated = run->stuck == STUCK_NO_REVIEWERS || run->stuck == STUCK_OBJECTIONS ||
-                run->least_ms == LEAST_UNKNOWN || (run->constitution != 0 && track->amends);
+                run->least_ms == LEAST_UNKNOWN;
     enum conclave_code code = *outdated ? CONCLAVE_OK
                                         : reviews_pending(context->transaction, outdated);
+    if (code == CONCLAVE_OK && !*outdated && run->constitution != 0 && track->amends) {
+        struct reviewers reviewers;
+        code = find_reviewers(workflow, &reviewers);
+        *outdated = code == CONCLAVE_OK &&
+                    (run->approvals >= run->needed || !slice_equal(reviewers.by, run->by));
+    }
     if (code == CONCLAVE_OK && !*outdated && run->constitution != 0) {
         code = groups_lapsed(context->transaction, &track->steps[run->step].classes,
                              context->head.time_ms, outdated);
