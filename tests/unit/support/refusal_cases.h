@@ -371,6 +371,7 @@ static const struct {
     {REFUSAL_COMMENT_NOT_MANAGED, "not_author", "comment_not_managed",
      "{'member':'ann','comment':31}"},
 #include "unit/support/refusal_cases_attendance.def"
+#include "unit/support/refusal_cases_conditions.def"
 #include "unit/support/refusal_cases_changes.def"
     {REFUSAL_TASK_NOT_GIVER, "not_author", "task_not_giver", "{'member':'ann'}"},
     {REFUSAL_TASK_NOT_MANAGED, "not_author", "task_not_managed", "{'member':'ann','task':14}"},
