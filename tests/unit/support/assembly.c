@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "governance/state/timer.h"
+#include "unit/support/machine_audit.h"
 
 #define TEXT_BYTES 1000u
 
@@ -34,6 +35,25 @@ int assembly_close(void **state)
     (void)state;
     machine_close(&assembly);
     return 0;
+}
+
+int assembly_open_audited(void **state)
+{
+    static const char *const members[] = {"ada", "bob", "cy", "dee"};
+    (void)state;
+    machine_audit_open(&assembly, NULL, 5);
+    for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
+        machine_sign_with(&assembly, members[i], members[i]);
+        machine_ok(&assembly, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
+                   machine_real_key(members[i]));
+    }
+    return 0;
+}
+
+int assembly_close_audited(void **state)
+{
+    machine_audit_finish(&assembly);
+    return assembly_close(state);
 }
 
 static bool has_timer_soon(void)

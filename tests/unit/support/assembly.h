@@ -31,6 +31,12 @@ int assembly_open(void **state);
 int assembly_close(void **state);
 #define ASSEMBLY_TEST(name_) cmocka_unit_test_setup_teardown(name_, assembly_open, assembly_close)
 
+/* The same with an auditor, which checks the whole log. This cluster has no applicant. */
+int assembly_open_audited(void **state);
+int assembly_close_audited(void **state);
+#define AUDITED_TEST(name_) \
+    cmocka_unit_test_setup_teardown(name_, assembly_open_audited, assembly_close_audited)
+
 /* Lets time pass, and then a few milliseconds more, until no timer is due or about to be. */
 void assembly_pass(uint64_t ms);
 

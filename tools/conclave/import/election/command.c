@@ -155,7 +155,7 @@ static int read_files(struct election_import *import, struct election *election,
         const char *path = args_word(&import->cli->args, i);
         const char *slash = strrchr(path, '/');
         size_t problems = problems_count(&election->problems);
-        status = election_load(import->cli, election, path, &contents[i]);
+        status = election_open(import->cli, election, path, &contents[i]);
         if (status == 0 && problems_count(&election->problems) == problems) {
             auth_sha256(buffer_slice(&contents[i]), import->sha256);
             buffer_append(&hashes, import->sha256, sizeof import->sha256);

@@ -32,7 +32,7 @@ void election_read_abif(struct election *election, struct slice text);
 /* Reads a file, or standard input for "-", into `contents`, which it initialises. Leaves `contents`
  * incomplete and adds a problem if election_check fails. Returns 0, or the exit status after an
  * error message. */
-int election_load(struct cli *cli, struct election *election, const char *path,
+int election_open(struct cli *cli, struct election *election, const char *path,
                   struct buffer *contents) MUST_USE;
 
 /* Reads the input to its end. Adds a problem and returns false as soon as the input exceeds a limit

@@ -169,7 +169,7 @@ static bool check_file(struct bounded_file *input, void *context)
     return election_check(context, input);
 }
 
-int election_load(struct cli *cli, struct election *election, const char *path,
+int election_open(struct cli *cli, struct election *election, const char *path,
                   struct buffer *contents)
 {
     election->problems.file = path;
