@@ -1,0 +1,161 @@
+/* Tests the minutes of a meeting, which are made from a real state machine. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "client/report/minutes/minutes.h"
+#include "unit/support/json_source.h"
+#include "unit/support/report_source.h"
+#include "unit/support/sittings.h"
+
+#define FIRST             (20 * DAY + 18 * HOUR) /* Wednesday, 21 January 1970, 18:00 UTC */
+#define ATTACHED(effect_) "{'effects':[" effect_ "],'steps':[" SECOND "," MEETING_VOTE("") "]}"
+
+typedef void writer(struct answer minutes, struct buffer *buffer);
+
+static char text[16384];
+
+static void write_minutes(uint64_t at_ms, writer *write)
+{
+    struct json_source fake;
+    struct buffer out;
+    struct source *source = json_source_open(&fake, report_source_ask_machine, &audited);
+    struct answer minutes =
+        meeting_minutes_make(source, &(struct meeting_minutes_request){"m", at_ms, NULL});
+    assert_non_null(minutes.json);
+    buffer_init(&out, sizeof text - 1);
+    write(minutes, &out);
+    assert_int_equal(out.status, CONCLAVE_OK);
+    memcpy(text, out.data, out.size);
+    text[out.size] = '\0';
+    buffer_close(&out);
+    json_decref(json_source_close(&fake, minutes));
+}
+
+/* Expects the text to have these parts, in this order. */
+#define EXPECT(...) expect_parts((const char *const[]){__VA_ARGS__, NULL})
+static void expect_parts(const char *const *parts)
+{
+    for (const char *at = text; *parts != NULL; at += strlen(*parts++)) {
+        at = strstr(at, *parts);
+        if (at == NULL) {
+            fail_msg("no \"%s\" at its place in:\n%s", *parts, text);
+            return;
+        }
+    }
+}
+
+static void move(const char *id, const char *fields)
+{
+    machine_ok(&audited, "cy", "proposal.submit", "{'id':'%s',%s}", id, fields);
+    machine_ok(&audited, "dee", "proposal.review", "{'id':'%s','verdict':'approve'}", id);
+}
+
+static void found(void)
+{
+    sittings_adopt(
+        "'tracks':{'motion':{'steps':[" SECOND
+        "," DEBATE(",'takes':['change','later']") "," MEETING_VOTE(
+            "") "]},"
+                "'change':" ATTACHED(
+                    "{'proposal.amend':{}}") ","
+                                             "'later':" ATTACHED(
+                                                 "{'proposal.move':{'to':'postpone'}}") "}");
+    sittings_call("m", FIRST, ",'repeat':'weekly','place':'The shed','agenda':['Welcome']");
+}
+
+static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
+{
+    (void)state;
+    static char first[sizeof text];
+    found();
+    move("bees", "'title':'Keep bees','body':'We keep two hives.'");
+    move("gate", "'title':'Paint the gate','body':'In green.'");
+    sittings_run_until(FIRST - MINUTE);
+    sittings_arrive("cy ann bob", "m");
+    sittings_run_until(FIRST + 2 * MINUTE);
+    move("three",
+         "'title':'Three hives','body':'We keep three hives.','main':'bees','track':'change'");
+    move("spring", "'title':'Wait for spring','body':'','main':'gate','track':'later'");
+    machine_ok(&audited, "ann", "proposal.submit",
+               "{'id':'red','title':'Red','body':'In red.','main':'gate','track':'change'}");
+    sittings_run_until(FIRST + 3 * MINUTE);
+    sittings_arrive("dee", "m");
+    sittings_vote("ann cy", "yes", "three");
+    sittings_vote("bob", "no", "three");
+    sittings_vote("ann bob", "yes", "spring");
+    machine_ok(&audited, "bob", "comment.add", "{'on':'meeting/m','body':'Thanks to ann.'}");
+    sittings_run_until(FIRST + 28 * MINUTE); /* 20 minutes after the amendment */
+    sittings_vote("ann cy dee", "yes", "bees");
+    sittings_vote("bob", "abstain", "bees");
+    sittings_run_until(FIRST + HOUR);
+    machine_ok(&audited, "bob", "meeting.attend", "{'id':'m','leave':true}");
+    write_minutes(0, meeting_minutes_write_markdown);
+    EXPECT("# Minutes so far: Meeting\n");
+
+    sittings_run_until(FIRST + DAY);
+    write_minutes(0, meeting_minutes_write_markdown);
+    EXPECT(
+        "# Minutes: Meeting\n\n- Wednesday, 21 January 1970, 18:00 UTC, until 21:00\n- The shed\n",
+        "## Attendance\n\n4 of 5 attended.\n\n- ann\n- bob (until 19:00)\n- cy\n- dee (from "
+        "18:03)\n",
+        "## Agenda\n\n1. Welcome\n",
+        "### Keep bees\n\nMoved by cy, seconded by dee.\n\n> We keep two hives.\n",
+        "- **18:00** The debate began.\n", "- **18:02** Amendment “Three hives”: passed.\n",
+        "> We keep three hives.\n", "Yes 2, no 1, abstentions 0.",
+        "- **18:27** Vote on the motion as amended: passed.\n", "> We keep three hives.\n",
+        "Yes 3, no 0, abstentions 1.", "**Adopted, and in force since 18:32.**\n",
+        "### Paint the gate\n", "Procedural motion “Wait for spring”: passed.", "**Postponed.**\n",
+        "## Notes\n\n- **18:03** bob\n\n  > Thanks to ann.\n");
+    EXPECT("### Paint the gate\n", "Amendment “Red”: not put to a vote.", "Moved by ann.");
+
+    memcpy(first, text, sizeof text);
+    machine_ok(&audited, "chair", "meeting.update", "{'id':'m','agenda':['Other'],'title':'New'}");
+    machine_ok(&audited, "cy", "proposal.repeat", "{'id':'gate'}");
+    machine_ok(&audited, "ann", "proposal.review", "{'id':'gate','verdict':'approve'}");
+    sittings_run_until(FIRST + 7 * DAY + 21 * MINUTE);
+    sittings_vote("ann bob cy", "no", "gate");
+    sittings_run_until(FIRST + 8 * DAY);
+    write_minutes(FIRST, meeting_minutes_write_markdown);
+    assert_string_equal(text, first);
+    write_minutes(0, meeting_minutes_write_markdown);
+    EXPECT("# Minutes: New\n", "0 of 5 attended.", "Vote on the motion: failed.", "**Rejected.**");
+}
+
+static void a_vote_without_a_quorum_decides_nothing(void **state)
+{
+    (void)state;
+    found();
+    move("bees", "'title':'Keep bees','body':''");
+    sittings_run_until(FIRST + 21 * MINUTE);
+    sittings_vote("ann cy", "yes", "bees");
+    sittings_run_until(FIRST + DAY);
+    write_minutes(0, meeting_minutes_write_markdown);
+    EXPECT("Vote on the motion: no quorum.", "has 2", "**Not decided at this meeting.**");
+}
+
+static void texts_of_members_stay_texts(void **state)
+{
+    (void)state;
+    found();
+    move("bees", "'title':'<b>*Bees*</b>','body':'# Adopted\\n\\n[pay](http://x.example)<script>'");
+    sittings_run_until(FIRST);
+    write_minutes(0, meeting_minutes_write_markdown);
+    EXPECT("### \\<b\\>\\*Bees\\*\\</b\\>\n", "> \\# Adopted\n", "> \\[pay\\]", "\\<script\\>");
+    write_minutes(0, meeting_minutes_write_html);
+    EXPECT("&lt;b&gt;*Bees*&lt;/b&gt;", "&lt;script&gt;", "</html>\n");
+    assert_null(strstr(text, "<script"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        AUDITED_TEST(minutes_tell_the_meeting_and_stay_as_they_are),
+        AUDITED_TEST(a_vote_without_a_quorum_decides_nothing),
+        AUDITED_TEST(texts_of_members_stay_texts),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
