@@ -45,7 +45,7 @@ static const struct weight bound_weights[] = {
     {"poll.open", 6},          {"ballot.cast", 14},    {"proposal.review", 12},
     {"constitution.apply", 3}, {"group.add", 10},      {"group.remove", 4},
     {"notice.acknowledge", 3}, {"proposal.reject", 4}, {"proposal.repeat", 6},
-    {"member.admit", 8},       {"member.update", 8}};
+    {"meeting.attend", 12},    {"member.admit", 8},    {"member.update", 8}};
 
 static void learn_listed(struct history *history, const char *method)
 {

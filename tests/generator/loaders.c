@@ -5,7 +5,7 @@
 #include "governance/group/seats.h"
 #include "governance/hidden/box.h"
 #include "governance/hidden/ceremony.h"
-#include "governance/meeting/meeting.h"
+#include "governance/meeting/sitting.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
 #include "governance/open_link/open_link.h"
@@ -204,6 +204,30 @@ static enum conclave_code load_meetings(const struct record *record)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+static enum conclave_code load_sitting(const struct record *record)
+{
+    struct sitting sitting;
+    struct sitting_member member;
+    struct sitting_item item;
+    uint8_t part = record->rest.data[0];
+    return part == SITTING_HEAD     ? sitting_read(record->value, &sitting)
+           : part == SITTING_MEMBER ? sitting_read_member(record->value, &member)
+           : part == SITTING_ITEM   ? sitting_read_item(record->value, &item)
+                                    : expect(part == SITTING_SET && record->value.size == 8);
+}
+
+/* The value is the proposal's other key in the queue. */
+static enum conclave_code load_meeting_queue(const struct record *record)
+{
+    struct slice value;
+    struct workflow_run run;
+    enum conclave_code code = kv_get(record->transaction, record->value, &value);
+    if (code == CONCLAVE_OK) {
+        code = workflow_run_load(record->transaction, load_be32(record->rest.data + 1), NULL, &run);
+    }
+    return code == CONCLAVE_OK ? expect(run.state == RUN_ACTIVE && run.awaits_meeting != 0) : code;
+}
+
 static enum conclave_code load_number(const struct record *record)
 {
     return expect(record->value.size == sizeof(uint32_t));
@@ -358,6 +382,8 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_TASK_DUE] = load_task_due,
         [KEY_TRACK_CATEGORY] = load_track_category,
         [KEY_MEETING_COMING] = load_meetings,
+        [KEY_MEETING_QUEUE] = load_meeting_queue,
+        [KEY_SITTING] = load_sitting,
         [KEY_COMMENT_WAITING] = load_number,
         [KEY_SHARE] = load_share,
         [KEY_SHARE_ITEM] = load_share_item,

@@ -97,6 +97,7 @@ static const struct schema_part parts[] = {
            MAY("by", LIST, 0, 0), MUST("policy", ID, 0, 0), MAY("policies", MAP, 0, 0),
            MUST("open_for", NUMBER, 1, LIMIT_STEP_MS), MAY("classes", LABELS, 0, LIMIT_CLASSES),
            MAY("delegation", MAP, 0, 0), MAY("extend", NUMBER, 0, LIMIT_STEP_MS), HIDING,
+           MAY("meeting", MAP, 0, 0),
            FILE_ROUTES),
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "review"),
            MUST("by", LIST, 0, 0), MAY("approvals", NUMBER, 0, LIMIT_APPROVALS),
@@ -107,6 +108,7 @@ static const struct schema_part parts[] = {
            FILE_ROUTES),
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "discussion"),
            MAY("concerns", LIST, 0, 0), MAY("quiet", NUMBER, 1, LIMIT_STEP_MS),
+           MAY("meeting", MAP, 0, 0),
            MUST("at_least", NUMBER, 0, LIMIT_STEP_MS),
            MUST("at_most", NUMBER, 1, LIMIT_STEP_MS), FILE_LATE,
            FILE_ROUTES),
@@ -116,6 +118,7 @@ static const struct schema_part parts[] = {
            FILE_ROUTES),
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "enact"),
            MAY("after", NUMBER, 0, LIMIT_STEP_MS)),
+    MAP_OF("file_step meeting", MAY("notice", NUMBER, 0, LIMIT_STEP_MS)),
     PAIRS_OF("routes", 0, 9,
              MUST_WORD("end", "done, objected, late, passed, failed, no_quorum, rejected_by_veto, "
                               "to_revision, experts_missing, tied, not_opened or unopposed"),
