@@ -294,8 +294,10 @@ static enum conclave_code check_attaching(struct machine_context *context,
     const char *form = "{}";
     bool fits = fields == 0;
     if (slice_is_text(effect->name, "option.add")) {
-        form = "{} or {member: $member}";
-        fits = fits || (fields == 1 && slice_equal(effect_text(effect, "member"), VARIABLE_MEMBER));
+        struct slice member = effect_text(effect, "member");
+        form = "{}, {member: $member} or {member: $author}";
+        fits = fits || (fields == 1 && (slice_equal(member, VARIABLE_MEMBER) ||
+                                        slice_equal(member, VARIABLE_AUTHOR)));
     } else if (slice_is_text(effect->name, "proposal.move")) {
         form = "{to: STEP}, {to: postpone} or {to: reject}";
         fits = fields == 1 && envelope_id_valid(effect_text(effect, "to"));
