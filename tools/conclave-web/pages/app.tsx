@@ -42,6 +42,7 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/reports', async () => (await import('./views/reports.tsx')).Reports],
   ['/calendar', async () => (await import('./views/calendar.tsx')).Calendar],
   ['/meetings/:id', async () => (await import('./views/meeting.tsx')).Meeting],
+  ['/meetings/:id/minutes', async () => (await import('./views/meeting_minutes.tsx')).Minutes],
   ['/history', async () => (await import('./views/history.tsx')).History],
   ['/cluster', async () => (await import('./views/cluster.tsx')).Cluster],
   ['/proposals', async () => (await import('./views/proposals.tsx')).Proposals],

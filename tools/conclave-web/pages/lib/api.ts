@@ -132,7 +132,7 @@ const WORDED = [
 ];
 
 /** These documents always have sentences. */
-const WORDED_DOCUMENTS = ['calendar', 'insights', 'plan', 'reports'];
+const WORDED_DOCUMENTS = ['calendar', 'insights', 'minutes', 'plan', 'reports'];
 
 /** Fills in the placeholders of a route, and appends the other parameters as a query string. */
 function addressOf(route: string, params: Params) {

@@ -286,6 +286,10 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
       name: person(event.author),
       title: meeting(event),
     }),
+  'meeting.attendance': ({ meeting: id, member, left }) => {
+    const values = { name: person(member), title: <Subject on={`meeting/${id}`} /> };
+    return left ? tx('{name} left {title}.', values) : tx('{name} arrived at {title}.', values);
+  },
   'meeting.occurrence': occurrenceChanged,
   'member.changed': (event) => <MemberChanged event={event} />,
   'member.key-added': ({ member }) => tx('{name} added a device.', { name: person(member) }),

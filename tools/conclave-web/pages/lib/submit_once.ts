@@ -23,6 +23,7 @@ const REPEATABLE = new Set([
   'delegation.set',
   'meeting.update',
   'meeting.set-occurrence',
+  'meeting.attend',
   'member.update',
   'task.update',
 ]);

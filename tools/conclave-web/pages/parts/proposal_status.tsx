@@ -233,6 +233,22 @@ function InVote({ id, children }: { id: string; children: string }) {
   );
 }
 
+function AwaitsMeeting({ proposal: { step, words } }: Props) {
+  const next = step?.meeting?.next;
+  const action = next && (
+    <Button to={`/${pathOf('meetings', next.id)}`}>{t('Go to the meeting')}</Button>
+  );
+  return (
+    <Status icon="calendar" action={action}>
+      <b>
+        {next
+          ? t('This waits for the meeting on {time}.', { time: deadlineOf(Number(next.at)) })
+          : t('Waits for: {what}', { what: words?.waits_for ?? '' })}
+      </b>
+    </Status>
+  );
+}
+
 function Phase(props: Props) {
   const { proposal, reader } = props;
   const { id, step, poll, author } = proposal;
@@ -253,6 +269,7 @@ function Phase(props: Props) {
   if (hasOwnRule && !step.stuck) return <ByConditions {...props} step={step} />;
   if (step?.kind === 'review' && !hasOwnRule && (!step.stuck || step.stuck === 'no_reviewers'))
     return <InReview {...props} step={step} />;
+  if (step?.meeting) return <AwaitsMeeting {...props} />;
   if (step?.stuck) return <Stuck {...props} step={step} />;
   if (step?.kind === 'discussion') return <InDiscussion step={step} />;
   if (phase === 'vote' && poll && !step?.waits)

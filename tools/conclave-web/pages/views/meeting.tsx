@@ -1,10 +1,10 @@
 // A meeting: its time and place, its agenda with the results, who took part, and its notes.
 import { useEffect } from 'preact/hooks';
-import { useAnswer } from '../lib/answer.ts';
+import { useAnswer, type Loading } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
-import { may, useReader } from '../lib/reader.ts';
+import { may, useConstitution, useReader } from '../lib/reader.ts';
 import { fullTime, lengthOf, Time } from '../lib/time.tsx';
 import { repetitionOf } from '../lib/zone.ts';
 import { Icon } from '../parts/icon.tsx';
@@ -15,8 +15,17 @@ import { Subject } from '../parts/subject.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Withhold } from '../parts/withhold.tsx';
 import { Agenda, Attendance, heldSpan } from './meeting_record.tsx';
+import {
+  Awaiting,
+  Business,
+  isOpen,
+  PastMinutes,
+  Presence,
+  useSitting,
+} from './meeting_sitting.tsx';
 
 const DAY_MS = 86_400_000;
+const CLOCK_MARGIN_MS = 1000;
 
 function Place({ place }: { place: string }) {
   const isLink = /^https?:\/\//.test(place) && URL.canParse(place);
@@ -84,10 +93,24 @@ function Circumstances({ meeting }: { meeting: Api.Meeting }) {
   );
 }
 
+/** Reloads an answer at the first of these times that is still to come. No event tells of them. */
+function useReloadAt(loading: Loading<unknown>, times: number[]) {
+  useEffect(() => {
+    const waits = times.map((time) => time - Date.now() + CLOCK_MARGIN_MS).filter((ms) => ms > 0);
+    if (waits.length === 0) return undefined;
+    const timer = setTimeout(loading.reload, Math.min(...waits, DAY_MS));
+    return () => clearTimeout(timer);
+  }, [loading.value]);
+}
+
 function About({ meeting }: { meeting: Api.Meeting }) {
   const reader = useReader();
   const { id, title, next, group, origin = 'hand' } = meeting;
-  const span = heldSpan(meeting);
+  const cluster = useConstitution().value;
+  const loading = useSitting(cluster?.constitution ? id : null);
+  const sitting = loading.value;
+  useReloadAt(loading, sitting ? [sitting.arrival, sitting.at, sitting.until].map(Number) : []);
+  const span = cluster && !cluster.constitution && heldSpan(meeting);
   const actions = (
     <>
       {may(reader, 'meetings', group) && next && (
@@ -106,12 +129,16 @@ function About({ meeting }: { meeting: Api.Meeting }) {
       <Heading title={<bdi>{title}</bdi>} actions={actions}>
         <State meeting={meeting} />
       </Heading>
+      {sitting && isOpen(sitting) && <Presence sitting={sitting} />}
+      {sitting?.state === 'running' && <Business sitting={sitting} />}
       <div class="columns facts-first">
         <Circumstances meeting={meeting} />
         <div class="stack wide">
           <Agenda meeting={meeting} />
+          {sitting && <Awaiting sitting={sitting} />}
           <Withhold texts={[title, meeting.place, ...meeting.agenda, meeting.reason]} />
           {span && <Attendance meeting={meeting} span={span} />}
+          {sitting && <PastMinutes id={id} />}
           <Thread on={`meeting/${id}`} title={t('Notes and discussion')} />
         </div>
       </div>
@@ -123,17 +150,11 @@ export function Meeting({ id }: { id: string }) {
   const meeting = useAnswer(
     'meetings/{id}',
     { id },
-    (event) => event.type.startsWith('meeting.') && event.meeting === id,
+    (event) => event.meeting === id && event.type !== 'meeting.attendance',
   );
   const { value } = meeting;
-  // No event tells that a meeting begins or ends.
-  useEffect(() => {
-    if (!value?.next) return undefined;
-    const untilStart = Number(value.next) - Date.now();
-    const wait = untilStart > 0 ? untilStart : untilStart + Number(value.for_ms);
-    const timer = setTimeout(meeting.reload, Math.min(Math.max(wait, 0), DAY_MS) + 1000);
-    return () => clearTimeout(timer);
-  }, [value]);
+  const next = Number(value?.next ?? 0);
+  useReloadAt(meeting, [next, next + Number(value?.for_ms ?? 0)]);
   return (
     <>
       {!value && meeting.problem && <Heading title={t('Meeting')} />}

@@ -1,7 +1,7 @@
 // What happened at a meeting: the results of its votes, who took part, and its minutes.
 //
-// The cluster has no list of attendance. But every ballot and note is signed and has a time, so
-// those who cast or wrote one during the meeting are known to have taken part.
+// Without a constitution the cluster has no list of attendance. But every ballot and note is signed
+// and has a time, so those who cast or wrote one during the meeting are known to have taken part.
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';

@@ -1,0 +1,142 @@
+// The minutes of one occurrence of a meeting. The gateway has made all sentences from the record,
+// and this page lays them out for the screen and for paper.
+import { useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get, pathOf } from '../lib/api.ts';
+import { language, t } from '../lib/language.tsx';
+import { saveAnswer } from '../lib/save.ts';
+import { toLocalInput, timeZone } from '../lib/time.tsx';
+import { Icon } from '../parts/icon.tsx';
+import { Action, Heading, Loaded, Section } from '../parts/parts.tsx';
+
+const Quote = ({ lines }: { lines: string[] }) =>
+  lines.length === 0 ? null : (
+    <blockquote>
+      {lines.map((line) => (
+        <p dir="auto">{line}</p>
+      ))}
+    </blockquote>
+  );
+
+const Entries = ({ entries = [] }: { entries?: Api.MinutesEntry[] }) =>
+  entries.length === 0 ? null : (
+    <ul class="entries">
+      {entries.map(({ clock, text, quote, lines }) => (
+        <li>
+          <span class="soft">{clock}</span>
+          <div>
+            <p>{text}</p>
+            <Quote lines={quote} />
+            {lines.map((line) => (
+              <p class="small">{line}</p>
+            ))}
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+
+const Motion = ({ motion }: { motion: Api.MinutesMotion }) => (
+  <li>
+    <h3>
+      <a href={`/${pathOf('proposals', motion.proposal)}`}>
+        <bdi>{motion.title}</bdi>
+      </a>
+    </h3>
+    <p>{motion.movers}</p>
+    <Quote lines={motion.quote} />
+    {motion.lines.map((line) => (
+      <p>{line}</p>
+    ))}
+    <Entries entries={motion.entries} />
+    <p class="result">{motion.result}</p>
+  </li>
+);
+
+const Texts = ({ texts }: { texts: string[] }) =>
+  texts.map((text) => (
+    <li>
+      <bdi>{text}</bdi>
+    </li>
+  ));
+
+const Part = ({ section }: { section: Api.MinutesSection }) => {
+  const { heading, text, names = [], topics = [], motions = [], entries } = section;
+  return (
+    <Section title={heading}>
+      {text && <p>{text}</p>}
+      {names.length > 0 && (
+        <ul class="names">
+          <Texts texts={names} />
+        </ul>
+      )}
+      {topics.length > 0 && (
+        <ol>
+          <Texts texts={topics} />
+        </ol>
+      )}
+      {motions.length > 0 && (
+        <ol class="moved">
+          {motions.map((motion) => (
+            <Motion key={motion.proposal} motion={motion} />
+          ))}
+        </ol>
+      )}
+      <Entries entries={entries} />
+    </Section>
+  );
+};
+
+function Document({ minutes }: { minutes: Api.Minutes }) {
+  const { meeting, at, kind, title, facts, sections, foot } = minutes;
+  const query = { meeting, at: String(at), format: 'markdown', zone: timeZone(), language };
+  const file = `${meeting}-${toLocalInput(at).slice(0, 10)}.md`;
+  const actions = (
+    <>
+      <a class="button" href={`/${pathOf('meetings', meeting)}`}>
+        {t('Back to the meeting')}
+      </a>
+      <Action run={() => saveAnswer(`minutes?${new URLSearchParams(query)}`, file)}>
+        {t('Markdown')}
+      </Action>
+      <button type="button" onClick={() => print()}>
+        <Icon name="print" />
+        {t('Print')}
+      </button>
+    </>
+  );
+  return (
+    <div class="stack wide minutes">
+      <Heading
+        title={
+          <>
+            {kind}: <bdi>{title}</bdi>
+          </>
+        }
+        actions={actions}
+      />
+      <ul class="circumstances">
+        <Texts texts={facts} />
+      </ul>
+      {sections.map((section) => (
+        <Part key={section.id} section={section} />
+      ))}
+      <p class="small">{foot}</p>
+    </div>
+  );
+}
+
+export function Minutes({ id, search }: { id: string; search: URLSearchParams }) {
+  const at = search.get('at') ?? undefined;
+  const minutes = useLoaded(
+    `minutes ${id} ${at}`,
+    () => get('minutes', { meeting: id, at, zone: timeZone() }),
+    (event) => event.meeting === id || ['poll.closed', 'proposal.step'].includes(event.type),
+  );
+  return (
+    <>
+      {!minutes.value && minutes.problem && <Heading title={t('Minutes')} />}
+      <Loaded from={minutes}>{(loaded) => <Document minutes={loaded} />}</Loaded>
+    </>
+  );
+}
