@@ -57,7 +57,7 @@ conclave_layer(proof/audit
 conclave_layer(proof/trustee DEPENDS conclave_hidden conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
 conclave_layer(client/answer DEPENDS conclave_json conclave_schema conclave_codec conclave_base PkgConfig::JANSSON)
-conclave_layer(client/words DEPENDS conclave_answer conclave_json conclave_base PkgConfig::JANSSON PkgConfig::UTF8PROC)
+conclave_layer(client/words DEPENDS conclave_answer conclave_tally conclave_json conclave_base PkgConfig::JANSSON PkgConfig::UTF8PROC)
 file(GLOB CATALOGUES CONFIGURE_DEPENDS src/client/words/*.json)
 add_custom_command(OUTPUT catalogues.c
     COMMAND "${CMAKE_COMMAND}" "-DFOLDER=${PROJECT_SOURCE_DIR}/src/client/words" -DOUTPUT=catalogues.c -P "${PROJECT_SOURCE_DIR}/cmake/Catalogue.cmake"
@@ -70,7 +70,7 @@ conclave_layer(client/mcp DEPENDS conclave_answer conclave_json conclave_base Pk
 conclave_layer(client/fetch DEPENDS conclave_answer conclave_base ${CMAKE_DL_LIBS})
 conclave_layer(client/calendar DEPENDS conclave_answer conclave_words conclave_json conclave_codec conclave_base PkgConfig::JANSSON ${CMAKE_DL_LIBS})
 conclave_layer(client/view DEPENDS conclave_answer conclave_json conclave_library conclave_codec conclave_base PkgConfig::JANSSON)
-conclave_layer(client/constitution DEPENDS conclave_answer conclave_words conclave_base PkgConfig::JANSSON)
+conclave_layer(client/constitution DEPENDS conclave_answer conclave_words conclave_tally conclave_base PkgConfig::JANSSON)
 conclave_layer(client/report
     DEPENDS conclave_answer conclave_words conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
             PkgConfig::UTF8PROC PkgConfig::XXHASH)

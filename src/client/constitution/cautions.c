@@ -2,7 +2,10 @@
 #include <string.h>
 
 #include "client/constitution/planning.h"
+#include "client/words/flow.h"
 #include "client/words/time.h"
+
+#define LAZY_LEAST_MS (72ull * 3600u * 1000u)
 
 /* --- Groups --- */
 
@@ -61,6 +64,18 @@ static void warn_of_groups(const struct planning *planning, struct answer list)
 
 /* --- Tracks --- */
 
+static bool goes_on_if_late(struct answer track, struct answer step)
+{
+    struct flow flow;
+    flow_read(track, &flow);
+    size_t index = 0;
+    while (index < flow.count && flow.steps[index].json != step.json) {
+        index++;
+    }
+    return answer_is(step, "late", "next") ||
+           (index < flow.count && flow_next(&flow, index, "late") != FLOW_NO_STEP);
+}
+
 /* Returns whether the review can never end, whoever is the author. */
 static bool warn_of_review(const struct planning *planning, struct answer list,
                            const struct route *route, struct answer step)
@@ -72,6 +87,7 @@ static bool warn_of_review(const struct planning *planning, struct answer list,
     uint64_t *reviewers = census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
     uint32_t count = census_count(census, reviewers);
     uint64_t needed = answer_u64(step, "approvals");
+    needed += needed == 0; /* even silence needs a reviewer */
     uint64_t *authors = census_groups(census, coalition_authors(track), CENSUS_ACTING);
     uint64_t *others = census_groups(census, coalition_authors(track), CENSUS_ACTING);
     census_remove(census, others, reviewers);
@@ -80,7 +96,8 @@ static bool warn_of_review(const struct planning *planning, struct answer list,
         words_add(list,
                   words_count(list.scope, "plan.warn.review", needed, "track", route->name, "step",
                               answer_text(step, "name"), "reviewers", scope_number(&scope, count)));
-    } else if (count == needed && census_count(census, authors) > 0) {
+    } else if (count == needed && census_count(census, authors) > 0 &&
+               !answer_has(step, "self_review")) {
         words_add(list,
                   words_say(list.scope, "plan.warn.own_review", "track", route->name, "step",
                             answer_text(step, "name"), "names", census_names(census, authors)));
@@ -96,12 +113,32 @@ static bool warn_of_reviews(const struct planning *planning, struct answer list,
     struct answer track = route->question.track;
     bool is_stuck = false;
     answer_foreach (step, track, "steps") {
-        if (answer_is(step, "kind", "review") && !answer_is(step, "late", "next") &&
+        if (answer_is(step, "kind", "review") && !goes_on_if_late(track, step) &&
             !answer_contains(track, "may", "rules")) {
             is_stuck = warn_of_review(planning, list, route, step) || is_stuck;
         }
     }
     return is_stuck;
+}
+
+static bool is_elected(const struct planning *planning, const char *group)
+{
+    answer_foreach_field (name, track, planning->census.file, "tracks") {
+        if (answer_is(track, "elects.group", group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns whether the voters of a route are missing only until an election has seated them. */
+static bool awaits_election(const struct planning *planning, const struct route *route)
+{
+    bool awaits = false;
+    answer_foreach (group, coalition_step_groups(coalition_vote_step(route->question.track)), "") {
+        awaits = awaits || is_elected(planning, answer_text(group, ""));
+    }
+    return awaits && route->figures.voters == 0 && !answer_has(route->question.track, "elects");
 }
 
 static const char *why_impossible(const struct planning *planning, const struct route *route)
@@ -117,7 +154,9 @@ static const char *why_impossible(const struct planning *planning, const struct 
     }
     return expert_count < answer_u64(policy, "experts.approvals")
                ? words_say(planning->scope, "plan.never.experts", "group", experts)
-               : words_say(planning->scope, "plan.never.authors");
+               : words_say(planning->scope, answer_has(policy, "conditions")
+                                                ? "plan.never.conditions"
+                                                : "plan.never.authors");
 }
 
 /* Warns if authors can exclude a manager by naming that member in an effect. */
@@ -138,10 +177,33 @@ static void warn_of_concerns(struct answer list, const struct route *route)
 {
     struct answer track = route->question.track;
     answer_foreach (step, track, "steps") {
-        if (answer_is(step, "kind", "discussion") && !answer_is(step, "late", "next") &&
-            answer_count(track, "managers") == 0) {
+        if (answer_is(step, "kind", "discussion") && !goes_on_if_late(track, step) &&
+            !answer_has(step, "concerns") && answer_count(track, "managers") == 0) {
             words_add(list, words_say(list.scope, "plan.warn.concern", "track", route->name, "step",
                                       answer_text(step, "name")));
+        }
+    }
+}
+
+/* Returns whether a review can end without any approval. */
+static bool passes_by_silence(struct answer step)
+{
+    bool passes = answer_is(step, "kind", "review") && answer_has(step, "at_least") &&
+                  answer_u64(step, "approvals") == 0;
+    answer_foreach (condition, step, "conditions") {
+        passes = passes && strstr(answer_text(condition, ""), "approve") == NULL;
+    }
+    return passes;
+}
+
+static void warn_of_silence(struct answer list, const struct route *route)
+{
+    answer_foreach (step, route->question.track, "steps") {
+        uint64_t least_ms = answer_u64(step, "at_least");
+        if (passes_by_silence(step) && least_ms < LAZY_LEAST_MS) {
+            words_add(list, words_say(list.scope, "plan.warn.lazy", "track", route->name, "step",
+                                      answer_text(step, "name"), "length",
+                                      words_length(list.scope, least_ms)));
         }
     }
 }
@@ -155,8 +217,9 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
             is_stuck = warn_of_reviews(planning, list, route);
             warn_of_managers(list, route);
             warn_of_concerns(list, route);
+            warn_of_silence(list, route);
         }
-        if (route->figures.pass == COVER_NONE && !is_stuck) {
+        if (route->figures.pass == COVER_NONE && !is_stuck && !awaits_election(planning, route)) {
             words_add(list, words_say(list.scope, "plan.warn.never", "track", route->label, "why",
                                       why_impossible(planning, route)));
         }

@@ -10,7 +10,9 @@
  *   block      the fewest, without the author, who stop a proposal that all others support. They
  *              object before the others approve.
  *
- * The figures describe the first call of a vote, without delegations. */
+ * If routes give a proposal several ways, `pass` is that of the easiest, and `block` that of the
+ * one that is hardest to block. The figures describe the first call of a vote, without delegations
+ * and attached proposals, and as if all members had different affiliations. */
 #ifndef CONSTITUTION_COALITION_H
 #define CONSTITUTION_COALITION_H
 
@@ -28,9 +30,11 @@ enum coalition_way {
 };
 
 struct coalition_question {
-    struct answer track, policy;
-    const char *group; /* a group that the proposal's own effects name, or NULL */
-    uint64_t budget;   /* as in struct cover */
+    struct answer track;
+    struct answer policy; /* of its first vote */
+    const char *category; /* chooses the policies of later votes; may be NULL */
+    const char *group;    /* a group that the proposal's own effects name, or NULL */
+    uint64_t budget;      /* as in struct cover */
 };
 
 struct coalition {
@@ -46,9 +50,7 @@ struct coalition coalition_count(const struct census *census,
 
 /* --- Reading a track --- */
 
-/* Returns the number of steps that come before the proposal is enacted. */
-size_t coalition_step_count(struct answer track);
-
+/* Returns the first vote, or else the last review before `enact`, or else a missing value. */
 struct answer coalition_vote_step(struct answer track);
 
 /* Returns the groups that vote or review in a step, or that may submit on a track. */
@@ -56,7 +58,7 @@ struct answer coalition_step_groups(struct answer step);
 struct answer coalition_authors(struct answer track);
 
 /* Returns the fewest ballots that the vote counts if it is secret, and otherwise 0. */
-uint64_t coalition_least_ballots(struct answer track, struct answer policy);
+uint64_t coalition_least_ballots(struct answer vote, struct answer policy);
 
 /* Returns whether this is the amending track and its voters cannot vote. All members then take
  * their place. */

@@ -3,7 +3,8 @@
 
 #include "client/answer/pager.h"
 #include "client/constitution/planning.h"
-#include "client/words/words.h"
+#include "client/words/flow.h"
+#include "client/words/track.h"
 
 #define SHORT_LINES 12u /* of each part of the analysis, for voters */
 
@@ -44,6 +45,23 @@ static const char *summary_text(const struct census *census, size_t change_count
     return words_count(scope, "plan.summary", census->count, "what", what);
 }
 
+/* Returns each track with its steps in words. */
+static struct answer flows(const struct census *census)
+{
+    struct answer list = words_list(census->scope);
+    struct answer tracks = answer_at(census->file, "tracks");
+    answer_foreach_field (name, track, tracks, "") {
+        struct answer old = answer_field(answer_at(census->before, "tracks"), name);
+        const char *change = old.json == NULL                   ? "added"
+                             : json_equal(old.json, track.json) ? "none"
+                                                                : "changed";
+        (void)json_array_append_new(
+            list.json, json_pack("{s:s, s:s, s:O, s:O}", "track", name, "change", change, "use",
+                                 words_track(track).json, "steps", words_flow(track, tracks).json));
+    }
+    return list;
+}
+
 static json_t *make(struct planning *planning, struct source *source)
 {
     const struct census *census = &planning->census;
@@ -56,13 +74,13 @@ static json_t *make(struct planning *planning, struct source *source)
         return NULL;
     }
     struct answer changes = planner_differences(census->before, census->file);
-    return json_pack("{s:s, s:s, s:O, s:O, s:O, s:O, s:O, s:O, s:O}", "summary",
+    return json_pack("{s:s, s:s, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O}", "summary",
                      summary_text(census, answer_count(changes, "")), "members",
                      scope_number(planning->scope, census->count), "changes", changes.json,
                      "consequences", consequences.json, "alone", alone_sentences(planning).json,
                      "tracks", routes_rows(planning).json, "powers", powers_rows(planning).json,
                      "detours", powers_detours(planning).json, "warnings",
-                     cautions_sentences(planning).json);
+                     cautions_sentences(planning).json, "flows", flows(census).json);
 }
 
 struct answer planner_make(struct source *source, struct answer before, struct answer after,
@@ -132,10 +150,35 @@ static void add_lines(struct answer lines, struct answer items, const char *(*li
     }
 }
 
+/* Returns the steps of the changed tracks. The changes already describe those of new tracks. */
+static struct answer flow_lines(struct answer plan)
+{
+    struct answer lines = words_list(plan.scope);
+    answer_foreach (flow, plan, "flows") {
+        if (!answer_is(flow, "change", "changed")) {
+            continue;
+        }
+        answer_foreach (step, flow, "steps") {
+            struct answer sentences = words_list(plan.scope);
+            words_add(sentences, answer_text(step, "text"));
+            words_add(sentences, answer_text(step, "terms"));
+            answer_foreach (exit, step, "exits") {
+                words_add(sentences, words_sentence(plan.scope, answer_text(exit, "text")));
+            }
+            words_add(lines,
+                      words_say(plan.scope, "plan.line.flow", "track", answer_text(flow, "track"),
+                                "step", answer_text(step, "name"), "text",
+                                words_list_join(sentences, " ")));
+        }
+    }
+    return lines;
+}
+
 struct answer planner_summary(struct answer plan)
 {
     struct answer lines = words_list(plan.scope);
     words_add_all(lines, answer_at(plan, "changes"));
+    add_lines(lines, flow_lines(plan), plain_line);
     add_lines(lines, answer_at(plan, "consequences"), plain_line);
     words_add(lines, answer_text(plan, "summary"));
     add_lines(lines, answer_at(plan, "alone"), plain_line);

@@ -24,6 +24,8 @@ struct answer planner_differences(struct answer before, struct answer after) MUS
  *     powers     [{powers, track, pass, block, exact, words}]; `track` is null for "by hand"
  *     detours    sentences
  *     warnings   sentences
+ *     flows      [{track, change, use, steps}]: `change` is added, changed or none, `use` has the
+ *                sentences of words_track, and `steps` is the result of words_flow
  *
  * coalition.h defines `pass`, `unopposed` and `block`. They are null if no members can do it. */
 struct answer planner_make(struct source *source, struct answer before, struct answer after,

@@ -4,6 +4,7 @@
  * differences.c  compares two files
  * transition.c   what happens to labels, chairs and proposals
  * routes.c       the figures of each track (coalition.h)
+ * gates.c        what each step demands of supporters
  * powers.c       who can use each power, and the detours
  * alone.c        what members can do alone
  * trustees.c     who could read hidden ballots, and votes that could not be hidden

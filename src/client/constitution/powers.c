@@ -237,7 +237,8 @@ static struct detour find_detour(struct detours *detours, const struct route *ro
 {
     struct answer policy = route->question.policy;
     /* New voters cannot outvote anybody if all must agree. */
-    bool is_unanimous = answer_u64(policy, "pass.0") == answer_u64(policy, "pass.1");
+    bool is_unanimous = answer_has(policy, "pass") &&
+                        answer_u64(policy, "pass.0") == answer_u64(policy, "pass.1");
     struct detour best = amendment;
     offer_change(detours, &best, "members", ROUTES_REMOVE);
     answer_foreach (group, coalition_step_groups(coalition_vote_step(route->question.track)), "") {

@@ -3,7 +3,7 @@
 #include <strings.h>
 
 #include "client/constitution/planning.h"
-#include "client/words/words.h"
+#include "client/words/flow.h"
 
 /* The budget of all searches together, and the least of one (struct cover). With these a plan takes
  * a few seconds at the limits of a file. */
@@ -20,54 +20,73 @@ const char *routes_policy_for(struct answer vote, const char *category)
     return answer_text(vote, "policy");
 }
 
-static uint64_t least_time(struct answer track, struct answer policy)
+/* Returns the least time of the way on which every step succeeds. */
+static uint64_t least_time(struct answer file, struct answer track, const char *category)
 {
+    struct flow flow;
     uint64_t time_ms = 0;
-    answer_foreach (step, track, "steps") {
-        if (step_index <= coalition_step_count(track)) {
-            uint64_t open_ms = answer_u64(step, "open_for");
-            uint64_t early_ms = answer_u64(policy, "early_close.min_open_ms");
-            time_ms += answer_has(policy, "early_close") && early_ms < open_ms ? early_ms : open_ms;
-            time_ms += answer_u64(step, "after") + answer_u64(step, "second");
-            time_ms += step_index < coalition_step_count(track) ? answer_u64(step, "at_least") : 0;
-        }
+    flow_read(track, &flow);
+    for (size_t i = 0, count = 0; i <= flow.enact && count < flow.count; count++) {
+        struct answer step = flow.steps[i];
+        struct answer policy =
+            answer_field(answer_at(file, "policies"), routes_policy_for(step, category));
+        uint64_t open_ms = answer_u64(step, "open_for");
+        uint64_t early_ms = answer_u64(policy, "early_close.min_open_ms") +
+                            answer_u64(policy, "min_open_ms");
+        bool is_early = answer_has(policy, "early_close") || answer_has(policy, "close_when");
+        time_ms += is_early && early_ms < open_ms ? early_ms : open_ms;
+        time_ms += answer_u64(step, "after") + answer_u64(step, "second") +
+                   answer_u64(step, "at_least");
+        i = flow_next(&flow, i, flow_success(step));
     }
     return time_ms;
 }
 
-/* Returns the route of a policy among those from `first` on. Adds it if it is new. */
-static struct route *route_of(struct planning *planning, size_t first, const char *name,
-                              const char *policy_name)
+static bool share_policies(struct answer track, const char *one, const char *other)
 {
+    answer_foreach (step, track, "steps") {
+        if (strcmp(routes_policy_for(step, one), routes_policy_for(step, other)) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Returns the route for a category among those from `first` on. Adds it if it is new. */
+static struct route *route_of(struct planning *planning, size_t first, const char *name,
+                              const char *category)
+{
+    struct answer file = planning->census.file;
+    struct answer track = answer_field(answer_at(file, "tracks"), name);
     for (size_t i = first; i < planning->route_count; i++) {
-        if (strcmp(planning->routes[i].policy_name, policy_name) == 0) {
+        if (share_policies(track, planning->routes[i].question.category, category)) {
             return &planning->routes[i];
         }
     }
-    struct answer file = planning->census.file;
+    const char *policy_name = routes_policy_for(coalition_vote_step(track), category);
     struct route *route = &planning->routes[planning->route_count++];
     *route = (struct route){
         .name = name,
         .policy_name = policy_name,
-        .question = {.track = answer_field(answer_at(file, "tracks"), name),
-                     .policy = answer_field(answer_at(file, "policies"), policy_name)},
+        .question = {.track = track,
+                     .policy = answer_field(answer_at(file, "policies"), policy_name),
+                     .category = category},
         .categories = words_list(planning->scope),
-        .label = name};
-    route->least_ms = least_time(route->question.track, route->question.policy);
+        .label = name,
+        .least_ms = least_time(file, track, category)};
     return route;
 }
 
 static void add_track(struct planning *planning, const char *name, struct answer track)
 {
-    struct answer vote = coalition_vote_step(track);
     size_t first = planning->route_count;
     answer_foreach (item, track, "categories") {
         const char *category = answer_text(item, "");
-        words_add(route_of(planning, first, name, routes_policy_for(vote, category))->categories,
-                  category);
+        words_add(route_of(planning, first, name, category)->categories, category);
     }
-    if (planning->route_count == first) {
-        (void)route_of(planning, first, name, answer_text(vote, "policy"));
+    /* Nobody decides on a track that only adds options. */
+    if (planning->route_count == first && coalition_vote_step(track).json != NULL) {
+        (void)route_of(planning, first, name, "");
     }
     for (size_t i = first; i < planning->route_count && planning->route_count > first + 1; i++) {
         struct route *route = &planning->routes[i];
@@ -140,7 +159,7 @@ unsigned routes_changes(struct answer track, const char *group)
     if (strcmp(group, "members") == 0) {
         return changes_members(track);
     }
-    unsigned changes = 0;
+    unsigned changes = answer_is(track, "elects.group", group) ? ROUTES_ADD : 0;
     answer_foreach (item, track, "may") {
         const char *right = answer_text(item, "");
         bool is_power = strncmp(right, prefix, sizeof prefix - 1) == 0 &&

@@ -146,9 +146,12 @@ static enum fate fate_of(const struct planning *planning, struct answer proposal
     if (census->before.json != NULL && !answer_has(proposal, "constitution")) {
         return FATE_NONE; /* it is from before the first constitution, which settles its fate */
     }
-    const char *policy =
-        routes_policy_for(coalition_vote_step(track), answer_text(proposal, "category"));
-    if (is_same(census, "tracks", name) && is_same(census, "policies", policy)) {
+    bool is_unchanged = is_same(census, "tracks", name);
+    answer_foreach (step, track, "steps") {
+        const char *policy = routes_policy_for(step, answer_text(proposal, "category"));
+        is_unchanged = is_unchanged && (policy[0] == '\0' || is_same(census, "policies", policy));
+    }
+    if (is_unchanged) {
         return FATE_NONE;
     }
     return is_voting                                  ? FATE_GOES_ON

@@ -111,7 +111,7 @@ static const char *obstacle(const struct planning *planning, const struct route 
 {
     struct scope *scope = planning->scope;
     struct answer track = route->question.track;
-    uint64_t least = coalition_least_ballots(track, route->question.policy);
+    uint64_t least = coalition_least_ballots(coalition_vote_step(track), route->question.policy);
     uint64_t recused = answer_has(track, "recuse") ? 1 : 0;
     if (route->figures.voters > LIMIT_HIDDEN_ROLL) {
         return words_say(scope, "plan.hidden.many", "most", scope_number(scope, LIMIT_HIDDEN_ROLL));

@@ -3,8 +3,44 @@
 
 #include "client/words/name.h"
 #include "client/words/share.h"
+#include "governance/tally/condition.h"
 
 #define SEVERAL 3u /* a count that chooses the plural of a measure without a number */
+
+static json_t *sum_map(struct scope *scope, const struct condition_sum *sum)
+{
+    json_t *terms = sum->count > 0 ? json_array() : NULL;
+    for (const struct condition_term *term = sum->terms; term < sum->terms + sum->count; term++) {
+        (void)json_array_append_new(
+            terms,
+            json_pack("{s:s, s:s*}", "measure", condition_measure_name(term->measure), "group",
+                      term->group.size > 0 ? scope_copy(scope, term->group) : NULL));
+    }
+    return terms;
+}
+
+/* Returns the map that an answer would have for the text of a file. Returns anything else as it is.
+ */
+static struct answer as_map(struct answer text)
+{
+    struct scope *scope = text.scope;
+    struct condition parsed;
+    struct condition_fault fault;
+    struct slice written = slice_of_text(answer_text(text, ""));
+    if (!json_is_string(text.json) ||
+        (!condition_parse(written, CONDITION_OF_VOTE, &parsed, &fault) &&
+         !condition_parse(written, CONDITION_OF_REVIEW, &parsed, &fault))) {
+        return text;
+    }
+    return answer_own(
+        scope, json_pack("{s:o, s:o*, s:s, s:[s,s], s:s, s:s, s:s}", "left",
+                         sum_map(scope, &parsed.left), "right", sum_map(scope, &parsed.right),
+                         "comparison", condition_comparison_name(parsed.comparison), "fraction",
+                         scope_number(scope, parsed.fraction.numerator),
+                         scope_number(scope, parsed.fraction.denominator), "number",
+                         scope_number(scope, parsed.number), "by", condition_unit_name(parsed.unit),
+                         "else", tally_outcome_name(parsed.outcome)));
+}
 
 /* Returns the measures of a sum in the form for `count`: "yes and abstentions". */
 static const char *measures(struct answer sum, uint64_t count)
@@ -58,8 +94,18 @@ static const char *bound(struct answer condition, bool with_figure)
     return words_say(scope, id, "share", value);
 }
 
+const char *words_condition_rules(struct answer conditions)
+{
+    struct answer rules = words_list(conditions.scope);
+    answer_foreach (condition, conditions, "") {
+        words_add(rules, words_condition_rule(condition));
+    }
+    return words_list_join(rules, "; ");
+}
+
 const char *words_condition_rule(struct answer condition)
 {
+    condition = as_map(condition);
     if (!answer_has(condition, "left")) {
         return answer_text(condition, "");
     }
@@ -104,6 +150,7 @@ struct answer words_first_unmet(struct answer conditions)
 
 const char *words_condition_sentence(struct answer condition)
 {
+    condition = as_map(condition);
     struct scope *scope = condition.scope;
     const char *text = words_condition_rule(condition);
     const char *id = words_id(scope, "condition.else.", answer_text(condition, "else"));

@@ -1,6 +1,5 @@
 /* Describes a condition of a vote or a review. A `condition` is the map of an answer
- * (docs/reference/PROTOCOL.md, "condition"), or the plain text from a constitution's file, which is
- * returned as it is. */
+ * (docs/reference/PROTOCOL.md, "condition"), or the text from a constitution's file. */
 #ifndef WORDS_CONDITION_H
 #define WORDS_CONDITION_H
 
@@ -8,6 +7,9 @@
 
 /* Returns what the condition demands: "yes must be at least two thirds of yes and no". */
 const char *words_condition_rule(struct answer condition);
+
+/* Returns the same for a list of conditions. */
+const char *words_condition_rules(struct answer conditions);
 
 /* Returns how the condition stands: "needs 3 yes, has 2". Without figures, returns its rule. */
 const char *words_condition(struct answer condition);

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "client/words/condition.h"
+#include "client/words/flow.h"
 #include "client/words/group.h"
 #include "client/words/meeting.h"
 #include "client/words/name.h"
@@ -294,26 +296,45 @@ static const char *enact_step(struct answer step)
                : words_say(step.scope, "track.enact_after", "length", length_at(step, "after"));
 }
 
-static const char *review_step(struct answer step)
+static bool is_lazy(struct answer step)
 {
-    if (is_for_sponsors(step)) {
-        return words_count(step.scope, "track.sponsors", answer_u64(step, "approvals"), "reviewers",
-                           reviewers(step), "length", length_at(step, "within"));
-    }
-    const char *objections = answer_u64(step, "objections") == 0
-                                 ? words_say(step.scope, "track.no_objection")
-                                 : unless_zero(step, "objections", "track.objections");
-    return words_count(step.scope, "track.review", answer_u64(step, "approvals"), "reviewers",
-                       reviewers(step), "length", length_at(step, "within"), "objections",
-                       objections);
+    return answer_u64(step, "approvals") == 0 && !answer_has(step, "conditions");
 }
 
-const char *words_track_step(struct answer step, bool is_bound)
+static const char *review_step(struct answer step)
 {
     struct scope *scope = step.scope;
-    const char *late = is_bound && answer_is(step, "late", "escalate")
-                           ? words_say(scope, "track.late_manager")
-                           : words_lookup(scope, "track.late.", answer_text(step, "late"), "");
+    const char *within = length_at(step, answer_has(step, "within") ? "within" : "at_least");
+    if (answer_has(step, "conditions")) {
+        return words_say(scope, "track.review_conditions", "reviewers", reviewers(step), "length",
+                         within, "conditions",
+                         words_condition_rules(answer_at(step, "conditions")));
+    }
+    if (is_for_sponsors(step)) {
+        return words_count(scope, "track.sponsors", answer_u64(step, "approvals"), "reviewers",
+                           reviewers(step), "length", within);
+    }
+    const char *objections = answer_u64(step, "objections") == 0
+                                 ? words_say(scope, "track.no_objection")
+                                 : unless_zero(step, "objections", "track.objections");
+    return is_lazy(step)
+               ? words_say(scope, "track.lazy", "reviewers", reviewers(step), "length",
+                           length_at(step, "at_least"), "objections", objections)
+               : words_count(scope, "track.review", answer_u64(step, "approvals"), "reviewers",
+                             reviewers(step), "length", within, "objections", objections);
+}
+
+/* Returns a message with the duration at `path`, or "" if that is 0. */
+static const char *unless_no_time(struct answer step, const char *path, const char *id)
+{
+    return answer_u64(step, path) == 0 ? ""
+                                       : words_say(step.scope, id, "length", length_at(step, path));
+}
+
+/* Returns what a step does, without the ways out of it. */
+static const char *step_sentences(struct answer step, bool is_bound)
+{
+    struct scope *scope = step.scope;
     if (answer_is(step, "kind", "vote")) {
         struct answer sentences = words_list(scope);
         words_add(sentences, words_sentences(scope, vote_step(step), is_bound ? voters(step) : "",
@@ -329,21 +350,65 @@ const char *words_track_step(struct answer step, bool is_bound)
         return words_sentence(scope, enact_step(step));
     }
     if (answer_is(step, "kind", "review")) {
-        return words_sentences(scope, review_step(step), late);
+        return words_sentence(scope, review_step(step));
     }
     if (answer_is(step, "kind", "discussion")) {
-        return words_sentences(scope,
-                               words_say(scope, "track.discussion", "least",
-                                         length_at(step, "at_least"), "most",
-                                         length_at(step, "at_most")),
-                               late);
+        return words_sentence(scope, words_say(scope, "track.discussion", "least",
+                                               length_at(step, "at_least"), "most",
+                                               length_at(step, "at_most")));
     }
-    const char *reports =
-        answer_u64(step, "report_every") == 0
-            ? ""
-            : words_say(scope, "track.reports", "length", length_at(step, "report_every"));
+    return words_sentences(scope,
+                           words_say(scope, "track.work", "length", length_at(step, "within")),
+                           unless_no_time(step, "report_every", "track.reports"));
+}
+
+static const char *late_sentence(struct answer step, bool is_bound)
+{
+    struct scope *scope = step.scope;
+    return words_sentence(scope,
+                          is_bound && answer_is(step, "late", "escalate")
+                              ? words_say(scope, "track.late_manager")
+                              : words_lookup(scope, "track.late.", answer_text(step, "late"), ""));
+}
+
+const char *words_step_rule(struct answer step)
+{
+    return scope_join(step.scope, " ", step_sentences(step, true),
+                      answer_is(step, "late", "escalate") ? late_sentence(step, true) : "");
+}
+
+const char *words_step_terms(struct answer step)
+{
+    struct scope *scope = step.scope;
+    struct answer tracks = words_list(scope);
+    answer_foreach (id, step, "takes") {
+        words_add(tracks, words_label(answer_text(id, "")));
+    }
+    bool is_timed = answer_is(step, "kind", "review") && !is_lazy(step);
     return words_sentences(
-        scope, words_say(scope, "track.work", "length", length_at(step, "within")), reports, late);
+        scope,
+        answer_has(step, "meeting")
+            ? words_commas(scope, words_say(scope, "track.meeting"),
+                           unless_no_time(step, "meeting.notice", "track.meeting_notice"))
+            : "",
+        is_timed ? unless_no_time(step, "at_least", "track.review_least") : "",
+        answer_has(step, "self_review") ? words_say(scope, "track.self_review") : "",
+        answer_has(step, "concerns") ? words_say(scope, "track.concerns", "holders",
+                                                 words_holders(answer_at(step, "concerns")))
+                                     : "",
+        unless_no_time(step, "quiet", "track.quiet"),
+        answer_count(tracks, "") > 0
+            ? words_say(scope, "track.takes", "tracks", words_and_all(tracks))
+            : "",
+        answer_has(step, "attempts")
+            ? words_say(scope, "track.attempts", "attempts", words_number(step, "attempts"))
+            : "");
+}
+
+const char *words_track_step(struct answer step, bool is_bound)
+{
+    return scope_join(step.scope, " ", step_sentences(step, is_bound), words_step_terms(step),
+                      late_sentence(step, is_bound), words_routes_of(step));
 }
 
 /* --- A step of a track, for a table --- */
@@ -381,6 +446,9 @@ const char *words_track_step_short(struct answer step)
     if (answer_is(step, "kind", "review")) {
         const char *by = answer_count(groups_of(step, "groups"), "") > 0 ? reviewers(step)
                                                                          : answer_text(step, "by");
+        if (answer_has(step, "conditions")) {
+            return words_note(scope, words_condition_rules(answer_at(step, "conditions")), by);
+        }
         if (is_for_sponsors(step)) {
             return words_count(scope, "track.cell_sponsors", answer_u64(step, "approvals"), "by",
                                by);
@@ -388,8 +456,11 @@ const char *words_track_step_short(struct answer step)
         const char *objections = answer_u64(step, "objections") == 0
                                      ? words_say(scope, "track.cell_no_objection")
                                      : unless_zero(step, "objections", "track.cell_objections");
-        return words_count(scope, "track.cell_review", answer_u64(step, "approvals"), "by", by,
-                           "objections", objections);
+        return is_lazy(step)
+                   ? words_say(scope, "track.cell_lazy", "length", length_at(step, "at_least"),
+                               "by", by, "objections", objections)
+                   : words_count(scope, "track.cell_review", answer_u64(step, "approvals"), "by",
+                                 by, "objections", objections);
     }
     if (answer_is(step, "kind", "discussion")) {
         return words_say(scope, "track.cell_discussion", "length",

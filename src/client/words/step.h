@@ -38,6 +38,11 @@ const char *words_waits_for(struct answer proposal);
 /* Returns sentences that describe the step. `is_bound`: its track belongs to a constitution. */
 const char *words_track_step(struct answer step, bool is_bound);
 
+/* Return two parts of these sentences, for the step of a constitution: what it does, and its
+ * further terms, such as a meeting. Neither says where it leads. */
+const char *words_step_rule(struct answer step);
+const char *words_step_terms(struct answer step);
+
 /* Returns the condition that ends the step, for a table: "2 approvals by expert:technical, no
  * objection". */
 const char *words_track_step_short(struct answer step);

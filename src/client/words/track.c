@@ -1,8 +1,11 @@
 /* See track.h. */
 #include "client/words/track.h"
 
+#include "client/words/condition.h"
 #include "client/words/effect.h"
+#include "client/words/flow.h"
 #include "client/words/group.h"
+#include "client/words/time.h"
 
 bool words_track_is_bound(struct answer track)
 {
@@ -28,6 +31,33 @@ static const char *labels_at(struct answer track, const char *path)
     return words_and_all(labels);
 }
 
+static void add_election(struct answer list, struct answer track)
+{
+    struct scope *scope = track.scope;
+    uint64_t before_ms = answer_u64(track, "elects.before");
+    add_sentence(list, words_say(scope, "track.elects", "group",
+                                 words_label(answer_text(track, "elects.group"))));
+    if (before_ms > 0) {
+        add_sentence(list, words_say(scope, "track.elects_before", "length",
+                                     words_length(scope, before_ms)));
+    }
+}
+
+static bool is_attached(struct answer track)
+{
+    return flow_fixed_effect(track, "option.add").json != NULL ||
+           flow_fixed_effect(track, "proposal.amend").json != NULL ||
+           flow_fixed_effect(track, "proposal.move").json != NULL;
+}
+
+static void add_weight(struct answer list, struct answer track)
+{
+    if (answer_has(track, "min_weight")) {
+        add_sentence(list, words_say(list.scope, "track.min_weight", "weight",
+                                     words_number(track, "min_weight")));
+    }
+}
+
 static void add_submission(struct answer list, struct answer track)
 {
     struct scope *scope = track.scope;
@@ -36,9 +66,12 @@ static void add_submission(struct answer list, struct answer track)
                                                        : words_say(scope, "holders.of.members");
     size_t categories = answer_count(track, "categories");
     add_sentence(list, words_say(scope, "track.from", "holders", from));
-    add_sentence(list, categories == 0 ? words_say(scope, "track.no_categories")
-                                       : words_count(scope, "track.categories", categories,
-                                                     "categories", labels_at(track, "categories")));
+    add_weight(list, track);
+    add_sentence(list, is_attached(track) ? words_say(scope, "track.attached")
+                       : categories == 0
+                           ? words_say(scope, "track.no_categories")
+                           : words_count(scope, "track.categories", categories, "categories",
+                                         labels_at(track, "categories")));
     if (answer_u64(track, "max_open") > 0) {
         add_sentence(list, words_count(scope, "track.max_open", answer_u64(track, "max_open")));
     }
@@ -54,12 +87,20 @@ static void add_fixed_effects(struct answer list, struct answer track, struct an
         add_sentence(list, words_say(scope, "track.effect", "effect",
                                      words_effect_for_agent(effect, texts)));
     }
+    if (answer_has(track, "conditions")) {
+        add_sentence(list, words_say(scope, "track.option_conditions", "conditions",
+                                     words_condition_rules(answer_at(track, "conditions"))));
+    }
 }
 
 struct answer words_track_effects(struct answer track)
 {
     struct answer list = words_list(track.scope);
+    if (answer_has(track, "elects")) {
+        add_election(list, track);
+    }
     add_fixed_effects(list, track, answer_borrow(track.scope, NULL));
+    add_weight(list, track);
     return list;
 }
 
@@ -80,6 +121,10 @@ struct answer words_track_for_agent(struct answer track, struct answer texts)
 {
     struct scope *scope = track.scope;
     struct answer list = words_list(scope);
+    if (answer_has(track, "elects")) {
+        add_election(list, track);
+        return list;
+    }
     add_submission(list, track);
     add_effects(list, track, texts);
     const char *repeal = scope_join(scope, "", words_label(answer_text(track, "repeal")),

@@ -27,6 +27,7 @@ static const struct args_option show_options[] = {
     {.name = "version-number",
      .argument = "N",
      .help = "The version to show (default: the one in force)"},
+    {.name = "explain", .help = "Say its policies in words, and draw its tracks"},
     ARGS_END};
 
 static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END};
@@ -102,10 +103,11 @@ static const struct command constitution_commands[] = {
      .run = show_run_list},
     {.verb = "show",
      .summary = "Print the constitution as a file",
-     .usage = "[--version-number N]",
+     .usage = "[--version-number N] [--explain]",
      .details = "The output can be edited, and then applied or proposed. Standard error says when "
                 "and by which decision the version was adopted.",
      .examples = "conclave constitution show > constitution.yaml\n"
+                 "conclave constitution show --explain\n"
                  "conclave constitution show --version-number 1\n",
      .options = show_options,
      .run = show_run},

@@ -1,9 +1,12 @@
 /* See plan_print.h. */
 #include "constitution/plan_print.h"
 
+#include "client/constitution/drawing.h"
+#include "client/words/words.h"
 #include "frame/listing.h"
 
-#define SHORT_ROWS 20u
+#define SHORT_ROWS      20u
+#define DRAWING_COLUMNS 80u
 
 static void print_heading(const struct output *output, const char *heading)
 {
@@ -48,6 +51,41 @@ static void print_table(const struct output *output, const char *heading, struct
     print_omitted(output, answer_count(rows, ""), most);
 }
 
+void plan_print_steps(const struct output *output, struct answer flow)
+{
+    size_t width = output_prose_width(output);
+    answer_foreach (
+        line, drawing_lines(flow, width > 0 && width < DRAWING_COLUMNS ? width : DRAWING_COLUMNS),
+        "") {
+        output_safe(output, OUTPUT_PLAIN, answer_text(line, ""));
+        output_print(output, OUTPUT_PLAIN, "\n");
+    }
+}
+
+void plan_print_track(const struct output *output, const char *name, struct answer use,
+                      struct answer flow)
+{
+    print_heading(output, scope_format(use.scope, "The track %s", name));
+    output_words(output, 0, words_list_join(use, " "));
+    output_print(output, OUTPUT_PLAIN, "\n");
+    plan_print_steps(output, flow);
+}
+
+/* Draws the tracks that a file adds or changes. Draws all if it changes nothing. */
+static void print_flows(const struct output *output, struct answer plan, bool is_whole)
+{
+    bool draws_all = is_whole || answer_count(plan, "changes") == 0;
+    size_t count = 0;
+    answer_foreach (flow, plan, "flows") {
+        if ((draws_all || !answer_is(flow, "change", "none")) &&
+            (count++ < SHORT_ROWS || is_whole)) {
+            plan_print_track(output, answer_text(flow, "track"), answer_at(flow, "use"),
+                             answer_at(flow, "steps"));
+        }
+    }
+    print_omitted(output, count, is_whole ? SIZE_MAX : SHORT_ROWS);
+}
+
 void plan_print(const struct output *output, struct answer plan, bool is_whole)
 {
     static const struct listing_column tracks[] = {
@@ -66,6 +104,7 @@ void plan_print(const struct output *output, struct answer plan, bool is_whole)
     size_t most = is_whole ? SIZE_MAX : SHORT_ROWS;
     output_styled_words(output, OUTPUT_BOLD, 0, answer_text(plan, "summary"));
     print_texts(output, "Changes", answer_at(plan, "changes"), OUTPUT_PLAIN, SIZE_MAX);
+    print_flows(output, plan, is_whole);
     print_texts(output, "Consequences", answer_at(plan, "consequences"), OUTPUT_PLAIN, most);
     print_texts(output, "What members can do alone", answer_at(plan, "alone"), OUTPUT_PLAIN, most);
     print_table(output, "The fewest members who can pass or block a proposal",

@@ -3,6 +3,11 @@
 
 #include <string.h>
 
+#include "client/answer/fields.h"
+#include "client/words/flow.h"
+#include "client/words/rule.h"
+#include "client/words/track.h"
+#include "constitution/plan_print.h"
 #include "constitution/rules_file.h"
 #include "constitution/rewrite.h"
 #include "frame/listing.h"
@@ -54,6 +59,22 @@ static const char *adopted_by(struct answer version, void *context)
                                       : "{by}, by hand");
 }
 
+/* Prints the policies and the tracks of a file in words. */
+static void explain(const struct output *output, struct answer file)
+{
+    output_styled_words(output, OUTPUT_BOLD, 0, answer_text(file, "title"));
+    answer_foreach_field (name, policy, file, "policies") {
+        output_print(output, OUTPUT_PLAIN, "\n");
+        output_styled_words(output, OUTPUT_BOLD, 0,
+                            scope_format(file.scope, "The policy %s", name));
+        output_words(output, 0, words_list_join(words_policy(policy, WORDS_IDS), " "));
+    }
+    answer_foreach_field (name, track, file, "tracks") {
+        plan_print_track(output, name, words_track(track),
+                         words_flow(track, answer_at(file, "tracks")));
+    }
+}
+
 int show_run(struct cli *cli)
 {
     uint64_t number;
@@ -74,6 +95,10 @@ int show_run(struct cli *cli)
     }
     if (cli_printed(cli, "constitution", version)) {
         return cli->status;
+    }
+    if (args_given(&cli->args, "explain")) {
+        explain(&cli->output, answer_at(version, "file"));
+        return 0;
     }
     const char *text = show_text(version);
     if (text == NULL) {

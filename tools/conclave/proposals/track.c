@@ -2,9 +2,11 @@
 #include <stdio.h>
 
 #include "client/answer/fields.h"
+#include "client/words/flow.h"
 #include "client/words/step.h"
 #include "client/words/time.h"
 #include "client/words/track.h"
+#include "constitution/plan_print.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "files/map_file.h"
@@ -150,6 +152,22 @@ static void print_steps(const struct output *output, struct answer track)
     output_table_finish(&table, output, "no steps: a proposal waits until a chair opens a poll");
 }
 
+/* Draws the track of a constitution. Only the file says where the tracks that it takes lead. */
+static int draw_steps(struct cli *cli, struct answer track)
+{
+    struct answer tracks = answer_borrow(track.scope, NULL);
+    answer_foreach (step, track, "steps") {
+        if (answer_has(step, "takes") && tracks.json == NULL) {
+            tracks = answer_at(cli_ask(cli, "constitution.get"), "file.tracks");
+            if (tracks.json == NULL) {
+                return cli->status;
+            }
+        }
+    }
+    plan_print_steps(&cli->output, words_flow(track, tracks));
+    return 0;
+}
+
 static int run_show(struct cli *cli)
 {
     struct answer version = version_ask(cli, "track.get");
@@ -175,6 +193,7 @@ static int run_show(struct cli *cli)
             output_words(output, 0, answer_text(sentence, ""));
         }
         output_print(output, OUTPUT_PLAIN, "\n");
+        return draw_steps(cli, track);
     }
     print_steps(output, track);
     return 0;

@@ -24,10 +24,22 @@ struct world {
     bool from_applicants, recuses, has_firm_discussion;
     struct review {
         unsigned by, approvals, objections;
-        bool sponsors, ends_late;
+        bool sponsors, ends_late, self_review;
     } reviews[REVIEWS];
+    /* Lazy consensus of all members comes first. Only objections lead to the other steps. */
+    bool is_lazy;
+    unsigned lazy_objections;
+    unsigned condition; /* of the policy: an index of `conditions` */
     struct tally_rule rule;
 };
+
+static const char *const conditions[] = {NULL,
+                                         "yes >= 2",
+                                         "yes + abstain >= 1/2 of roll by weight else no_quorum",
+                                         "yes > 2/3 of yes + no",
+                                         "no in first < 1",
+                                         "present >= 1/2 of roll else no_quorum",
+                                         "yes in first > 1/2 of roll in first"};
 
 /* One proposal. Its author and the recused member are sets of at most one. */
 struct play {
@@ -107,15 +119,22 @@ static struct world random_world(void)
         review->objections = below(3);
         review->sponsors = below(3) == 0;
         review->ends_late = below(3) == 0;
+        review->self_review = below(4) == 0;
     }
     world.rule = small_rule();
+    world.is_lazy = below(4) == 0;
+    world.lazy_objections = below(2);
+    world.condition = world.rule.method == TALLY_YESNO && below(2) == 0
+                          ? below(sizeof conditions / sizeof conditions[0])
+                          : 0;
     return world;
 }
 
 /* --- A world as a file --- */
 
-static json_t *policy_of(const struct tally_rule *rule)
+static json_t *policy_of(const struct world *world)
 {
+    const struct tally_rule *rule = &world->rule;
     static const char *const bases[] = {NULL, "decisive", "cast", "eligible"};
     json_t *policy = json_pack("{s:s, s:i, s:i, s:s, s:[i,i,s]}", "method",
                                rule->method == TALLY_SCORE ? "score" : "yesno", "min",
@@ -139,6 +158,9 @@ static json_t *policy_of(const struct tally_rule *rule)
                                       rule->expert_approvals, "objections",
                                       rule->expert_objections));
     }
+    if (world->condition > 0) {
+        json_object_set_new(policy, "conditions", json_pack("[s]", conditions[world->condition]));
+    }
     return policy;
 }
 
@@ -148,21 +170,32 @@ static json_t *track_of(const struct world *world)
     for (unsigned i = 0; i < REVIEWS; i++) {
         const struct review *review = &world->reviews[i];
         if (review->approvals > 0) {
-            json_array_append_new(steps,
-                                  json_pack("{s:s, s:[s], s:i, s:o, s:s}", "kind", "review", "by",
-                                            i == 0 ? "first" : "second", "approvals",
-                                            review->approvals, "objections",
-                                            review->sponsors ? json_string("ignore")
-                                                             : json_integer(review->objections),
-                                            "late", review->ends_late ? "next" : "escalate"));
+            json_array_append_new(
+                steps,
+                json_pack("{s:o, s:b, s:s, s:[s], s:i, s:o, s:s}", "name", json_sprintf("r%u", i),
+                          "self_review", review->self_review, "kind", "review", "by",
+                          i == 0 ? "first" : "second", "approvals", review->approvals, "objections",
+                          review->sponsors ? json_string("ignore")
+                                           : json_integer(review->objections),
+                          "late", review->ends_late ? "next" : "escalate"));
         }
     }
-    json_array_append_new(steps, json_pack("{s:s, s:i, s:s}", "kind", "discussion", "at_least", 1,
-                                           "late", world->has_firm_discussion ? "remind" : "next"));
-    json_array_append_new(steps, json_pack("{s:s, s:[s]}", "kind", "vote", "by", "voters"));
-    /* A step after the enactment changes no figure. */
+    json_array_append_new(steps, json_pack("{s:s, s:s, s:i, s:s}", "name", "talk", "kind",
+                                           "discussion", "at_least", 1, "late",
+                                           world->has_firm_discussion ? "remind" : "next"));
     json_array_append_new(
-        steps, json_pack("{s:s, s:s, s:i}", "kind", "review", "by", "first", "approvals", 9));
+        steps, json_pack("{s:s, s:s, s:[s]}", "name", "vote", "kind", "vote", "by", "voters"));
+    if (world->is_lazy) {
+        json_t *next = json_object_get(json_array_get(steps, 0), "name");
+        json_array_insert_new(steps, 0,
+                              json_pack("{s:s, s:s, s:i, s:i, s:i, s:{s:s, s:O}}", "name", "lazy",
+                                        "kind", "review", "approvals", 0, "objections",
+                                        world->lazy_objections, "at_least", 1, "routes", "done",
+                                        "enact", "objected", next));
+    }
+    /* A step after the enactment changes no figure. */
+    json_array_append_new(steps, json_pack("{s:s, s:s, s:s, s:i}", "name", "after", "kind",
+                                           "review", "by", "first", "approvals", 9));
     return json_pack("{s:[s], s:[s], s:b, s:o}", "from",
                      world->from_applicants ? "applicants" : "authors", "managers", "managers",
                      "recuse", world->recuses, "steps", steps);
@@ -203,6 +236,30 @@ static void assemble(struct scope *scope, const struct world *world, struct cens
 
 /* --- Brute force --- */
 
+static uint64_t weight_of(const struct world *world, unsigned set)
+{
+    uint64_t weight = 0;
+    for (unsigned i = 0; i < world->count; i++) {
+        weight += set >> i & 1 ? world->weights[i] : 0;
+    }
+    return weight;
+}
+
+/* The sets are within `roll`. */
+static bool meets_condition(const struct world *world, unsigned roll, unsigned yes, unsigned no,
+                            unsigned abstaining)
+{
+    const unsigned first = world->reviews[0].by;
+    const bool is_met[] = {true,
+                           size_of(yes) >= 2,
+                           2 * weight_of(world, yes | abstaining) >= weight_of(world, roll),
+                           3 * size_of(yes) > 2 * size_of(yes | no),
+                           (no & first) == 0,
+                           2 * size_of(yes | no | abstaining) >= size_of(roll),
+                           2 * size_of(yes & first) > size_of(roll & first)};
+    return is_met[world->condition];
+}
+
 /* Members in no set stay away. Opponents who vote also veto, and object as experts. */
 static bool vote_passes(const struct play *play, unsigned yes, unsigned no, unsigned abstaining)
 {
@@ -237,7 +294,9 @@ static bool vote_passes(const struct play *play, unsigned yes, unsigned no, unsi
         tally_add(&tally, rule, &voter, &answer);
     }
     tally_decide(&tally, rule, &roll, &verdict);
-    return verdict.outcome == TALLY_PASSED;
+    unsigned voters = world->voters & play->present;
+    return verdict.outcome == TALLY_PASSED &&
+           meets_condition(world, voters, yes & voters, no & voters, abstaining & voters);
 }
 
 static bool vote_survives(const struct play *play, unsigned yes, unsigned opponents)
@@ -258,13 +317,20 @@ static bool is_enacted(const struct play *play, unsigned friends, unsigned oppon
 {
     const struct world *world = play->world;
     bool has_manager = (world->managers & play->present) != 0;
-    if ((world->managers & opponents) != 0 ||
-        (world->has_firm_discussion && !has_manager && opponents != 0)) {
+    if ((world->managers & opponents) != 0 || (world->is_lazy && play->present == play->author)) {
+        return false;
+    }
+    if (world->is_lazy && size_of(opponents) <= world->lazy_objections) {
+        return true;
+    }
+    if ((world->has_firm_discussion && !has_manager && opponents != 0) ||
+        (world->recuses && size_of(world->voters & play->present) < 2)) {
         return false;
     }
     for (const struct review *review = world->reviews; review < world->reviews + REVIEWS;
          review++) {
-        bool is_approved = size_of(review->by & friends & ~play->author) >= review->approvals;
+        unsigned barred = review->self_review ? 0 : play->author;
+        bool is_approved = size_of(review->by & friends & ~barred) >= review->approvals;
         bool is_returned = !review->sponsors &&
                            size_of(review->by & opponents) > review->objections;
         if (review->approvals > 0 && !(is_approved && friends_are_first) &&
@@ -303,9 +369,6 @@ static struct coalition brute_force(const struct world *world, unsigned *alone)
     unsigned all = (1u << world->count) - 1;
     for (unsigned recused = 0; recused < (world->recuses ? world->count : 1); recused++) {
         struct play play = {.world = world, .present = world->recuses ? all ^ 1u << recused : all};
-        if (world->recuses && size_of(world->voters & play.present) < 2) {
-            continue;
-        }
         for (unsigned i = 0; i < (world->from_applicants ? 1 : world->count); i++) {
             play.author = world->from_applicants ? 0 : 1u << i;
             if (world->from_applicants || (world->authors & play.present & play.author) != 0) {
@@ -337,10 +400,9 @@ static void the_figures_of_a_track_are_those_of_brute_force(void **state)
         random_seed(seed);
         struct world world = random_world();
         assemble(&scope, &world, &census);
-        const struct coalition_question question = {
-            .track = as_answer(&scope, track_of(&world)),
-            .policy = as_answer(&scope, policy_of(&world.rule)),
-            .budget = 100000};
+        const struct coalition_question question = {.track = as_answer(&scope, track_of(&world)),
+                                                    .policy = as_answer(&scope, policy_of(&world)),
+                                                    .budget = 100000};
         uint64_t *alone = census_nobody(&census, &scope);
         unsigned expected_alone = 0;
         struct coalition found = coalition_count(&census, &question, alone);

@@ -1,0 +1,574 @@
+/* See gates.h. */
+#include "client/constitution/gates.h"
+
+#include <string.h>
+
+#include "client/constitution/planning.h"
+
+#define NOBODY_CAN (LIMIT_MEMBERS + 1) /* heads */
+
+static uint32_t least(uint64_t a, uint64_t b)
+{
+    return (uint32_t)(a < b ? a : b);
+}
+
+static uint64_t greatest(uint64_t a, uint64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* Returns a - b, or 0 if that is negative. */
+static uint32_t surplus(uint32_t a, uint64_t b)
+{
+    return a - least(a, b);
+}
+
+/* --- The sets --- */
+
+/* Returns the number of a set. If no number is free, all members stand in for the set. */
+static uint32_t number_of(struct gates *gates, const uint64_t *set)
+{
+    const struct census *census = gates->census;
+    size_t size = (census->count + CENSUS_WORD_BITS - 1) / CENSUS_WORD_BITS * sizeof *set;
+    for (uint32_t i = 0; set != NULL && i < gates->set_count; i++) {
+        if (gates->sets[i] != NULL && memcmp(gates->sets[i], set, size) == 0) {
+            return i;
+        }
+    }
+    if (gates->set_count == COVER_SETS) {
+        gates->is_exact = false;
+        return SET_ALL;
+    }
+    gates->sets[gates->set_count] = set;
+    return gates->set_count++;
+}
+
+/* Returns the number of the set of those in `whole` who hold a group. */
+static uint32_t part_of(struct gates *gates, uint32_t whole, const char *group)
+{
+    struct scope *scope = gates->track.scope;
+    uint64_t *part = census_group(gates->census, scope, group, CENSUS_VOTING);
+    uint64_t *outsiders = census_group(gates->census, scope, "members", CENSUS_ACTING);
+    census_remove(gates->census, outsiders, gates->sets[whole]);
+    census_remove(gates->census, part, outsiders);
+    return number_of(gates, part);
+}
+
+/* Returns the managers of a track, without those whom its fixed effects name, by id or by group,
+ * and without the holders of `group`. */
+static uint64_t *find_managers(const struct census *census, struct answer track, const char *group)
+{
+    uint64_t *managers = census_groups(census, answer_at(track, "managers"), CENSUS_ACTING);
+    uint64_t *named = census_nobody(census, track.scope);
+    json_t *ids = scope_json(track.scope, json_object());
+    census_remove(census, managers, group == NULL ? NULL : census_holders(census, group));
+    answer_foreach (effect, track, "effects") {
+        struct answer body =
+            answer_borrow(track.scope, json_object_iter_value(json_object_iter(effect.json)));
+        census_remove(census, managers, census_holders(census, answer_text(body, "group")));
+        (void)json_object_set_new(ids, answer_text(body, "id"), json_true());
+        answer_foreach (member, body, "members") {
+            (void)json_object_set_new(ids, answer_text(member, ""), json_true());
+        }
+    }
+    for (uint32_t rank = 0; rank < census->count && json_object_size(ids) > 0; rank++) {
+        if (census_has(managers, rank) && json_object_get(ids, census->members[rank].id) != NULL) {
+            census_put(named, rank);
+        }
+    }
+    census_remove(census, managers, named);
+    return managers;
+}
+
+/* Returns the reviewers of a step. On the amending track, invitees who have not joined do not
+ * count. If none of its voters has joined, all members review instead. */
+static uint64_t *find_reviewers(const struct census *census, struct answer track,
+                                struct answer step)
+{
+    uint64_t *reviewers = census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
+    if (!answer_contains(track, "may", "rules")) {
+        return reviewers;
+    }
+    uint64_t *voters =
+        census_groups(census, coalition_step_groups(coalition_vote_step(track)), CENSUS_VOTING);
+    census_remove_invitees(census, voters);
+    if (census_count(census, voters) == 0) {
+        reviewers = census_group(census, track.scope, "members", CENSUS_ACTING);
+    }
+    census_remove_invitees(census, reviewers);
+    return reviewers;
+}
+
+/* Returns the voters of a step. On the amending track, all members replace those who cannot vote.
+ */
+static uint64_t *find_voters(const struct census *census, struct answer track, struct answer step)
+{
+    uint64_t *voters = census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
+    return answer_contains(track, "may", "rules") && census_count(census, voters) == 0
+               ? census_group(census, track.scope, "members", CENSUS_ACTING)
+               : voters;
+}
+
+static uint64_t *find_authors(const struct census *census, struct answer track)
+{
+    uint64_t *authors = census_groups(census, coalition_authors(track), CENSUS_ACTING);
+    uint64_t *light = census_nobody(census, track.scope);
+    uint64_t weight = answer_u64(track, "min_weight");
+    for (uint32_t rank = census->count; rank > 0 && census->members[rank - 1].weight < weight;
+         rank--) {
+        census_put(light, rank - 1);
+    }
+    census_remove(census, authors, light);
+    return authors;
+}
+
+/* Returns the seats of the groups together, or 0 if one of them has none. */
+static uint64_t seats_of(const struct census *census, struct answer groups)
+{
+    uint64_t total = 0;
+    answer_foreach (group, groups, "") {
+        struct answer map = answer_field(answer_at(census->file, "groups"), answer_text(group, ""));
+        if (!answer_has(map, "seats")) {
+            return 0;
+        }
+        total += answer_u64(map, "seats");
+    }
+    return total;
+}
+
+/* Finds whose answers a condition counts: those of the group that it names, if any. */
+static void place_condition(struct gates *gates, struct answer step, const struct gates_step *own,
+                            struct gates_condition *condition)
+{
+    struct answer groups = coalition_step_groups(step);
+    const struct condition_term *term;
+    condition->set = condition_counts(&condition->parsed, MEASURE_VETO) &&
+                             !condition_counts(&condition->parsed, MEASURE_YES)
+                         ? own->veto_set
+                         : own->set;
+    for (uint32_t i = 0; (term = condition_term_at(&condition->parsed, i)) != NULL; i++) {
+        if (term->group.size > 0) {
+            groups = words_list(step.scope);
+            words_add(groups, scope_copy(step.scope, term->group));
+            uint32_t set = part_of(gates, own->set, answer_text(groups, "0"));
+            gates->is_exact &= condition->set == own->set || condition->set == set;
+            condition->set = set;
+        }
+    }
+    condition->seats = seats_of(gates->census, groups);
+}
+
+static void read_conditions(struct gates *gates, struct answer step, struct gates_step *own)
+{
+    bool votes = answer_is(step, "kind", "vote");
+    answer_foreach (text, votes ? own->policy : step, "conditions") {
+        struct gates_condition *condition = &own->conditions[own->condition_count];
+        struct condition_fault fault;
+        if (own->condition_count < CONDITIONS_MOST &&
+            condition_parse(slice_of_text(answer_text(text, "")),
+                            votes ? CONDITION_OF_VOTE : CONDITION_OF_REVIEW, &condition->parsed,
+                            &fault)) {
+            place_condition(gates, step, own, condition);
+            own->condition_count++;
+        }
+    }
+}
+
+static void read_step(struct gates *gates, const struct coalition_question *question, size_t index)
+{
+    const struct census *census = gates->census;
+    struct answer step = gates->flow.steps[index];
+    struct gates_step *own = &gates->steps[index];
+    own->set = SET_ALL;
+    if (answer_is(step, "kind", "review")) {
+        own->set = number_of(gates, find_reviewers(census, gates->track, step));
+    } else if (answer_has(step, "concerns")) {
+        own->set =
+            number_of(gates, census_groups(census, answer_at(step, "concerns"), CENSUS_ACTING));
+    } else if (answer_is(step, "kind", "vote")) {
+        struct answer policy = step.json == coalition_vote_step(gates->track).json
+                                   ? question->policy
+                                   : answer_field(answer_at(census->file, "policies"),
+                                                  routes_policy_for(step, question->category != NULL
+                                                                              ? question->category
+                                                                              : ""));
+        own->policy = answer_borrow(step.scope, policy.json);
+        own->set = number_of(gates, find_voters(census, gates->track, step));
+        own->veto_set = part_of(gates, own->set, answer_text(own->policy, "veto.class"));
+        const char *experts = answer_format(own->policy, "[expert:{experts.domain}]");
+        own->expert_set =
+            number_of(gates, census_group(census, step.scope, experts, CENSUS_VOTING));
+    }
+    read_conditions(gates, step, own);
+}
+
+void gates_init(struct gates *gates, const struct census *census,
+                const struct coalition_question *question)
+{
+    struct answer track = question->track;
+    *gates =
+        (struct gates){.census = census, .track = track, .set_count = SETS_FIXED, .is_exact = true};
+    flow_read(track, &gates->flow);
+    gates->sets[SET_VOTERS] = find_voters(census, track, coalition_vote_step(track));
+    gates->sets[SET_MANAGERS] = find_managers(census, track, question->group);
+    gates->sets[SET_ALL] = census_group(census, track.scope, "members", CENSUS_ACTING);
+    gates->sets[SET_AUTHORS] = coalition_falls_back(census, track) ? gates->sets[SET_ALL]
+                                                                   : find_authors(census, track);
+    for (size_t i = 0; i < gates->flow.enact; i++) {
+        read_step(gates, question, i);
+    }
+    /* The census has the heaviest members first. */
+    for (uint32_t set = 0; set < gates->set_count; set++) {
+        uint32_t first = 0;
+        uint32_t end = census->count;
+        while (first < end && !census_has(gates->sets[set], first)) {
+            first++;
+        }
+        while (first < end && !census_has(gates->sets[set], end - 1)) {
+            end--;
+        }
+        gates->heaviest[set] = first < end ? census->members[first].weight : 1;
+        gates->lightest[set] = first < end ? census->members[end - 1].weight : 1;
+    }
+}
+
+/* --- Gates --- */
+
+/* The step whose gates are being listed. */
+struct listing {
+    struct gates *gates;
+    struct answer step;
+    const struct gates_step *own;
+    bool bars_author; /* the author is no reviewer */
+    struct gate_list *list;
+};
+
+static uint32_t barred_in(const struct listing *listing, uint32_t set)
+{
+    return listing->bars_author ? listing->gates->author_sets >> set & 1u : 0;
+}
+
+/* Returns how many members of a set take part in the step. */
+static uint32_t heads_of(const struct listing *listing, uint32_t set)
+{
+    return listing->gates->total.heads[set] - barred_in(listing, set);
+}
+
+static void need_heads(const struct listing *listing, enum coalition_way way, uint32_t set,
+                       uint64_t heads)
+{
+    struct gate_list *list = listing->list;
+    ASSERT(list->count < GATES_MOST);
+    if (heads > 0) {
+        list->all[list->count++] = (struct gate){
+            .way = way, .set = set, .heads = least(heads, NOBODY_CAN) + barred_in(listing, set)};
+    }
+}
+
+static bool has_own_weights(const struct listing *listing, uint32_t set)
+{
+    return set == SET_VOTERS && !listing->bars_author;
+}
+
+/* Only one set has weights in the search. In the others, each opponent is taken to be the heaviest
+ * member, and each supporter the lightest. */
+static uint64_t weight_of(const struct listing *listing, uint32_t set)
+{
+    return has_own_weights(listing, set) ? listing->gates->total.weight
+                                         : heads_of(listing, set) * listing->gates->heaviest[set];
+}
+
+static void need_weight(const struct listing *listing, enum coalition_way way, uint32_t set,
+                        uint64_t weight)
+{
+    struct gates *gates = listing->gates;
+    struct gate_list *list = listing->list;
+    if (weight > 0 && has_own_weights(listing, set)) {
+        ASSERT(list->count < GATES_MOST);
+        list->all[list->count++] = (struct gate){.way = way, .set = set, .weight = weight};
+    } else if (weight > 0) {
+        uint64_t heads = (weight + gates->lightest[set] - 1) / gates->lightest[set];
+        gates->is_exact &= gates->lightest[set] == gates->heaviest[set];
+        need_heads(listing, way, set,
+                   weight > weight_of(listing, set) ? NOBODY_CAN
+                                                    : least(heads, heads_of(listing, set)));
+    }
+}
+
+/* --- Conditions --- */
+
+/* A vote or review in which `support` of `total` are in favour, and all others do the same. */
+struct outcome {
+    uint64_t support, total;
+    uint64_t roll; /* of the whole step, for a measure without a group */
+    uint64_t seats;
+    enum condition_measure others; /* no, abstain, veto, object or missing */
+    uint64_t score_min, score_max;
+};
+
+static uint64_t measure(const void *context, const struct condition_term *term,
+                        enum condition_unit unit)
+{
+    const struct outcome *outcome = context;
+    const uint64_t others = outcome->total - outcome->support;
+    const uint64_t against =
+        outcome->others == MEASURE_NO || outcome->others == MEASURE_VETO ? others : 0;
+    const uint64_t roll = term->group.size > 0 ? outcome->total : outcome->roll;
+    (void)unit;
+    switch (term->measure) {
+    case MEASURE_YES:
+    case MEASURE_APPROVE:
+        return outcome->support;
+    case MEASURE_NO:
+        return against;
+    case MEASURE_SCORE:
+        return outcome->support * outcome->score_max + against * outcome->score_min;
+    case MEASURE_MAX_SCORE:
+        return (outcome->support + against) * outcome->score_max;
+    case MEASURE_PRESENT:
+        return outcome->others == MEASURE_MISSING ? outcome->support : outcome->total;
+    case MEASURE_ROLL:
+        return roll;
+    case MEASURE_SEATS:
+        return greatest(roll, outcome->seats);
+    default:
+        return term->measure == outcome->others ? others : 0;
+    }
+}
+
+/* Returns the least support that meets a condition. It is above the total if none does. */
+static uint64_t support_to_meet(const struct condition *condition, struct outcome outcome)
+{
+    uint64_t low = 0;
+    for (uint64_t high = outcome.total + 1; low < high;) {
+        struct condition_figures figures;
+        outcome.support = low + (high - low) / 2;
+        condition_test(condition, measure, &outcome, &figures);
+        high = figures.met ? outcome.support : high;
+        low = figures.met ? low : outcome.support + 1;
+    }
+    return low;
+}
+
+/* Demands the support that meets a condition, whichever of the `count` things the others do. */
+static void need_condition(const struct listing *listing, const struct gates_condition *condition,
+                           const enum condition_measure *others, size_t count)
+{
+    const struct condition *parsed = &condition->parsed;
+    const bool weighs = parsed->unit == CONDITION_WEIGHT;
+    const uint32_t whole = listing->own->set;
+    struct outcome outcome = {.total = weighs ? weight_of(listing, condition->set)
+                                              : heads_of(listing, condition->set),
+                              .roll = weighs ? weight_of(listing, whole) : heads_of(listing, whole),
+                              .seats = condition->seats,
+                              .score_min = answer_u64(listing->own->policy, "min"),
+                              .score_max = answer_u64(listing->own->policy, "max")};
+    uint64_t needed = 0;
+    for (size_t i = 0; i < count; i++) {
+        outcome.others = others[i];
+        needed = greatest(needed, support_to_meet(parsed, outcome));
+    }
+    enum coalition_way way = answer_is(listing->step, "kind", "review") ? COALITION_REVIEW
+                             : condition_counts(parsed, MEASURE_VETO)   ? COALITION_VETO
+                             : parsed->outcome == TALLY_NO_QUORUM       ? COALITION_QUORUM
+                                                                        : COALITION_VOTE;
+    (weighs ? need_weight : need_heads)(listing, way, condition->set, needed);
+}
+
+/* --- Votes --- */
+
+/* Returns the least whole number that is at least a share [n, d] of `total`, or 0 for no share. */
+static uint64_t share_of(struct answer share, uint64_t total)
+{
+    uint64_t denominator = answer_u64(share, "1");
+    return denominator == 0
+               ? 0
+               : (uint64_t)(((unsigned __int128)total * answer_u64(share, "0") + denominator - 1) /
+                            denominator);
+}
+
+/* Returns the least weight in favour that passes, of the weight `total`. The others vote against,
+ * or not at all. The result is above `total` if nothing passes. */
+static uint64_t support_needed(struct answer policy, uint64_t total, bool is_opposed)
+{
+    bool is_score = answer_is(policy, "method", "score");
+    bool is_eligible = answer_is(policy, "base", "eligible");
+    bool must_exceed = answer_is(policy, "pass.2", ">");
+    uint64_t top = is_score ? answer_u64(policy, "max") : 1;
+    uint64_t bottom = is_score ? answer_u64(policy, "min") : 0;
+    uint64_t numerator = answer_u64(policy, "pass.0");
+    uint64_t denominator = answer_u64(policy, "pass.1");
+    uint64_t low = 1;
+    for (uint64_t high = total + 1; low < high && denominator > 0;) {
+        uint64_t yes = low + (high - low) / 2;
+        uint64_t no = is_opposed ? total - yes : 0;
+        unsigned __int128 have = (unsigned __int128)(yes * top + no * bottom) * denominator;
+        unsigned __int128 need = (unsigned __int128)(is_eligible ? total : yes + no) * top *
+                                 numerator;
+        bool is_tie = !is_score && yes == no && 2 * numerator >= denominator;
+        if (!is_tie && have >= need + must_exceed) {
+            high = yes;
+        } else {
+            low = yes + 1;
+        }
+    }
+    return low;
+}
+
+/* Returns the heads or the weight that the quorum needs, or 0 if it does not count `what`. */
+static uint64_t quorum_needed(struct answer policy, const char *what, uint64_t total)
+{
+    return answer_is(policy, "quorum.2", what) ? share_of(answer_at(policy, "quorum"), total) : 0;
+}
+
+static void need_objectors(const struct listing *listing)
+{
+    const struct gates_step *own = listing->own;
+    uint32_t vetoers = heads_of(listing, own->veto_set);
+    uint64_t vetoes = share_of(answer_at(own->policy, "veto.revise"), vetoers);
+    need_heads(listing, COALITION_VETO, own->veto_set,
+               vetoes == 0 ? 0 : surplus(vetoers + 1, vetoes));
+    need_heads(
+        listing, COALITION_EXPERTS, own->expert_set,
+        surplus(heads_of(listing, own->expert_set), answer_u64(own->policy, "experts.objections")));
+}
+
+static void list_vote(const struct listing *listing, bool is_opposed)
+{
+    static const enum condition_measure others[] = {MEASURE_MISSING, MEASURE_NO, MEASURE_ABSTAIN,
+                                                    MEASURE_VETO};
+    const struct gates_step *own = listing->own;
+    struct answer policy = own->policy;
+    uint32_t voters = heads_of(listing, own->set);
+    uint64_t weight = weight_of(listing, own->set);
+    /* With too few voters for a secret vote, the figures are those of an open one, and the plan has
+     * a warning. */
+    uint64_t ballots = coalition_least_ballots(listing->step, policy);
+    /* An option must also beat the one that all others support. */
+    bool has_rival = is_opposed && !answer_is(policy, "method", "yesno") &&
+                     !answer_is(policy, "method", "score");
+    need_heads(
+        listing, COALITION_QUORUM, own->set,
+        answer_has(listing->gates->track, "recuse") && voters < 2
+            ? NOBODY_CAN
+            : greatest(quorum_needed(policy, "heads", voters), ballots <= voters ? ballots : 0));
+    need_weight(listing, COALITION_QUORUM, own->set, quorum_needed(policy, "weight", weight));
+    need_weight(
+        listing, COALITION_VOTE, own->set,
+        greatest(support_needed(policy, weight, is_opposed), has_rival ? weight / 2 + 1 : 0));
+    need_heads(listing, COALITION_EXPERTS, own->expert_set,
+               answer_u64(policy, "experts.approvals"));
+    if (is_opposed) {
+        need_objectors(listing);
+    }
+    for (uint32_t i = 0; i < own->condition_count; i++) {
+        need_condition(listing, &own->conditions[i], others,
+                       is_opposed ? sizeof others / sizeof others[0] : 1);
+    }
+}
+
+/* --- Reviews and discussions --- */
+
+static bool is_for_sponsors(struct answer step)
+{
+    return answer_is(step, "objections", "ignore");
+}
+
+/* Demands the approvals that end the review if the others are silent. */
+static void need_approvals(const struct listing *listing)
+{
+    static const enum condition_measure silent = MEASURE_MISSING;
+    const struct gates_step *own = listing->own;
+    uint32_t reviewers = heads_of(listing, own->set);
+    uint64_t approvals = own->condition_count > 0 ? !answer_has(listing->step, "at_least")
+                                                  : answer_u64(listing->step, "approvals");
+    if (answer_contains(listing->gates->track, "may", "rules") && own->condition_count == 0 &&
+        is_for_sponsors(listing->step)) {
+        approvals = least(approvals, reviewers);
+    } else if (reviewers == 0) {
+        approvals = NOBODY_CAN;
+    }
+    need_heads(listing, COALITION_REVIEW, own->set, approvals);
+    for (uint32_t i = 0; i < own->condition_count; i++) {
+        need_condition(listing, &own->conditions[i], &silent, 1);
+    }
+}
+
+/* Demands so many reviewers that the objections of the others do not end the review. */
+static void need_to_outlast(const struct listing *listing)
+{
+    static const enum condition_measure objecting = MEASURE_OBJECT;
+    const struct gates_step *own = listing->own;
+    if (is_for_sponsors(listing->step)) {
+        return;
+    }
+    if (own->condition_count == 0) {
+        need_heads(listing, COALITION_REVIEW, own->set,
+                   surplus(heads_of(listing, own->set), answer_u64(listing->step, "objections")));
+    }
+    for (uint32_t i = 0; i < own->condition_count; i++) {
+        if (condition_counts(&own->conditions[i].parsed, MEASURE_OBJECT)) {
+            need_condition(listing, &own->conditions[i], &objecting, 1);
+        }
+    }
+}
+
+static void list_review(const struct listing *listing, size_t index, const char *end,
+                        enum gates_mode mode)
+{
+    const struct flow *flow = &listing->gates->flow;
+    struct answer step = listing->step;
+    size_t if_late = flow_next(flow, index, "late");
+    if (strcmp(end, "done") == 0) {
+        need_approvals(listing);
+        if (mode == GATES_BLOCKED || (mode == GATES_OPPOSED && answer_has(step, "at_least"))) {
+            need_to_outlast(listing);
+        }
+    } else if (strcmp(end, "late") == 0) {
+        if (mode != GATES_UNOPPOSED && flow_next(flow, index, "objected") != if_late) {
+            need_to_outlast(listing);
+        }
+    } else if (heads_of(listing, listing->own->set) <= answer_u64(step, "objections")) {
+        need_heads(listing, COALITION_REVIEW, listing->own->set, NOBODY_CAN);
+    } else if (if_late == FLOW_NO_STEP) {
+        /* If the others stay silent, the supporters must approve, or object themselves. */
+        need_heads(listing, COALITION_REVIEW, listing->own->set,
+                   listing->own->condition_count > 0
+                       ? 1
+                       : least(answer_u64(step, "approvals"), answer_u64(step, "objections") + 1));
+    }
+}
+
+/* One concern holds up a discussion for ever, unless it ends by itself or has a manager. */
+static void list_discussion(const struct listing *listing, size_t index, enum gates_mode mode)
+{
+    const struct gates *gates = listing->gates;
+    if (flow_next(&gates->flow, index, "late") == FLOW_NO_STEP &&
+        gates->total.heads[SET_MANAGERS] == 0 &&
+        !answer_contains(gates->track, "managers", "author") &&
+        (mode == GATES_BLOCKED ||
+         (mode == GATES_OPPOSED && answer_u64(listing->step, "at_least") > 0))) {
+        need_heads(listing, COALITION_CONCERN, listing->own->set,
+                   heads_of(listing, listing->own->set));
+    }
+}
+
+void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mode mode,
+              struct gate_list *list)
+{
+    struct answer step = gates->flow.steps[index];
+    bool reviews = answer_is(step, "kind", "review");
+    const struct listing listing = {.gates = gates,
+                                    .step = step,
+                                    .own = &gates->steps[index],
+                                    .bars_author = reviews && !answer_has(step, "self_review"),
+                                    .list = list};
+    list->count = 0;
+    if (reviews) {
+        list_review(&listing, index, end, mode);
+    } else if (strcmp(end, "passed") == 0) {
+        list_vote(&listing, mode != GATES_UNOPPOSED);
+    } else if (answer_is(step, "kind", "discussion")) {
+        list_discussion(&listing, index, mode);
+    }
+}

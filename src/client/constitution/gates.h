@@ -1,0 +1,79 @@
+/* Turns each step of a track into gates: demands on the members who want a proposal to pass. The
+ * rules are those of docs/reference/SEMANTICS.md, CONDITIONS.md and docs/guides/TRACKS.md. Only
+ * coalition.c uses this. */
+#ifndef CONSTITUTION_GATES_H
+#define CONSTITUTION_GATES_H
+
+#include "client/constitution/coalition.h"
+#include "client/words/flow.h"
+#include "governance/tally/condition.h"
+
+/* The first sets of the cover. Those of the steps follow, and equal sets share a number. */
+enum gates_set {
+    SET_VOTERS = COVER_WEIGHTED, /* of coalition_vote_step */
+    SET_MANAGERS,
+    SET_AUTHORS,
+    SET_ALL,
+    SETS_FIXED
+};
+
+/* What the other members do. */
+enum gates_mode {
+    GATES_UNOPPOSED, /* nothing */
+    GATES_OPPOSED,   /* their worst, but a review gets its approvals first */
+    GATES_BLOCKED    /* their worst, and they object first */
+};
+
+/* The supporters must have this many heads in a set, and this weight in SET_VOTERS. */
+struct gate {
+    enum coalition_way way;
+    uint32_t set;
+    uint32_t heads;
+    uint64_t weight;
+};
+
+#define GATES_MOST (2 * CONDITIONS_MOST + 8)
+
+struct gate_list {
+    uint32_t count;
+    struct gate all[GATES_MOST];
+};
+
+struct gates_condition {
+    struct condition parsed;
+    uint32_t set;   /* of the members whose answers it counts */
+    uint64_t seats; /* 0: as many as the roll has members */
+};
+
+struct gates_step {
+    struct answer policy;
+    uint32_t set; /* its voters, its reviewers, or those whose concerns count */
+    uint32_t veto_set, expert_set;
+    uint32_t condition_count;
+    struct gates_condition conditions[CONDITIONS_MOST];
+};
+
+struct gates {
+    const struct census *census;
+    struct answer track;
+    struct flow flow;
+    struct gates_step steps[LIMIT_STEPS + 1];
+    const uint64_t *sets[COVER_SETS];
+    uint64_t lightest[COVER_SETS], heaviest[COVER_SETS]; /* the weights of each set's members */
+    uint32_t set_count;
+    bool is_exact; /* otherwise some gates are only estimates */
+
+    /* The caller sets these for each author, and each recused member. */
+    struct cover_demand total;
+    uint32_t author_sets; /* a bitmap; 0 if the author is no member */
+};
+
+/* Finds the sets. All memory belongs to the scope of `question->track`. */
+void gates_init(struct gates *gates, const struct census *census,
+                const struct coalition_question *question);
+
+/* Lists the gates through which a proposal leaves a step with this end. */
+void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mode mode,
+              struct gate_list *list);
+
+#endif

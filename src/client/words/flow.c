@@ -1,0 +1,185 @@
+/* See flow.h. */
+#include "client/words/flow.h"
+
+#include <string.h>
+
+#include "client/words/step.h"
+
+/* --- Reading --- */
+
+struct answer flow_fixed_effect(struct answer track, const char *kind)
+{
+    answer_foreach (effect, track, "effects") {
+        if (answer_field(effect, kind).json != NULL) {
+            return answer_field(effect, kind);
+        }
+    }
+    return answer_borrow(track.scope, NULL);
+}
+
+/* Returns the index after the last step of a kind, or 0. */
+static size_t after_last(const struct flow *flow, const char *kind)
+{
+    size_t after = flow->count;
+    while (after > 0 && !answer_is(flow->steps[after - 1], "kind", kind)) {
+        after--;
+    }
+    return after;
+}
+
+void flow_read(struct answer track, struct flow *flow)
+{
+    flow->count = 0;
+    answer_foreach (step, track, "steps") {
+        if (flow->count < LIMIT_STEPS) {
+            flow->steps[flow->count++] = step;
+        }
+    }
+    if (after_last(flow, "enact") > 0) {
+        flow->enact = after_last(flow, "enact") - 1;
+        return;
+    }
+    flow->enact = flow_fixed_effect(track, "option.add").json != NULL ? flow->count
+                  : after_last(flow, "vote") > 0                      ? after_last(flow, "vote")
+                                                                      : after_last(flow, "review");
+    for (size_t i = flow->count++; i > flow->enact; i--) {
+        flow->steps[i] = flow->steps[i - 1];
+    }
+    flow->steps[flow->enact] =
+        answer_own(track.scope, json_pack("{s:s, s:s}", "name", "enact", "kind", "enact"));
+}
+
+const char *flow_success(struct answer step)
+{
+    return answer_is(step, "kind", "vote") ? "passed" : "done";
+}
+
+static size_t find_step(const struct flow *flow, const char *name)
+{
+    for (size_t i = 0; i < flow->count; i++) {
+        if (answer_is(flow->steps[i], "name", name)) {
+            return i;
+        }
+    }
+    return FLOW_NO_STEP;
+}
+
+static bool counts_objections(struct answer step)
+{
+    bool counts = !answer_has(step, "conditions");
+    answer_foreach (condition, step, "conditions") {
+        counts = counts || strstr(answer_text(condition, ""), "object") != NULL;
+    }
+    return counts && answer_is(step, "kind", "review") && !answer_has(step, "sponsors") &&
+           !answer_is(step, "objections", "ignore");
+}
+
+/* Returns the name of a step, `author`, `reject` or `postpone`. Returns "" if the proposal stays or
+ * its track ends, and for the rarer outcomes of a vote unless they have a route. */
+static const char *target_of(const struct flow *flow, size_t index, const char *end)
+{
+    struct answer step = flow->steps[index];
+    const char *written = answer_text(answer_field(answer_at(step, "routes"), end), "");
+    const char *late = strcmp(end, "late") == 0 ? answer_text(step, "late") : "";
+    if (written[0] != '\0') {
+        return written;
+    }
+    if (strcmp(end, flow_success(step)) == 0 || strcmp(late, "next") == 0) {
+        return index + 1 < flow->count ? answer_text(flow->steps[index + 1], "name") : "";
+    }
+    if (strcmp(late, "return") == 0 ||
+        (strcmp(end, "objected") == 0 && counts_objections(step) && index < flow->enact)) {
+        return "author";
+    }
+    bool fails = strcmp(end, "failed") == 0 && answer_is(step, "kind", "vote");
+    return fails || strcmp(late, "reject") == 0 ? "reject" : "";
+}
+
+size_t flow_next(const struct flow *flow, size_t index, const char *end)
+{
+    return find_step(flow, target_of(flow, index, end));
+}
+
+/* --- Words --- */
+
+static const char *const ends[] = {
+    "done",        "passed",          "unopposed", "tied",       "failed",   "rejected_by_veto",
+    "to_revision", "experts_missing", "no_quorum", "not_opened", "objected", "late"};
+
+#define END_COUNT (sizeof ends / sizeof ends[0])
+
+static const char *cause_text(struct answer step, const char *end)
+{
+    return strcmp(end, "done") == 0
+               ? words_lookup(step.scope, "route.done.", answer_text(step, "kind"), end)
+               : words_lookup(step.scope, "route.end.", end, end);
+}
+
+static const char *route_text(struct scope *scope, const char *cause, const char *target)
+{
+    const char *id = words_id(scope, "track.to.", target);
+    return words_say(scope, "track.route", "cause", cause, "result",
+                     id != NULL ? words_say(scope, id)
+                                : words_say(scope, "track.to_step", "step", words_label(target)));
+}
+
+const char *words_routes_of(struct answer step)
+{
+    struct answer sentences = words_list(step.scope);
+    for (size_t i = 0; i < END_COUNT; i++) {
+        struct answer target = answer_field(answer_at(step, "routes"), ends[i]);
+        if (target.json != NULL) {
+            words_add(sentences,
+                      words_sentence(step.scope, route_text(step.scope, cause_text(step, ends[i]),
+                                                            answer_text(target, ""))));
+        }
+    }
+    return words_list_join(sentences, " ");
+}
+
+static void add_exit(struct answer exits, const char *cause, const char *target)
+{
+    (void)json_array_append_new(exits.json, json_pack("{s:s, s:s}", "to", target, "text",
+                                                      route_text(exits.scope, cause, target)));
+}
+
+static struct answer exits_of(const struct flow *flow, size_t index, struct answer tracks)
+{
+    struct answer step = flow->steps[index];
+    struct answer exits = words_list(step.scope);
+    bool goes_on = flow_next(flow, index, flow_success(step)) == index + 1;
+    for (size_t i = 0; i < END_COUNT; i++) {
+        const char *target = target_of(flow, index, ends[i]);
+        bool is_plain =
+            goes_on && find_step(flow, target) == index + 1 &&
+            (strcmp(ends[i], flow_success(step)) == 0 || answer_is(step, "kind", "discussion"));
+        if (target[0] != '\0' && !is_plain) {
+            add_exit(exits, cause_text(step, ends[i]), target);
+        }
+    }
+    answer_foreach (id, step, "takes") {
+        const char *name = answer_text(id, "");
+        struct answer move = flow_fixed_effect(answer_field(tracks, name), "proposal.move");
+        if (move.json != NULL) {
+            add_exit(exits, words_say(step.scope, "track.moved", "track", words_label(name)),
+                     answer_text(move, "to"));
+        }
+    }
+    return exits;
+}
+
+struct answer words_flow(struct answer track, struct answer tracks)
+{
+    struct flow flow;
+    struct answer steps = words_list(track.scope);
+    flow_read(track, &flow);
+    for (size_t i = 0; i < flow.count; i++) {
+        struct answer step = flow.steps[i];
+        (void)json_array_append_new(
+            steps.json, json_pack("{s:s, s:s, s:s, s:b, s:O}", "name", answer_text(step, "name"),
+                                  "text", words_step_rule(step), "terms", words_step_terms(step),
+                                  "goes_on", flow_next(&flow, i, flow_success(step)) == i + 1,
+                                  "exits", exits_of(&flow, i, tracks).json));
+    }
+    return steps;
+}
