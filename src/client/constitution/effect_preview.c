@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "client/answer/fields.h"
+#include "client/words/attached.h"
 #include "client/words/words.h"
 
 struct answer effect_preview_file(struct source *source)
@@ -96,9 +97,50 @@ static struct answer fixed_effects(struct answer track, const char *author, cons
     return effects;
 }
 
+/* Returns the effects of an attached proposal. A new one has its main proposal in `present`. */
+static struct answer attached_effects(struct answer file, struct answer command,
+                                      struct answer present, const char *author)
+{
+    bool is_new = answer_has(command, "main");
+    struct answer tracks = answer_at(file, "tracks");
+    const char *track = !is_new || answer_has(command, "track") ? given(command, present, "track")
+                        : answer_count(present, "debate.takes") == 1
+                            ? answer_text(present, "debate.takes.0.track")
+                            : "";
+    struct answer effects =
+        fixed_effects(answer_field(tracks, track), author,
+                      is_new ? answer_text(command, "member") : given(command, present, "member"));
+    if (!words_effects_attach(effects)) {
+        return words_list(file.scope); /* the cluster refuses it */
+    }
+    const char *main_id = answer_text(present, is_new ? "id" : "attachment.main");
+    json_t *body = json_object_iter_value(json_object_iter(answer_item(effects, 0).json));
+    bool amends = answer_field(answer_item(effects, 0), "proposal.amend").json != NULL;
+    /* A revision amends the newest text of its main proposal, whose number is unknown here. */
+    if ((is_new || !amends) && json_object_set_new(body, "id", json_string(main_id)) != 0) {
+        scope_fail(file.scope);
+    }
+    if (is_new && amends) {
+        (void)json_object_set(body, "revision", answer_at(present, "revision").json);
+    }
+    bool is_written = answer_at(command, "effects").json != NULL;
+    bool keeps = !is_new ||
+                 (amends && answer_has(answer_field(tracks, answer_text(present, "track")), "may"));
+    answer_foreach (effect, is_written ? command : present, "effects") {
+        if ((is_written || (keeps && (is_new || effect_index > 0))) &&
+            json_array_append(effects.json, effect.json) != 0) {
+            scope_fail(file.scope);
+        }
+    }
+    return effects;
+}
+
 struct answer effect_preview(struct answer file, struct answer command, struct answer present,
                              const char *author)
 {
+    if (answer_has(command, "main") || answer_has(present, "attachment")) {
+        return attached_effects(file, command, present, author);
+    }
     if (answer_count(command, "effects") > 0) { /* a track with fixed effects would refuse them */
         return answer_at(command, "effects");
     }

@@ -13,8 +13,8 @@
 struct answer effect_preview_file(struct source *source) MUST_USE;
 
 /* Returns the array of effects that `command`, the body of proposal.submit or proposal.revise, will
- * give a proposal of `author`. `present` is the proposal (proposal.get) that is revised, or is
- * missing. */
+ * give a proposal of `author`. `present` is the proposal (proposal.get) that is revised, or that
+ * `main` names. Otherwise it is missing. */
 struct answer effect_preview(struct answer file, struct answer command, struct answer present,
                              const char *author) MUST_USE;
 

@@ -5,6 +5,7 @@
 #include <utf8proc.h>
 
 #include "client/answer/fields.h"
+#include "client/words/attached.h"
 #include "client/words/catalogue.h"
 #include "client/words/name.h"
 #include "client/words/time.h"
@@ -63,12 +64,19 @@ static const struct headline {
     {"node.lead", "effect.lead", {"id"}},
     {"node.remove", "effect.remove_node", {"id"}},
     {"node.update", "effect.change_node", {"id"}},
+    {"option.add", "effect.nominate", {"member", "id"}},
+    {"option.add", "effect.nominate_main", {"member"}},
+    {"option.add", "effect.rival", {"id"}},
+    {"option.add", "effect.rival_main", {NULL}},
     {"poll.cancel", "effect.cancel_poll", {"id"}},
     {"poll.close", "effect.close_poll", {"id"}},
     {"poll.extend", "effect.extend_poll", {"id", "closes_at"}},
     {"poll.open", "effect.open_poll", {"id"}},
     {"poll.withdraw", "effect.withdraw_option", {"id", "option"}},
+    {"proposal.amend", "effect.amend", {"id", "revision"}},
+    {"proposal.amend", "effect.amend_main", {NULL}},
     {"proposal.move", "effect.move", {"id", "to"}},
+    {"proposal.move", "effect.move_main", {"to"}},
     {"proposal.reject", "effect.reject", {"id"}},
     {"proposal.repeat", "effect.repeat", {"id"}},
     {"proposal.transfer", "effect.transfer", {"id", "to"}},
@@ -83,7 +91,7 @@ static const struct headline {
  * is a text of a member. */
 #define NAME_FIELDS                                                                       \
     " add_classes add_roles auto_replace_s ballot_checks before category classes client"  \
-    " option poll question"                                                               \
+    " member option poll question"                                                        \
     " comment day entry group id kind members nodes number of on order owner part peer"   \
     " policy proposal reads remove_classes remove_roles repeat replaces role roles rules" \
     " status supersedes task to token winners "
@@ -299,7 +307,8 @@ static const struct named_field {
     {"group.", "members", WORDS_SUBJECT},      {"group.", "group", WORDS_GROUP},
     {"meeting.", "id", WORDS_MEETING},         {"poll.", "id", WORDS_POLL},
     {"proposal.", "id", WORDS_PROPOSAL},       {"task.", "owner", WORDS_MEMBER},
-    {"proposal.transfer", "to", WORDS_MEMBER},
+    {"proposal.transfer", "to", WORDS_MEMBER}, {"option.", "id", WORDS_PROPOSAL},
+    {"option.", "member", WORDS_SUBJECT},
 };
 
 static const char *named_words(struct answer texts, const struct named_field *field,
@@ -348,8 +357,8 @@ static const char *headline_value(struct answer texts, const char *kind, const c
 }
 
 /* Pages and mails leave out the key of a recovery or of an open link, because it tells their
- * readers nothing. */
-static const char *message_of(const struct headline *headline)
+ * readers nothing. A move to `postpone` or `reject` names no step. */
+static const char *message_of(const struct headline *headline, struct answer body)
 {
     static const char *const without_key[][2] = {
         {"link.close", "effect.close_link_plain"},
@@ -361,13 +370,23 @@ static const char *message_of(const struct headline *headline)
             return without_key[i][1];
         }
     }
+    /* A chair's or a manager's move has a reason, and always names a step. */
+    if (strcmp(headline->kind, "proposal.move") == 0 && !answer_has(body, "why")) {
+        bool has_id = answer_has(body, "id");
+        if (answer_is(body, "to", "postpone")) {
+            return has_id ? "effect.postpone" : "effect.postpone_main";
+        }
+        if (answer_is(body, "to", "reject")) {
+            return has_id ? "effect.reject" : "effect.reject_main";
+        }
+    }
     return headline->id;
 }
 
 static const char *headline_words(struct answer texts, const struct headline *headline,
                                   struct answer body)
 {
-    const char *id_and_values[2 + 2 * HEADLINE_FIELDS] = {message_of(headline)};
+    const char *id_and_values[2 + 2 * HEADLINE_FIELDS] = {message_of(headline, body)};
     for (size_t i = 0; i < HEADLINE_FIELDS && headline->fields[i] != NULL; i++) {
         const char *key = headline->fields[i];
         id_and_values[1 + 2 * i] = key;
@@ -413,13 +432,21 @@ const char *words_effect_fields(struct answer body)
     return fields_words(answer_borrow(body.scope, NULL), body, NULL);
 }
 
-struct answer words_effects(struct answer effects)
+struct answer words_effects_for_agent(struct answer effects, struct answer texts)
 {
     struct answer lines = words_list(effects.scope);
     answer_foreach (effect, effects, "") {
-        words_add(lines, words_effect(effect));
+        const char *line = words_effect_for_agent(effect, texts);
+        words_add(lines, effect_index > 0 && words_effects_attach(effects)
+                             ? words_say(effects.scope, "effect.carried", "effect", line)
+                             : line);
     }
     return lines;
+}
+
+struct answer words_effects(struct answer effects)
+{
+    return words_effects_for_agent(effects, answer_borrow(effects.scope, NULL));
 }
 
 struct answer words_amendment(struct answer effects)

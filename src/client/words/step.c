@@ -5,6 +5,7 @@
 
 #include "client/words/condition.h"
 #include "client/words/flow.h"
+#include "client/words/attached.h"
 #include "client/words/group.h"
 #include "client/words/meeting.h"
 #include "client/words/name.h"
@@ -216,6 +217,9 @@ const char *words_waits_for(struct answer proposal)
     if (!answer_is(step, "stuck", "")) {
         return words_sentence(scope, words_say(scope, "waits.help", "helper", words_helper(step),
                                                "reason", words_stuck(step)));
+    }
+    if (words_debate_awaits(proposal)[0] != '\0') {
+        return words_sentence(scope, words_debate_awaits(proposal));
     }
     if (!is_active) {
         return words_sentence(scope, words_say(scope, is_voting ? "waits.votes" : "waits.poll"));

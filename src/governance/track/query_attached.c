@@ -28,11 +28,16 @@ static enum conclave_code write_attachment(struct kv_transaction *transaction,
                                            const struct track *track, struct buffer *buffer)
 {
     struct workflow_run main_run;
+    struct track_version version;
     enum conclave_code code = workflow_run_load(transaction, run->main, NULL, &main_run);
+    if (code == CONCLAVE_OK) {
+        code = track_load(transaction, main_run.track, main_run.version, NULL, &version);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    codec_write_map(buffer, 6);
+    codec_write_map(buffer, 7);
+    pair_bool(buffer, "keeps_effects", version.track.effects.size > 0);
     pair_string(buffer, "main", main_run.id);
     pair_u64(buffer, "revision", run->main_revision);
     pair_bool(buffer, "queued", attached_is_in(run, ATTACHED_QUEUE));

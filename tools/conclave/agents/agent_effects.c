@@ -113,11 +113,8 @@ void agent_effects_add_texts(json_t *shown, struct answer texts, const char *by)
 bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effects,
                         bool is_undecided, struct mcp_result *result)
 {
-    struct answer lines = words_list(effects.scope);
     struct answer texts = words_list(effects.scope);
-    answer_foreach (effect, effects, "") {
-        words_add(lines, words_effect_for_agent(effect, texts));
-    }
+    struct answer lines = words_effects_for_agent(effects, texts);
     if (answer_count(lines, "") > 0) {
         (void)json_object_set(shown, "effects", lines.json);
         agent_effects_add_texts(shown, texts, QUOTE_SOMEBODY);

@@ -228,7 +228,13 @@ static bool check_effects(struct agent *agent, const struct outbox_call *call,
 static bool check_submission(struct agent *agent, const struct outbox_call *call,
                              struct mcp_result *result)
 {
-    return check_effects(agent, call, answer_borrow(agent_scope(agent), NULL), result);
+    struct answer attached_to =
+        !answer_has(call->body, "main")
+            ? answer_borrow(agent_scope(agent), NULL)
+            : agent_ask_fresh(agent, result, "proposal.get",
+                              PARAMS(param_text("id", answer_text(call->body, "main")),
+                                     param_flag("brief", true)));
+    return result->outcome == MCP_DONE && check_effects(agent, call, attached_to, result);
 }
 
 static void run_submit(struct agent *agent, const struct agent_tool *tool,
@@ -358,9 +364,11 @@ const struct agent_tool agent_contributing[] = {
      .description =
          "Submits a public proposal, with an id that you choose, such as P-012. Its `track` has "
          "the steps to a decision: see constitution_get. Without a constitution, `charter` has "
-         "reviews, a discussion and a vote, and `direct` waits for a chair.",
+         "reviews, a discussion and a vote, and `direct` waits for a chair. To amend, move or "
+         "nominate, "
+         "give `main` and a `track` that proposal_get shows in `takes`.",
      .source = "proposal.submit",
-     .fields = "id title category body track member",
+     .fields = "id title category body track member main",
      .add_arguments = add_contents,
      .signs = true,
      .run = run_submit},

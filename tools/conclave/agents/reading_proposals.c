@@ -5,6 +5,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
+#include "client/words/attached.h"
 #include "client/words/meeting.h"
 #include "client/words/review.h"
 #include "client/words/step.h"
@@ -69,6 +70,8 @@ static json_t *show_facts(struct agent *agent, struct answer proposal)
         quote_words(shown, proposal, "poll");
     }
     quote_words(shown, standing, "superseded_by");
+    reading_add_words(shown, "is", words_attachment(proposal));
+    reading_add_words(shown, "waits_for", words_debate_awaits(proposal));
     if (answer_has(standing, "enacted")) {
         (void)json_object_set_new(shown, "enacted_without_vote", json_true());
     }
@@ -146,6 +149,18 @@ static bool add_reviews(struct agent *agent, json_t *shown, struct answer propos
     return true;
 }
 
+/* Adds the tracks whose proposals can be attached now, each with what such a proposal does. */
+static void add_takes(json_t *shown, struct answer proposal)
+{
+    json_t *takes = scope_json(proposal.scope, json_object());
+    answer_foreach (taken, proposal, "debate.takes") {
+        reading_add_words(takes, quote_word(taken, "track"), words_attached_kind(taken));
+    }
+    if (json_object_size(takes) > 0) {
+        (void)json_object_set(shown, "takes", takes);
+    }
+}
+
 void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
                           const struct mcp_call *call, struct mcp_result *result)
 {
@@ -159,6 +174,7 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
     quote_texts(shown, proposal, "category", reading_writer(proposal, "category"));
     quote_numbers(shown, proposal, "revision");
     quote_words(shown, proposal, "track replaces");
+    add_takes(shown, proposal);
     struct answer way = way_of(agent_source(agent, NULL), proposal);
     if (answer_count(way, "") > 0) { /* the lines contain only ids */
         (void)json_object_set(shown, "so_far", way.json);

@@ -4,24 +4,22 @@
 
 #include "frame/cli.h"
 
-#define EFFECT_OPTIONS                                                                           \
-    {.name = "remove",                                                                           \
-     .argument = "GROUP=MEMBER",                                                                 \
-     .repeatable = true,                                                                         \
+/* clang-format off */
+#define WRITTEN_EFFECT_OPTIONS                                                                   \
+    {.name = "remove", .argument = "GROUP=MEMBER", .repeatable = true,                           \
      .help =                                                                                     \
          "If enacted, remove members from a group: leader=ada, council=ada,bob or council=all"}, \
-        {.name = "add",                                                                          \
-         .argument = "GROUP=MEMBER",                                                             \
-         .repeatable = true,                                                                     \
-         .help = "If enacted, add members to a group, after those of --remove have left"},       \
-        {.name = "effects",                                                                      \
-         .argument = "FILE",                                                                     \
-         .help = "If enacted, run the commands in this YAML or JSON list, such as "              \
-                 "[{member.update: {id: bob, weight: 2}}], after --remove and --add"},           \
-    {                                                                                            \
-        .name = "member", .argument = "ID",                                                      \
-        .help = "The member whom the fixed effects of the track concern ($member)"               \
-    }
+    {.name = "add", .argument = "GROUP=MEMBER", .repeatable = true,                              \
+     .help = "If enacted, add members to a group, after those of --remove have left"},           \
+    {.name = "effects", .argument = "FILE",                                                      \
+     .help = "If enacted, run the commands in this YAML or JSON list, such as "                  \
+             "[{member.update: {id: bob, weight: 2}}], after --remove and --add"}
+
+#define EFFECT_OPTIONS                                                                           \
+    WRITTEN_EFFECT_OPTIONS,                                                                      \
+    {.name = "member", .argument = "ID",                                                         \
+     .help = "The member whom the fixed effects of the track concern ($member)"}
+/* clang-format on */
 
 /* Returns the name of one of these options, or of --no-effects, that was given. NULL: none. */
 const char *effect_options_given(const struct cli *cli);

@@ -3,51 +3,21 @@
 #include <unistd.h>
 
 #include "client/words/step.h"
-#include "common/codec/utf8.h"
 #include "frame/commands.h"
-#include "terminal/editor.h"
 #include "frame/listing.h"
 #include "frame/session.h"
 #include "discussion/discussion.h"
 #include "proposals/consent.h"
 #include "proposals/effect_options.h"
-#include "client/constitution/effect_preview.h"
+#include "proposals/proposal_attach.h"
 #include "proposals/proposal_diff.h"
 #include "proposals/proposal_list.h"
 #include "proposals/proposal_review.h"
-#include "proposals/replaces.h"
 #include "proposals/standing.h"
+#include "proposals/submission.h"
 #include "proposals/task_print.h"
 #include "proposals/way.h"
 #include "frame/own_clock.h"
-
-/* Returns whether a file needs no conversion to be the proposal's body. The proposal then has the
- * file's SHA-256. */
-static bool is_plain_text(const struct buffer *text)
-{
-    struct slice bytes = slice_of(text->data, text->size);
-    return text->size == 0 ||
-           (memchr(text->data, '\0', text->size) == NULL && codec_utf8_valid(bytes));
-}
-
-/* Appends the text of --body TEXT or --file FILE to `text`. Sets `*given` if there is such an
- * option. */
-static int read_body(struct cli *cli, struct buffer *text, bool *given)
-{
-    const char *body = args_text(&cli->args, "body");
-    const char *file = args_text(&cli->args, "file");
-    if (body != NULL && file != NULL) {
-        return cli_usage(cli, "use either --body or --file, not both");
-    }
-    *given = body != NULL || file != NULL;
-    if (body != NULL) {
-        buffer_append(text, body, strlen(body));
-    } else if (file != NULL) {
-        int status = session_read_file(cli, file, LIMIT_PROPOSAL_BODY_BYTES, text);
-        return status != 0 || is_plain_text(text) ? status : session_decode_text(cli, file, text);
-    }
-    return 0;
-}
 
 /* Returns whether the command names nothing to change, so that the editor opens. */
 static bool wants_editor(const struct cli *cli)
@@ -60,128 +30,11 @@ static bool wants_editor(const struct cli *cli)
     return !given && isatty(STDIN_FILENO) == 1;
 }
 
-/* Compares two texts, ignoring line ends after the last line, because editors add one. */
-static bool is_same_text(struct slice a, struct slice b)
-{
-    while (a.size > 0 && a.data[a.size - 1] == '\n') {
-        a.size--;
-    }
-    while (b.size > 0 && b.data[b.size - 1] == '\n') {
-        b.size--;
-    }
-    return slice_equal(a, b);
-}
-
-/* Opens the present text of the proposal in the editor. */
-static int edit_body(struct cli *cli, struct buffer *text)
-{
-    const char *problem;
-    struct answer proposal =
-        cli_ask(cli, "proposal.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
-    if (proposal.json == NULL) {
-        return cli->status;
-    }
-    struct slice before = slice_of_text(answer_text(proposal, "body"));
-    buffer_append(text, before.data, before.size);
-    if (text->status != CONCLAVE_OK) {
-        return cli_no_memory(cli);
-    }
-    if (!editor_edit(&cli->scope, text, &problem)) {
-        return cli_error(cli, CONCLAVE_IO, "", "%s", problem);
-    }
-    return is_same_text(buffer_slice(text), before)
-               ? cli_usage(cli, "you have not changed the text, so nothing was revised")
-               : 0;
-}
-
-/* Shows the effects that the command will give the proposal. Returns 0 if it may be signed. */
-static int confirm(struct cli *cli, const char *id, const struct body *body, bool is_new)
-{
-    int status = session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
-    struct source *source = cli_source(cli);
-    struct answer file = effect_preview_file(source);
-    if (file.json == NULL) {
-        return source->code == CONCLAVE_OK ? 0 : cli->status;
-    }
-    struct answer present =
-        is_new ? answer_borrow(&cli->scope, NULL)
-               : cli_ask(cli, "proposal.get",
-                         PARAMS(param_text("id", id), param_flag("brief", true)), .is_fresh = true);
-    if (!is_new && present.json == NULL) {
-        return cli->status;
-    }
-    struct answer command = answer_own(&cli->scope, body_to_json(body));
-    return consent_ask(cli, effect_preview(file, command, present, cli->author),
-                       is_new ? "Submit it?" : "Revise it?", "--yes");
-}
-
-/* Writes the fields of a submission or revision, except its id. `text` is NULL if none is given.
- * Returns 0 or the exit status. */
-static int write_fields(struct cli *cli, const char *text, const struct proposal_replaces *replaces,
-                        struct body *body)
-{
-    body_text(body, "title", args_text(&cli->args, "title"));
-    body_text(body, "category", args_text(&cli->args, "category"));
-    body_text(body, "track", args_text(&cli->args, "track"));
-    body_text(body, "body", text);
-    proposal_replaces_write(replaces, body);
-    int status = effect_options_write(cli, body);
-    return status != 0 || body->count > 0
-               ? status
-               : cli_usage(
-                     cli,
-                     "nothing to revise: give --title, --category, --body, --file or --replaces");
-}
-
-static int submit(struct cli *cli, bool is_new)
-{
-    const char *id = args_word(&cli->args, 0);
-    const char *title = args_text(&cli->args, "title");
-    struct buffer *text = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
-    struct body *body = body_new(&cli->scope);
-    struct proposal_replaces replaces;
-    if (text == NULL || body == NULL) {
-        return cli_no_memory(cli);
-    }
-    bool is_edited = !is_new && wants_editor(cli);
-    bool has_text = is_edited;
-    int status = is_edited ? edit_body(cli, text) : read_body(cli, text, &has_text);
-    if (status != 0 || (status = proposal_replaces_read(cli, args_text(&cli->args, "file"),
-                                                        buffer_slice(text), &replaces)) != 0) {
-        return status;
-    }
-    if (is_new && (title == NULL || !has_text)) {
-        return cli_usage(cli, "--title and one of --body and --file are needed");
-    }
-    if (text->size > 0 && memchr(text->data, '\0', text->size) != NULL) {
-        return cli_usage(cli, "the text has a NUL character, which is not allowed");
-    }
-    const char *copy = scope_copy(&cli->scope, buffer_slice(text));
-    if (cli->scope.failed) {
-        return cli_no_memory(cli);
-    }
-    status = write_fields(cli, has_text ? copy : NULL, &replaces, body);
-    cli->status = status == 0 ? confirm(cli, id, body, is_new) : status;
-    struct answer reply = cli->status != 0
-                              ? answer_borrow(&cli->scope, NULL)
-                              : cli_submit(cli, is_new ? "proposal.submit" : "proposal.revise",
-                                           PARAMS(param_text("id", id), param_body(body)));
-    if (reply.json == NULL && is_edited) {
-        editor_keep(&cli->output, "proposals", buffer_slice(text));
-    }
-    return cli_done(cli, reply,
-                    scope_format(&cli->scope, "%s %s, revision %s",
-                                 is_new ? "submitted" : "revised", id,
-                                 answer_text(reply, "result.revision")));
-}
-
 static int run_submit(struct cli *cli)
 {
     if (args_given(&cli->args, "from")) {
-        return proposal_list_submit(cli);
+        return args_given(&cli->args, "to") ? cli_usage(cli, "use either --from or --to, not both")
+                                            : proposal_list_submit(cli);
     }
     if (args_given(&cli->args, "check") || args_given(&cli->args, "metadata")) {
         return cli_usage(cli,
@@ -190,12 +43,16 @@ static int run_submit(struct cli *cli)
     if (args_word(&cli->args, 0) == NULL) {
         return cli_usage(cli, "name the proposal, or a folder of proposals with --from PATH");
     }
-    return submit(cli, true);
+    return submission_send(cli, &(struct submission){.id = args_word(&cli->args, 0),
+                                                     .is_new = true,
+                                                     .main = args_text(&cli->args, "to")});
 }
 
 static int run_revise(struct cli *cli)
 {
-    return submit(cli, false);
+    const char *id = args_word(&cli->args, 0);
+    return submission_send(cli,
+                           &(struct submission){.id = id, .edited = wants_editor(cli) ? id : NULL});
 }
 
 static const char *stage_cell(struct answer proposal, void *cli)
@@ -239,11 +96,12 @@ static int run_list(struct cli *cli)
                                     .columns = columns,
                                     .context = cli,
                                     .is_short = true,
-                                    .is_recent = true,
+                                    .is_recent = !args_given(&cli->args, "to"),
                                     .rank = rank_of};
     return listing_show(
         cli, &listing,
         PARAMS(param_if(args_given(&cli->args, "unvoted"), param_flag("unvoted", true)),
+               param_text("main", args_text(&cli->args, "to")),
                param_text("stage", args_text(&cli->args, "stage"))));
 }
 
@@ -321,6 +179,7 @@ static int run_show(struct cli *cli)
     output_field(output, "author", answer_text(answer, "author"));
     standing_print(output, answer);
     print_step(cli, answer);
+    proposal_print_attachment(cli, answer);
     output_field(output, "revision", answer_text(answer, "revision"));
     output_field(output, "poll", answer_text(answer, "poll"));
     output_field(output, "constitution", answer_format(answer, "[version {constitution}]"));
@@ -341,6 +200,7 @@ static int run_show(struct cli *cli)
     output_print(output, OUTPUT_PLAIN, "\n");
     output_block(output, 2, answer_text(answer, "body"));
     output_print(output, OUTPUT_PLAIN, "\n");
+    proposal_print_attached(cli, answer);
     print_history(output, answer);
     task_print_of(output, answer);
     return 0;
@@ -372,6 +232,9 @@ static const struct args_option submit_options[] = {
     {.name = "track",
      .argument = "ID",
      .help = "The track (default: the one for the category or the effects, or direct)"},
+    {.name = "to",
+     .argument = "MAIN",
+     .help = "Attach it to this proposal: see also `proposal amend`"},
     PROPOSAL_OPTIONS,
     EFFECT_OPTIONS,
     CONSENT_OPTION,
@@ -388,6 +251,9 @@ static const struct args_option list_options[] = {
      .argument = "STAGE",
      .help = "submitted, voting, accepted, rejected, revision or withdrawn"},
     {.name = "unvoted", .help = "Show only proposals that are in force without a vote"},
+    {.name = "to",
+     .argument = "MAIN",
+     .help = "Show only proposals attached to this one, oldest first"},
     LISTING_OPTIONS("Show all proposals", "Show only proposals submitted since this time"),
     LISTING_AFTER_OPTION,
     ARGS_END};
@@ -400,7 +266,7 @@ static const struct command proposal_commands[] = {
     {.verb = "submit",
      .summary = "Submit a proposal",
      .usage = "(ID --title TEXT (--body TEXT | --file FILE) [--category TEXT] "
-              "[--replaces ID]... [EFFECTS] | "
+              "[--replaces ID]... [--to MAIN] [EFFECTS] | "
               "--from PATH [--metadata FILE] [--check]) [--track ID]",
      .details =
          "With --from, a Markdown file's id, title and category come from the first of "
@@ -439,6 +305,8 @@ static const struct command proposal_commands[] = {
      .run = run_revise},
     PROPOSAL_DIFF_COMMAND,
     PROPOSAL_REVIEW_COMMAND,
+    PROPOSAL_SECOND_COMMAND,
+    PROPOSAL_ATTACH_COMMANDS,
     {.verb = "list",
      .summary = "List the proposals: the undecided ones first, and the newest first",
      .details = LISTING_DETAILS,

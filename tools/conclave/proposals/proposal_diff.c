@@ -123,7 +123,7 @@ static bool copy_text(const struct cli *cli, const char *body, struct buffer *te
 /* Reads the text of a revision into a file. Returns 0 or the exit status. */
 static int load(struct cli *cli, struct answer proposal, struct revision *revision)
 {
-    const char *id = args_word(&cli->args, 0);
+    const char *id = answer_text(proposal, "id");
     struct buffer text;
     answer_foreach (item, proposal, "history") {
         if (answer_u64(item, "revision") == revision->number) {
@@ -284,12 +284,40 @@ static void close_revision(const struct revision *revision)
     }
 }
 
+/* Compares the text of an amendment or a rival with the revision for which it was written. */
+static int compare_with_main(struct cli *cli, struct answer proposal)
+{
+    struct answer other = cli_ask(cli, "proposal.get",
+                                  PARAMS(param_text("id", answer_text(proposal, "attachment.main")),
+                                         param_flag("brief", true)));
+    struct revision from = {
+        .number = answer_u64(proposal, "attachment.revision"), .label = "", .text = -1};
+    struct revision to = {.number = answer_u64(proposal, "revision"), .label = "", .text = -1};
+    int status = other.json == NULL ? cli->status : load(cli, other, &from);
+    if (status == 0) {
+        status = load(cli, proposal, &to);
+    }
+    if (status == 0) {
+        to.about = from.about;                       /* the title and the category stay */
+        (void)json_array_remove(to.effects.json, 0); /* this effect only attaches it */
+        to.effects = answer_has(proposal, "attachment.keeps_effects") ? from.effects : to.effects;
+        status = compare(cli, &from, &to);
+    }
+    close_revision(&from);
+    close_revision(&to);
+    return status;
+}
+
 int proposal_diff(struct cli *cli)
 {
     struct answer proposal =
         cli_ask(cli, "proposal.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
     if (proposal.json == NULL) {
         return cli->status;
+    }
+    if (args_word(&cli->args, 1) == NULL && (answer_is(proposal, "attachment.kind", "amendment") ||
+                                             answer_is(proposal, "attachment.kind", "option"))) {
+        return compare_with_main(cli, proposal);
     }
     uint64_t newest = answer_u64(proposal, "revision");
     struct revision from = {.number = newest - 1, .label = "", .text = -1};

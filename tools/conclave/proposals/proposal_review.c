@@ -18,6 +18,13 @@ const struct args_option proposal_review_options[] = {
     CONSENT_OPTION,
     ARGS_END};
 
+const struct args_option proposal_second_options[] = {
+    {.name = "revision",
+     .argument = "N",
+     .help = "The revision that you have read; refused if there is a newer one"},
+    CONSENT_OPTION,
+    ARGS_END};
+
 /* Returns the line that reports a review. `result` is that of the command's reply. */
 static const char *review_line(const char *id, bool approves, struct answer result)
 {
@@ -81,18 +88,11 @@ static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *rev
                        scope_format(&cli->scope, "--revision %" PRIu64 " --yes", newest));
 }
 
-int proposal_review(struct cli *cli)
+static int review(struct cli *cli, bool approves)
 {
     const char *id = args_word(&cli->args, 0);
-    bool approves = args_given(&cli->args, "approve");
-    bool is_bound = false;
     uint64_t revision;
-    if (approves == args_given(&cli->args, "object")) {
-        return cli_usage(cli, "give either --approve or --object");
-    }
-    if (!approves && !args_given(&cli->args, "reason")) {
-        return cli_usage(cli, "an objection needs --reason TEXT: say what should change");
-    }
+    bool is_bound = false;
     int status = session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision);
     status = status == 0 ? confirm(cli, id, approves, &revision, &is_bound) : status;
     if (status != 0) {
@@ -107,4 +107,21 @@ int proposal_review(struct cli *cli)
         return cli_done(cli, reply, bound_review_line(cli, id, approves));
     }
     return cli_done(cli, reply, review_line(id, approves, answer_at(reply, "result")));
+}
+
+int proposal_review(struct cli *cli)
+{
+    bool approves = args_given(&cli->args, "approve");
+    if (approves == args_given(&cli->args, "object")) {
+        return cli_usage(cli, "give either --approve or --object");
+    }
+    if (!approves && !args_given(&cli->args, "reason")) {
+        return cli_usage(cli, "an objection needs --reason TEXT: say what should change");
+    }
+    return review(cli, approves);
+}
+
+int proposal_second(struct cli *cli)
+{
+    return review(cli, true);
 }

@@ -58,6 +58,7 @@ const struct shape shapes_of_proposals[] = {
         F("main", ID, "The proposal to which it is attached"),
         ALL_OF("attaches"),
         F("revision", NUMBER, "The revision of the main proposal for which it was written"),
+        F("keeps_effects", FLAG, "The main track fixes the effects, so they stay"),
         F("queued", FLAG, "Its vote waits for its turn"),
         F("qualified", FLAG, "The option has its sponsors, and waits for the ballot")),
     SHAPE("debate", "`proposal.list` with `main` lists the attached proposals.",

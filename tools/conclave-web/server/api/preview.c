@@ -73,9 +73,10 @@ static void describe(struct preview *preview, struct source *source)
         return;
     }
     struct answer present = answer_borrow(&job->scope, NULL);
-    if (preview->subject == SUBJECT_REVISION) {
+    const char *field = preview->subject == SUBJECT_REVISION ? "id" : "main";
+    if (preview->subject == SUBJECT_REVISION || answer_has(body, "main")) {
         present =
-            source_ask(source, "proposal.get", PARAMS(param_text("id", answer_text(body, "id"))));
+            source_ask(source, "proposal.get", PARAMS(param_text("id", answer_text(body, field))));
     }
     if (job->code != CONCLAVE_OK) {
         return;

@@ -1,0 +1,21 @@
+/* Describes attached proposals: amendments, motions, rival texts and nominations. */
+#ifndef WORDS_ATTACHED_H
+#define WORDS_ATTACHED_H
+
+#include "client/words/words.h"
+
+/* Returns what an `attachment`, or an item of `debate.takes`, is: "motion to postpone". */
+const char *words_attached_kind(struct answer attaches);
+
+/* Returns "amendment, attached to P-1", or "" if the proposal is not attached. */
+const char *words_attachment(struct answer proposal);
+
+/* Returns the attached proposal, or the turn, for which a proposal waits: "the decision on P-2".
+ * Returns "" if there is none. */
+const char *words_debate_awaits(struct answer proposal);
+
+/* Returns whether the first of these effects attaches their proposal. The others then belong to the
+ * new text, and run only if the main proposal is enacted with it. */
+bool words_effects_attach(struct answer effects);
+
+#endif
