@@ -244,7 +244,7 @@ static void choose(struct audit *audit, struct audit_authorship *proposal, struc
     for (uint32_t i = 0;
          i < slate->passed && winners->count < slate->running && winners->count < seats; i++) {
         struct audit_person *person =
-            audit_people_find(&audit->people, slice_of_text(slate->options[i]->member));
+            audit_people_find(&audit->people, audit_candidate(slate->options[i]));
         if (person != NULL && can_be_seated(audit, election, winners, person)) {
             winners->all[winners->count++] = person;
             slate->chosen |= 1u << i;
