@@ -209,11 +209,13 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
     }),
   'proposal.changed': proposalChanged,
   'proposal.step': (event) =>
-    event.step &&
-    tx('{title} reached the step “{step}”.', {
-      title: proposal(event.proposal),
-      step: nameWords(event.step),
-    }),
+    event.end === 'postponed'
+      ? tx('{title} was postponed.', { title: proposal(event.proposal) })
+      : event.step &&
+        tx('{title} reached the step “{step}”.', {
+          title: proposal(event.proposal),
+          step: nameWords(event.step),
+        }),
   'proposal.reviewed': (event) => {
     const values = { name: person(event.member), title: proposal(event.proposal) };
     return event.verdict === 'approve'

@@ -17,12 +17,14 @@ export const phases = (): [string, string][] => [
   ['revision', t('Returned to their authors')],
   ['enact', t('Waiting to be enacted')],
   ['work', t('Being carried out')],
+  ['postponed', t('Postponed')],
   ['ended', t('Ended')],
 ];
 
 /** Returns the badge of a proposal. Its stage stays `voting` until it is enacted. */
 export function stageOf({ stage, step }: Api.Proposal): { tone: Tone; name: string } {
-  if (stage === 'voting' && step?.kind === 'enact')
+  if (step?.state === 'postponed') return { tone: '', name: t('Postponed') };
+  if (step?.state === 'active' && step.kind === 'enact')
     return { tone: 'accent', name: t('To be enacted') };
   const stages: Record<typeof stage, { tone: Tone; name: string }> = {
     submitted: { tone: 'accent', name: t('Proposed') },
@@ -61,6 +63,7 @@ export function titleWords(name: string, title = '') {
 export function phaseOf({ stage, step }: Api.Proposal): string {
   if (stage === 'revision' || step?.state === 'returned') return 'revision';
   if (stage === 'rejected' || stage === 'withdrawn') return 'ended';
+  if (step?.state === 'postponed') return 'postponed';
   if (step?.state === 'active') return step.kind;
   if (stage === 'voting') return 'vote';
   return stage === 'submitted' ? 'poll' : 'ended';

@@ -5,6 +5,7 @@ import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { aboutMember } from '../lib/people.ts';
 import { isManager, type Reader } from '../lib/reader.ts';
+import { onward } from '../lib/routes.ts';
 import { nameWords } from '../lib/steps.ts';
 import { Act } from './act.tsx';
 import { Input } from './input.tsx';
@@ -48,10 +49,24 @@ const Repeat = ({ proposal: { id }, step, reason }: Props) => (
   </Act>
 );
 
+const Resume = ({ proposal: { id }, reason }: Props) => (
+  <Act
+    label={t('Start it again')}
+    main
+    command={() => ({ kind: 'proposal.repeat', body: { id, reason: reason || undefined } })}
+  >
+    <p>
+      <strong>{t('The proposal begins anew at its first step.')}</strong>{' '}
+      {t('Earlier reviews and votes no longer count.')}
+    </p>
+  </Act>
+);
+
 function EndWork({ proposal: { id, track }, step, reason }: Props) {
   const { value } = useAnswer('tracks/{id}', { id: track, version: step.version });
   if (!value) return null;
-  const to = value.track.steps.at(Number(step.number))?.name ?? 'done';
+  const next = onward(value.track.steps, Number(step.number) - 1);
+  const to = value.track.steps.find((_, at) => at === next)?.name ?? 'done';
   return (
     <Act
       label={t('End this step')}
@@ -117,8 +132,9 @@ export function Managing({ proposal, reader }: { proposal: Api.Proposal; reader:
   const isActive = step.state === 'active';
   const repeats =
     isActive && ((manages && step.stuck !== null) || (author === reader.id && authorRepeats(step)));
-  if (!repeats && !(manages && (isActive || step.state === 'returned'))) return null;
-  const isNeeded = repeats || step.kind === 'work' || step.stuck !== null;
+  const resumes = step.state === 'postponed' && (manages || author === reader.id);
+  if (!repeats && !resumes && !(manages && (isActive || step.state === 'returned'))) return null;
+  const isNeeded = repeats || resumes || step.kind === 'work' || step.stuck !== null;
   const props = { proposal, step, reason: typed.trim() };
   return (
     <details id="manage" open={isNeeded}>
@@ -127,6 +143,7 @@ export function Managing({ proposal, reader }: { proposal: Api.Proposal; reader:
         <Input label={t('Reason')} value={typed} change={setTyped} maxlength={200} />
         <div class="stack" key={`${typed} ${step.since}`}>
           {repeats && <Repeat {...props} />}
+          {resumes && <Resume {...props} />}
           {manages && isActive && step.kind === 'work' && <EndWork {...props} />}
           {manages && UNDECIDED.includes(stage) && <Reject {...props} />}
         </div>

@@ -42,9 +42,9 @@ export const StartVote = ({ id }: { id: string }) => (
 );
 
 function Ended({ proposal: { stage, standing, poll } }: Props) {
-  const record = standing
+  const record = standing?.decision
     ? `/${pathOf('decisions', ...standing.decision.split('/'))}`
-    : poll && `/${pathOf('polls', poll)}`;
+    : !standing && poll && `/${pathOf('polls', poll)}`;
   const action = record && <Button to={record}>{t('See the result')}</Button>;
   if (standing?.superseded_by)
     return (
@@ -58,7 +58,7 @@ function Ended({ proposal: { stage, standing, poll } }: Props) {
   if (stage === 'accepted')
     return (
       <Status tone="good" icon="check" action={action}>
-        <b>{t('We adopted this.')}</b>{' '}
+        <b>{t('We adopted this.')}</b> {standing?.enacted && t('Our rules needed no vote for it.')}{' '}
         {count > 0 &&
           t(
             {
@@ -255,6 +255,19 @@ function Phase(props: Props) {
   const phase = phaseOf(proposal);
   const time = deadlineOf(Number(step?.due ?? 0));
   if (phase === 'ended') return <Ended {...props} />;
+  if (phase === 'postponed')
+    return (
+      <Status
+        icon="clock"
+        action={
+          (author === reader.id || isManager(reader, proposal)) && (
+            <Button to="#manage">{t('Choose what happens')}</Button>
+          )
+        }
+      >
+        <b>{t('This was postponed.')}</b> {t('Its author or a manager can start it again.')}
+      </Status>
+    );
   if (phase === 'revision')
     return (
       <Status

@@ -2,8 +2,10 @@
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
+import { detoursFrom, hasRoutes, wayFrom } from '../lib/routes.ts';
 import { nameWords, phaseOf } from '../lib/steps.ts';
 import { dayAndMonth, exactLength, Time } from '../lib/time.tsx';
+import { capital, message } from '../lib/words.ts';
 import { Icon, type IconName } from './icon.tsx';
 import { Fact, Facts, Loaded, Section } from './parts.tsx';
 import { Name } from './person.tsx';
@@ -11,6 +13,9 @@ import { Name } from './person.tsx';
 type TrackStep = Api.TrackMap['steps'][number];
 type Props = { proposal: Api.Proposal };
 type Leg = { name: string; note?: string | false; state: 'done' | 'now' | 'later' | 'missed' };
+
+/** The most past steps that the line of a track with routes shows. */
+const PAST_MOST = 5;
 
 const ICONS: Record<TrackStep['kind'], IconName> = {
   review: 'eye',
@@ -24,6 +29,13 @@ const ICONS: Record<TrackStep['kind'], IconName> = {
 export const useTrack = ({ track, step }: Api.Proposal) =>
   useAnswer(step ? 'tracks/{id}' : null, { id: track, version: step?.version }).value;
 
+const useHistory = (id: string | null) =>
+  useAnswer(
+    id === null ? null : 'proposals/{id}/steps',
+    { id: id ?? '', limit: 1000 },
+    (event) => event.type === 'proposal.step' && event.proposal === id,
+  );
+
 /** Returns what a step takes, in a few words. */
 function costOf(step: TrackStep) {
   if (step.kind === 'review' && Number(step.approvals) > 0)
@@ -36,6 +48,38 @@ function costOf(step: TrackStep) {
     step.kind === 'vote' ? step.open_for : step.kind === 'enact' ? step.after : step.at_least,
   );
   return ms > 0 && exactLength(ms);
+}
+
+/** Returns the leg of the present step, or of one that is still to come. */
+const legAhead = (each: TrackStep, step: Api.Step, isNow: boolean): Leg => ({
+  name: nameWords(each.name),
+  note:
+    isNow && step.state === 'active' && step.due !== '0'
+      ? t('Until {date}', { date: dayAndMonth(Number(step.due)) })
+      : costOf(each),
+  state: isNow ? 'now' : 'later',
+});
+
+/** Returns the steps that were taken, and then those that follow if all goes well. */
+function legsByRoutes(step: Api.Step, steps: TrackStep[], history: Api.PastStep[]): Leg[] {
+  const past = history
+    .filter(({ end }) => end !== '' && end !== 'restarted')
+    .slice(-PAST_MOST)
+    .map(({ step: name, end, outcome }): Leg => {
+      const isDone = end === 'done' || outcome === 'done' || outcome === 'passed';
+      const notes: Record<string, string> = {
+        late: t('Time ran out'),
+        objected: t('Objections'),
+        unopposed: t('Unopposed'),
+      };
+      return {
+        name: nameWords(name),
+        note: !isDone && (notes[outcome] ?? capital(message(`outcome.final.${outcome}`) ?? '')),
+        state: isDone ? 'done' : 'missed',
+      };
+    });
+  const way = step.state === 'active' ? wayFrom(steps, Number(step.number) - 1) : [];
+  return [...past, ...way.map((at, i) => legAhead(steps[at], step, i === 0))];
 }
 
 function legsOf(proposal: Api.Proposal, track?: Api.Track): Leg[] {
@@ -56,25 +100,24 @@ function legsOf(proposal: Api.Proposal, track?: Api.Track): Leg[] {
   return (track?.track.steps ?? []).map((each, i): Leg => {
     const ahead = i + 1 - Number(step.number);
     const isDone = ahead < 0 || (ahead === 0 && step.state === 'done');
-    const state = isDone ? 'done' : hasEnded ? 'missed' : ahead === 0 ? 'now' : 'later';
-    const hasEnd = state === 'now' && step.state === 'active' && step.due !== '0';
-    return {
-      name: nameWords(each.name),
-      // A chair may have skipped a step, so a past one does not claim its approvals.
-      note: hasEnd
-        ? t('Until {date}', { date: dayAndMonth(Number(step.due)) })
-        : (state === 'now' || state === 'later') && costOf(each),
-      state,
-    };
+    // A chair may have skipped a step, so a past one does not claim its approvals.
+    if (isDone || hasEnded)
+      return { name: nameWords(each.name), state: isDone ? 'done' : 'missed' };
+    return legAhead(each, step, ahead === 0);
   });
 }
 
 /** Shows all steps as a line. */
 export function Steps({ proposal }: Props) {
   const note = dayAndMonth(Number(proposal.time));
+  const track = useTrack(proposal);
+  const steps = track?.track.steps ?? [];
+  const history = useHistory(hasRoutes(steps) ? proposal.id : null).value?.items ?? [];
   const legs: Leg[] = [
     { name: t('Proposed'), note, state: 'done' },
-    ...legsOf(proposal, useTrack(proposal)),
+    ...(proposal.step && hasRoutes(steps)
+      ? legsByRoutes(proposal.step, steps, history)
+      : legsOf(proposal, track)),
   ];
   return (
     <ol class="steps" role="list" aria-label={t('Steps')}>
@@ -90,7 +133,8 @@ export function Steps({ proposal }: Props) {
   );
 }
 
-function endWords(end: string, by: string | null) {
+function endWords({ end, by, words: worded }: Api.PastStep) {
+  if (worded?.route) return worded.route;
   if (end === 'moved' && by) return tx('{name} moved it on.', { name: <Name id={by} /> });
   const words: Record<string, string> = {
     done: t('It was completed.'),
@@ -108,19 +152,18 @@ function endWords(end: string, by: string | null) {
 
 /** Lists the past steps in order, with the reasons that chairs or managers gave. */
 function History({ id }: { id: string }) {
-  const answer = useAnswer(
-    'proposals/{id}/steps',
-    { id, limit: 1000 },
-    (event) => event.type === 'proposal.step' && event.proposal === id,
-  );
+  const answer = useHistory(id);
   return (
     <Loaded from={answer}>
       {({ items }) => (
         <ol class="numbered small">
-          {items.map(({ step, since, end, by, why }) => (
+          {items.map((past) => (
             <li>
-              {tx('{step} began {time}.', { step: nameWords(step), time: <Time at={since} /> })}{' '}
-              {end && endWords(end, by)} {why && <q dir="auto">{why}</q>}
+              {tx('{step} began {time}.', {
+                step: nameWords(past.step),
+                time: <Time at={past.since} />,
+              })}{' '}
+              {past.end && endWords(past)} {past.why && <q dir="auto">{past.why}</q>}
             </li>
           ))}
         </ol>
@@ -134,19 +177,29 @@ export function Way({ proposal }: Props) {
   const track = useTrack(proposal);
   const { id, step } = proposal;
   if (!step || !track) return null;
-  const from = phaseOf(proposal) === 'ended' ? Infinity : Number(step.number) - 1;
-  const ahead = track.track.steps
-    .map(({ name, kind }, i) => ({ name, kind, text: track.words?.steps[i] }))
-    .slice(from);
+  const { steps } = track.track;
+  const phase = phaseOf(proposal);
+  const from = phase === 'ended' ? -1 : phase === 'postponed' ? 0 : Number(step.number) - 1;
+  const ahead = wayFrom(steps, from);
+  const detours = detoursFrom(steps, from);
+  const facts = (places: number[]) => (
+    <Facts>
+      {places.map((at) => (
+        <Fact key={at} icon={ICONS[steps[at].kind]} title={<bdi>{nameWords(steps[at].name)}</bdi>}>
+          {track.words?.steps[at]}
+        </Fact>
+      ))}
+    </Facts>
+  );
   return (
     <Section title={ahead.length > 0 ? t('What comes next') : t('Its way')}>
-      <Facts>
-        {ahead.map(({ name, kind, text }) => (
-          <Fact key={name} icon={ICONS[kind]} title={<bdi>{nameWords(name)}</bdi>}>
-            {text}
-          </Fact>
-        ))}
-      </Facts>
+      {facts(ahead)}
+      {detours.length > 0 && (
+        <details>
+          <summary>{t('Steps that may become necessary')}</summary>
+          {facts(detours)}
+        </details>
+      )}
       <details>
         <summary>{t('What happened so far')}</summary>
         <History id={id} />

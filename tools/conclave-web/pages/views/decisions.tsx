@@ -7,13 +7,14 @@ import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';
+import { list } from '../lib/pages.ts';
 import { navigate } from '../lib/router.ts';
 import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { longDate } from '../lib/time.tsx';
 import { outcomeTone } from '../lib/tone.ts';
 import { Glyph } from '../parts/icon.tsx';
 import { outcomeOf } from '../parts/outcome.tsx';
-import { Badge, Empty, Heading, Item, Loaded, Tabs } from '../parts/parts.tsx';
+import { Badge, Empty, Heading, Item, Loaded, Section, Tabs } from '../parts/parts.tsx';
 import { Quoting } from '../parts/quoting.tsx';
 
 const PAGE = 25;
@@ -78,7 +79,39 @@ function Decision({ decision }: { decision: Api.Decision }) {
   );
 }
 
-function Page({ all, words, after }: { all: boolean; words: string[]; after?: string }) {
+/** Returns the proposals in force that passed no vote, and have all words in their title or id. */
+function useUnvoted(words: string[]) {
+  const { value } = useLoaded(
+    'unvoted proposals',
+    // A cluster of an earlier release refuses the question, and has none.
+    () => list('proposals', { unvoted: true, words: undefined }, 'id').catch(() => []),
+    (event) => event.type === 'proposal.enacted',
+  );
+  return (value ?? [])
+    .filter(({ id, title }) => words.every((word) => `${id} ${title}`.toLowerCase().includes(word)))
+    .toSorted((one, other) => Number(other.standing?.enacted) - Number(one.standing?.enacted));
+}
+
+const Unvoted = ({ proposals }: { proposals: Api.Proposal[] }) => (
+  <Section title={t('In force without a vote')}>
+    <ul class="list tagged">
+      {proposals.map(({ id, title, standing }) => (
+        <Item
+          key={id}
+          lead={<Glyph name="check" tone="good" />}
+          href={`/${pathOf('proposals', id)}`}
+          title={title}
+        >
+          {t('Adopted without a vote on {date}.', { date: longDate(Number(standing?.enacted)) })}
+        </Item>
+      ))}
+    </ul>
+  </Section>
+);
+
+type PageProps = { all: boolean; words: string[]; after?: string; hasOthers?: boolean };
+
+function Page({ all, words, after, hasOthers }: PageProps) {
   const page = useLoaded(
     `decisions ${all} ${words.join(' ')} ${after}`,
     () => load({ all, words, after }),
@@ -89,7 +122,7 @@ function Page({ all, words, after }: { all: boolean; words: string[]; after?: st
     <Loaded from={page}>
       {({ items, next }) => (
         <>
-          {items.length === 0 && !after && (
+          {items.length === 0 && !after && !hasOthers && (
             <Empty>
               {words.length > 0
                 ? t('No decision has these words in its title.')
@@ -132,6 +165,7 @@ export function Decisions({ search }: { search: URLSearchParams }) {
     navigate(addressOf(all, String(new FormData(event.currentTarget).get('q')).trim()));
   };
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
+  const unvoted = useUnvoted(words);
   return (
     <>
       <Heading title={t('Decisions')}>
@@ -163,8 +197,9 @@ export function Decisions({ search }: { search: URLSearchParams }) {
         </form>
       </div>
       <div>
-        <Page key={`${all} ${text}`} all={all} words={words} />
+        <Page key={`${all} ${text}`} all={all} words={words} hasOthers={unvoted.length > 0} />
       </div>
+      {unvoted.length > 0 && <Unvoted proposals={unvoted} />}
     </>
   );
 }

@@ -39,6 +39,7 @@ function stateOf(proposal: Api.Proposal): [IconName, string] {
   const { step, stage } = proposal;
   if (stage === 'revision' || step?.state === 'returned')
     return ['pencil', t('With its author for revision')];
+  if (step?.state === 'postponed') return ['clock', t('Postponed')];
   const date = dayAndMonth(Number(step?.due ?? 0));
   switch (step?.kind) {
     case 'review':

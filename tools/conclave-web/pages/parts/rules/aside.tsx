@@ -51,8 +51,14 @@ export function Hurdle({ rules }: { rules: Rules }) {
   );
 }
 
-function Adopted({ by, decision, time }: Api.Constitution) {
+function Adopted({ by, decision, proposal, time }: Api.Constitution) {
   const date = longDate(Number(time));
+  if (proposal && !decision)
+    return (
+      <a class="link" href={pageOf(`proposal/${proposal}`)}>
+        {t('Adopted without a vote on {date}.', { date })}
+      </a>
+    );
   return decision ? (
     <a class="link" href={pageOf(`decision/${decision}`)}>
       {t('Adopted by our vote on {date}.', { date })}
