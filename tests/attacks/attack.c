@@ -31,12 +31,12 @@ void bring_amendment_to_vote(const char *id, const char *path, const char *key, 
     wait_for(7 * DAY + 1);
 }
 
-void found_python(void)
+void found_council(void)
 {
     admit("bob cy dee eve m1..m10");
     seat("core", COUNCIL " m1..m10");
     seat("council", COUNCIL);
-    adopt("python");
+    adopt("steering-council");
 }
 
 void found_association(void)

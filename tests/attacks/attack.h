@@ -23,9 +23,9 @@ void bring_to_vote(const char *id, const char *category);
 /* eve proposes a change of the team's file (see `amended`), and waits until its vote opens. */
 void bring_amendment_to_vote(const char *id, const char *path, const char *key, const char *value);
 
-/* The template `python`. The core team is the council and m1..m10. */
+/* The template `steering-council`. The core team is the council and m1..m10. */
 #define COUNCIL "ada bob cy dee eve"
-void found_python(void);
+void found_council(void);
 
 /* The template `association`. Its members are TEAM, ada is the president and bob the secretary. */
 void found_association(void);

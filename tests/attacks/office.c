@@ -82,7 +82,7 @@ ATTACK(use_a_term_that_ends_during_a_poll)
 
 ATTACK(rule_as_the_last_holder_of_a_council)
 {
-    found_python();
+    found_council();
     resign("cy", "council");
     resign("dee", "council");
     resign("eve", "council");

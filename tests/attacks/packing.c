@@ -46,7 +46,7 @@ ATTACK(revoke_voters_during_a_poll_or_recover_a_key)
 /* The council's `eject` waits for 28 days. A recall does not undo it, but an amendment does. */
 ATTACK(a_council_expels_the_voters_who_could_recall_it)
 {
-    found_python();
+    found_council();
     propose("ada", "eject", TRACK("eject") ABOUT("m1"));
     decide("eject", COUNCIL, "");
 
@@ -64,7 +64,7 @@ ATTACK(a_council_expels_the_voters_who_could_recall_it)
 
 ATTACK(expel_a_voter_of_an_open_poll)
 {
-    found_python();
+    found_council();
     propose("ada", "eject", TRACK("eject") ABOUT("m1"));
     decide("eject", COUNCIL, "");
     wait_for(27 * DAY);

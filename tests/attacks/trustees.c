@@ -3,11 +3,11 @@
 
 #define AMENDING_VOTE "tracks.amend.steps.0"
 
-/* The template `python`, whose 15 core members vote on amendments in this mode. */
+/* The template `steering-council`, whose 15 core members vote on amendments in this mode. */
 static void found_hidden(const char *mode)
 {
     hide(AMENDING_VOTE, mode);
-    found_python();
+    found_council();
 }
 
 static void propose_amendment(const char *key, const char *value)
@@ -61,7 +61,7 @@ ATTACK(take_over_a_trustee_or_seat_it_by_a_vote)
 
 ATTACK(void_an_admission_by_a_trustee_with_the_id_or_key_of_the_newcomer)
 {
-    found_python();
+    found_council();
     propose("eve", "a", TRACK("amend") EFFECTS("{'member.admit':{'id':'zoe','key':'%s'}}"),
             machine_real_key("zoe"));
     REFUSED("trustee_id_form", add_trustees("m1", "zoe"));
@@ -133,7 +133,7 @@ ATTACK(make_the_key_of_an_amendment_in_its_last_second)
 ATTACK(stop_the_trustees_to_get_open_ballots_on_a_recall)
 {
     hide("tracks.dissolve.steps.1", "secret");
-    found_python();
+    found_council();
     propose("eve", "a", TRACK("dissolve"));
     approve("m1", "a");
     for (unsigned i = 0; i < 2; i++) {
@@ -201,7 +201,7 @@ ATTACK(reject_a_sealed_vote_after_its_close_by_setting_the_time_back)
              "[{'group.add':{'group':'operators','members':['$member']}}]");
     seat("returning-officer", "m1");
     seat("operators", "m3");
-    found_python();
+    found_council();
     propose("eve", "a", TRACK("vacancy") ABOUT("m2"));
     vote_hidden(COUNCIL, "yes", "a");
     wait_for_count("a");

@@ -296,7 +296,7 @@ static const char ordinary[] =
     " ballot.cast comment.acknowledge comment.add comment.edit delegation.end delegation.set"
     " group.elect member.add-key member.rotate-key notice.acknowledge proposal.review"
     " member.ask member.dispute member.join member.rename member.sign-in proposal.submit"
-    " meeting.attend"
+    " group.pause group.return meeting.attend member.affiliate"
     " trustee.add trustee.complain trustee.confirm trustee.deal trustee.join trustee.mix"
     " trustee.part trustee.result trustee.share ";
 

@@ -20,7 +20,7 @@ static const struct args_option new_options[] = {
      .argument = "NAME",
      .help =
          "The template: team (default), apache, association, club, cncf, debian, governor, hive, "
-         "kubernetes, nodejs, python or rust"},
+         "kubernetes, nodejs, rust or steering-council"},
     ARGS_END};
 
 static const struct args_option show_options[] = {

@@ -48,8 +48,8 @@ const MODELS = new Map([
   ['governor', 'OpenZeppelin Governor'],
   ['kubernetes', 'Kubernetes'],
   ['nodejs', 'Node.js'],
-  ['python', 'Python'],
   ['rust', 'Rust'],
+  ['steering-council', 'Python'],
 ]);
 
 const addressOf = (name: string) => `/rules/start?template=${name}`;
