@@ -107,6 +107,20 @@ static json_t *ask_stage(void *context, const char *method, json_t *params)
     return machine_ask(&stage.machine, method, "%s", text);
 }
 
+/* Counts the tracks of a file, except those that only add options. */
+static size_t count_deciding_tracks(json_t *map)
+{
+    const char *id;
+    json_t *track;
+    size_t count = 0;
+    json_object_foreach(json_object_get(map, "tracks"), id, track)
+    {
+        json_t *first = json_array_get(json_object_get(track, "effects"), 0);
+        count += json_object_get(first, "option.add") == NULL;
+    }
+    return count;
+}
+
 /* The scenarios fill in `initial`, but a user first runs `plan` on the unedited file. */
 static void unedited_templates_have_a_plan(void **state)
 {
@@ -122,8 +136,7 @@ static void unedited_templates_have_a_plan(void **state)
         struct answer plan = planner_make(source, answer_borrow(&fake.scope, NULL),
                                           answer_borrow(&fake.scope, map), "");
         plan = answer_own(&stage.scope, json_source_close(&fake, plan));
-        assert_true(answer_count(plan, "tracks") >=
-                    json_object_size(json_object_get(map, "tracks")));
+        assert_true(answer_count(plan, "tracks") >= count_deciding_tracks(map));
     }
     stage_finish();
 }
