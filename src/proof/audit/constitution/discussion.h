@@ -1,4 +1,4 @@
-/* The concerns that count in a discussion, and its quiet time (docs/reference/CONSTITUTION.md,
+/* The concerns that count in a discussion, and its quiet time (docs/reference/REVIEWS.md,
  * "Discussions"). */
 #ifndef AUDIT_DISCUSSION_H
 #define AUDIT_DISCUSSION_H

@@ -1,4 +1,4 @@
-/* Tests the `conditions` of a review step (docs/reference/CONSTITUTION.md, "Reviews"). Each
+/* Tests the `conditions` of a review step (docs/reference/REVIEWS.md). Each
  * reviewer whom they count has a note. Functions that return a code can return NO_MEMORY and the
  * errors of the store. */
 #ifndef AUDIT_REVIEW_ROLL_H
