@@ -60,7 +60,7 @@ ATTACK(keep_a_concern_open)
     expect_status("a", "voting at vote");
 }
 
-/* The template has `late: next`. Without it and without managers, the attack is not defended, and
+/* The track has `late: next`. Without it, `concerns` and managers, the attack is not defended, and
  * `plan` warns. */
 ATTACK(keep_a_concern_open_as_an_applicant)
 {
@@ -69,16 +69,21 @@ ATTACK(keep_a_concern_open_as_an_applicant)
     seat("council", "ada");
     act("ada", "member.admit", "{'id':'fay','status':'applicant','key':'%s'}",
         machine_real_key("fay"));
+    write_in(
+        "tracks", "open",
+        "{'categories':['open'],'steps':[{'name':'comments','kind':'discussion',"
+        "'at_least':864000000,'at_most':7776000000,'late':'next'},{'name':'vote','kind':'vote',"
+        "'by':['lang'],'policy':'majority','open_for':604800000}]}");
     adopt("rust");
-    propose("eve", "delayed", CATEGORY("T-lang"));
+    propose("eve", "delayed", CATEGORY("open"));
     comment("fay", "concern", "delayed");
     wait_for(90 * DAY + 1);
     expect_status("delayed", "voting at vote");
 
-    propose("ada", "remind", AMENDMENT, amended("tracks.lang.steps.0", "late", "'remind'"));
+    propose("ada", "remind", AMENDMENT, amended("tracks.open.steps.0", "late", "'remind'"));
     wait_for(10 * DAY + 1);
     decide("remind", "ada", "");
-    propose("eve", "a", CATEGORY("T-lang"));
+    propose("eve", "a", CATEGORY("open"));
     comment("fay", "concern", "a");
     wait_for(365 * DAY);
     expect_status("a", "submitted at comments");

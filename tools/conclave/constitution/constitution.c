@@ -18,9 +18,8 @@
 static const struct args_option new_options[] = {
     {.name = "template",
      .argument = "NAME",
-     .help =
-         "The template: team (default), apache, association, club, cncf, debian, governor, hive, "
-         "kubernetes, nodejs, rust or steering-council"},
+     .help = "The template: team (default), association, club, cncf, debian, governor, hive, "
+             "kubernetes, nodejs, project, rust or steering-council"},
     ARGS_END};
 
 static const struct args_option show_options[] = {

@@ -42,12 +42,12 @@ function translated(club: Rules): Rules {
 
 /** The communities on whose rules the templates are modelled. */
 const MODELS = new Map([
-  ['apache', 'Apache'],
   ['cncf', 'CNCF'],
   ['debian', 'Debian'],
   ['governor', 'OpenZeppelin Governor'],
   ['kubernetes', 'Kubernetes'],
   ['nodejs', 'Node.js'],
+  ['project', 'Apache'],
   ['rust', 'Rust'],
   ['steering-council', 'Python'],
 ]);

@@ -1,7 +1,5 @@
 # Teams that decide on requests for comments (RFCs), after the RFC process of the Rust project.
-# Left out: sign-offs by several teams, and postponing. A vote of the team stands for the sign-off,
-# and follows the comment period. Anybody's concern delays the vote, and not only that of a team
-# member. So the vote begins after 90 days even if a concern is open (`late: next`).
+# Left out: a sign-off by any set of teams together. Each RFC belongs to one team.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -11,7 +9,7 @@ title: The RFC process # EDIT
 reads: public
 
 groups:
-  lang: {initial: []} # EDIT: each team has a group here, and a track below
+  lang: {initial: []} # EDIT: each team has a group here, and four tracks below
   compiler: {initial: []} # EDIT
   council: {initial: []} # EDIT: it staffs the teams, and changes this file
   moderators: {initial: []} # EDIT
@@ -33,15 +31,90 @@ tracks: # without managers, only the member who raised a concern can resolve it
     categories: [T-lang]
     from: [members, applicants]
     steps:
-      - {name: comments, kind: discussion, at_least: 10d, at_most: 90d, late: next}
-      - {name: vote, kind: vote, by: [lang], policy: majority, open_for: 7d}
+      # The debate goes on until a team member makes a motion. After a year it is postponed, and
+      # its author can take it up again:  conclave proposal repeat ID
+      - {name: debate, kind: discussion, at_least: 365d, at_most: 365d,
+         takes: [lang-merge, lang-close, lang-postpone], routes: {done: postpone, late: postpone}}
+      # The sign-off counts the team as it is when the step begins. An objection returns the RFC.
+      - {name: sign-off, kind: review, by: [lang], self_review: true, within: 90d,
+         conditions: ["approve > 1/2 of roll", "missing <= 2", "object < 1"],
+         routes: {late: postpone}}
+      # The final comment period. Only the team's concerns block, and ten more days follow each
+      # one that is resolved. A revision takes the RFC back to the debate.
+      - {name: final-comments, kind: discussion, at_least: 10d, quiet: 10d, at_most: 90d,
+         concerns: [lang], routes: {late: postpone}}
+      - {name: enact, kind: enact}
 
+  # Motions are attached to an RFC:  conclave proposal submit ID --to RFC --track lang-merge
+  # One approval, also the mover's own, starts the sign-off for merging.
+  lang-merge:
+    from: [lang]
+    effects: [{proposal.move: {to: sign-off}}]
+    steps:
+      - {name: motion, kind: review, by: [lang], approvals: 1, self_review: true, within: 7d,
+         late: reject}
+
+  # Closing and postponing need a sign-off of their own.
+  lang-close:
+    from: [lang]
+    effects: [{proposal.move: {to: reject}}]
+    steps:
+      - {name: sign-off, kind: review, by: [lang], self_review: true, within: 90d, late: reject,
+         conditions: ["approve > 1/2 of roll", "missing <= 2", "object < 1"]}
+      - {name: final-comments, kind: discussion, at_least: 10d, quiet: 10d, at_most: 90d,
+         concerns: [lang], late: reject}
+      - {name: enact, kind: enact}
+
+  lang-postpone:
+    from: [lang]
+    effects: [{proposal.move: {to: postpone}}]
+    steps:
+      - {name: sign-off, kind: review, by: [lang], self_review: true, within: 90d, late: reject,
+         conditions: ["approve > 1/2 of roll", "missing <= 2", "object < 1"]}
+      - {name: final-comments, kind: discussion, at_least: 10d, quiet: 10d, at_most: 90d,
+         concerns: [lang], late: reject}
+      - {name: enact, kind: enact}
+
+  # The same four tracks for the next team.
   compiler:
     categories: [T-compiler]
     from: [members, applicants]
     steps:
-      - {name: comments, kind: discussion, at_least: 10d, at_most: 90d, late: next}
-      - {name: vote, kind: vote, by: [compiler], policy: majority, open_for: 7d}
+      - {name: debate, kind: discussion, at_least: 365d, at_most: 365d,
+         takes: [compiler-merge, compiler-close, compiler-postpone], routes: {done: postpone, late: postpone}}
+      - {name: sign-off, kind: review, by: [compiler], self_review: true, within: 90d,
+         conditions: ["approve > 1/2 of roll", "missing <= 2", "object < 1"],
+         routes: {late: postpone}}
+      - {name: final-comments, kind: discussion, at_least: 10d, quiet: 10d, at_most: 90d,
+         concerns: [compiler], routes: {late: postpone}}
+      - {name: enact, kind: enact}
+
+  compiler-merge:
+    from: [compiler]
+    effects: [{proposal.move: {to: sign-off}}]
+    steps:
+      - {name: motion, kind: review, by: [compiler], approvals: 1, self_review: true, within: 7d,
+         late: reject}
+
+  compiler-close:
+    from: [compiler]
+    effects: [{proposal.move: {to: reject}}]
+    steps:
+      - {name: sign-off, kind: review, by: [compiler], self_review: true, within: 90d, late: reject,
+         conditions: ["approve > 1/2 of roll", "missing <= 2", "object < 1"]}
+      - {name: final-comments, kind: discussion, at_least: 10d, quiet: 10d, at_most: 90d,
+         concerns: [compiler], late: reject}
+      - {name: enact, kind: enact}
+
+  compiler-postpone:
+    from: [compiler]
+    effects: [{proposal.move: {to: postpone}}]
+    steps:
+      - {name: sign-off, kind: review, by: [compiler], self_review: true, within: 90d, late: reject,
+         conditions: ["approve > 1/2 of roll", "missing <= 2", "object < 1"]}
+      - {name: final-comments, kind: discussion, at_least: 10d, quiet: 10d, at_most: 90d,
+         concerns: [compiler], late: reject}
+      - {name: enact, kind: enact}
 
   staff:
     from: [lang, compiler, council]

@@ -9,7 +9,15 @@ static void found(void)
     seat("pmc", "ada bob cy dee eve");
     seat("committers", "ada bob cy dee eve fay");
     seat("pmc-chair", "ada");
-    adopt("apache");
+    adopt("project");
+}
+
+/* Proposes a change of the code, which an objection takes to a vote. */
+static void dispute(const char *author, const char *id)
+{
+    propose(author, id, CATEGORY("code"));
+    object_to("eve", id);
+    expect_status(id, "voting at vote");
 }
 
 /* A majority decides procedural matters, without a quorum. */
@@ -30,7 +38,9 @@ CLAUSE(A1)
 CLAUSE(A2)
 {
     found();
-    propose("fay", "patch", CATEGORY("code"));
+    propose("ada", "quiet", CATEGORY("code"));
+    REFUSED("review_group", object_to("fay", "quiet"));
+    dispute("fay", "patch");
     REFUSED("member_not_on_roll", vote("fay", "yes", "patch"));
     comment("fay", "comment", "patch");
     REFUSED("power_only_by_effect", act("ada", "group.add", "{'group':'pmc','members':['fay']}"));
@@ -38,17 +48,37 @@ CLAUSE(A2)
     expect_result("patch", "passed 3/3");
 }
 
+/* A release needs three +1, and more +1 than -1. */
+CLAUSE(A4)
+{
+    found();
+    propose("fay", "few", CATEGORY("release"));
+    decide("few", "ada bob", "");
+    expect_status("few", "rejected");
+
+    propose("fay", "contested", CATEGORY("release"));
+    REFUSED("veto_not_taken", vote_with("eve", VETO, "contested"));
+    decide("contested", "ada bob cy", "dee eve");
+    expect_status("contested", "accepted");
+
+    propose("ada", "fay", TRACK("new-pmc-member") ABOUT("fay"));
+    decide("fay", "ada bob cy", "");
+    propose("fay", "tied", CATEGORY("release"));
+    decide("tied", "ada bob cy", "dee eve fay");
+    expect_status("tied", "rejected");
+}
+
 /* One -1 with a justification is a veto, until its voter withdraws it. */
 CLAUSE(A5)
 {
     found();
-    propose("fay", "vetoed", CATEGORY("code"));
+    dispute("fay", "vetoed");
     REFUSED("justification_short", vote_with("eve", "'a':'no','veto':true,'why':'No'", "vetoed"));
     vote_with("eve", VETO, "vetoed");
     decide("vetoed", "ada bob cy dee", "");
     expect_result("vetoed", "rejected_by_veto 4/5");
 
-    propose("fay", "explained", CATEGORY("code"));
+    dispute("fay", "explained");
     vote_with("eve", VETO, "explained");
     wait_for(DAY);
     vote("eve", "abstain", "explained");
@@ -62,7 +92,7 @@ CLAUSE(A6)
     found();
     REFUSED("category_of_other_track",
             propose("ada", "patch", CATEGORY("code") TRACK("procedure")));
-    propose("ada", "patch", CATEGORY("code"));
+    dispute("ada", "patch");
     vote("ada bob cy dee", "yes", "patch");
     REFUSED("poll_binding", act("ada", "poll.close", "{'id':'patch-vote'}"));
     vote_with("eve", VETO, "patch");
@@ -76,6 +106,26 @@ CLAUSE(A6)
                                "{'id':'again','title':'Again','open_for_ms':60000,'questions':"
                                "[{'id':'patch','proposal':'patch','policy':'majority'}]}"));
     expect_status("patch", "rejected");
+}
+
+/* Silence for 72 hours is consent, and an objection leads to a vote. */
+CLAUSE(A7)
+{
+    found();
+    propose("fay", "quiet", CATEGORY("code"));
+    propose("fay", "loud", CATEGORY("code"));
+    expect_todo("eve", "review", "quiet loud");
+    approve("ada bob cy dee eve", "quiet"); /* which does not shorten the time */
+    wait_for(72 * HOUR);
+    expect_status("quiet", "submitted at lazy");
+    object_to("eve", "loud");
+    wait_for(2);
+    expect_status("quiet", "accepted");
+    expect_status("loud", "voting at vote");
+
+    propose("fay", "unread", CATEGORY("code"));
+    wait_for(72 * HOUR + 2);
+    expect_status("unread", "accepted");
 }
 
 /* A vote is open for 72 hours. */
