@@ -68,6 +68,7 @@ static enum conclave_code adopt_policy(struct machine_context *context, struct a
         code = possible_policy(context, id, &policy);
     }
     if (code == CONCLAVE_OK && policy.rule.has_veto &&
+        !slice_is_text(policy.veto_class, GROUP_MEMBERS) &&
         file_find(file->groups, policy.veto_class) == NULL) {
         place_text(&file->place, 2, "veto");
         return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = policy.veto_class);

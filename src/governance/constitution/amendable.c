@@ -7,7 +7,7 @@
 #include "governance/constitution/ways.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
-#include "governance/policy/condition_map.h"
+#include "governance/policy/policy_conditions.h"
 #include "governance/policy/policy_store.h"
 
 /* A review that ends an amendment when it is late must leave the sponsors this much time. */
@@ -303,7 +303,8 @@ static enum conclave_code check_appointments(struct machine_context *context, st
     return code;
 }
 
-/* Refuses a policy that needs experts, or whose veto group an officer could fill by hand. */
+/* Refuses a policy that needs experts, or that counts a group which an officer could fill by
+ * hand. */
 static enum conclave_code check_policy(struct machine_context *context, struct file *file,
                                        const struct labels *rulers, struct slice id)
 {
@@ -313,6 +314,13 @@ static enum conclave_code check_policy(struct machine_context *context, struct f
         place_entry(&file->place, "policies", id);
         place_text(&file->place, 2, "experts");
         return refuse(context, REFUSAL_AMENDING_EXPERTS, .policy = id);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const struct policy_needs needs = policy_needs_of(&found.policy);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < needs.group_count; i++) {
+        code = check_power(context, file, rulers, POWER_GROUP, needs.groups[i]);
     }
     return code == CONCLAVE_OK && found.policy.rule.has_veto
                ? check_power(context, file, rulers, POWER_GROUP, found.policy.veto_class)

@@ -6,6 +6,8 @@
 #include "governance/constitution/file_step.h"
 #include "governance/constitution/file_track.h"
 #include "governance/constitution/ways.h"
+#include "governance/policy/policy_conditions.h"
+#include "governance/policy/policy_store.h"
 #include "governance/track/track_store.h"
 
 struct linking {
@@ -85,17 +87,23 @@ static enum conclave_code add_move(struct linking *linking, uint32_t from, struc
     return CONCLAVE_OK;
 }
 
+/* Returns the first vote from this step on, or else the track's first vote. */
+static uint32_t next_vote(const struct track *track, uint32_t from)
+{
+    uint32_t vote = from;
+    while (vote < track->step_count && track->steps[vote].kind != STEP_VOTE) {
+        vote++;
+    }
+    return vote < track->step_count ? vote : track_find_vote(track);
+}
+
 /* Refuses a vote on attached proposals that leaves out voters of the main proposal. These are the
  * voters of the first vote after the discussion. */
 static enum conclave_code check_voters(struct linking *linking, uint32_t from, struct slice id,
                                        const struct track *taken)
 {
     const struct track *track = linking->ways.track;
-    uint32_t vote = from;
-    while (vote < track->step_count && track->steps[vote].kind != STEP_VOTE) {
-        vote++;
-    }
-    vote = vote < track->step_count ? vote : track_find_vote(track);
+    const uint32_t vote = next_vote(track, from);
     for (uint32_t i = 0; vote < track->step_count && i < taken->step_count; i++) {
         struct slice missing = taken->steps[i].kind == STEP_VOTE
                                    ? file_step_lacks(&taken->steps[i], &track->steps[vote])
@@ -113,6 +121,27 @@ static bool adds_candidates(const msgpack_object *track)
     const msgpack_object *effects = file_find(track, slice_of_text("effects"));
     const msgpack_object *body = file_find(&effects->via.array.ptr[0], slice_of_text("option.add"));
     return file_find(body, slice_of_text("member")) != NULL;
+}
+
+/* Refuses conditions of options with a measure that a policy of this vote does not have. */
+static enum conclave_code check_measures(struct machine_context *context,
+                                         const struct track_step *vote, const struct track *taken)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i <= vote->policy_count; i++) {
+        struct policy_version found;
+        code = policy_load(context->transaction,
+                           i < vote->policy_count ? vote->policies[i].policy : vote->policy, 0,
+                           &found);
+        bool has_options = code == CONCLAVE_OK && found.policy.rule.method != TALLY_YESNO;
+        for (uint32_t j = 0; has_options && code == CONCLAVE_OK && j < taken->condition_count;
+             j++) {
+            const struct condition condition =
+                condition_of(taken->conditions[j], CONDITION_OF_VOTE);
+            code = policy_check_measures(context, &found.policy.rule, &condition);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
 static enum conclave_code check_taken(struct linking *linking, uint32_t from, struct slice id)
@@ -143,6 +172,10 @@ static enum conclave_code check_taken(struct linking *linking, uint32_t from, st
     }
     if (code == CONCLAVE_OK) {
         code = check_voters(linking, from, id, taken);
+    }
+    uint32_t vote = next_vote(track, from);
+    if (code == CONCLAVE_OK && vote < track->step_count) {
+        code = check_measures(context, &track->steps[vote], taken);
     }
     return code == CONCLAVE_OK && track->amends
                ? amendable_check_taken(context, track, from, id, taken)

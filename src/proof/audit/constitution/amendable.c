@@ -159,6 +159,22 @@ static bool has_group(const struct audit_file *file, struct slice name)
            slice_is_text(name, AUDIT_MEMBERS) || slice_is_text(name, AUDIT_APPLICANTS);
 }
 
+static bool counts_own_groups(const struct audit_file *file, const msgpack_object *conditions)
+{
+    struct audit_condition condition;
+    bool counts = true;
+    for (uint32_t i = 0; counts && i < value_count(conditions); i++) {
+        counts = audit_condition_parse(value_bytes(value_item(conditions, i)), false, &condition);
+        for (unsigned j = 0; j < AUDIT_TERMS; j++) {
+            const struct slice left = condition.left.terms[j].group;
+            const struct slice right = condition.right.terms[j].group;
+            counts = counts && (left.size == 0 || has_group(file, left)) &&
+                     (right.size == 0 || has_group(file, right));
+        }
+    }
+    return counts;
+}
+
 static bool has_groups(const struct audit_file *file, const msgpack_object *list, bool or_author)
 {
     for (uint32_t i = 0; i < value_names(list); i++) {
@@ -217,7 +233,8 @@ static const char *object_to_names(const struct audit_file *file, struct slice *
     for (size_t i = 0; i < file->policies.count; i++) {
         const struct audit_rule *rule = &file->policies.all[i].rule;
         *name = slice_of_text(file->policies.all[i].id);
-        if (rule->veto && !has_group(file, slice_of_text(rule->veto_class))) {
+        if ((rule->veto && !has_group(file, slice_of_text(rule->veto_class))) ||
+            !counts_own_groups(file, rule->conditions)) {
             return "a policy names a group that does not exist";
         }
         if (rule->pass.numerator + (rule->at_least ? 0 : 1) > rule->pass.denominator ||
