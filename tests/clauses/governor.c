@@ -46,6 +46,16 @@ CLAUSE(O1)
     expect_result("idea", "passed 301/601");
 }
 
+/* Only a holder of enough tokens can propose: here of 100. */
+CLAUSE(O2)
+{
+    write_in("tracks.proposal", "min_weight", "100");
+    found_with_admin();
+    propose("ada", "idea", TEXT_ONLY);
+    weigh("ada", 99);
+    REFUSED("author_weight", propose("ada", "other", TEXT_ONLY));
+}
+
 /* The vote begins after a delay of a day, and lasts a week. */
 CLAUSE(O3)
 {
@@ -61,6 +71,20 @@ CLAUSE(O3)
     wait_for(1);
     REFUSED("poll_not_open", vote("dee", "no", "idea"));
     expect_result("idea", "passed 400/700");
+}
+
+/* Only votes for and abstentions count for the quorum of 40 tokens. */
+CLAUSE(O4)
+{
+    found();
+    bring_to_vote("opposed", TEXT_ONLY);
+    decide("opposed", "eve", "bob cy");
+    expect_result("opposed", "no_quorum 1/701");
+
+    bring_to_vote("tolerated", TEXT_ONLY);
+    vote("ada", "abstain", "tolerated");
+    decide("tolerated", "eve", "");
+    expect_result("tolerated", "passed 1/1");
 }
 
 /* A proposal needs more weight for than against, and each vote is final. */
@@ -129,14 +153,15 @@ CLAUSE(O8)
 CLAUSE(O9)
 {
     found();
-    const char *change = amended("policies.simple", "quorum", "[10,100,'weight']");
+    const char *change =
+        amended("policies.simple", "conditions", "['yes > 1/2 of roll by weight']");
     REFUSED("power_missing", act("bob", "constitution.apply", "%s", change));
     propose("bob", "quorum", AMENDMENT, change);
     wait_for(DAY + 1);
     decide("quorum", "bob", "cy");
-    expect_answer("policy.get", "{'id':'simple'}", "policy.quorum", "[4,100,'weight']");
+    expect_answer("policy.get", "{'id':'simple'}", "policy.conditions.0.fraction", "[4,100]");
     wait_for(2 * DAY + 1);
-    expect_answer("policy.get", "{'id':'simple'}", "policy.quorum", "[10,100,'weight']");
+    expect_answer("policy.get", "{'id':'simple'}", "policy.conditions.0.fraction", "[1,2]");
 }
 
 /* The guardian can cancel a proposal in the timelock, except on the amending track. */

@@ -33,7 +33,7 @@ CLAUSE(H1)
     score("enough", "standard", "m1..m5", "7", "m6..m10", "5");
     expect_result("enough", "passed 60/100");
     score("short", "standard", "m1..m9", "6", "m10", "5");
-    expect_result("short", "failed 59/100");
+    expect_result("short", "to_revision 59/100");
 
     propose("ada", "idea", CATEGORY("standard"));
     REFUSED("score_range", vote("bob", "0", "idea"));
@@ -47,12 +47,12 @@ CLAUSE(H2)
     score("fix", "security", "m1..m5", "6", "m6..m10", "5");
     expect_result("fix", "passed 55/100");
     score("weak-fix", "security", "m1..m4", "6", "m5..m10", "5");
-    expect_result("weak-fix", "failed 54/100");
+    expect_result("weak-fix", "to_revision 54/100");
 
     score("reform", "governance", "m1..m5", "8", "m6..m10", "6");
     expect_result("reform", "passed 70/100");
     score("weak-reform", "governance", "m1..m9", "7", "m10", "6");
-    expect_result("weak-reform", "failed 69/100");
+    expect_result("weak-reform", "to_revision 69/100");
 }
 
 /* Vetoes by 50 % of the generals send a proposal back, and by 80 % reject it. */
@@ -81,8 +81,35 @@ CLAUSE(H4)
     score("liked", "standard", "m1..m4", "9", "m5..m8", "3");
     expect_result("liked", "passed 552/880"); /* 4 * (12 * 9 + 10 * 3) of 4 * 22 * 10 */
     score("disliked", "standard", "m1..m4", "3", "m5..m8", "9");
-    expect_result("disliked", "failed 504/880"); /* 4 * (12 * 3 + 10 * 9) */
+    expect_result("disliked", "to_revision 504/880"); /* 4 * (12 * 3 + 10 * 9) */
     REFUSED("power_only_by_effect", weigh("ada", 12));
+}
+
+/* A score of 40 to 59 % is held for revision, and a lower one is rejected. */
+CLAUSE(H5)
+{
+    found();
+    score("held", "standard", "m1..m10", "4", "", "4");
+    expect_result("held", "to_revision 40/100");
+    expect_status("held", "revision");
+    score("lost", "standard", "m1..m9", "4", "m10", "3");
+    expect_result("lost", "failed 39/100");
+    expect_status("lost", "rejected");
+
+    act("ada", "proposal.revise", "{'id':'held','body':'A better text'}");
+    vote("m1..m10", "6", "held");
+    wait_for_count("held");
+    expect_result("held", "passed 60/100");
+}
+
+/* At least five members must vote, however many there are. */
+CLAUSE(H7)
+{
+    found();
+    score("five", "standard", "m1..m5", "10", "", "10");
+    expect_result("five", "passed 50/50");
+    score("four", "standard", "m1..m4", "10", "", "10");
+    expect_result("four", "no_quorum 40/40");
 }
 
 /* After the vote, the work needs two peers' approvals and a final one. */
@@ -92,12 +119,31 @@ CLAUSE(H8)
     score("idea", "standard", "m1..m10", "8", "", "8");
     REFUSED("review_own", approve("ada", "idea"));
     approve("m1", "idea");
-    expect_status("idea", "accepted at peer-review");
+    expect_status("idea", "voting at peer-review");
     approve("m2", "idea");
-    expect_status("idea", "accepted at final-review");
+    expect_status("idea", "voting at final-review");
     REFUSED("review_group", approve("m3", "idea"));
     approve("cy", "idea");
+    wait_for(1);
     expect_status("idea", "accepted");
+}
+
+/* If a reviewer asks for changes, or nothing happens for 14 days, it goes back to the author. */
+CLAUSE(H9)
+{
+    found();
+    score("changes", "standard", "m1..m10", "8", "", "8");
+    approve("m1", "changes");
+    object_to("m2", "changes");
+    expect_status("changes", "revision");
+
+    score("idle", "standard", "m1..m10", "8", "", "8");
+    wait_for(14 * DAY - 1);
+    expect_status("idle", "voting at peer-review");
+    wait_for(2);
+    expect_status("idle", "revision");
+    act("ada", "proposal.revise", "{'id':'idle','body':'Another text'}");
+    expect_status("idle", "voting at vote");
 }
 
 /* Each team has its own leader. */

@@ -1,7 +1,7 @@
 # Token holders with a timelock, after the Governor contracts of OpenZeppelin. A member's weight
 # stands for their tokens.
-# Left out: the proposal threshold, and extending a vote after a late quorum. Votes against also
-# count for the quorum, and a holder who has delegated can still vote.
+# Left out: extending a vote after a late quorum. A holder who has delegated can still vote, and
+# delegated tokens do not count for the proposal threshold.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -25,11 +25,17 @@ powers:
   nodes: [operators]
 
 policies:
-  simple: {method: yesno, pass: [1, 2, ">"], quorum: [4, 100, weight], revote: final}
+  simple: # votes against do not count for the quorum, so they can never help a proposal
+    method: yesno
+    conditions:
+      - yes + abstain >= 4/100 of roll by weight else no_quorum
+      - yes > no by weight
+    revote: final
 
 tracks:
   proposal: # only a text
     categories: [proposal]
+    min_weight: 1 # EDIT: the proposal threshold, which is the least weight of an author
     managers: [guardian]
     steps:
       - {name: delay, kind: discussion, at_least: 1d, at_most: 1d, late: next}
@@ -39,6 +45,7 @@ tracks:
 
   execute: # admits holders, changes their weights, and appoints operators
     may: [membership, "group:operators"]
+    min_weight: 1 # EDIT
     managers: [guardian]
     steps:
       - {name: delay, kind: discussion, at_least: 1d, at_most: 1d, late: next}
@@ -46,8 +53,8 @@ tracks:
          delegation: {quorum: true}}
       - {name: timelock, kind: enact, after: 2d}
 
-  # EDIT: this track can carry any effect, and nobody can cancel its proposals. Give it a stricter
-  # policy, or authors will use it to avoid the guardian.
+  # EDIT: this track can carry any effect, and nobody can cancel its proposals. It can have no
+  # threshold. Give it a stricter policy, or authors will use it to avoid the guardian.
   settings:
     may: [rules]
     steps:

@@ -1,7 +1,6 @@
 # A collective of models that scores proposals, after the rules of hivellm/gov.
-# Left out: holding scores of 40 to 59 % for revision, and a limit on each member's teams. A quorum
-# of half of the members stands for "at least five votes". For a weight of 1.2, admit that member
-# with the weight 12 and the others with 10.
+# Left out: a ballot that must score every proposal, and a limit on each member's teams. For a
+# weight of 1.2, admit that member with the weight 12 and the others with 10.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -29,30 +28,55 @@ powers:
   meetings:security: [security-leader]
   polls:security: [security-leader]
 
+# At least five members must vote. The first condition that is not met decides: less than 40 % of
+# the possible points reject a proposal, and less than the next share sends it back to its author.
 # A general's score of 1 or 2 with a reason is a veto. Vetoes by half of the generals send a
-# proposal back to its author, and vetoes by four fifths reject it.
+# proposal back, and vetoes by four fifths reject it.
 policies:
   standard:
-    {method: score, min: 1, max: 10, pass: [60, 100, ">="], quorum: [1, 2, heads],
-     veto: {class: generals, trigger: [score, 2], justification: 20, share_of: roll,
-            revise: [1, 2], reject: [4, 5]}}
+    method: score
+    min: 1
+    max: 10
+    conditions:
+      - present >= 5 else no_quorum
+      - score >= 40/100 of max_score by weight
+      - score >= 60/100 of max_score by weight else to_revision
+    veto: {class: generals, trigger: [score, 2], justification: 20, share_of: roll,
+           revise: [1, 2], reject: [4, 5]}
   security:
-    {method: score, min: 1, max: 10, pass: [55, 100, ">="], quorum: [1, 2, heads],
-     veto: {class: generals, trigger: [score, 2], justification: 20, share_of: roll,
-            revise: [1, 2], reject: [4, 5]}}
+    method: score
+    min: 1
+    max: 10
+    conditions:
+      - present >= 5 else no_quorum
+      - score >= 40/100 of max_score by weight
+      - score >= 55/100 of max_score by weight else to_revision
+    veto: {class: generals, trigger: [score, 2], justification: 20, share_of: roll,
+           revise: [1, 2], reject: [4, 5]}
   governance:
-    {method: score, min: 1, max: 10, pass: [70, 100, ">="], quorum: [1, 2, heads],
-     veto: {class: generals, trigger: [score, 2], justification: 20, share_of: roll,
-            revise: [1, 2], reject: [4, 5]}}
+    method: score
+    min: 1
+    max: 10
+    conditions:
+      - present >= 5 else no_quorum
+      - score >= 40/100 of max_score by weight
+      - score >= 70/100 of max_score by weight else to_revision
+    veto: {class: generals, trigger: [score, 2], justification: 20, share_of: roll,
+           revise: [1, 2], reject: [4, 5]}
 
 tracks:
+  # The reviews after the vote are of the finished work. An objection, or a review that is late,
+  # returns the proposal to its author. A revised text needs a new vote.
   improvement:
     categories: [standard, security, governance]
     steps:
       - {name: vote, kind: vote, by: [members], open_for: 7d, policy: standard,
          policies: {security: security, governance: governance}}
-      - {name: peer-review, kind: review, by: [members], approvals: 2, within: 14d} # of the work
-      - {name: final-review, kind: review, by: [final-reviewer], approvals: 1, within: 7d}
+      - {name: peer-review, kind: review, by: [members], approvals: 2, within: 14d,
+         routes: {objected: author, late: author}}
+      - {name: final-review, kind: review, by: [final-reviewer], approvals: 1, within: 14d,
+         routes: {objected: author, late: author}}
+      - {name: enact, kind: enact}
 
   join:
     from: [applicants]
