@@ -169,7 +169,8 @@ CLAUSE(D9)
     wait_for(DAY + 1);
     expect_status(ELECTION, "submitted at nominations");
     propose("m1", "m1-stands", STANDS);
-    propose("m2", "m2-stands", STANDS);
+    propose("m2", "m2-stands", STANDS ABOUT("m2"));
+    REFUSED("effect_member_unused", propose("m3", "other", STANDS ABOUT("m4")));
     propose("ada", "ada-stands", STANDS);
     wait_for(7 * DAY + 1);
     REFUSED("attached_not_now", propose("m3", "late", STANDS));

@@ -370,6 +370,16 @@ static enum conclave_code check_written(struct machine_context *context, struct 
     return code;
 }
 
+/* Returns whether authors name themselves on a track for self-nominations. That is not needed, but
+ * lets clients nominate in the same way on every track. */
+static bool names_self(const msgpack_object *fixed, struct slice author, struct slice member)
+{
+    struct effect first;
+    return fixed->via.array.size == 1 && effect_read(&fixed->via.array.ptr[0], &first) &&
+           slice_is_text(first.name, "option.add") && effect_text(&first, "member").size > 0 &&
+           slice_equal(member, author);
+}
+
 enum conclave_code effects_make(struct machine_context *context, struct slice track_id,
                                 const struct track *track, struct slice author, struct slice member,
                                 const msgpack_object *written, struct buffer *packed)
@@ -388,7 +398,9 @@ enum conclave_code effects_make(struct machine_context *context, struct slice tr
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = check_member(context, track_id, effects_have_member(&fixed.root), member);
+    code = check_member(context, track_id,
+                        effects_have_member(&fixed.root) || names_self(&fixed.root, author, member),
+                        member);
     if (code == CONCLAVE_OK && written != NULL) {
         code = check_written(context, track_id, track, written);
         if (code == CONCLAVE_OK) {
