@@ -76,8 +76,8 @@ ATTACK(use_a_term_that_ends_during_a_poll)
     comment("bob", "comment", "a");
     wait_for(2 * DAY);
     REFUSED("power_missing", act("ada", "comment.hide", "{'comment':1,'reason':'Rude'}"));
-    decide("a", "ada bob cy", "dee eve");
-    expect_result("a", "passed 3/5");
+    decide("a", "ada bob cy dee", "eve"); /* four of the seven seats must agree */
+    expect_result("a", "passed 4/5");
 }
 
 ATTACK(rule_as_the_last_holder_of_a_council)

@@ -1,15 +1,82 @@
 /* The Kubernetes Steering Committee. Three of its seven terms end after a year, four after two. */
-#include "clauses/scenario.h"
+#include "clauses/elections.h"
 
-#define YEAR (365 * DAY)
+#define YEAR     (365 * DAY)
+#define ELECTION "election.steering.1"
+#define VOTERS   "m1..m9"
 
 static void found(void)
 {
-    admit("bob cy dee eve fay gus officer m1..m9");
+    admit("bob cy dee eve fay gus officer " VOTERS);
     seat_for("steering", "ada bob cy", YEAR);
     seat_for("steering", "dee eve fay gus", 2 * YEAR);
     seat("election-officers", "officer");
     adopt("kubernetes");
+}
+
+/* Lists the voters, and waits for the first election. m7, m8 and m9 have three employers. */
+static void begin_election(void)
+{
+    act("officer", "group.add",
+        "{'group':'voters','members':['m1','m2','m3','m4','m5','m6','m7','m8','m9']}");
+    affiliate("m7", "Seven");
+    affiliate("m8", "Eight");
+    affiliate("m9", "Nine");
+    wait_for(YEAR - 56 * DAY + 10);
+    expect_status(ELECTION, "submitted at nominations");
+}
+
+/* A member stands in an election, under a proposal that has the member's id. */
+static void run_for(const char *member)
+{
+    propose(member, member, TRACK("nominate") ABOUT("%s") ",'main':'" ELECTION "'", member);
+}
+
+/* Lets these members stand with their endorsements, and waits until the vote opens. */
+static void bring_to_vote(const char *const *candidates)
+{
+    for (; *candidates != NULL; candidates++) {
+        run_for(*candidates);
+        approve("m7 m8 m9", *candidates);
+    }
+    wait_for(21 * DAY);
+}
+#define CANDIDATES(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+/* A decision needs a majority of the seven seats, also if some are vacant. */
+CLAUSE(K1)
+{
+    found();
+    act("fay", "group.remove", "{'group':'steering','members':['fay']}");
+    act("gus", "group.remove", "{'group':'steering','members':['gus']}");
+    propose("ada", "three", CATEGORY("decision"));
+    decide("three", "ada bob cy", "");
+    expect_status("three", "rejected");
+    propose("ada", "four", CATEGORY("decision"));
+    decide("four", "ada bob cy dee", "eve");
+    expect_status("four", "accepted");
+}
+
+/* A vote in a meeting needs five who are present, and a majority of them. */
+CLAUSE(K2)
+{
+    found();
+    act("ada", "meeting.call",
+        "{'id':'weekly','title':'Weekly','at':%llu,'for_ms':3600000,'group':'steering'}",
+        time_in(3 * DAY));
+    propose("ada", "a", CATEGORY("meeting"));
+    wait_for(3 * DAY - 1);
+    expect_status("a", "submitted at vote");
+    wait_for(10);
+    decide("a", "ada bob cy dee", "");
+    expect_status("a", "submitted at vote, stuck: no_quorum");
+
+    act("dee", "meeting.attend", "{'id':'weekly'}");
+    act("eve", "meeting.attend", "{'id':'weekly'}");
+    act("ada", "proposal.repeat", "{'id':'a'}");
+    wait_for(10);
+    decide("a", "ada bob cy", ""); /* three of the five who are present */
+    expect_status("a", "accepted");
 }
 
 /* No confidence needs a second and six of the seven, and removes the member at once. */
@@ -21,7 +88,7 @@ CLAUSE(K3)
     expect_status("five", "submitted at second");
     approve("cy", "five");
     decide("five", "bob cy dee eve fay", "");
-    expect_result("five", "failed 5/7");
+    expect_status("five", "rejected");
 
     propose("bob", "six", TRACK("no-confidence") ABOUT("ada"));
     approve("cy", "six");
@@ -30,22 +97,57 @@ CLAUSE(K3)
     expect_holders("steering", "bob cy dee eve fay gus");
 }
 
+/* A change of the charter passes after four silent weeks. After an objection it needs 3/4. */
+CLAUSE(K4)
+{
+    found();
+    propose("ada", "quiet", AMENDMENT, amended("", "title", "'Second'"));
+    wait_for(28 * DAY - 1);
+    expect_status("quiet", "submitted at silence");
+    wait_for(10);
+    expect_status("quiet", "accepted");
+    expect_answer("constitution.get", "{}", "file.title", "'Second'");
+
+    propose("ada", "five", AMENDMENT, amended("", "title", "'Third'"));
+    object_to("gus", "five");
+    decide("five", "ada bob cy dee eve", "fay gus");
+    expect_status("five", "rejected");
+    propose("ada", "six", AMENDMENT, amended("", "title", "'Third'"));
+    object_to("gus", "six");
+    decide("six", "ada bob cy dee eve fay", "gus");
+    expect_answer("constitution.get", "{}", "file.title", "'Third'");
+}
+
 /* The voters are those on a list, which the election officers renew each year. */
 CLAUSE(K5)
 {
     found();
-    act("officer", "group.add", "{'group':'voters','members':['m1','m2']}");
-    REFUSED("power_missing", act("ada", "group.add", "{'group':'voters','members':['m3']}"));
-    open_election("officer", "first", "voters", "condorcet", "ada bob", 1);
-    vote("m1 m2", "['ada','bob']", "first");
-    REFUSED("member_not_on_roll", vote("m3", "['ada','bob']", "first"));
+    begin_election();
+    REFUSED("power_missing", act("ada", "group.add", "{'group':'voters','members':['ada']}"));
+    act("officer", "group.remove", "{'group':'voters','members':['m1']}");
+    act("officer", "group.add", "{'group':'voters','members':['gus']}");
+    bring_to_vote(CANDIDATES("ada", "bob", "cy", "m2"));
+    vote("gus m2", "['ada','bob','cy']", ELECTION);
+    REFUSED("member_not_on_roll", vote("m1", "['ada','bob']", ELECTION));
+    REFUSED("member_not_on_roll", vote("ada", "['ada','bob']", ELECTION));
+}
 
-    wait_for(YEAR);
-    act("officer", "group.remove", "{'group':'voters','all':true}");
-    act("officer", "group.add", "{'group':'voters','members':['m2','m3']}");
-    open_election("officer", "second", "voters", "condorcet", "dee eve", 1);
-    vote("m2 m3", "['dee','eve']", "second");
-    REFUSED("member_not_on_roll", vote("m1", "['dee','eve']", "second"));
+/* A candidate needs endorsers from three employers. */
+CLAUSE(K6)
+{
+    found();
+    begin_election();
+    affiliate("m6", "Seven");
+    run_for("ada");
+    run_for("bob");
+    run_for("cy");
+    approve("m7 m8 m9", "ada");
+    approve("m7 m8 m9", "cy");
+    approve("m6 m7 m8", "bob"); /* three endorsers, but two employers */
+    REFUSED("review_group", approve("dee", "bob"));
+    wait_for(21 * DAY);
+    REFUSED("option_unknown", vote("m1", "['bob']", ELECTION));
+    vote("m1", "['ada','cy']", ELECTION);
 }
 
 /* A Condorcet method fills several seats. cy has the most first preferences, but loses each pair.
@@ -53,44 +155,14 @@ CLAUSE(K5)
 CLAUSE(K7)
 {
     found();
-    act("officer", "group.add",
-        "{'group':'voters','members':['m1','m2','m3','m4','m5','m6','m7','m8','m9']}");
-    open_election("officer", "election", "voters", "condorcet", "cy m1 ada bob", 3);
-    vote("m1..m4", "['cy','ada','bob','m1']", "election");
-    vote("m5..m7", "['bob','ada','m1','cy']", "election");
-    vote("m8..m9", "['m1','ada','bob','cy']", "election");
-    REFUSED("option_twice", vote("m1", "['cy','cy']", "election"));
-    wait_for_count("election"); /* ada beats bob 6:3, both beat m1 7:2, and all beat cy 5:4 */
-    expect_result("election", "passed: ada bob m1");
-}
-
-static void elect(const char *member)
-{
-    propose("officer", member, TRACK("seat") ABOUT("%s"), member);
-    decide(member, "officer", "");
-}
-
-/* Terms last two years, and are staggered. */
-CLAUSE(K10)
-{
-    const uint64_t start = time_in(0);
-    found();
-    REFUSED("group_no_open_seat", propose("officer", "early", TRACK("seat") ABOUT("m1")));
-    wait_for(330 * DAY);
-    REFUSED("group_term_runs", propose("officer", "early", TRACK("seat") ABOUT("dee")));
-    elect("ada");
-    elect("m1");
-
-    wait_for(start + YEAR - time_in(0));
-    expect_holders("steering", "ada bob cy dee eve fay gus");
-    wait_for(1);
-    expect_holders("steering", "ada m1 dee eve fay gus");
-    wait_for(YEAR);
-    expect_holders("steering", "ada m1");
-    wait_for(YEAR - 1);
-    expect_holders("steering", "ada m1");
-    wait_for(1);
-    expect_holders("steering", "");
+    begin_election();
+    bring_to_vote(CANDIDATES("cy", "m1", "ada", "bob"));
+    vote("m1..m4", "['cy','ada','bob','m1']", ELECTION);
+    vote("m5..m7", "['bob','ada','m1','cy']", ELECTION);
+    vote("m8..m9", "['m1','ada','bob','cy']", ELECTION);
+    REFUSED("option_twice", vote("m1", "['cy','cy']", ELECTION));
+    wait_for_count(ELECTION); /* ada beats bob 6:3, both beat m1 7:2, and all beat cy 5:4 */
+    expect_result(ELECTION, "passed: ada bob m1");
 }
 
 /* Votes stay private. */
@@ -98,11 +170,45 @@ CLAUSE(K8)
 {
     hide("policies.condorcet", "secret");
     found();
-    act("officer", "group.add", "{'group':'voters','members':['m1','m2','m3']}");
-    open_election("officer", "election", "voters", "condorcet", "cy ada bob", 2);
-    vote_hidden("m1 m2", "['ada','bob','cy']", "election");
-    vote_hidden("m3", "['cy','bob','ada']", "election");
-    wait_for_opening("election"); /* ada beats both 2:1, and bob beats cy 2:1 */
-    expect_result("election", "passed: ada bob");
-    expect_answer("ballot.get", "{'poll':'election','member':'m3'}", "answers", "[]");
+    begin_election();
+    bring_to_vote(CANDIDATES("cy", "m1", "ada", "bob"));
+    vote_hidden("m1 m2", "['ada','bob','cy','m1']", ELECTION);
+    vote_hidden("m3", "['m1','cy','bob','ada']", ELECTION);
+    wait_for_opening(ELECTION); /* the first ranking wins each pair 2:1 */
+    expect_result(ELECTION, "passed: ada bob cy");
+    expect_answer("ballot.get", "{'poll':'" ELECTION "-vote','member':'m3'}", "answers", "[]");
+}
+
+/* At most a third, which is two of the seven, work for one company. */
+CLAUSE(K9)
+{
+    found();
+    affiliate("dee m1 m2", "Acme");
+    begin_election();
+    bring_to_vote(CANDIDATES("m1", "m2", "m3", "m4"));
+    vote(VOTERS, "['m1','m2','m3','m4']", ELECTION);
+    wait_for(35 * DAY);
+    expect_holders("steering", "dee eve fay gus m1 m3 m4"); /* m2 would be the third */
+}
+
+/* Terms last two years, and are staggered. */
+CLAUSE(K10)
+{
+    const uint64_t start = time_in(0);
+    found();
+    begin_election();
+    REFUSED("election_has_seat", run_for("dee"));
+    bring_to_vote(CANDIDATES("ada", "bob", "m1", "m2"));
+    vote(VOTERS, "['ada','m1','m2','bob']", ELECTION);
+
+    wait_for(start + YEAR - time_in(0));
+    expect_holders("steering", "ada bob cy dee eve fay gus");
+    wait_for(1);
+    expect_holders("steering", "ada m1 m2 dee eve fay gus");
+    wait_for(YEAR); /* nobody stands in the next elections */
+    expect_holders("steering", "ada m1 m2");
+    wait_for(YEAR - 1);
+    expect_holders("steering", "ada m1 m2");
+    wait_for(1);
+    expect_holders("steering", "");
 }

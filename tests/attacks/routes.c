@@ -1,0 +1,63 @@
+/* Abusing routes, and tracks that need no vote. */
+#include "attacks/attack.h"
+
+#define VOTING "ada bob cy dee eve"
+
+static void found_committee(void)
+{
+    admit("bob cy dee eve c1 c2 c3");
+    seat("voting", VOTING);
+    seat("council", "c1 c2 c3");
+    seat("chairperson", "ada");
+    adopt("nodejs");
+}
+
+/* The objector cannot be worn out: every text has its own review, and a vote cannot be revised. */
+ATTACK(escape_a_vote_that_an_objection_has_caused)
+{
+    found_committee();
+    propose("bob", "a", CATEGORY("motion"));
+    wait_for(2 * DAY + 1);
+    object_to("cy", "a");
+    REFUSED("proposal_stage", act("bob", "proposal.revise", "{'id':'a','body':'The same'}"));
+    REFUSED("repeat_not_stuck", act("bob", "proposal.repeat", "{'id':'a'}"));
+    REFUSED("proposal_not_in_review", approve("cy", "a"));
+    decide("a", "ada bob", "cy dee eve");
+    expect_status("a", "rejected");
+}
+
+ATTACK(swap_the_text_between_two_votes)
+{
+    write_in("tracks.amend", "steps",
+             "[{'name':'vote','kind':'vote','by':['voting'],'policy':'majority','open_for':1000},"
+             "{'name':'pause','kind':'discussion','at_least':5000,'at_most':5000,'late':'next'},"
+             "{'name':'approval','kind':'vote','by':['council'],'policy':'majority',"
+             "'open_for':1000}]");
+    found_committee();
+    propose("bob", "a", AMENDMENT, amended("", "title", "'Harmless'"));
+    decide("a", VOTING, "");
+    expect_status("a", "submitted at pause");
+    act("bob", "proposal.revise", "{'id':'a'" AMENDMENT "}", amended("", "title", "'Harmful'"));
+    expect_status("a", "voting at vote");
+    REFUSED("member_not_on_roll", vote("c1", "yes", "a"));
+}
+
+/* It begins at its first step, under the rules of that day, and all members get a notice. */
+ATTACK(keep_a_postponed_amendment_until_nobody_looks)
+{
+    write_in("tracks.amend", "steps",
+             "[{'name':'vote','kind':'vote','by':['voting'],'policy':'majority','open_for':1000},"
+             "{'name':'approval','kind':'vote','by':['council'],'policy':'majority',"
+             "'open_for':1000,'routes':{'failed':'postpone'}}]");
+    found_committee();
+    propose("bob", "a", AMENDMENT, amended("", "title", "'Later'"));
+    decide("a", VOTING, "");
+    wait_for(1);
+    decide("a", "", "c1 c2 c3");
+    expect_proposal("a", "step.state", "'postponed'");
+    wait_for(100 * DAY);
+    REFUSED("track_without_managers", act("cy", "proposal.repeat", "{'id':'a'}"));
+    act("bob", "proposal.repeat", "{'id':'a'}");
+    expect_status("a", "voting at vote");
+    expect_notices("amendment", "bob a, bob a");
+}
