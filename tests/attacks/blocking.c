@@ -193,7 +193,7 @@ ATTACK(let_thousands_of_timers_fall_due_together)
 {
     found_association();
     propose("eve", "a", TEXT_ONLY);
-    propose("eve", "b", TEXT_ONLY);
+    propose("eve", "b", TRACK("remove-officer") ABOUT("bob"));
     approve("dee", "b");
     stage.machine.time_ms += (365 + 90 + 1) * DAY;
     REFUSED("power_missing", act("ada", "group.add", "{'group':'committee','members':['cy']}"));

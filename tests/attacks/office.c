@@ -42,7 +42,7 @@ ATTACK(be_the_last_holder_of_nodes)
 ATTACK(resign_and_be_appointed_again)
 {
     found_association();
-    REFUSED("group_term_runs", propose("ada", "early", TRACK("elect-president") ABOUT("ada")));
+    REFUSED("track_not_for_author", propose("ada", "early", TRACK("elect-president")));
     propose("ada", "again", TRACK("amend") EFFECTS(ADD("president", "ada")));
     approve("bob", "again");
     wait_for(30 * DAY + 1);
@@ -56,11 +56,10 @@ ATTACK(resign_and_be_appointed_again)
 ATTACK(block_the_election)
 {
     found_association();
-    wait_for(364 * DAY);
-    propose("eve", "election", TRACK("elect-president") ABOUT("eve"));
-    REFUSED("track_without_managers", reject("ada", "election"));
-    decide("election", "eve", "ada");
-    wait_for(80 * DAY);
+    wait_for(324 * DAY);
+    propose("eve", "eve", ",'main':'election.president.1'" ABOUT("eve"));
+    REFUSED("track_without_managers", reject("ada", "election.president.1"));
+    wait_for(127 * DAY); /* nobody votes */
     expect_holders("president", "ada");
     wait_for(5 * DAY); /* the holdover of 90 days ends without a successor */
     expect_holders("president", "");

@@ -1,18 +1,74 @@
 /* An association under Robert's Rules of Order. It has 32 members, so its quorum is 7. */
 #include "clauses/scenario.h"
 
+#define MINUTE (HOUR / 60)
+#define MOMENT 20u /* in milliseconds; enough for timers that follow each other */
+
+#define FIRST_OF_DECEMBER_MS                                            \
+    UINT64_C(1796083200000) /* 2026, six weeks before the first meeting \
+                             */
+#define ELECTION "election.president.1"
+
 static void found(void)
 {
+    stage_run_until(FIRST_OF_DECEMBER_MS);
     admit("bob m1..m30");
     seat("president", "ada");
     seat("secretary", "bob");
+    seat("committee", "m28..m30");
     adopt("association");
+}
+
+/* Waits for the next regular meeting, unless one is running. */
+static void meet(void)
+{
+    uint64_t at_ms = answer_u64(stage_ask("meeting.get", "{'id':'regular'}"), "next");
+    wait_for((at_ms > time_in(0) ? at_ms - time_in(0) : 0) + MOMENT);
 }
 
 static void move_and_second(const char *id, const char *fields)
 {
     propose("m1", id, "%s", fields);
     approve("m2", id);
+    wait_for(MOMENT);
+}
+
+static void bring_to_debate(const char *id, const char *fields)
+{
+    move_and_second(id, fields);
+    meet();
+}
+
+static void bring_to_vote(const char *id, const char *fields)
+{
+    bring_to_debate(id, fields);
+    wait_for(20 * MINUTE + MOMENT);
+}
+
+/* Attaches a motion to `main`, and seconds it. Its text is its id. */
+static void attach(const char *who, const char *id, const char *track)
+{
+    act(who, "proposal.submit",
+        "{'id':'%s','title':'Title','body':'%s','main':'main','track':'%s'}", id, id, track);
+    approve("m2", id);
+    wait_for(MOMENT);
+}
+
+static void settle(const char *id, const char *yes, const char *no)
+{
+    decide(id, yes, no);
+    wait_for(MOMENT);
+}
+
+/* Waits for the election of the president, and until its vote between these members opens. */
+static void nominate_for_president(const char *who)
+{
+    wait_for((365 - 42) * DAY + MOMENT);
+    answer_foreach (name, stage_names(who), "") {
+        const char *id = answer_text(name, "");
+        propose(id, id, ",'main':'" ELECTION "','member':'%s'", id);
+    }
+    wait_for(14 * DAY + MOMENT);
 }
 
 /* A motion needs a second. */
@@ -23,32 +79,67 @@ CLAUSE(B1)
     propose("m1", "alone", TEXT_ONLY);
     object_to("ada", "seconded"); /* the president cannot prevent a second */
     approve("m2", "seconded");
-    expect_status("seconded", "voting at vote");
+    expect_status("seconded", "submitted at debate");
 
     REFUSED("review_own", approve("m1", "alone"));
-    REFUSED("poll_unknown", vote("m1", "yes", "alone"));
     wait_for(30 * DAY + 1);
     expect_status("alone", "rejected");
+}
+
+/* An amendment is voted on before the motion, and changes its text. */
+CLAUSE(B2)
+{
+    found();
+    bring_to_debate("main", TEXT_ONLY);
+    wait_for(19 * MINUTE);
+    attach("m3", "dearer", "amend-motion");
+    REFUSED("attached_locks", act("m1", "proposal.withdraw", "{'id':'main'}"));
+    wait_for(2 * MINUTE);
+    REFUSED("poll_unknown", vote("m1", "yes", "main"));
+    settle("dearer", "m3..m7", "m1 m2");
+    expect_answer("proposal.get", "{'id':'main'}", "body", "'dearer'");
+
+    attach("m4", "cheaper", "amend-motion");
+    settle("cheaper", "m4..m6", "m7..m10");
+    wait_for(15 * MINUTE);
+    settle("main", "m1..m7", "");
+    expect_status("main", "accepted");
+    expect_answer("proposal.get", "{'id':'main'}", "body", "'dearer'");
 }
 
 /* A majority or two thirds are of the votes cast, and a tie fails. */
 CLAUSE(B3)
 {
     found();
-    move_and_second("won", TEXT_ONLY);
+    bring_to_vote("won", TEXT_ONLY);
     vote("m10..m30", "abstain", "won");
     decide("won", "m1..m5", "m6..m9");
     expect_result("won", "passed 5/9");
-    move_and_second("tied", TEXT_ONLY);
+    bring_to_vote("tied", TEXT_ONLY);
     decide("tied", "m1..m5", "m6..m10");
     expect_result("tied", "failed 5/10");
 
-    move_and_second("enough", CATEGORY("suspend-rules"));
+    bring_to_vote("enough", CATEGORY("suspend-rules"));
     decide("enough", "m1..m20", "m21..m30");
     expect_result("enough", "passed 20/30");
-    move_and_second("short", CATEGORY("suspend-rules"));
+    bring_to_vote("short", CATEGORY("suspend-rules"));
     decide("short", "m1..m19", "m21..m30");
     expect_result("short", "failed 19/29");
+}
+
+/* The quorum is of those present, whether they vote or not. */
+CLAUSE(B4)
+{
+    found();
+    bring_to_vote("quorate", TEXT_ONLY);
+    act("m1..m7", "meeting.attend", "{'id':'regular'}");
+    decide("quorate", "m1 m2", "m3");
+    expect_status("quorate", "accepted");
+
+    act("m7", "meeting.attend", "{'id':'regular','leave':true}");
+    bring_to_vote("thin", TEXT_ONLY);
+    decide("thin", "m1..m6", "");
+    expect_status("thin", "submitted at vote, stuck: no_quorum");
 }
 
 /* Proxies count where the bylaws allow them: on motions, but not on the removal of an officer. */
@@ -56,7 +147,7 @@ CLAUSE(B5)
 {
     found();
     act("m8..m9", "delegation.set", "{'to':'m1'}");
-    move_and_second("motion", TEXT_ONLY);
+    bring_to_vote("motion", TEXT_ONLY);
     decide("motion", "m1..m3", "m4..m7");
     expect_result("motion", "passed 5/9");
 
@@ -69,32 +160,46 @@ CLAUSE(B5)
 CLAUSE(B6)
 {
     found();
-    move_and_second("breaks-tie", TEXT_ONLY);
+    bring_to_vote("breaks-tie", TEXT_ONLY);
     vote("m1..m4", "yes", "breaks-tie");
     vote("m5..m8", "no", "breaks-tie");
     expect_answer("poll.get", "{'id':'breaks-tie-vote'}", "questions.0.verdict.support", "[4,8]");
     decide("breaks-tie", "ada", "");
     expect_result("breaks-tie", "passed 5/9");
 
-    move_and_second("makes-tie", TEXT_ONLY);
+    bring_to_vote("makes-tie", TEXT_ONLY);
     decide("makes-tie", "m1..m5", "m6..m9 ada");
     expect_result("makes-tie", "failed 5/10");
 
-    move_and_second("twice", TEXT_ONLY);
+    bring_to_vote("twice", TEXT_ONLY);
     vote("ada", "yes", "twice");
     decide("twice", "m1..m3 ada", "m4..m7");
     expect_result("twice", "failed 4/8");
 }
 
+/* A majority elects. If no candidate has one, the members vote again. */
+CLAUSE(B8)
+{
+    found();
+    nominate_for_president("m1..m3");
+    vote("m1 m4..m7", "['m1']", ELECTION);
+    vote("m2 m8..m10", "['m2']", ELECTION);
+    vote("m3 m11", "['m3']", ELECTION); /* 5 of 11 are the most, but no majority */
+    wait_for(7 * DAY + MOMENT);
+    expect_status(ELECTION, "voting at vote");
+    vote("m1 m4..m7", "['m1']", ELECTION);
+    vote("m2 m3 m8..m11", "['m2']", ELECTION);
+    wait_for(22 * DAY);
+    expect_holders("president", "m2");
+}
+
 /* Officers serve for a term, and up to 90 days longer if no successor is elected. */
 CLAUSE(B9)
 {
-    const uint64_t end = time_in(365 * DAY);
+    const uint64_t end = FIRST_OF_DECEMBER_MS + 365 * DAY;
     found();
-    REFUSED("group_no_open_seat", propose("m1", "early", TRACK("elect-president") ABOUT("m1")));
-    wait_for(330 * DAY);
-    propose("m1", "election", TRACK("elect-president") ABOUT("m1"));
-    decide("election", "m1..m7", "ada");
+    nominate_for_president("ada m1");
+    vote("m1..m7", "['m1']", ELECTION);
     wait_for(end - time_in(0));
     expect_holders("president", "ada");
     wait_for(1);
@@ -107,11 +212,37 @@ CLAUSE(B9)
     expect_holders("secretary", "");
 }
 
+/* The members refer a motion to a committee, postpone it, or close its debate, each by a vote. */
+CLAUSE(B10)
+{
+    found();
+    bring_to_debate("main", TEXT_ONLY);
+    REFUSED("track_without_managers",
+            act("ada", "proposal.move", "{'id':'main','to':'vote','why':'Enough'}"));
+    attach("m3", "study", "refer");
+    settle("study", "m3..m7", "m1 m2");
+    expect_status("main", "submitted at committee");
+    approve("m28 m29", "main");
+
+    attach("m3", "later", "postpone");
+    settle("later", "m3..m7", "m1 m2");
+    expect_answer("proposal.get", "{'id':'main'}", "step.state", "'postponed'");
+    act("m1", "proposal.repeat", "{'id':'main'}");
+    approve("m2", "main");
+
+    attach("m3", "too-few", "close-debate");
+    settle("too-few", "m1..m5", "m6..m8");
+    expect_status("main", "submitted at debate");
+    attach("m3", "enough", "close-debate");
+    settle("enough", "m1..m6", "m7..m9"); /* after 10 of the debate's 20 minutes */
+    expect_status("main", "voting at vote");
+}
+
 /* Rescinding a decision needs two thirds. */
 CLAUSE(B11)
 {
     found();
-    move_and_second("dues", TEXT_ONLY);
+    bring_to_vote("dues", TEXT_ONLY);
     decide("dues", "m1..m16", "m17..m30");
     REFUSED("replaces_needs_track", propose("m17", "easy", TRACK("motion") REPLACES("dues")));
 
@@ -134,13 +265,18 @@ CLAUSE(B12)
     act("ada", "comment.hide", "{'comment':1,'reason':'Out of order'}");
     REFUSED("power_missing", act("m1", "comment.unhide", "{'comment':1}"));
     move_and_second("appeal", EFFECTS("{'comment.unhide':{'comment':1}}"));
+    meet();
     decide("appeal", "m1..m5", "ada m6..m8");
     expect_answer("comment.get", "{'comment':1}", "hidden", "null");
 
     propose("m1", "petition",
             EFFECTS("{'meeting.call':{'id':'special','title':'Dues','at':%llu,'for_ms':3600000}}"),
             time_in(30 * DAY));
-    decide("petition", "m1..m5", "ada m6..m8");
+    approve("m1..m9", "petition");
+    wait_for(MOMENT);
+    expect_status("petition", "submitted at petition");
+    approve("m10", "petition");
+    wait_for(MOMENT);
     expect_answer("meeting.get", "{'id':'special'}", "origin", "'effect'");
     REFUSED("meeting_of_effect", act("ada", "meeting.cancel", "{'id':'special'}"));
 }
@@ -148,15 +284,14 @@ CLAUSE(B12)
 /* Officers are elected by secret ballot. */
 CLAUSE(B7)
 {
-    hide("tracks.elect-president.steps.0", "secret");
+    hide("policies.election", "secret");
     found();
-    wait_for(330 * DAY);
-    propose("m1", "election", TRACK("elect-president") ABOUT("m1"));
-    vote_hidden("m1..m5", "yes", "election");
-    vote_hidden("ada bob", "no", "election");
-    REFUSED("ballot_not_hidden", vote("m6", "yes", "election"));
-    wait_for_opening("election");
-    expect_result("election", "passed 5/7");
-    wait_for(35 * DAY);
+    nominate_for_president("ada m1");
+    vote_hidden("m1..m5", "['m1']", ELECTION);
+    vote_hidden("ada bob", "['ada']", ELECTION);
+    REFUSED("ballot_not_hidden", vote("m6", "['m1']", ELECTION));
+    wait_for_opening(ELECTION);
+    expect_result(ELECTION, "passed: m1");
+    wait_for(22 * DAY);
     expect_holders("president", "m1");
 }

@@ -1,8 +1,7 @@
-/* Tests amendments and motions that are attached to a proposal. The auditor checks each log. */
+/* Tests amendments and motions that are attached to a proposal.  */
 #include <stdio.h>
 
 #include "unit/support/assembly.h"
-#include "unit/support/machine_audit.h"
 
 #define SECOND      ASSEMBLY_REVIEW("second") ",'objections':'ignore'"
 #define KEPT_SECOND SECOND ",'keep_reviews':true}"
@@ -16,27 +15,6 @@
     ",'late':'next'}"
 
 #define SEAT(member_) "'effects':[{'group.add':{'group':'board','members':['" member_ "']}}]"
-
-static int open_audited(void **state)
-{
-    static const char *const members[] = {"ada", "bob", "cy", "dee"};
-    (void)state;
-    machine_audit_open(&assembly, NULL, 5);
-    for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
-        machine_sign_with(&assembly, members[i], members[i]);
-        machine_ok(&assembly, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
-                   machine_real_key(members[i]));
-    }
-    return 0;
-}
-
-static int close_audited(void **state)
-{
-    machine_audit_finish(&assembly);
-    return assembly_close(state);
-}
-
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_audited, close_audited)
 
 /* The chair is the clerk, who manages motions and can replace the file. */
 static json_t *file_with(const char *steps)
@@ -432,27 +410,71 @@ static void a_new_attached_track_starts_its_proposals_again(void **state)
     tracks_expect(&assembly, "b", "withdrawn: second 1 withdrawn");
 }
 
+/* Returns how many of the attached proposals have this stage, up to one page of them. */
+static size_t count_attached(const char *stage)
+{
+    json_t *page =
+        machine_ask(&assembly, "proposal.list", "{'main':'main','stage':'%s','limit':1000}", stage);
+    size_t count = json_array_size(json_object_get(page, "items"));
+    json_decref(page);
+    return count;
+}
+
+static void ten_thousand_are_withdrawn_in_bounded_work(void **state)
+{
+    (void)state;
+    for (unsigned i = 1; i <= 10000; i++) {
+        char id[8];
+        snprintf(id, sizeof id, "m%u", i);
+        machine_add(&assembly, "chair", "member.admit", "{'id':'%s','key':'%s'}", id,
+                    machine_key(id));
+        if (i % 250 == 0) {
+            machine_apply_batch(&assembly, NULL);
+        }
+    }
+    begin();
+    for (unsigned i = 1; i <= 10000; i++) {
+        char id[8];
+        snprintf(id, sizeof id, "m%u", i);
+        machine_add(&assembly, id, "proposal.submit",
+                    "{'id':'%s','title':'T','body':'B','main':'main','track':'change'}", id);
+        if (i % 250 == 0) {
+            machine_apply_batch(&assembly, NULL);
+        }
+    }
+    assembly_pass(1);
+    machine_ok(&assembly, "ada", "proposal.withdraw", "{'id':'main'}");
+    assert_int_equal(count_attached("withdrawn"), 0);
+    tracks_pass(&assembly, 1);
+    assert_int_equal(count_attached("withdrawn"), 64);
+    assembly_review("bob", "m10000", "approve"); /* it does not wait for the timer */
+    tracks_expect(&assembly, "m10000", "withdrawn: second 1 withdrawn");
+    assembly_pass(1);
+    tracks_expect(&assembly, "m9999", "withdrawn: second 1 withdrawn");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(only_a_discussion_takes_its_own_tracks),
-        TEST(a_track_has_one_attaching_effect_of_a_fixed_form),
-        TEST(a_member_attaches_one_at_a_time),
-        TEST(an_amendment_becomes_the_next_revision),
-        TEST(an_amendment_keeps_the_effects_unless_it_names_others),
-        TEST(an_amendment_returns_if_its_effects_can_no_longer_run),
-        TEST(fixed_effects_and_recusal_outlast_an_amendment),
-        TEST(an_amendment_to_an_earlier_revision_returns),
-        TEST(an_amended_text_is_reviewed_again_unless_reviews_are_kept),
-        TEST(motions_postpone_reject_and_close_the_debate),
-        TEST(votes_take_turns_with_motions_first_and_then_the_oldest),
-        TEST(a_second_locks_the_main_author),
-        TEST(a_vote_without_a_quorum_holds_up_nothing),
-        TEST(at_the_deadline_only_the_open_vote_is_finished),
-        TEST(the_amendment_under_vote_at_the_deadline_still_counts),
-        TEST(a_rejection_withdraws_all_after_the_open_vote),
-        TEST(a_new_main_track_withdraws_what_is_attached),
-        TEST(a_new_attached_track_starts_its_proposals_again),
+        AUDITED_TEST(only_a_discussion_takes_its_own_tracks),
+        AUDITED_TEST(a_track_has_one_attaching_effect_of_a_fixed_form),
+        AUDITED_TEST(a_member_attaches_one_at_a_time),
+        AUDITED_TEST(an_amendment_becomes_the_next_revision),
+        AUDITED_TEST(an_amendment_keeps_the_effects_unless_it_names_others),
+        AUDITED_TEST(an_amendment_returns_if_its_effects_can_no_longer_run),
+        AUDITED_TEST(fixed_effects_and_recusal_outlast_an_amendment),
+        AUDITED_TEST(an_amendment_to_an_earlier_revision_returns),
+        AUDITED_TEST(an_amended_text_is_reviewed_again_unless_reviews_are_kept),
+        AUDITED_TEST(motions_postpone_reject_and_close_the_debate),
+        AUDITED_TEST(votes_take_turns_with_motions_first_and_then_the_oldest),
+        AUDITED_TEST(a_second_locks_the_main_author),
+        AUDITED_TEST(a_vote_without_a_quorum_holds_up_nothing),
+        AUDITED_TEST(at_the_deadline_only_the_open_vote_is_finished),
+        AUDITED_TEST(the_amendment_under_vote_at_the_deadline_still_counts),
+        AUDITED_TEST(a_rejection_withdraws_all_after_the_open_vote),
+        AUDITED_TEST(a_new_main_track_withdraws_what_is_attached),
+        AUDITED_TEST(a_new_attached_track_starts_its_proposals_again),
+        ASSEMBLY_TEST(ten_thousand_are_withdrawn_in_bounded_work),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
