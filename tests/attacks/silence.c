@@ -9,6 +9,7 @@ static void found_project(const char *pmc)
     seat("committers", TEAM " fay");
     seat("pmc-chair", "ada");
     adopt("project");
+    wait_for(1);
 }
 
 /* Expects the proposal to wait for 72 whole hours from now, and to pass then. */

@@ -62,6 +62,7 @@ static void adopt(const char *groups, const char *step)
                                        "'tracks':{'motion':{'managers':['root'],"
                                        "'steps':[%s," CONSTITUTION_VOTE "]}}}",
                                        groups, step));
+    tracks_pass(&fixture, 1); /* so that the sweep after an adoption does not restart a review */
 }
 
 static void submit(const char *author)
@@ -277,7 +278,6 @@ static void the_author_is_on_the_roll_only_with_self_review(void **state)
     expect_step("conditions.0.of", "4");
 
     adopt(TEAM, CHECK("'self_review':true,'conditions':['approve >= 1/2 of roll']"));
-    tracks_pass(&fixture, 1);
     expect_step("conditions.0.of", "5");
     tracks_expect_todo(&fixture, "bob", "review a");
     review("bob", "approve");
