@@ -181,6 +181,7 @@
 #include "common/base/slice.h"
 #include "common/kv/kv.h"
 
+/* The values from 0xf0 on belong to the auditor, which keeps its notes in the same store. */
 enum key_space {
     KEY_HEAD = 0x10,
     KEY_CLUSTER = 0x11,
@@ -261,8 +262,8 @@ enum key_space {
     KEY_MEETING = 0x68,
     KEY_MEETING_COMING = 0x69,
     KEY_MEETING_MISSED = 0x6b,
-    KEY_SITTING = 0xf0,
-    KEY_MEETING_QUEUE = 0xf1,
+    KEY_SITTING = 0x75,
+    KEY_MEETING_QUEUE = 0x76,
     KEY_TIMER = 0x6c,
     KEY_RECENT = 0x6e,
     KEY_TRACK_ID = 0x60,
