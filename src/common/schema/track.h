@@ -44,8 +44,8 @@
     C(proposal_repeat, PROPOSAL_REPEAT, "proposal.repeat", STATE_VERSION_5, CONTRIBUTORS, \
       .summary = "Repeat a stuck step, or start a postponed proposal again", \
       .details = "For the managers of its track. The author can repeat a vote without a quorum " \
-                 "twice, ask for the next call of an amendment, and start a postponed proposal " \
-                 "again at its first step.", \
+                 "while it has attempts left, ask for the next call of an amendment, and start a " \
+                 "postponed proposal again at its first step.", \
       .example = "{'id': 'P-003'}", .done = "{id} goes on along its track") \
     C(proposal_review, PROPOSAL_REVIEW, "proposal.review", STATE_VERSION_4, MEMBERS, \
       .summary = "Approve a proposal in review, or object to it", \

@@ -1,5 +1,6 @@
 /* Tests routes: several votes, a review in place of a vote, attempts, and postponing. */
 #include "unit/support/assembly.h"
+#include "unit/support/machine_audit.h"
 
 #define VOTE(name_) \
     "{'name':'" name_ "','kind':'vote','policy':'majority','open_for':86400000" /* no brace */
@@ -261,6 +262,22 @@ static void an_amendment_restarts_what_waits_without_a_vote(void **state)
     tracks_expect_steps(&assembly, "a", "check done, enact restarted, vote");
 }
 
+static void a_wait_that_starts_again_uses_no_attempt(void **state)
+{
+    (void)state;
+    adopt(ASSEMBLY_REVIEW("check") "}," ASSEMBLY_WAIT);
+    assembly_review("bob", "a", "approve");
+    for (int outages = 0; outages < 3; outages++) {
+        tracks_pass(&assembly, DAY + 2 * HOUR);
+    }
+    machine_audit_restore(&assembly, "chair");
+    assembly_pass(1);
+    assembly_pass(DAY);
+    tracks_expect_steps(&assembly, "a",
+                        "check done, enact restarted, enact restarted, enact restarted, "
+                        "enact restarted, enact done");
+}
+
 #define KEPT(name_) ASSEMBLY_REVIEW(name_) ",'keep_reviews':true"
 
 static void a_review_that_objected_is_not_kept_as_finished(void **state)
@@ -372,6 +389,7 @@ int main(void)
         AUDITED_TEST(proposals_with_and_without_a_vote_replace_each_other),
         AUDITED_TEST(a_revision_during_the_wait_needs_a_new_review),
         AUDITED_TEST(an_amendment_restarts_what_waits_without_a_vote),
+        AUDITED_TEST(a_wait_that_starts_again_uses_no_attempt),
         AUDITED_TEST(a_review_that_objected_is_not_kept_as_finished),
         AUDITED_TEST(a_revision_follows_the_routes_of_kept_reviews),
         AUDITED_TEST(a_postponed_proposal_waits_for_its_author_or_a_manager),

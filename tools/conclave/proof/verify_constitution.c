@@ -43,8 +43,8 @@ static json_t *collect_unvoted(const struct verify *verify, struct scope *scope,
     for (const struct audit_authorship *proposal = audit_first_proposal(verify->audit);
          proposal != NULL; proposal = proposal->next) {
         paged_enforce_limit(verify->scratch.heap);
-        if (proposal->run.file == file && proposal->accepted_by != NULL &&
-            proposal->accepted_by->id[0] == '\0' &&
+        if (proposal->run.file == file && proposal->attachment.main == NULL &&
+            proposal->accepted_by != NULL && proposal->accepted_by->id[0] == '\0' &&
             json_array_insert_new(ids, 0, json_string(proposal->id)) != 0) {
             scope_fail(scope);
         }
