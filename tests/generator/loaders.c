@@ -2,10 +2,14 @@
 #include "generator/loaders.h"
 
 #include "governance/cluster/signers.h"
+#include "governance/group/absence.h"
+#include "governance/group/cap.h"
+#include "governance/group/election_plan.h"
 #include "governance/group/seats.h"
 #include "governance/hidden/box.h"
 #include "governance/hidden/ceremony.h"
 #include "governance/meeting/sitting.h"
+#include "governance/member/affiliation.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
 #include "governance/open_link/open_link.h"
@@ -16,7 +20,9 @@
 #include "governance/state/set_reader.h"
 #include "governance/task/task_record.h"
 #include "governance/track/concerns.h"
+#include "governance/track/election.h"
 #include "governance/track/review_roll.h"
+#include "governance/track/slate.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_step.h"
 
@@ -354,6 +360,50 @@ static enum conclave_code load_frozen_lines(const struct record *record)
     return expect(record->value.size % 9 == 1);
 }
 
+static enum conclave_code load_slate(const struct record *record)
+{
+    struct slate slate;
+    return slate_load(record->transaction, load_be32(record->rest.data), &slate);
+}
+
+static enum conclave_code load_affiliation(const struct record *record)
+{
+    struct affiliation affiliation;
+    return affiliation_load(record->transaction, load_be32(record->rest.data),
+                            ~load_be64(record->rest.data + sizeof(uint32_t)), &affiliation);
+}
+
+static enum conclave_code load_absence(const struct record *record)
+{
+    struct group group;
+    struct absence absence;
+    enum conclave_code code =
+        group_load_numbered(record->transaction, load_be32(record->rest.data), &group);
+    uint32_t member = load_be32(record->rest.data + sizeof(uint32_t));
+    return code == CONCLAVE_OK ? absence_load(record->transaction, &group, member, &absence) : code;
+}
+
+static enum conclave_code load_cap(const struct record *record)
+{
+    struct group group;
+    bool is_broken;
+    enum conclave_code code =
+        group_load_numbered(record->transaction, load_be32(record->rest.data), &group);
+    return code == CONCLAVE_OK ? cap_is_broken(record->transaction, &group, &is_broken) : code;
+}
+
+static enum conclave_code load_election(const struct record *record)
+{
+    struct election election;
+    return election_load(record->transaction, load_be32(record->rest.data), &election);
+}
+
+static enum conclave_code load_election_plan(const struct record *record)
+{
+    struct election_plan plan;
+    return election_plan_load(record->transaction, load_be32(record->rest.data), &plan);
+}
+
 enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice key, bool was_read)
 {
     static enum conclave_code (*const loaders[UINT8_MAX + 1])(const struct record *) = {
@@ -401,6 +451,14 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_ROLL_GROUPS] = load_packed,
         [KEY_POLL_POOL] = load_number,
         [KEY_SWEEP] = load_sweep,
+        [KEY_AFFILIATION] = load_affiliation,
+        [KEY_AFFILIATION_NAME] = load_number,
+        [KEY_ABSENCE] = load_absence,
+        [KEY_CAP] = load_cap,
+        [KEY_ELECTION] = load_election,
+        [KEY_ELECTION_PLAN] = load_election_plan,
+        [KEY_OPTION] = load_number,
+        [KEY_SLATE] = load_slate,
         [KEY_CEREMONY] = load_ceremony,
         [KEY_HIDDEN_BOX] = load_boxed,
         [KEY_HIDDEN_LINES] = load_frozen_lines,
