@@ -7,6 +7,9 @@ const char *words_attached_kind(struct answer attaches)
 {
     struct scope *scope = attaches.scope;
     const char *to = words_label(answer_text(attaches, "to"));
+    if (answer_is(attaches, "kind", "candidacy")) {
+        return words_say(scope, "attached.kind.nomination");
+    }
     if (!answer_is(attaches, "kind", "motion")) {
         return words_lookup(scope, "attached.kind.", answer_text(attaches, "kind"), "");
     }

@@ -17,7 +17,10 @@ static enum conclave_code write_kind(struct buffer *buffer, const struct track *
     }
     const msgpack_object *option = query_map_value(&effects.root.via.array.ptr[0], "option.add");
     bool nominates = option != NULL && query_map_value(option, "member") != NULL;
-    pair_text(buffer, "kind", nominates ? "nomination" : kind_names[track->attaches]);
+    pair_text(buffer, "kind",
+              !nominates                           ? kind_names[track->attaches]
+              : effects_have_member(&effects.root) ? "nomination"
+                                                   : "candidacy");
     pair_string_or_nil(buffer, "to", track->move_to);
     codec_tree_close(&effects);
     return CONCLAVE_OK;

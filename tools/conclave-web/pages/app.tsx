@@ -47,6 +47,7 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/cluster', async () => (await import('./views/cluster.tsx')).Cluster],
   ['/proposals', async () => (await import('./views/proposals.tsx')).Proposals],
   ['/proposals/:id', async () => (await import('./views/proposal.tsx')).Proposal],
+  ['/proposals/:id/attach', async () => (await import('./views/attach.tsx')).Attach],
   ['/proposals/:id/revise', async () => (await import('./views/submit.tsx')).Revise],
   ['/submit', async () => (await import('./views/submit.tsx')).Submit],
   ['/tasks', async () => (await import('./views/tasks.tsx')).AllTasks],

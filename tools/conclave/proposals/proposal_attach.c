@@ -45,8 +45,9 @@ static const char *command_for(struct answer taken, const char *main_id)
         return scope_format(scope, "conclave proposal motion %s %s", main_id,
                             answer_text(taken, "track"));
     }
-    if (answer_is(taken, "kind", "nomination")) {
-        return scope_format(scope, "conclave proposal nominate %s MEMBER", main_id);
+    if (answer_is(taken, "kind", "nomination") || answer_is(taken, "kind", "candidacy")) {
+        return scope_format(scope, "conclave proposal nominate %s %s", main_id,
+                            answer_is(taken, "kind", "candidacy") ? "YOURSELF" : "MEMBER");
     }
     return scope_format(scope, "conclave proposal %s %s",
                         answer_is(taken, "kind", "amendment") ? "amend" : "rival", main_id);
@@ -63,7 +64,8 @@ static struct answer find_taken(struct cli *cli, struct answer proposal, const c
     struct builder tracks = builder_begin(&cli->scope);
     size_t count = 0;
     answer_foreach (taken, proposal, "debate.takes") {
-        if (!answer_is(taken, "kind", kind)) {
+        bool nominates = strcmp(kind, "candidacy") == 0 && answer_is(taken, "kind", "nomination");
+        if (!answer_is(taken, "kind", kind) && !nominates) {
             continue;
         }
         if (to != NULL && answer_is(taken, "track", to)) {
@@ -133,6 +135,7 @@ static int attach(struct cli *cli, const char *kind, const char *to, struct subm
             &cli->scope, "%s: %s", words_capital(&cli->scope, words_attached_kind(taken)),
             submission.member != NULL ? submission.member : submission.main);
     }
+    submission.member = answer_is(taken, "kind", "candidacy") ? NULL : submission.member;
     return submission_send(cli, &submission);
 }
 
@@ -158,8 +161,11 @@ int proposal_rival(struct cli *cli)
 
 int proposal_nominate(struct cli *cli)
 {
-    return attach(cli, "nomination", NULL,
-                  (struct submission){.text = "", .member = args_word(&cli->args, 1)});
+    const char *member = args_word(&cli->args, 1);
+    int status = session_load_key(cli);
+    return status != 0 ? status
+                       : attach(cli, strcmp(member, cli->author) == 0 ? "candidacy" : "nomination",
+                                NULL, (struct submission){.text = "", .member = member});
 }
 
 /* --- Showing --- */

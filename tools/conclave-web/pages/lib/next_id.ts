@@ -4,6 +4,9 @@ import { get } from './api.ts';
 const FIRST_ID = 'P-001';
 const NUMBERED = /^(.*?)(\d+)$/;
 
+/** Attached proposals and elections have ids that are no part of the series. */
+type Listed = { id: string; attachment?: object | null; election?: object | null };
+
 /** Splits an id such as P-007 into its prefix, its number, and the number of digits. */
 function partsOf(id: string) {
   const [, head, digits] = NUMBERED.exec(id) ?? [];
@@ -17,13 +20,16 @@ function partsOf(id: string) {
  * page of proposals, ordered by id.
  */
 export async function nextId(
-  list: (after: string, limit: number) => Promise<{ items: { id: string }[]; more: boolean }> = (
+  list: (after: string, limit: number) => Promise<{ items: Listed[]; more: boolean }> = (
     after,
     limit,
   ) => get('proposals', { after: after || undefined, limit }),
 ): Promise<string> {
   const { items, more } = await list('', 100);
-  const known = items.map(({ id }) => partsOf(id)).filter((parts) => parts !== null);
+  const known = items
+    .filter(({ attachment, election }) => !attachment && !election)
+    .map(({ id }) => partsOf(id))
+    .filter((parts) => parts !== null);
   const last = known.at(-1);
   if (!last) return FIRST_ID;
   const idOf = (number: number) => `${last.head}${String(number).padStart(last.width, '0')}`;

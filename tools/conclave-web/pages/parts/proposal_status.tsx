@@ -233,6 +233,17 @@ function InVote({ id, children }: { id: string; children: string }) {
   );
 }
 
+/** Says that a discussion waits for an attached proposal, or that a vote waits for its turn. */
+const InDebate = ({ proposal: { debate } }: Props) => (
+  <Status icon="clock">
+    <b>
+      {debate?.waits_for
+        ? tx('First we decide on {link}.', { link: <ProposalLink id={debate.waits_for} /> })
+        : t('Its vote opens when the votes before it are over.')}
+    </b>
+  </Status>
+);
+
 function AwaitsMeeting({ proposal: { step, words } }: Props) {
   const next = step?.meeting?.next;
   const action = next && (
@@ -282,6 +293,13 @@ function Phase(props: Props) {
   if (hasOwnRule && !step.stuck) return <ByConditions {...props} step={step} />;
   if (step?.kind === 'review' && !hasOwnRule && (!step.stuck || step.stuck === 'no_reviewers'))
     return <InReview {...props} step={step} />;
+  if (proposal.debate?.waits_for || proposal.attachment?.queued) return <InDebate {...props} />;
+  if (proposal.attachment?.qualified)
+    return (
+      <Status tone="good" icon="vote">
+        <b>{proposal.words?.waits_for}</b>
+      </Status>
+    );
   if (step?.meeting) return <AwaitsMeeting {...props} />;
   if (step?.stuck) return <Stuck {...props} step={step} />;
   if (step?.kind === 'discussion') return <InDiscussion step={step} />;

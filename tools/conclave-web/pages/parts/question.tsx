@@ -16,6 +16,7 @@ import {
 import { locale, t, tx } from '../lib/language.tsx';
 import { wordIn } from '../lib/option_entries.ts';
 import { hasOptions } from '../lib/options.ts';
+import { AmendedBy } from './amended.tsx';
 import { Choices, Tick, type Offer } from './choices.tsx';
 import { QuestionEffects } from './effects.tsx';
 import { DecisionLink, ProposalLink } from './links.tsx';
@@ -33,10 +34,12 @@ function ProposalOf({ id, revision, isWhole }: { id: string; revision: string; i
   const proposal = useAnswer('proposals/{id}', { id, revision });
   return (
     <Loaded from={proposal}>
-      {({ body, author }) => {
+      {(found) => {
+        const { body, author } = found;
         const text = body && <Markdown text={body} level={isWhole ? 3 : 2} isProse />;
         return (
           <div class="stack tight">
+            <AmendedBy proposal={found} />
             {isWhole || (body ?? '').length <= UNFOLDED_MOST ? (
               text
             ) : (

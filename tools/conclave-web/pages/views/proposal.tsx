@@ -11,6 +11,8 @@ import { nameWords, phaseOf } from '../lib/steps.ts';
 import { longDate } from '../lib/time.tsx';
 import { capital } from '../lib/words.ts';
 import { Act } from '../parts/act.tsx';
+import { AmendedBy } from '../parts/amended.tsx';
+import { AttachedTo, Debate, Second, takesSponsors } from '../parts/attached.tsx';
 import { Diff } from '../parts/diff.tsx';
 import { EffectsOf } from '../parts/effects.tsx';
 import { Choice } from '../parts/input.tsx';
@@ -167,7 +169,9 @@ function ReviewSection({
 function Actions({ proposal, reader }: Props & { reader: Reader }) {
   const { id, title, stage, author, step } = proposal;
   const isUndecided = stage === 'submitted' || stage === 'revision';
-  const mayChange = isUndecided && (author === reader.id || reader.chair);
+  const mayChange =
+    isUndecided && !proposal.debate?.locked && (author === reader.id || reader.chair);
+  const isCandidate = isUndecided && step?.option?.member === reader.id;
   const mayMove = reader.chair && step && stage !== 'voting' && phaseOf(proposal) !== 'ended';
   const vote = useTrack(proposal)?.track.steps.find(({ kind }) => kind === 'vote');
   const moving = `/chair/${pathOf('proposals', id)}`;
@@ -197,9 +201,9 @@ function Actions({ proposal, reader }: Props & { reader: Reader }) {
         </a>
       )}
       <Share title={title} />
-      {mayChange && (
+      {(mayChange || isCandidate) && (
         <Act
-          label={t('Withdraw the proposal')}
+          label={isCandidate ? t('Withdraw as a candidate') : t('Withdraw the proposal')}
           danger
           command={() => ({ kind: 'proposal.withdraw', body: { id } })}
         >
@@ -241,6 +245,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
             )}
           </p>
         </div>
+        <AttachedTo proposal={proposal} />
       </header>
       <div class="stack">
         <Steps proposal={proposal} />
@@ -254,17 +259,20 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
       </div>
       <div class="beside">
         <div class="stack wide" ref={top}>
+          {!from && <AmendedBy proposal={proposal} />}
           <Text proposal={proposal} from={from} compare={compare} />
           <Replaces proposal={proposal} />
           {effects.length > 0 && (
             <Section title={t('Effects')}>
               <EffectsOf proposal={proposal} />
-              {!category && (
+              {!category && !proposal.attachment && (
                 <p class="small">{t('Its text is only the reason, and decides nothing.')}</p>
               )}
             </Section>
           )}
           <NextAction proposal={proposal} reader={reader} />
+          {takesSponsors(proposal, reader) && <Second proposal={proposal} />}
+          {proposal.debate && <Debate proposal={proposal} reader={reader} />}
           <Actions proposal={proposal} reader={reader} />
           <ReviewSection proposal={proposal} reviews={reviews} reader={reader} compare={compare} />
         </div>
@@ -293,7 +301,10 @@ export function Proposal({ id }: { id: string }) {
     'proposals/{id}',
     { id },
     (event) =>
-      mine(event) || (proposal.value?.step?.stuck === 'no_reviewers' && changesMember(event)),
+      mine(event) ||
+      (Boolean(proposal.value?.debate ?? proposal.value?.attachment) &&
+        /^(proposal\.(step|stuck)|poll\.opened)$/.test(event.type)) ||
+      (proposal.value?.step?.stuck === 'no_reviewers' && changesMember(event)),
   );
   const reviews = useAnswer('proposals/{id}/reviews', { id, limit: 1000 }, mine);
   if (proposal.value && reviews.value)

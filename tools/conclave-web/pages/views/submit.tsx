@@ -16,6 +16,7 @@ import { useReviewers } from '../lib/reviewers.ts';
 import { navigate } from '../lib/router.ts';
 import { listedCategory, nameWords, titleWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
+import { AttachedTo } from '../parts/attached.tsx';
 import { Tick, toggled } from '../parts/choices.tsx';
 import { Diff } from '../parts/diff.tsx';
 import { EffectLines } from '../parts/effects.tsx';
@@ -25,15 +26,15 @@ import { Failure, Field, Heading, Loaded } from '../parts/parts.tsx';
 import { bytesOf, Writing } from '../parts/writing.tsx';
 import { chosenTrack, effectFields, Placement, type Placed } from './submit_effects.tsx';
 
-const BODY_MOST = 65_536;
+export const BODY_MOST = 65_536;
 const TITLE_MOST = 256;
 const NO_EFFECTS: string[] = [];
 
-type Draft = Placed & { id: string; title: string; replaces: string; body: string };
+export type Draft = Placed & { id: string; title: string; replaces: string; body: string };
 /** Error messages by field. */
 type Faults = Partial<Record<keyof Draft, string>>;
 
-function faultsOf({ id, title, body }: Draft): Faults {
+export function faultsOf({ id, title, body }: Draft): Faults {
   const faults: Faults = {};
   if (id && wrongId(id))
     faults.id = t('The short name may have only Latin letters, digits and hyphens.');
@@ -249,7 +250,7 @@ const categoriesOf = (tracks: Api.Track[]): string[] => [
  * signed only after its author has seen them: the first submission of a draft sets `effects`, and
  * the second one sends the command.
  */
-function useForm(
+export function useForm(
   draft: Draft,
   check: () => Faults,
   commandOf: () => Promise<ProposalCommand>,
@@ -301,7 +302,7 @@ function useForm(
   return { faults, problem, sending, effects, submit };
 }
 
-const Preview = ({ effects }: { effects: string[] }) => (
+export const Preview = ({ effects }: { effects: string[] }) => (
   <div role="status">
     {effects.length > 0 && (
       <div class="note warn">
@@ -320,6 +321,10 @@ const Preview = ({ effects }: { effects: string[] }) => (
 const unplaced = (bound: boolean, track?: Api.Track): Faults =>
   bound && !track ? { category: t('Choose the kind of proposal.') } : {};
 
+/** Returns whether a track with this effect takes only attached proposals. */
+const attaches = (effect?: Api.FixedEffect) =>
+  Boolean(effect?.['option.add'] ?? effect?.['proposal.amend'] ?? effect?.['proposal.move']);
+
 /** `wanted` is the id of the track that the link to this page has chosen, if any. */
 function SubmitForm({ tracks, wanted }: { tracks: Api.Track[]; wanted: string | null }) {
   const empty = { id: '', title: '', category: '', track: '', replaces: '', body: '' };
@@ -329,7 +334,9 @@ function SubmitForm({ tracks, wanted }: { tracks: Api.Track[]; wanted: string | 
   const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
   const { bound } = reader;
   const possible = tracks.filter(({ track }) =>
-    bound ? isAmong(reader, track.from) : track.admits === reader.applicant,
+    bound
+      ? isAmong(reader, track.from) && !attaches(track.effects?.at(0))
+      : track.admits === reader.applicant,
   );
   const track = bound ? chosenTrack(possible, draft) : trackOf(possible, draft);
   const given = possible.find(({ id }) => bound && (id === wanted || possible.length === 1));
@@ -426,7 +433,7 @@ function SubmitForm({ tracks, wanted }: { tracks: Api.Track[]; wanted: string | 
   );
 }
 
-const SignIn = () => (
+export const SignIn = () => (
   <p class="note">
     <a href="/sign-in">{t('Sign in to write a proposal')}</a>
   </p>
@@ -512,14 +519,18 @@ function ReviseForm({
         faults={faults}
         categories={categoriesOf(tracks)}
         placement={
-          bound && (
-            <Placement
-              tracks={possible}
-              draft={draft}
-              set={set}
-              wrong={faults.category}
-              isRevision
-            />
+          proposal.attachment ? (
+            <AttachedTo proposal={proposal} />
+          ) : (
+            bound && (
+              <Placement
+                tracks={possible}
+                draft={draft}
+                set={set}
+                wrong={faults.category}
+                isRevision
+              />
+            )
           )
         }
       />

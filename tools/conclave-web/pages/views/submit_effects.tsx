@@ -28,7 +28,15 @@ export function effectFields(track: Api.Track | undefined, { member, rows = [] }
   };
 }
 
-function Rows({ may, rows, set }: { may: string[]; rows: Row[]; set: (rows: Row[]) => void }) {
+export function Rows({
+  may,
+  rows,
+  set,
+}: {
+  may: string[];
+  rows: Row[];
+  set: (rows: Row[]) => void;
+}) {
   const groups = useAnswer('groups', { limit: 1000 }).value?.items ?? [];
   const options = offers(may, groups);
   const change = (i: number, more: Partial<Row>) =>

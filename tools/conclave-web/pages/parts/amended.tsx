@@ -1,0 +1,34 @@
+// The changes that an attached amendment makes to the text of its main proposal.
+import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { t } from '../lib/language.tsx';
+import { Diff } from './diff.tsx';
+import { Loaded } from './parts.tsx';
+
+/** Shows the changes. Shows nothing if the proposal is no amendment. */
+export function AmendedBy({ proposal: { effects, body } }: { proposal: Api.ProposalGetAnswer }) {
+  // The effects are those of the revision that is shown, and they are what voters sign.
+  const amends = effects.at(0)?.['proposal.amend'];
+  const before = useAnswer(amends ? 'proposals/{id}' : null, {
+    id: amends?.id ?? '',
+    revision: amends?.revision,
+  });
+  return (
+    amends && (
+      <div class="stack tight">
+        <p>
+          <b>{t('What it changes')}</b>
+        </p>
+        <Loaded from={before}>
+          {(main) => <Diff before={main.body ?? ''} after={body ?? ''} />}
+        </Loaded>
+      </div>
+    )
+  );
+}
+
+/** Like AmendedBy, for a proposal whose text is not loaded yet. */
+export function Amended({ id, revision }: { id: string; revision: string }) {
+  const proposal = useAnswer('proposals/{id}', { id, revision });
+  return <Loaded from={proposal}>{(found) => <AmendedBy proposal={found} />}</Loaded>;
+}
