@@ -38,6 +38,16 @@ static json_t *find_needed(const struct planning *planning)
     return needed.json;
 }
 
+static bool is_elected(const struct planning *planning, const char *group)
+{
+    answer_foreach_field (name, track, planning->census.file, "tracks") {
+        if (answer_is(track, "elects.group", group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void warn_of_groups(const struct planning *planning, struct answer list)
 {
     const struct census *census = &planning->census;
@@ -47,7 +57,9 @@ static void warn_of_groups(const struct planning *planning, struct answer list)
     answer_foreach_field (name, group, census->file, "groups") {
         struct answer old = answer_field(answer_at(census->before, "groups"), name);
         uint32_t count = census_holder_count(census, name);
-        if (count == 0) {
+        if (!census_can_vote(census, name) && is_elected(planning, name)) {
+            words_add(list, words_say(list.scope, "plan.warn.election", "group", name));
+        } else if (count == 0) {
             words_add(json_object_get(needed, name) != NULL ? empty : unused, name);
         } else if (!census_can_vote(census, name)) {
             words_add(list, words_count(list.scope, "plan.warn.seats", count, "group", name,
@@ -119,16 +131,6 @@ static bool warn_of_reviews(const struct planning *planning, struct answer list,
         }
     }
     return is_stuck;
-}
-
-static bool is_elected(const struct planning *planning, const char *group)
-{
-    answer_foreach_field (name, track, planning->census.file, "tracks") {
-        if (answer_is(track, "elects.group", group)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Returns whether the voters of a route are missing only until an election has seated them. */

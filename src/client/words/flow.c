@@ -175,11 +175,15 @@ struct answer words_flow(struct answer track, struct answer tracks)
     flow_read(track, &flow);
     for (size_t i = 0; i < flow.count; i++) {
         struct answer step = flow.steps[i];
+        const char *text =
+            i == flow.enact && flow_fixed_effect(track, "option.add").json != NULL
+                ? words_sentence(track.scope, words_say(track.scope, "track.enact_option"))
+                : words_step_rule(step);
         (void)json_array_append_new(
             steps.json, json_pack("{s:s, s:s, s:s, s:b, s:O}", "name", answer_text(step, "name"),
-                                  "text", words_step_rule(step), "terms", words_step_terms(step),
-                                  "goes_on", flow_next(&flow, i, flow_success(step)) == i + 1,
-                                  "exits", exits_of(&flow, i, tracks).json));
+                                  "text", text, "terms", words_step_terms(step), "goes_on",
+                                  flow_next(&flow, i, flow_success(step)) == i + 1, "exits",
+                                  exits_of(&flow, i, tracks).json));
     }
     return steps;
 }

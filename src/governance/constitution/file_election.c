@@ -77,13 +77,16 @@ enum conclave_code file_election_check(struct machine_context *context, struct f
     if (code == CONCLAVE_OK) {
         code = check_group(context, file, id, track);
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
-        if (track->steps[i].kind == STEP_VOTE) {
-            code = check_vote(context, file, track, &track->steps[i]);
-        } else if (track->steps[i].kind == STEP_DISCUSSION && i < track_find_enact(track) &&
-                   track_route(track, i, ROUTE_LATE) >= track->step_count) {
-            file_place_step(file, &track->steps[i], "late");
-            code = refuse(context, REFUSAL_ELECTION_DISCUSSION, .step = track->steps[i].name);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < track_find_enact(track); i++) {
+        const struct track_step *step = &track->steps[i];
+        uint32_t if_late = track_route(track, i, ROUTE_LATE);
+        file_place_step(file, step, "late");
+        if (step->kind == STEP_VOTE) {
+            code = check_vote(context, file, track, step);
+        } else if (step->kind == STEP_DISCUSSION && if_late >= track->step_count) {
+            code = refuse(context, REFUSAL_ELECTION_DISCUSSION, .step = step->name);
+        } else if (if_late == ROUTE_DEFAULT) {
+            code = refuse(context, REFUSAL_FILE_ELECTION_LATE, .step = step->name);
         }
     }
     return code;

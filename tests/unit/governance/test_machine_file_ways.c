@@ -255,6 +255,8 @@ static void an_election_has_no_author(void **state)
          ELECTION(ELECTS("jury", "1") "'from':['clerk'],", CONTEST)},
         {"file_election_seats", "tracks.elect.elects.group", ELECTION(ELECTS("board", "1"), CONTEST)},
         {"!file_group_unknown", "tracks.elect.elects.group", ELECTION(ELECTS("x", "1"), CONTEST)},
+        {"file_election_late", "tracks.elect.steps.1",
+         ELECTION(ELECTS("jury", "1"), TALK(TAKES) "," REVIEW("r", "") "," CHOICE("v", ""))},
         {"file_election_candidates", "tracks.elect.steps",
          ELECTION(ELECTS("jury", "1"), CHOICE("v", ""))},
         {"file_takes_kind", "tracks.elect.steps.0.takes.0",

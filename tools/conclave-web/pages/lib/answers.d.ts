@@ -25,6 +25,10 @@ export interface Paths {
   'meetings/{id}': MeetingGetAnswer;
   'meetings': MeetingListAnswer;
   'meetings/{id}/occurrences': MeetingOccurrencesAnswer;
+  'meetings/{id}/attendance': MeetingAttendanceAnswer;
+  'meetings/{id}/business': MeetingBusinessAnswer;
+  'meetings/{id}/sitting': MeetingSittingAnswer;
+  'meetings/{id}/sittings': MeetingSittingsAnswer;
   'members/{id}': MemberGetAnswer;
   'members': MemberListAnswer;
   'nodes': NodeListAnswer;
@@ -71,6 +75,7 @@ export interface Paths {
   'polls/{poll}/ballots/{member}/receipt': RecordReceiptAnswer;
   'reports': Report;
   'insights': Insight;
+  'minutes': Minutes;
   'plan': Plan;
   'calendar': Calendar;
   'health': Health;
@@ -99,13 +104,17 @@ export interface Bodies {
   'delegation.end': DelegationEndBody;
   'group.add': GroupAddBody;
   'group.elect': GroupElectBody;
+  'group.pause': GroupPauseBody;
+  'group.return': GroupReturnBody;
   'group.remove': GroupRemoveBody;
   'meeting.call': MeetingCallBody;
   'meeting.cancel': MeetingCancelBody;
   'meeting.set-occurrence': MeetingSetOccurrenceBody;
   'meeting.update': MeetingUpdateBody;
+  'meeting.attend': MeetingAttendBody;
   'member.add-key': MemberAddKeyBody;
   'member.admit': MemberAdmitBody;
+  'member.affiliate': MemberAffiliateBody;
   'member.remove-key': MemberRemoveKeyBody;
   'member.rename': MemberRenameBody;
   'member.revoke': MemberRevokeBody;
@@ -183,13 +192,17 @@ export interface Results {
   'delegation.end': EmptyResult;
   'group.add': EmptyResult;
   'group.elect': EmptyResult;
+  'group.pause': EmptyResult;
+  'group.return': EmptyResult;
   'group.remove': EmptyResult;
   'meeting.call': EmptyResult;
   'meeting.cancel': EmptyResult;
   'meeting.set-occurrence': EmptyResult;
   'meeting.update': EmptyResult;
+  'meeting.attend': MeetingAttendResult;
   'member.add-key': EmptyResult;
   'member.admit': MemberAdmitResult;
+  'member.affiliate': EmptyResult;
   'member.remove-key': EmptyResult;
   'member.rename': EmptyResult;
   'member.revoke': EmptyResult;
@@ -589,6 +602,22 @@ export type GroupGetAnswer = {
   term: Integer | null;
   /** In milliseconds */
   holdover: Integer | null;
+  /** As in the file */
+  cap: Integer | string | null;
+  /** The most holders with one affiliation that it allows */
+  most_alike: Integer | null;
+  /** A change has broken the cap */
+  over_cap: boolean;
+  pause: boolean;
+  inactive_after: Integer | null;
+  /** If a track `elects` the group */
+  election: {
+    track: string;
+    /** The election that is running */
+    proposal: string | null;
+    /** Otherwise, when the next one begins */
+    next: Time | null;
+  } | null;
   /** It has holders, in more than half of its seats */
   can_vote: boolean;
   powers: Array<string>;
@@ -678,6 +707,73 @@ export type MeetingOccurrencesAnswer = {
   recent?: boolean;
 };
 
+export type MeetingAttendanceAnswer = {
+  items: Array<Attendee>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type MeetingBusinessAnswer = {
+  items: Array<Business>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type MeetingSittingAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  meeting: string;
+  title: string;
+  at: Time;
+  until: Time;
+  state: 'coming' | 'running' | 'over';
+  /** From when members can attend it; nil: they cannot */
+  arrival: Time | null;
+  place: string | null;
+  /** nil: all members */
+  group: string | null;
+  agenda: Array<string>;
+  /** The holders of the group, or all active members */
+  invited: Integer;
+  /** The members who have arrived */
+  attended: Integer;
+  /** Those of them who have not left */
+  present: Integer;
+  /** The number of items in `meeting.business` */
+  business: Integer;
+  /** Up to 100 proposals; none once it is over */
+  waiting: Array<Awaiting>;
+  more_waiting: boolean;
+  /** The quorums of the group's votes that count only heads, tested with `present` */
+  quorum: Array<Condition>;
+  /** With the parameter `words` */
+  words?: SittingWords;
+};
+
+export type MeetingSittingsAnswer = {
+  items: Array<SittingSummary>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
 export type MemberGetAnswer = {
   /** The log index of the state that is shown */
   applied: Integer;
@@ -719,6 +815,10 @@ export type MemberGetAnswer = {
   spares: Array<SpareKey>;
   /** Of a trustee: it is named, or a poll still needs it */
   in_service?: boolean;
+  /** Under a constitution: such as the employer */
+  affiliation?: string | null;
+  /** Under a constitution: groups, as an inactive holder */
+  inactive_in?: Array<string>;
   /** Under a constitution: the groups that the member holds now */
   groups?: Array<string>;
   /** Under a constitution: what the member may do by hand */
@@ -1025,7 +1125,7 @@ export type ProposalGetAnswer = {
   number: Integer;
   title: string;
   category: string;
-  /** The present one */
+  /** The present one; empty for an election */
   author: string;
   stage: 'submitted' | 'voting' | 'accepted' | 'rejected' | 'revision' | 'withdrawn';
   revision: Integer;
@@ -1042,6 +1142,12 @@ export type ProposalGetAnswer = {
   replaces: Array<string>;
   /** If it is accepted, from version 4 on */
   standing: Standing | null;
+  /** If the cluster itself has submitted it */
+  election: Election | null;
+  /** If it is attached to another proposal */
+  attachment: Attachment | null;
+  /** If proposals are attached to it, or can be now */
+  debate: Debate | null;
   track: string;
   /** Nil on the track `direct` */
   step: Step | null;
@@ -1492,6 +1598,13 @@ export type Report = {
   summary: Array<string>;
   /** The oldest first */
   decided: Array<ReportDecision>;
+  /** Proposals that were enacted without a vote, if there are any */
+  unvoted?: Array<{
+    id: string;
+    title: string;
+    track: string;
+    time: number;
+  }>;
   /** Decisions that lost their force */
   superseded: Array<{
     id: string;
@@ -1867,6 +1980,59 @@ export type Insight = {
       guess_error: number;
     } | null;
   } | null;
+};
+
+export type MinutesEntry = {
+  time: number;
+  clock: string;
+  text: string;
+  /** The lines of a member's text */
+  quote: Array<string>;
+  /** Effects, movers and figures */
+  lines: Array<string>;
+};
+
+export type MinutesMotion = {
+  proposal: string;
+  title: string;
+  /** Who moved and seconded it */
+  movers: string;
+  /** The lines of its text */
+  quote: Array<string>;
+  /** Its effects */
+  lines: Array<string>;
+  /** Its debate, amendments and votes */
+  entries: Array<MinutesEntry>;
+  /** What this occurrence made of it */
+  result: string;
+  tone: 'good' | 'bad' | 'warn' | 'plain';
+};
+
+export type MinutesSection = {
+  id: 'attendance' | 'agenda' | 'motions' | 'notes';
+  heading: string;
+  text: string;
+  names?: Array<string>;
+  topics?: Array<string>;
+  motions?: Array<MinutesMotion>;
+  entries?: Array<MinutesEntry>;
+};
+
+/** The minutes of one occurrence of a meeting, in sentences. */
+export type Minutes = {
+  meeting: string;
+  /** When the occurrence began */
+  at: number;
+  /** The occurrence is over */
+  final: boolean;
+  language: string;
+  /** The word for minutes */
+  kind: string;
+  title: string;
+  /** When, where, and who met */
+  facts: Array<string>;
+  sections: Array<MinutesSection>;
+  foot: string;
 };
 
 export type Plan = {
@@ -2246,6 +2412,12 @@ export type FileGroupInput = {
   term?: number;
   /** Needs `term` */
   holdover?: number;
+  /** The most holders with one affiliation: a number, or a fraction such as `1/3` */
+  cap?: number | string;
+  /** Holders can become inactive and return */
+  pause?: boolean;
+  /** The missed votes in a row that make a holder inactive */
+  inactive_after?: number;
   /** The holders of a new group */
   initial?: Array<string | {
     id: string;
@@ -2254,6 +2426,44 @@ export type FileGroupInput = {
 };
 
 export type MethodInput = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
+
+export type TermInput = {
+  measure:
+    | 'yes'
+    | 'no'
+    | 'abstain'
+    | 'veto'
+    | 'score'
+    | 'max_score'
+    | 'present'
+    | 'missing'
+    | 'roll'
+    | 'seats'
+    | 'approve'
+    | 'object';
+  group?: string;
+};
+
+/** A [condition](CONDITIONS.md), parsed. A count adds the last four fields. */
+export type ConditionInput = {
+  text: string;
+  left: Array<TermInput>;
+  comparison: '<' | '<=' | '>' | '>=';
+  fraction?: [numerator: number, denominator: number];
+  right?: Array<TermInput>;
+  /** Instead of `right` */
+  number?: number;
+  by: 'heads' | 'weight' | 'affiliation';
+  /** Only for votes */
+  else: 'failed' | 'no_quorum' | 'rejected_by_veto' | 'to_revision';
+  /** The left sum */
+  have?: number;
+  /** The right sum, or the number */
+  of?: number;
+  /** The least `have` that meets it; for < and <= the greatest */
+  needs?: number;
+  met?: boolean;
+};
 
 /** Answers have the defaults filled in. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
 export type PolicyMapInput = {
@@ -2268,7 +2478,7 @@ export type PolicyMapInput = {
   max?: number;
   /** Only yesno and approval; default `decisive` */
   base?: 'decisive' | 'cast' | 'eligible';
-  /** At most 1; denominator 1 to 10^6. Required, except for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  /** At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
   pass?: [numerator: number, denominator: number, comparison: '>' | '>='];
   /** Only approval: options on one ballot, 1 to 32 */
   most?: number;
@@ -2284,11 +2494,12 @@ export type PolicyMapInput = {
     trigger: 'explicit' | [by: 'score', at_most: number];
     /** Least bytes; default 0 */
     justification?: number;
-    share_of: 'roll' | 'answered';
+    /** Required with the next two, unless a condition counts the vetoes */
+    share_of?: 'roll' | 'answered';
     /** A share of heads above 0 */
-    reject: [numerator: number, denominator: number];
+    reject?: [numerator: number, denominator: number];
     /** A share above 0, at most `reject` */
-    revise: [numerator: number, denominator: number];
+    revise?: [numerator: number, denominator: number];
   };
   experts?: {
     domain: string;
@@ -2317,6 +2528,11 @@ export type PolicyMapInput = {
   };
   /** Its polls [hide ballots](HIDDEN.md); version 5 */
   hidden?: 'sealed' | 'secret';
+  /** This and the following: only in a constitution. Files have texts, answers maps */
+  conditions?: Array<string | ConditionInput>;
+  close_when?: string | ConditionInput;
+  /** With `close_when`; default 0 */
+  min_open_ms?: number;
 };
 
 /** Add members to a group */
@@ -2461,6 +2677,16 @@ export type MemberRevokeBody = {
   reason?: string;
 };
 
+/** Declare your affiliation, such as your employer */
+export type MemberAffiliateBody = {
+  /** Such as your employer, or empty */
+  affiliation: string;
+  /** The member; by default the author */
+  id?: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
 /** Change a member */
 export type MemberUpdateBody = {
   /** The member */
@@ -2564,12 +2790,28 @@ export type FixedEffectInput = {
   'member.admit'?: MemberAdmitBody;
   'member.remove-key'?: MemberRemoveKeyBody;
   'member.revoke'?: MemberRevokeBody;
+  'member.affiliate'?: MemberAffiliateBody;
   'member.update'?: MemberUpdateBody;
   'node.add'?: NodeAddBody;
   'node.lead'?: NodeLeadBody;
   'node.remove'?: NodeRemoveBody;
   'node.update'?: NodeUpdateBody;
   'task.update'?: TaskUpdateBody;
+  'option.add'?: {
+    id?: string;
+    /** The candidate */
+    member?: string;
+  };
+  'proposal.amend'?: {
+    id?: string;
+    /** The one that it amends */
+    revision?: number;
+  };
+  'proposal.move'?: {
+    id?: string;
+    /** A step, `postpone` or `reject` */
+    to: string;
+  };
 };
 
 /** Each kind of step has the keys that it has in `track_map`. */
@@ -2600,6 +2842,19 @@ export type FileStepInput = {
   open_within?: number;
   least?: number;
   second?: number;
+  /** For each end: a step, `author`, `reject` or `postpone` */
+  routes?: Record<string, string>;
+  /** 1 to 20; default 3 */
+  attempts?: number;
+  /** Of a review, in place of its numbers */
+  conditions?: Array<string>;
+  self_review?: boolean;
+  concerns?: Array<string>;
+  quiet?: number;
+  takes?: Array<string>;
+  meeting?: {
+    notice?: number;
+  };
   after?: number;
   report_every?: number;
 };
@@ -2620,7 +2875,15 @@ export type FileTrackInput = {
   repeal?: Array<string>;
   /** 1 to 200; default 8 */
   max_open?: number;
-  /** Exactly one is a vote */
+  /** The least weight of an author */
+  min_weight?: number;
+  /** The cluster submits an election this long before terms end */
+  elects?: {
+    group: string;
+    before?: number;
+  };
+  /** With `option.add`: what its options need in the vote */
+  conditions?: Array<string>;
   steps: Array<FileStepInput>;
 };
 
@@ -2695,6 +2958,26 @@ export type DelegationEndBody = {
   poll?: string;
   /** The delegation for this category */
   category?: string;
+};
+
+/** Become inactive in a group, until you return */
+export type GroupPauseBody = {
+  /** The group */
+  group: string;
+};
+
+/** Become active in a group again */
+export type GroupReturnBody = {
+  /** The group */
+  group: string;
+};
+
+/** Say that you are at a meeting, or that you leave it */
+export type MeetingAttendBody = {
+  /** The meeting */
+  id: string;
+  /** You leave the meeting */
+  leave?: boolean;
 };
 
 /** Add a key of your own: for another device, or a spare key */
@@ -3061,7 +3344,7 @@ export type TextWithholdBody = {
   reason?: string;
 };
 
-/** A command that runs when its proposal is enacted. It has exactly one pair. Authors cannot write `group.elect`, and no effect can set `ballot_checks`. */
+/** What happens when its proposal is enacted. It has exactly one pair. Authors cannot write `group.elect` or an `attaching_effect`, and no effect can set `ballot_checks`. */
 export type EffectInput = {
   'cluster.archive'?: ClusterArchiveBody;
   'cluster.set'?: ClusterSetBody;
@@ -3077,6 +3360,7 @@ export type EffectInput = {
   'member.admit'?: MemberAdmitBody;
   'member.remove-key'?: MemberRemoveKeyBody;
   'member.revoke'?: MemberRevokeBody;
+  'member.affiliate'?: MemberAffiliateBody;
   'member.update'?: MemberUpdateBody;
   'node.add'?: NodeAddBody;
   'node.lead'?: NodeLeadBody;
@@ -3090,6 +3374,21 @@ export type EffectInput = {
   'poll.open'?: PollOpenBody;
   'text.restore'?: TextRestoreBody;
   'text.withhold'?: TextWithholdBody;
+  'option.add'?: {
+    id?: string;
+    /** The candidate */
+    member?: string;
+  };
+  'proposal.amend'?: {
+    id?: string;
+    /** The one that it amends */
+    revision?: number;
+  };
+  'proposal.move'?: {
+    id?: string;
+    /** A step, `postpone` or `reject` */
+    to: string;
+  };
 };
 
 /** Revise a proposal */
@@ -3128,6 +3427,8 @@ export type ProposalSubmitBody = {
   effects?: Array<EffectInput>;
   /** The member whom the fixed effects of its track concern */
   member?: string;
+  /** The proposal to which it is attached */
+  main?: string;
 };
 
 /** Give a proposal to another author */
@@ -3208,7 +3509,7 @@ export type ProposalRejectBody = {
   reason: string;
 };
 
-/** Repeat the step in which a proposal is stuck */
+/** Repeat a stuck step, or start a postponed proposal again */
 export type ProposalRepeatBody = {
   /** The proposal */
   id: string;
@@ -3236,7 +3537,7 @@ export type ReviewStepInput = {
   groups?: Array<string>;
   /** Likewise: objections are ignored */
   sponsors?: boolean;
-  /** 1 to 1000 */
+  /** 1 to 1000; in a constitution also 0 */
   approvals: number;
   /** 0 (default) to 1000 */
   objections?: number;
@@ -3244,6 +3545,16 @@ export type ReviewStepInput = {
   keep_reviews?: boolean;
   /** Default `remind`; `reject` only in a constitution */
   late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+  /** Only in a constitution: the target for each end */
+  routes?: Record<string, string>;
+  /** Likewise: how often the step can begin; default 3 */
+  attempts?: number;
+  /** Likewise: they replace the two numbers */
+  conditions?: Array<string>;
+  /** Likewise: the author can approve */
+  self_review?: boolean;
+  /** Likewise: it never ends sooner */
+  at_least?: number;
 };
 
 export type DiscussionStepInput = {
@@ -3253,6 +3564,20 @@ export type DiscussionStepInput = {
   at_most: number;
   /** Default `remind`; `reject` only in a constitution */
   late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+  /** Only in a constitution: the target for each end */
+  routes?: Record<string, string>;
+  /** Likewise: how often the step can begin; default 3 */
+  attempts?: number;
+  /** Likewise: the groups whose concerns count */
+  concerns?: Array<string>;
+  /** Likewise: how long it stays open after a change */
+  quiet?: number;
+  /** Likewise: the tracks whose proposals can be attached */
+  takes?: Array<string>;
+  /** It begins only in a meeting */
+  meeting?: {
+    notice: number;
+  };
 };
 
 /** Makes a poll count delegations. It can be empty. */
@@ -3274,6 +3599,14 @@ export type VoteStepInput = {
   extend?: number;
   classes?: Array<string>;
   delegation?: DelegationRuleInput;
+  /** Only in a constitution: the target for each end */
+  routes?: Record<string, string>;
+  /** Likewise: how often the step can begin; default 3 */
+  attempts?: number;
+  /** It begins only in a meeting */
+  meeting?: {
+    notice: number;
+  };
   /** This and the following: version 5 */
   hidden?: 'sealed' | 'secret';
   /** How long a hidden poll waits for trustees; default 7 days */
@@ -3292,6 +3625,10 @@ export type WorkStepInput = {
   report_every?: number;
   /** Default `remind`; `reject` only in a constitution */
   late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+  /** Only in a constitution: the target for each end */
+  routes?: Record<string, string>;
+  /** Likewise: how often the step can begin; default 3 */
+  attempts?: number;
 };
 
 /** Only in the track of a constitution. */
@@ -3321,6 +3658,13 @@ export type TrackMapInput = {
   /** It is the amending track */
   amends?: boolean;
   max_open?: number;
+  min_weight?: number;
+  elects?: {
+    group: string;
+    before: number;
+  };
+  /** For the options that the track adds */
+  conditions?: Array<string>;
 };
 
 /** Make a track, or the next version of one */
@@ -3364,6 +3708,11 @@ export type CommentEditResult = {
 export type ConstitutionApplyResult = {
   version: Integer;
   sha256: Hex;
+};
+
+export type MeetingAttendResult = {
+  /** When the occurrence begins */
+  at: Time;
 };
 
 export type MemberAdmitResult = {
@@ -3564,6 +3913,12 @@ export type FileGroup = {
   term?: Integer;
   /** Needs `term` */
   holdover?: Integer;
+  /** The most holders with one affiliation: a number, or a fraction such as `1/3` */
+  cap?: Integer | string;
+  /** Holders can become inactive and return */
+  pause?: boolean;
+  /** The missed votes in a row that make a holder inactive */
+  inactive_after?: Integer;
   /** The holders of a new group */
   initial?: Array<string | {
     id: string;
@@ -3572,6 +3927,44 @@ export type FileGroup = {
 };
 
 export type Method = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
+
+export type Term = {
+  measure:
+    | 'yes'
+    | 'no'
+    | 'abstain'
+    | 'veto'
+    | 'score'
+    | 'max_score'
+    | 'present'
+    | 'missing'
+    | 'roll'
+    | 'seats'
+    | 'approve'
+    | 'object';
+  group?: string;
+};
+
+/** A [condition](CONDITIONS.md), parsed. A count adds the last four fields. */
+export type Condition = {
+  text: string;
+  left: Array<Term>;
+  comparison: '<' | '<=' | '>' | '>=';
+  fraction?: [numerator: Integer, denominator: Integer];
+  right?: Array<Term>;
+  /** Instead of `right` */
+  number?: Integer;
+  by: 'heads' | 'weight' | 'affiliation';
+  /** Only for votes */
+  else: 'failed' | 'no_quorum' | 'rejected_by_veto' | 'to_revision';
+  /** The left sum */
+  have?: Integer;
+  /** The right sum, or the number */
+  of?: Integer;
+  /** The least `have` that meets it; for < and <= the greatest */
+  needs?: Integer;
+  met?: boolean;
+};
 
 export type PolicyMapQuoted = {
   title?: string;
@@ -3585,7 +3978,7 @@ export type PolicyMapQuoted = {
   max?: Integer;
   /** Only yesno and approval; default `decisive` */
   base?: 'decisive' | 'cast' | 'eligible';
-  /** At most 1; denominator 1 to 10^6. Required, except for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  /** At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
   pass?: [numerator: Integer, denominator: Integer, comparison: '>' | '>='];
   /** Only approval: options on one ballot, 1 to 32 */
   most?: Integer;
@@ -3601,11 +3994,12 @@ export type PolicyMapQuoted = {
     trigger: 'explicit' | [by: 'score', at_most: Integer];
     /** Least bytes; default 0 */
     justification?: Integer;
-    share_of: 'roll' | 'answered';
+    /** Required with the next two, unless a condition counts the vetoes */
+    share_of?: 'roll' | 'answered';
     /** A share of heads above 0 */
-    reject: [numerator: Integer, denominator: Integer];
+    reject?: [numerator: Integer, denominator: Integer];
     /** A share above 0, at most `reject` */
-    revise: [numerator: Integer, denominator: Integer];
+    revise?: [numerator: Integer, denominator: Integer];
   };
   experts?: {
     domain: string;
@@ -3634,6 +4028,11 @@ export type PolicyMapQuoted = {
   };
   /** Its polls [hide ballots](HIDDEN.md); version 5 */
   hidden?: 'sealed' | 'secret';
+  /** This and the following: only in a constitution. Files have texts, answers maps */
+  conditions?: Array<string | Condition>;
+  close_when?: string | Condition;
+  /** With `close_when`; default 0 */
+  min_open_ms?: Integer;
 };
 
 export type ClusterArchiveQuoted = {
@@ -3796,6 +4195,15 @@ export type MemberRevokeQuoted = {
   reason?: string;
 };
 
+export type MemberAffiliateQuoted = {
+  /** Such as your employer, or empty */
+  affiliation: string;
+  /** The member; by default the author */
+  id?: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
 export type MemberUpdateQuoted = {
   /** The member */
   id: string;
@@ -3893,12 +4301,28 @@ export type FixedEffect = {
   'member.admit'?: MemberAdmitQuoted;
   'member.remove-key'?: MemberRemoveKeyQuoted;
   'member.revoke'?: MemberRevokeQuoted;
+  'member.affiliate'?: MemberAffiliateQuoted;
   'member.update'?: MemberUpdateQuoted;
   'node.add'?: NodeAddQuoted;
   'node.lead'?: NodeLeadQuoted;
   'node.remove'?: NodeRemoveQuoted;
   'node.update'?: NodeUpdateQuoted;
   'task.update'?: TaskUpdateQuoted;
+  'option.add'?: {
+    id?: string;
+    /** The candidate */
+    member?: string;
+  };
+  'proposal.amend'?: {
+    id?: string;
+    /** The one that it amends */
+    revision?: Integer;
+  };
+  'proposal.move'?: {
+    id?: string;
+    /** A step, `postpone` or `reject` */
+    to: string;
+  };
 };
 
 /** Each kind of step has the keys that it has in `track_map`. */
@@ -3929,6 +4353,19 @@ export type FileStep = {
   open_within?: Integer;
   least?: Integer;
   second?: Integer;
+  /** For each end: a step, `author`, `reject` or `postpone` */
+  routes?: Record<string, string>;
+  /** 1 to 20; default 3 */
+  attempts?: Integer;
+  /** Of a review, in place of its numbers */
+  conditions?: Array<string>;
+  self_review?: boolean;
+  concerns?: Array<string>;
+  quiet?: Integer;
+  takes?: Array<string>;
+  meeting?: {
+    notice?: Integer;
+  };
   after?: Integer;
   report_every?: Integer;
 };
@@ -3949,7 +4386,15 @@ export type FileTrack = {
   repeal?: Array<string>;
   /** 1 to 200; default 8 */
   max_open?: Integer;
-  /** Exactly one is a vote */
+  /** The least weight of an author */
+  min_weight?: Integer;
+  /** The cluster submits an election this long before terms end */
+  elects?: {
+    group: string;
+    before?: Integer;
+  };
+  /** With `option.add`: what its options need in the vote */
+  conditions?: Array<string>;
   steps: Array<FileStep>;
 };
 
@@ -3998,6 +4443,23 @@ export type PolicyWords = {
   rule: Array<string>;
 };
 
+/** A step of a track, also an `enact` that the file leaves out. */
+export type FlowStep = {
+  name: string;
+  /** What it does */
+  text: string;
+  /** Its further terms, such as a meeting; may be empty */
+  terms: string;
+  /** If it succeeds, the next step of the list follows */
+  goes_on: boolean;
+  /** Its other ways out */
+  exits: Array<{
+    /** A step, `author`, `reject` or `postpone` */
+    to: string;
+    text: string;
+  }>;
+};
+
 export type TrackWords = {
   /** A sentence for each step */
   steps: Array<string>;
@@ -4005,6 +4467,8 @@ export type TrackWords = {
   use: Array<string>;
   /** The sentences of `use` about its fixed effects */
   effects: Array<string>;
+  /** Only in `constitution_words` */
+  flow?: Array<FlowStep>;
 };
 
 /** The parts of the file, by name. */
@@ -4265,7 +4729,10 @@ export type GroupChangedEvent = {
     | 'removed'
     | 'resigned'
     | 'ended'
-    | 'left';
+    | 'left'
+    | 'paused'
+    | 'absent'
+    | 'returned';
   /** The end of the member's term, or 0 */
   until: Time;
 };
@@ -4359,6 +4826,42 @@ export type MeetingOccurrenceEvent = {
   author: string;
   /** The number of the meeting's changes */
   sequence: Integer;
+};
+
+/** a member arrived at a meeting, or left it */
+export type MeetingAttendanceEvent = {
+  type: 'meeting.attendance';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The meeting */
+  meeting: string;
+  /** When the occurrence begins */
+  at: Time;
+  /** The member */
+  member: string;
+  /** Whether the member has left */
+  left: boolean;
+  /** How many members are present now */
+  present: Integer;
+};
+
+/** a member's affiliation was declared or corrected */
+export type MemberAffiliatedEvent = {
+  type: 'member.affiliated';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  /** The new affiliation, or empty */
+  affiliation: string;
 };
 
 /** a member has changed their own name */
@@ -4606,7 +5109,10 @@ export type NoticeAddedEvent = {
     | 'act'
     | 'manager'
     | 'dispute'
-    | 'renewal';
+    | 'renewal'
+    | 'cap'
+    | 'absence'
+    | 'election';
   /** The member who acted, or empty */
   by: string;
   /** The proposal that it is about, or empty */
@@ -5093,7 +5599,7 @@ export type ProposalStepEvent = {
   track: string;
   /** The step that ended, or empty */
   from: string;
-  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted; or empty */
+  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted, postponed; objected, unopposed or the outcome of a poll if a route for that led to a step; convened if a discussion had waited for a meeting; or empty */
   end: string;
   /** The step that began; empty: none */
   step: string;
@@ -5162,6 +5668,8 @@ export type Event =
   | MeetingChangedEvent
   | MeetingCancelledEvent
   | MeetingOccurrenceEvent
+  | MeetingAttendanceEvent
+  | MemberAffiliatedEvent
   | MemberRenamedEvent
   | MemberChangedEvent
   | MemberKeyAddedEvent
@@ -5217,8 +5725,13 @@ export type Holder = {
   id: string;
   name: string;
   weight: Integer;
-  /** False while suspended */
+  /** False while suspended or inactive */
   active: boolean;
+  /** When the holder paused, or had missed too many votes */
+  inactive_since: Time | null;
+  /** Votes in a row, if the group has `inactive_after` */
+  missed: Integer;
+  affiliation: string | null;
   /** The end of the term */
   until: Time | null;
   /** Elected for the next term */
@@ -5236,6 +5749,22 @@ export type Group = {
   term: Integer | null;
   /** In milliseconds */
   holdover: Integer | null;
+  /** As in the file */
+  cap: Integer | string | null;
+  /** The most holders with one affiliation that it allows */
+  most_alike: Integer | null;
+  /** A change has broken the cap */
+  over_cap: boolean;
+  pause: boolean;
+  inactive_after: Integer | null;
+  /** If a track `elects` the group */
+  election: {
+    track: string;
+    /** The election that is running */
+    proposal: string | null;
+    /** Otherwise, when the next one begins */
+    next: Time | null;
+  } | null;
   /** It has holders, in more than half of its seats */
   can_vote: boolean;
   powers: Array<string>;
@@ -5289,6 +5818,64 @@ export type Meeting = {
   group?: string | null;
   /** What has set its time */
   origin?: 'hand' | 'effect' | 'constitution';
+};
+
+export type Attendee = {
+  /** The member */
+  id: string;
+  /** The member's name */
+  name: string;
+  /** When the member first arrived */
+  arrived: Time;
+  /** When the member left, or 0 */
+  left: Time;
+};
+
+export type Business = {
+  /** The number of the item, from 1 */
+  id: string;
+  /** When the discussion began, or the poll opened */
+  time: Time;
+  /** The proposal */
+  proposal: string;
+  /** Its revision then */
+  revision: Integer;
+  /** The number of the step in proposal.steps */
+  step: Integer;
+  /** The poll of a vote; empty for a discussion */
+  poll: string;
+  /** The title of that revision */
+  title: string;
+};
+
+/** A proposal whose step waits for a meeting. */
+export type Awaiting = {
+  proposal: string;
+  title: string;
+  author: string;
+  step: string;
+  kind: 'discussion' | 'vote';
+  /** The notice that the step needs */
+  notice_ms: Integer;
+  /** The occurrence has that notice, so the step begins in it */
+  has_notice: boolean;
+};
+
+export type SittingWords = {
+  present: string;
+  /** A sentence for each quorum */
+  quorum: Array<string>;
+};
+
+export type SittingSummary = {
+  /** `at` in digits */
+  id: string;
+  /** When the occurrence began */
+  at: Time;
+  /** How many members came */
+  attended: Integer;
+  /** How many discussions and votes began */
+  business: Integer;
 };
 
 export type MemberKey = {
@@ -5639,6 +6226,7 @@ export type Act = {
   'member.admit'?: MemberAdmitQuoted;
   'member.remove-key'?: MemberRemoveKeyQuoted;
   'member.revoke'?: MemberRevokeQuoted;
+  'member.affiliate'?: MemberAffiliateQuoted;
   'member.update'?: MemberUpdateQuoted;
   'node.add'?: NodeAddQuoted;
   'node.lead'?: NodeLeadQuoted;
@@ -5692,12 +6280,17 @@ export type Notice = {
     | 'act'
     | 'manager'
     | 'dispute'
-    | 'renewal';
+    | 'renewal'
+    | 'cap'
+    | 'absence'
+    | 'election';
   /** The member who acted */
   by: string | null;
   /** The power that was used by hand */
   power: string | null;
   proposal: string | null;
+  /** For `cap`, `absence` and `election` */
+  group?: string;
   /** What was done; for `term`, a `group.remove` */
   effect: Act | null;
   /** Of the constitution, the revision or the call */
@@ -5752,7 +6345,7 @@ export type PolicyMap = {
   max?: Integer;
   /** Only yesno and approval; default `decisive` */
   base?: 'decisive' | 'cast' | 'eligible';
-  /** At most 1; denominator 1 to 10^6. Required, except for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  /** At most 1; denominator 1 to 10^6. Required, except with `conditions` and for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
   pass?: [numerator: Integer, denominator: Integer, comparison: '>' | '>='];
   /** Only approval: options on one ballot, 1 to 32 */
   most?: Integer;
@@ -5768,11 +6361,12 @@ export type PolicyMap = {
     trigger: 'explicit' | [by: 'score', at_most: Integer];
     /** Least bytes; default 0 */
     justification: Integer;
-    share_of: 'roll' | 'answered';
+    /** Required with the next two, unless a condition counts the vetoes */
+    share_of?: 'roll' | 'answered';
     /** A share of heads above 0 */
-    reject: [numerator: Integer, denominator: Integer];
+    reject?: [numerator: Integer, denominator: Integer];
     /** A share above 0, at most `reject` */
-    revise: [numerator: Integer, denominator: Integer];
+    revise?: [numerator: Integer, denominator: Integer];
   };
   experts?: {
     domain: string;
@@ -5801,6 +6395,11 @@ export type PolicyMap = {
   };
   /** Its polls [hide ballots](HIDDEN.md); version 5 */
   hidden?: 'sealed' | 'secret';
+  /** This and the following: only in a constitution. Files have texts, answers maps */
+  conditions?: Array<string | Condition>;
+  close_when?: string | Condition;
+  /** With `close_when`; default 0 */
+  min_open_ms?: Integer;
 };
 
 export type Policy = {
@@ -5831,7 +6430,7 @@ export type Verdict = {
   experts_met: boolean;
 };
 
-/** A command that runs when its proposal is enacted. It has exactly one pair. Authors cannot write `group.elect`, and no effect can set `ballot_checks`. */
+/** What happens when its proposal is enacted. It has exactly one pair. Authors cannot write `group.elect` or an `attaching_effect`, and no effect can set `ballot_checks`. */
 export type Effect = {
   'cluster.archive'?: ClusterArchiveQuoted;
   'cluster.set'?: ClusterSetQuoted;
@@ -5847,6 +6446,7 @@ export type Effect = {
   'member.admit'?: MemberAdmitQuoted;
   'member.remove-key'?: MemberRemoveKeyQuoted;
   'member.revoke'?: MemberRevokeQuoted;
+  'member.affiliate'?: MemberAffiliateQuoted;
   'member.update'?: MemberUpdateQuoted;
   'node.add'?: NodeAddQuoted;
   'node.lead'?: NodeLeadQuoted;
@@ -5860,6 +6460,21 @@ export type Effect = {
   'poll.open'?: PollOpenQuoted;
   'text.restore'?: TextRestoreQuoted;
   'text.withhold'?: TextWithholdQuoted;
+  'option.add'?: {
+    id?: string;
+    /** The candidate */
+    member?: string;
+  };
+  'proposal.amend'?: {
+    id?: string;
+    /** The one that it amends */
+    revision?: Integer;
+  };
+  'proposal.move'?: {
+    id?: string;
+    /** A step, `postpone` or `reject` */
+    to: string;
+  };
 };
 
 export type Option = {
@@ -5869,8 +6484,12 @@ export type Option = {
   proposal_revision: Integer;
   /** Markdown */
   description?: string;
-  /** The candidate, who may withdraw */
+  /** The candidate, who may withdraw from a poll that was opened by hand */
   member?: string;
+  /** In the vote of a track: they run if it wins */
+  effects?: Array<Effect>;
+  /** Likewise, the proposals that it supersedes */
+  replaces?: Array<string>;
   /** The option cannot win */
   withdrawn?: {
     by: string;
@@ -5945,10 +6564,14 @@ export type TallyWords = {
   marks: Record<string, string>;
   /** The label of the threshold */
   needed: string;
+  /** How each condition of the tally stands */
+  conditions?: Array<string>;
   vetoes: string;
   experts: string;
   /** A line for each effect of its proposal */
   effects: Array<string>;
+  /** Likewise for the options that have any */
+  option_effects?: Record<string, Array<string>>;
 };
 
 /** The tally of one question. Only one with options has them and a result. */
@@ -5979,6 +6602,10 @@ export type Tally = {
   };
   /** The present or final one */
   verdict: Verdict;
+  /** Without options: those of the policy */
+  conditions?: Array<Condition>;
+  /** By option: the first condition that it fails */
+  dropped?: Record<string, Condition>;
   /** What delegates carried, beside the other figures; `votes` is by option */
   carried: {
     yes: Votes;
@@ -6000,6 +6627,8 @@ export type Tally = {
   call?: Integer;
   /** Under a constitution: those of its proposal */
   effects?: Array<Effect>;
+  /** `proposal`, `replaces` and `effects` are those of the text that won */
+  chosen?: boolean;
   options?: Array<Option>;
   seats?: Integer;
   none?: string | null;
@@ -6371,14 +7000,103 @@ export type TrusteeWork = {
 
 export type Standing = {
   state: 'in_force' | 'superseded';
-  /** The `poll/question` that accepted it */
+  /** The `poll/question` that accepted it; empty if it passed no vote */
   decision: string;
+  /** When it was enacted, if it passed no vote */
+  enacted?: Time;
+  /** The log entry that enacted it, likewise */
+  enacted_index?: Integer;
   /** A proposal */
   superseded_by: string | null;
   /** The latest failed attempt against it: a proposal or `poll/question` */
   upheld_by: string | null;
   /** All failed attempts */
   upheld: Integer;
+};
+
+export type Election = {
+  group: string;
+  /** How many it fills */
+  seats: Integer;
+  /** It is also for vacant seats whose term would go on */
+  vacant: boolean;
+  /** From its enactment on: those who got a seat, best first */
+  seated: Array<string>;
+  /** Those who lost theirs because they had left, or by the cap */
+  skipped: Array<string>;
+};
+
+export type Attachment = {
+  /** The proposal to which it is attached */
+  main: string;
+  kind: 'amendment' | 'motion' | 'option' | 'nomination';
+  /** Where a motion moves the main proposal: a step, postpone or reject */
+  to: string | null;
+  /** The revision of the main proposal for which it was written */
+  revision: Integer;
+  /** The main track fixes the effects, so they stay */
+  keeps_effects: boolean;
+  /** Its vote waits for its turn */
+  queued: boolean;
+  /** The option has its sponsors, and waits for the ballot */
+  qualified: boolean;
+};
+
+export type TakenTrack = {
+  track: string;
+  title: string;
+  /** The groups that may submit */
+  from: Array<string>;
+  kind: 'amendment' | 'motion' | 'option' | 'nomination';
+  /** Where a motion moves the main proposal: a step, postpone or reject */
+  to: string | null;
+};
+
+/** `proposal.list` with `main` lists the attached proposals. */
+export type Debate = {
+  /** What can be attached now */
+  takes: Array<TakenTrack>;
+  /** An attached proposal that must be decided first */
+  waits_for: string | null;
+  /** Its author can neither revise nor withdraw it */
+  locked: boolean;
+};
+
+export type OptionStep = {
+  /** The candidate */
+  member: string | null;
+  /** The members who approve this revision */
+  sponsors: Integer;
+  /** Once it has qualified: whether it fits on the ballot, before and after the vote opens */
+  place: 'ready' | 'outside' | 'fixed' | 'left_out' | null;
+};
+
+export type SlateOption = {
+  proposal: string;
+  /** The candidate */
+  member: string | null;
+};
+
+export type Casting = {
+  /** They keep their seats */
+  won: Array<SlateOption>;
+  tied: Array<SlateOption>;
+  /** Those in dispute */
+  seats: Integer;
+};
+
+/** The meeting for which a step waits. */
+export type AwaitedMeeting = {
+  /** The group that must meet; nil: all members */
+  group: string | null;
+  /** How long before the meeting its time must have been set */
+  notice_ms: Integer;
+  /** The first such occurrence; nil: none has been called. Not in lists */
+  next?: {
+    id: string;
+    title: string;
+    at: Time;
+  } | null;
 };
 
 /** Times and numbers that its kind does not have are 0. */
@@ -6391,7 +7109,7 @@ export type Step = {
   /** All steps */
   of: Integer;
   /** `returned`: waits for a revision */
-  state: 'active' | 'returned' | 'done' | 'rejected' | 'withdrawn';
+  state: 'active' | 'returned' | 'done' | 'rejected' | 'withdrawn' | 'postponed';
   /** Why it waits for a chair, a manager or its author */
   stuck: 
     | 'no_reviewers'
@@ -6410,7 +7128,7 @@ export type Step = {
   needed: Integer;
   objections: Integer;
   allowed: Integer;
-  /** Open ones */
+  /** The open ones that count in this step */
   concerns: Integer;
   /** Unfinished ones */
   tasks: Integer;
@@ -6422,19 +7140,33 @@ export type Step = {
   groups?: Array<string>;
   /** The review only collects approvals */
   sponsors?: boolean;
+  /** If the proposal is a rival text or a nomination */
+  option?: OptionStep;
+  /** If the vote has only the options of a tie */
+  casting?: Casting;
+  /** Those of a review, with their figures. Then `needed` and `allowed` are 0 */
+  conditions?: Array<Condition>;
+  /** The author can review too */
+  self_review?: boolean;
+  /** A review with `at_least`, or a discussion with `quiet`, is not done before this */
+  earliest?: Time;
   /** The vote waits for a free poll */
   waits?: boolean;
+  /** Only while the step waits for a meeting */
+  meeting?: AwaitedMeeting;
   /** From 2 on in a further call of an amendment, otherwise 0 */
   call?: Integer;
   /** A hidden vote on this amendment failed, so the next is open */
   open_ballots?: boolean;
   /** How often the author can still repeat a vote without a quorum */
   repeats?: Integer;
-  /** The check that returned or withdrew it, or refused its poll */
+  /** The check that stopped it, or refused its poll */
   why?: string | null;
 };
 
 export type ProposalWords = {
+  /** How each condition of its review stands */
+  conditions?: Array<string>;
   waits_for: string;
   /** A line for each effect */
   effects: Array<string>;
@@ -6455,7 +7187,7 @@ export type Proposal = {
   number: Integer;
   title: string;
   category: string;
-  /** The present one */
+  /** The present one; empty for an election */
   author: string;
   stage: 'submitted' | 'voting' | 'accepted' | 'rejected' | 'revision' | 'withdrawn';
   revision: Integer;
@@ -6472,6 +7204,12 @@ export type Proposal = {
   replaces: Array<string>;
   /** If it is accepted, from version 4 on */
   standing: Standing | null;
+  /** If the cluster itself has submitted it */
+  election: Election | null;
+  /** If it is attached to another proposal */
+  attachment: Attachment | null;
+  /** If proposals are attached to it, or can be now */
+  debate: Debate | null;
   track: string;
   /** Nil on the track `direct` */
   step: Step | null;
@@ -6502,6 +7240,7 @@ export type Reply = {
     | CommentAddResult
     | CommentEditResult
     | ConstitutionApplyResult
+    | MeetingAttendResult
     | MemberAdmitResult
     | MemberRotateKeyResult
     | MemberJoinResult
@@ -6696,6 +7435,11 @@ export type Review = {
   reason: string;
 };
 
+export type PastStepWords = {
+  /** Why it went where it went, or empty */
+  route: string;
+};
+
 export type PastStep = {
   /** The number of the step in this history, from 1 */
   id: string;
@@ -6706,12 +7450,20 @@ export type PastStep = {
   since: Time;
   /** When it ended, or 0 */
   until: Time;
-  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted; or empty */
+  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted, postponed; objected, unopposed or the outcome of a poll if a route for that led to a step; or empty */
   end: string;
   /** The member who ended it by hand, or empty */
   by: string;
   /** That member's reason, or empty */
   why: string;
+  /** Under a constitution, the end whose route it took: done, objected, late, unopposed or the outcome of its poll; or empty */
+  outcome: string;
+  /** The step to which that route or a move led, or empty */
+  next: string;
+  /** Whether that route led to a step without an attempt left */
+  exhausted: boolean;
+  /** With the parameter `words` */
+  words?: PastStepWords;
 };
 
 export type ReviewStep = {
@@ -6723,7 +7475,7 @@ export type ReviewStep = {
   groups?: Array<string>;
   /** Likewise: objections are ignored */
   sponsors?: boolean;
-  /** 1 to 1000 */
+  /** 1 to 1000; in a constitution also 0 */
   approvals: Integer;
   /** 0 (default) to 1000 */
   objections: Integer;
@@ -6731,6 +7483,16 @@ export type ReviewStep = {
   keep_reviews: boolean;
   /** Default `remind`; `reject` only in a constitution */
   late: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+  /** Only in a constitution: the target for each end */
+  routes?: Record<string, string>;
+  /** Likewise: how often the step can begin; default 3 */
+  attempts?: Integer;
+  /** Likewise: they replace the two numbers */
+  conditions?: Array<string>;
+  /** Likewise: the author can approve */
+  self_review?: boolean;
+  /** Likewise: it never ends sooner */
+  at_least?: Integer;
 };
 
 export type DiscussionStep = {
@@ -6740,6 +7502,20 @@ export type DiscussionStep = {
   at_most: Integer;
   /** Default `remind`; `reject` only in a constitution */
   late: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+  /** Only in a constitution: the target for each end */
+  routes?: Record<string, string>;
+  /** Likewise: how often the step can begin; default 3 */
+  attempts?: Integer;
+  /** Likewise: the groups whose concerns count */
+  concerns?: Array<string>;
+  /** Likewise: how long it stays open after a change */
+  quiet?: Integer;
+  /** Likewise: the tracks whose proposals can be attached */
+  takes?: Array<string>;
+  /** It begins only in a meeting */
+  meeting?: {
+    notice: Integer;
+  };
 };
 
 /** Makes a poll count delegations. It can be empty. */
@@ -6761,6 +7537,14 @@ export type VoteStep = {
   extend?: Integer;
   classes?: Array<string>;
   delegation?: DelegationRule;
+  /** Only in a constitution: the target for each end */
+  routes?: Record<string, string>;
+  /** Likewise: how often the step can begin; default 3 */
+  attempts?: Integer;
+  /** It begins only in a meeting */
+  meeting?: {
+    notice: Integer;
+  };
   /** This and the following: version 5 */
   hidden?: 'sealed' | 'secret';
   /** How long a hidden poll waits for trustees; default 7 days */
@@ -6779,6 +7563,10 @@ export type WorkStep = {
   report_every?: Integer;
   /** Default `remind`; `reject` only in a constitution */
   late: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+  /** Only in a constitution: the target for each end */
+  routes?: Record<string, string>;
+  /** Likewise: how often the step can begin; default 3 */
+  attempts?: Integer;
 };
 
 /** Only in the track of a constitution. */
@@ -6808,6 +7596,13 @@ export type TrackMap = {
   /** It is the amending track */
   amends?: boolean;
   max_open?: Integer;
+  min_weight?: Integer;
+  elects?: {
+    group: string;
+    before: Integer;
+  };
+  /** For the options that the track adds */
+  conditions?: Array<string>;
 };
 
 export type Track = {
@@ -6842,6 +7637,89 @@ export type Page = {
   recent?: boolean;
 };
 
+/** The first effect of an attached proposal. Its further effects are those of the new text. `id` is the main proposal. A track has neither `id` nor `revision`. */
+export type AttachingEffect = {
+  'option.add'?: {
+    id?: string;
+    /** The candidate */
+    member?: string;
+  };
+  'proposal.amend'?: {
+    id?: string;
+    /** The one that it amends */
+    revision?: Integer;
+  };
+  'proposal.move'?: {
+    id?: string;
+    /** A step, `postpone` or `reject` */
+    to: string;
+  };
+};
+
+/** The commands that a track can fix as effects. */
+export type FixedCommand = {
+  'cluster.archive'?: ClusterArchiveQuoted;
+  'cluster.set'?: ClusterSetQuoted;
+  'comment.hide'?: CommentHideQuoted;
+  'comment.unhide'?: CommentUnhideQuoted;
+  'group.add'?: GroupAddQuoted;
+  'group.elect'?: GroupElectQuoted;
+  'group.remove'?: GroupRemoveQuoted;
+  'meeting.call'?: MeetingCallQuoted;
+  'meeting.cancel'?: MeetingCancelQuoted;
+  'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;
+  'meeting.update'?: MeetingUpdateQuoted;
+  'member.admit'?: MemberAdmitQuoted;
+  'member.remove-key'?: MemberRemoveKeyQuoted;
+  'member.revoke'?: MemberRevokeQuoted;
+  'member.affiliate'?: MemberAffiliateQuoted;
+  'member.update'?: MemberUpdateQuoted;
+  'node.add'?: NodeAddQuoted;
+  'node.lead'?: NodeLeadQuoted;
+  'node.remove'?: NodeRemoveQuoted;
+  'node.update'?: NodeUpdateQuoted;
+  'task.update'?: TaskUpdateQuoted;
+};
+
+/** The commands that can be effects. */
+export type EffectCommand = {
+  'cluster.archive'?: ClusterArchiveQuoted;
+  'cluster.set'?: ClusterSetQuoted;
+  'comment.hide'?: CommentHideQuoted;
+  'comment.unhide'?: CommentUnhideQuoted;
+  'group.add'?: GroupAddQuoted;
+  'group.elect'?: GroupElectQuoted;
+  'group.remove'?: GroupRemoveQuoted;
+  'meeting.call'?: MeetingCallQuoted;
+  'meeting.cancel'?: MeetingCancelQuoted;
+  'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;
+  'meeting.update'?: MeetingUpdateQuoted;
+  'member.admit'?: MemberAdmitQuoted;
+  'member.remove-key'?: MemberRemoveKeyQuoted;
+  'member.revoke'?: MemberRevokeQuoted;
+  'member.affiliate'?: MemberAffiliateQuoted;
+  'member.update'?: MemberUpdateQuoted;
+  'node.add'?: NodeAddQuoted;
+  'node.lead'?: NodeLeadQuoted;
+  'node.remove'?: NodeRemoveQuoted;
+  'node.update'?: NodeUpdateQuoted;
+  'task.update'?: TaskUpdateQuoted;
+  'constitution.apply'?: ConstitutionApplyQuoted;
+  'member.replace-keys'?: MemberReplaceKeysQuoted;
+  'poll.cancel'?: PollCancelQuoted;
+  'poll.close'?: PollCloseQuoted;
+  'poll.open'?: PollOpenQuoted;
+  'text.restore'?: TextRestoreQuoted;
+  'text.withhold'?: TextWithholdQuoted;
+};
+
+/** What an attached proposal does. */
+export type Attaches = {
+  kind: 'amendment' | 'motion' | 'option' | 'nomination';
+  /** Where a motion moves the main proposal: a step, postpone or reject */
+  to: string | null;
+};
+
 /** Only for polls that opened under a constitution. */
 export type Binding = {
   /** Its version when the poll opened */
@@ -6872,6 +7750,36 @@ export type TaskChange = {
   /** If the change has one */
   title: string | null;
   note: string | null;
+};
+
+/** One occurrence of a meeting. */
+export type Sitting = {
+  meeting: string;
+  title: string;
+  at: Time;
+  until: Time;
+  state: 'coming' | 'running' | 'over';
+  /** From when members can attend it; nil: they cannot */
+  arrival: Time | null;
+  place: string | null;
+  /** nil: all members */
+  group: string | null;
+  agenda: Array<string>;
+  /** The holders of the group, or all active members */
+  invited: Integer;
+  /** The members who have arrived */
+  attended: Integer;
+  /** Those of them who have not left */
+  present: Integer;
+  /** The number of items in `meeting.business` */
+  business: Integer;
+  /** Up to 100 proposals; none once it is over */
+  waiting: Array<Awaiting>;
+  more_waiting: boolean;
+  /** The quorums of the group's votes that count only heads, tested with `present` */
+  quorum: Array<Condition>;
+  /** With the parameter `words` */
+  words?: SittingWords;
 };
 
 export type EventPlace = {

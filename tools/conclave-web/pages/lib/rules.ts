@@ -48,6 +48,7 @@ export type Step = {
   least?: number;
   open_within?: number;
   second?: number;
+  conditions?: string[];
 };
 export type Track = {
   title?: string;
@@ -57,6 +58,7 @@ export type Track = {
   managers?: string[];
   may?: string[];
   effects?: object[];
+  elects?: object;
   admits?: boolean;
   steps: Step[];
 };

@@ -10,6 +10,7 @@
 #include "client/words/delegation.h"
 #include "client/words/effect.h"
 #include "client/words/figures.h"
+#include "client/words/flow.h"
 #include "client/words/group.h"
 #include "client/words/hidden.h"
 #include "client/words/meeting.h"
@@ -227,6 +228,10 @@ static void add_to_constitution(struct answer constitution)
     set_part(words, file, "powers", describe_power);
     set_part(words, file, "policies", describe_policy);
     set_part(words, file, "tracks", describe_track);
+    answer_foreach_field (name, track, file, "tracks") {
+        set(answer_field(answer_at(words, "tracks"), name), "flow",
+            words_flow(track, answer_at(file, "tracks")));
+    }
 }
 
 static void add_to_cluster(struct answer cluster)

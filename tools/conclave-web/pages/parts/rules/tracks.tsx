@@ -4,6 +4,7 @@ import { useGroups } from '../../lib/groups.ts';
 import { t, tx } from '../../lib/language.tsx';
 import { own } from '../../lib/own.ts';
 import { DAY_MS, freeName, withValue, type Path, type Step, type Track } from '../../lib/rules.ts';
+import { nameWords } from '../../lib/steps.ts';
 import {
   ChoiceValue,
   DurationValue,
@@ -12,6 +13,7 @@ import {
   PolicyValue,
   Several,
 } from './editors.tsx';
+import { hasJumps, TrackFlow } from './flow.tsx';
 import { StepHiding } from './hiding.tsx';
 import { Add, Rule, RuleSection } from './row.tsx';
 import { useEditing, Value } from './value.tsx';
@@ -224,6 +226,7 @@ function Allowed({ track: { may = [] }, path }: { track: Track; path: Path }) {
 function Use({ track, path, fixed = [] }: { track: Track; path: Path; fixed?: string[] }) {
   const { isRestructuring } = useEditing();
   const { from, admits, effects = [], managers = [] } = track;
+  if (track.elects) return <div class="rule-text">{fixed.join(' ')}</div>;
   const groups = (
     <GroupsValue
       path={[...path, 'from']}
@@ -235,7 +238,7 @@ function Use({ track, path, fixed = [] }: { track: Track; path: Path; fixed?: st
   return (
     <div class="rule-text">
       {tx('It can be proposed by {groups}.', { groups })}{' '}
-      {admits || effects.length > 0 ? fixed.join(' ') : <Allowed track={track} path={path} />}{' '}
+      {!admits && effects.length === 0 && <Allowed track={track} path={path} />} {fixed.join(' ')}{' '}
       {(managers.length > 0 || isRestructuring) &&
         tx('It is managed, and can be rejected, by {groups}.', {
           groups: (
@@ -268,9 +271,22 @@ const purposeWords = (purpose: string) =>
     ],
   ]).get(purpose) ?? purpose;
 
+/** The pages cannot edit conditions or lazy consensus, so the gateway words such a review. */
+function StepSentences({ step, path, words }: StepAt & { words?: Api.FlowStep }) {
+  const Sentence = SENTENCES[step.kind];
+  const isFixed = step.kind === 'review' && !step.approvals;
+  return (
+    <>
+      {isFixed ? words?.text : <Sentence step={step} path={path} />} {words?.terms}
+    </>
+  );
+}
+
 function TrackRule({ name, track, words }: { name: string; track: Track; words?: Api.TrackWords }) {
   const { rules, change, isFile, isRestructuring } = useEditing();
   const path = ['tracks', name];
+  const flow = words?.flow ?? [];
+  const isDrawn = hasJumps(flow);
   return (
     <Rule title={titleOf(name, track)} path={path} full={words && [...words.use, ...words.steps]}>
       {track.for && (
@@ -279,14 +295,23 @@ function TrackRule({ name, track, words }: { name: string; track: Track; words?:
         </p>
       )}
       {isFile && <Use track={track} path={path} fixed={words?.effects} />}
-      {track.steps.length === 0 && <p>{t('A chair starts the vote.')}</p>}
+      {track.steps.length === 0 && <p>{isFile ? flow[0]?.text : t('A chair starts the vote.')}</p>}
+      {isDrawn && <TrackFlow flow={flow} />}
       <ol class="rule-steps">
         {track.steps.map((step, at) => {
-          const Sentence = SENTENCES[step.kind];
           const own = [...path, 'steps', at];
           return (
             <li class="rule-text" key={step.name}>
-              <Sentence step={step} path={own} />{' '}
+              {isDrawn && (
+                <strong>
+                  <bdi>{nameWords(step.name)}</bdi>:{' '}
+                </strong>
+              )}
+              <StepSentences
+                step={step}
+                path={own}
+                words={flow.find((each) => each.name === step.name)}
+              />{' '}
               {isRestructuring && step.kind !== 'vote' && (
                 <button class="value" onClick={() => change?.(withValue(rules, own, undefined))}>
                   {t('Remove this step')}
