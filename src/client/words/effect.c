@@ -49,6 +49,8 @@ static const struct headline {
     {"meeting.set-occurrence", "effect.occurrence", {"id", "day"}},
     {"meeting.update", "effect.change_meeting", {"id"}},
     {"member.admit", "effect.admit", {"id"}},
+    {"member.affiliate", "effect.affiliate", {"id", "affiliation"}},
+    {"member.affiliate", "effect.change_affiliation", {NULL}},
     {"member.answer", "effect.answer", {"id", "status"}},
     {"member.confirm", "effect.confirm_join", {"id"}},
     {"member.invite", "effect.invite", {"people"}},

@@ -72,12 +72,36 @@ static const char *unless_zero(struct answer group, const char *path, const char
                : words_say(group.scope, id, "length", words_length(group.scope, length_ms));
 }
 
+static const char *cap_words(struct answer group)
+{
+    struct scope *scope = group.scope;
+    if (!answer_has(group, "cap")) {
+        return "";
+    }
+    const char *cap =
+        answer_format(group, answer_has(group, "most_alike") ? "{most_alike}" : "{cap}");
+    const char *text = words_say(scope, "holders.cap", "most",
+                                 strspn(cap, "0123456789/") == strlen(cap) ? cap : "?");
+    return answer_has(group, "over_cap")
+               ? words_note(scope, text, words_say(scope, "holders.over_cap"))
+               : text;
+}
+
+static const char *inactivity_words(struct answer group)
+{
+    struct scope *scope = group.scope;
+    uint64_t votes = answer_u64(group, "inactive_after");
+    return words_commas(scope, answer_has(group, "pause") ? words_say(scope, "holders.pause") : "",
+                        votes == 0 ? "" : words_count(scope, "holders.inactive_after", votes));
+}
+
 const char *words_group(struct answer group)
 {
     bool is_too_small = json_is_false(answer_at(group, "can_vote").json) &&
                         answer_u64(group, "seats") > 0;
     return words_commas(group.scope, size_words(group), unless_zero(group, "term", "holders.term"),
-                        unless_zero(group, "holdover", "holders.holdover"),
+                        unless_zero(group, "holdover", "holders.holdover"), cap_words(group),
+                        inactivity_words(group),
                         is_too_small ? words_say(group.scope, "holders.cannot_vote") : "");
 }
 

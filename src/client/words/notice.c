@@ -64,6 +64,17 @@ static const char *event_words(struct answer notice, const char *by, const char 
     if (answer_is(notice, "kind", "renewal")) {
         return words_say(scope, "notices.renewal", "by", by, "members", renewed_members(notice));
     }
+    const char *group = words_name(scope, WORDS_GROUP, answer_text(notice, "group"));
+    if (answer_is(notice, "kind", "cap")) {
+        return by[0] != '\0' ? words_say(scope, "notices.cap_by", "by", by, "group", group)
+                             : words_say(scope, "notices.cap", "group", group);
+    }
+    if (answer_is(notice, "kind", "absence")) {
+        return words_say(scope, "notices.absence", "by", by, "group", group);
+    }
+    if (answer_is(notice, "kind", "election")) {
+        return words_say(scope, "notices.election", "group", group, "proposal", proposal);
+    }
     return answer_is(notice, "kind", "term") ? ended_term(notice) : NULL;
 }
 
