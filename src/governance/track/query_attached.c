@@ -1,6 +1,7 @@
 /* See query_attached.h. */
 #include "governance/track/query_attached.h"
 
+#include "governance/effect/effect.h"
 #include "governance/track/attached.h"
 
 static const char *const kind_names[] = {
