@@ -145,6 +145,14 @@ static const char *conditions(const struct rule *rule)
     answer_foreach (condition, rule->policy, "conditions") {
         words_add(list, words_condition_sentence(condition));
     }
+    answer_foreach (option, rule->question.tally, "options") {
+        answer_foreach (condition, option, "conditions") {
+            const char *text = words_say(rule->scope, "rule.of_option", "option",
+                                         words_option(rule->question, answer_text(option, "id")),
+                                         "rule", words_condition_rule(condition));
+            words_add(list, words_sentence(rule->scope, text));
+        }
+    }
     return words_list_join(list, " ");
 }
 

@@ -163,8 +163,9 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
         /* Many decisions must fit into a page, so only an open poll has all effects. */
         bool acts = poll_has_slate(question) && poll->state == POLL_STATE_OPEN &&
                     note.member.size == 0;
+        bool has_conditions = option->conditions.count > 0 && poll->state == POLL_STATE_OPEN;
         codec_write_map(buffer, (acts ? 2u : 0u) + 4u + (note.text.size > 0) +
-                                    (note.member.size > 0) + withdrawn);
+                                    (note.member.size > 0) + withdrawn + has_conditions);
         pair_string(buffer, "id", option->id);
         pair_string(buffer, "title", option->title);
         pair_string_or_nil(buffer, "proposal", option->proposal);
@@ -174,6 +175,10 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
         }
         if (note.member.size > 0) {
             pair_string(buffer, "member", note.member);
+        }
+        if (has_conditions) {
+            codec_write_text(buffer, "conditions");
+            condition_list_write(buffer, &option->conditions, CONDITION_OF_VOTE);
         }
         if (code == CONCLAVE_OK && acts) {
             code = option_write_effects(query, option, question->proposal, buffer);

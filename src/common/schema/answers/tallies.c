@@ -94,6 +94,7 @@ const struct shape shapes_of_tallies[] = {
         MAY("member", ID, "The candidate, who may withdraw from a poll that was opened by hand"),
         MAY("effects", LIST(NAMED("effect")), "In the vote of a track: they run if it wins"),
         MAY("replaces", LIST(ID), "Likewise, the proposals that it supersedes"),
+        MAY("conditions", LIST(NAMED("condition")), "While the poll is open: those of its track"),
         MAY("withdrawn", OBJECT(F("by", ID, ""), F("time", TIME, ""), F("reason", TEXT, "")),
             "The option cannot win")),
     SHAPE("count", "It includes carried votes. Its maps are by option.",
