@@ -20,6 +20,7 @@ struct draft_place {
     uint32_t entry;             /* its position in the section */
     uint32_t vote;              /* in a track: the position of its vote */
     uint32_t voters;            /* in a track: the number of the group that votes */
+    uint32_t policy;            /* in a policy: its form (fitting_conditions.c) */
     uint32_t review;            /* in a review step: its form (fitting_reviews.c) */
     uint32_t step;              /* in a track: the position of the step that is being written */
     uint32_t step_kind;         /* and its alternative of the part `file_step` */

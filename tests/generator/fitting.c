@@ -6,6 +6,7 @@
 #include "common/codec/writer.h"
 #include "generator/ballots.h"
 #include "generator/fitting_bound.h"
+#include "generator/fitting_conditions.h"
 #include "generator/fitting_hidden.h"
 #include "generator/fitting_reviews.h"
 #include "governance/cluster/signers.h"
@@ -125,8 +126,8 @@ static const struct range *find(const struct range *table, size_t count, const s
 unsigned fitting_presence(struct draft *draft, const struct schema_field *field)
 {
     unsigned percent;
-    if (hiding_presence(draft, field, &percent) || reviewing_presence(draft, field, &percent) ||
-        bound_presence(draft, field, &percent)) {
+    if (conditions_presence(draft, field, &percent) || hiding_presence(draft, field, &percent) ||
+        reviewing_presence(draft, field, &percent) || bound_presence(draft, field, &percent)) {
         return percent;
     }
     if (same(field->name, "local") && draft->local_ms != 0) {

@@ -7,6 +7,7 @@
 #include "generator/fitting.h"
 #include "generator/fitting_access.h"
 #include "generator/fitting_bound.h"
+#include "generator/fitting_conditions.h"
 #include "generator/fitting_hidden.h"
 #include "generator/fitting_recovery.h"
 #include "generator/fitting_reviews.h"
@@ -330,9 +331,9 @@ static void append_bytes(struct draft *draft, const struct schema_field *field,
 
 void fitting_slice(struct draft *draft, const struct schema_field *field, struct buffer *text)
 {
-    if (hiding_slice(draft, field, text) || reviewing_slice(draft, field, text) ||
-        recovery_slice(draft, field, text) || access_slice(draft, field, text) ||
-        bound_slice(draft, field, text)) {
+    if (conditions_slice(draft, field, text) || hiding_slice(draft, field, text) ||
+        reviewing_slice(draft, field, text) || recovery_slice(draft, field, text) ||
+        access_slice(draft, field, text) || bound_slice(draft, field, text)) {
         return;
     }
     if (field->type == SCHEMA_ID) {

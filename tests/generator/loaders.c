@@ -13,6 +13,7 @@
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
 #include "governance/open_link/open_link.h"
+#include "governance/poll/meter_store.h"
 #include "governance/poll/roll_change.h"
 #include "governance/state/labels.h"
 #include "governance/state/replies.h"
@@ -117,6 +118,21 @@ static enum conclave_code load_member_table(const struct record *record)
 {
     struct member_rows rows;
     return member_table_read(record->transaction, load_be32(record->rest.data), &rows);
+}
+
+/* Queries read all records of a meter, except the share of an affiliation. */
+static enum conclave_code load_meter(const struct record *record)
+{
+    const uint8_t *key = record->rest.data;
+    struct meter_share share;
+    struct poll *poll = poll_new();
+    enum conclave_code code = poll == NULL ? CONCLAVE_NO_MEMORY
+                                           : poll_load(record->transaction, load_be32(key), poll);
+    if (code == CONCLAVE_OK) {
+        code = meter_share_load(record->transaction, poll, key[5], load_be32(key + 6), &share);
+    }
+    poll_free(poll);
+    return code;
 }
 
 static enum conclave_code load_roll_change(const struct record *record)
@@ -459,6 +475,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_ELECTION_PLAN] = load_election_plan,
         [KEY_OPTION] = load_number,
         [KEY_SLATE] = load_slate,
+        [KEY_METER] = load_meter,
         [KEY_CEREMONY] = load_ceremony,
         [KEY_HIDDEN_BOX] = load_boxed,
         [KEY_HIDDEN_LINES] = load_frozen_lines,

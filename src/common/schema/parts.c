@@ -26,6 +26,9 @@
     MAY_WORD("by", "optional or required"), \
     MAY_WORD("revote", "final or allowed"), MAY("early_close", MAP, 0, 0), \
     MAY_WORD("hidden", "sealed or secret")
+#define CONDITIONS MAY("conditions", LIST, 0, 0) /* only in a constitution, as are the next two */
+#define CLOSE_WHEN \
+    MAY("close_when", TEXT, 1, 256), MAY("min_open_ms", NUMBER, 0, LIMIT_POLL_DURATION_MS)
 #define GATES MAY("veto", MAP, 0, 0), MAY("experts", MAP, 0, 0)
 #define BASE  MAY_WORD("base", "decisive, cast or eligible")
 #define TIE   MAY_WORD("tie", "said or listed")
@@ -178,21 +181,26 @@ static const struct schema_part parts[] = {
     ROW_OF("offset_change", MUST("from", TIME, 1, UINT64_MAX), ZONE_OFFSET),
 
     /* policy.put */
-    MAP_OF("policy", MUST_WORD("method", "yesno"), MUST("pass", LIST, 0, 0), BASE, GATES,
+    MAP_OF("policy", MUST_WORD("method", "yesno"), CONDITIONS, MAY("pass", LIST, 0, 0), BASE, GATES,
+           CLOSE_WHEN, EVERY_POLICY),
+    MAP_OF("policy", MUST_WORD("method", "score"), CONDITIONS, MUST("min", NUMBER, 0, LIMIT_SCORE),
+           MUST("max", NUMBER, 1, LIMIT_SCORE), MAY("pass", LIST, 0, 0), TIE, GATES, CLOSE_WHEN,
            EVERY_POLICY),
-    MAP_OF("policy", MUST_WORD("method", "score"), MUST("min", NUMBER, 0, LIMIT_SCORE),
-           MUST("max", NUMBER, 1, LIMIT_SCORE), MUST("pass", LIST, 0, 0), TIE, GATES, EVERY_POLICY),
-    MAP_OF("policy", MUST_WORD("method", "approval"), MAY("most", NUMBER, 1, LIMIT_OPTIONS),
-           MUST("pass", LIST, 0, 0), BASE, TIE, GATES, EVERY_POLICY),
-    MAP_OF("policy", MUST_WORD("method", "ranked"), MUST_WORD("unranked", "last or skip"),
-           MAY("none", FLAG, 0, 0), MAY("pass", LIST, 0, 0), TIE, GATES, EVERY_POLICY),
-    MAP_OF("policy", MUST_WORD("method", "stv"), MUST_WORD("tie", "listed"), EVERY_POLICY),
+    MAP_OF("policy", MUST_WORD("method", "approval"), CONDITIONS,
+           MAY("most", NUMBER, 1, LIMIT_OPTIONS), MAY("pass", LIST, 0, 0), BASE, TIE, GATES,
+           EVERY_POLICY),
+    MAP_OF("policy", MUST_WORD("method", "ranked"), CONDITIONS,
+           MUST_WORD("unranked", "last or skip"), MAY("none", FLAG, 0, 0), MAY("pass", LIST, 0, 0),
+           TIE, GATES, EVERY_POLICY),
+    MAP_OF("policy", MUST_WORD("method", "stv"), CONDITIONS, MUST_WORD("tie", "listed"),
+           EVERY_POLICY),
+    ITEMS_OF("policy conditions", 1, 8, MUST("condition", TEXT, 1, 256)),
     ROW_OF("pass", FRACTION, MUST_WORD("comparison", "> or >=")),
     ROW_OF("quorum", FRACTION, MUST_WORD("of", "heads or weight")),
     MAP_OF("policy veto", MUST("class", TEXT, 1, LIMIT_LABEL_BYTES), MUST("trigger", LIST, 0, 0),
            MAY("justification", NUMBER, 0, LIMIT_RATIONALE_BYTES),
-           MUST_WORD("share_of", "roll or answered"), MUST("reject", LIST, 0, 0),
-           MUST("revise", LIST, 0, 0)),
+           MAY_WORD("share_of", "roll or answered"), MAY("reject", LIST, 0, 0),
+           MAY("revise", LIST, 0, 0)),
     VALUE_OF("trigger", MUST_WORD("by", "explicit")),
     ROW_OF("trigger", MUST_WORD("by", "score"), MUST("score", NUMBER, 0, LIMIT_SCORE)),
     ROW_OF("reject", FRACTION),
