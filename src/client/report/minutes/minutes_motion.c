@@ -88,12 +88,15 @@ static struct answer effects_of(struct answer proposal)
     return lines;
 }
 
-/* Appends an entry, and returns its list of lines. `quoted` is a proposal, or is missing. */
+/* Appends an entry, and returns its list of lines. `quoted` is a proposal, or is missing. `movers`
+ * may be empty. */
 static struct answer add_entry(struct motion *motion, uint64_t time_ms, const char *text,
-                               struct answer quoted)
+                               struct answer quoted, const char *movers)
 {
     struct scope *scope = motion->taker->scope;
-    struct answer lines = effects_of(quoted);
+    struct answer lines = words_list(scope);
+    words_add(lines, words_sentence(scope, movers));
+    words_add_all(lines, effects_of(quoted));
     compose_add(
         motion->entries,
         PARAMS(param_number("time", time_ms),
@@ -169,13 +172,12 @@ static const char *attached_title(struct answer attached, const char *verdict)
 
 static void add_attached_vote(struct motion *motion, struct answer item, struct answer attached)
 {
-    struct scope *scope = motion->taker->scope;
     struct answer poll = ask_poll(motion, item);
     uint64_t time_ms = answer_u64(item, "time");
-    struct answer lines =
-        add_entry(motion, time_ms, attached_title(attached, verdict_of(poll)), attached);
-    words_add(lines, words_sentence(scope, movers_of(motion->taker, attached, time_ms)));
-    add_figures(lines, poll);
+    const char *movers = movers_of(motion->taker, attached, time_ms);
+    add_figures(
+        add_entry(motion, time_ms, attached_title(attached, verdict_of(poll)), attached, movers),
+        poll);
     words_add(motion->voted, answer_text(attached, "id"));
 }
 
@@ -193,7 +195,7 @@ static void add_own_step(struct motion *motion, struct answer item, struct answe
                  : words_say(scope, is_changed ? "minutes.vote_amended" : "minutes.vote", "verdict",
                              verdict_of(motion->poll));
     add_figures(add_entry(motion, answer_u64(item, "time"), text,
-                          is_changed ? proposal : answer_borrow(scope, NULL)),
+                          is_changed ? proposal : answer_borrow(scope, NULL), ""),
                 motion->poll);
 }
 
@@ -213,8 +215,8 @@ static void add_unvoted(struct motion *motion)
         }
         struct answer attached = ask_proposal(taker, answer_text(listed, "id"), 1);
         const char *verdict = words_say(taker->scope, "minutes.not_voted");
-        words_add(add_entry(motion, time_ms, attached_title(attached, verdict), attached),
-                  words_sentence(taker->scope, movers_of(taker, attached, until_ms)));
+        (void)add_entry(motion, time_ms, attached_title(attached, verdict), attached,
+                        movers_of(taker, attached, until_ms));
     }
 }
 

@@ -13,6 +13,7 @@ struct markup {
 /* The markup of a list of texts. Each text is escaped, and stands inside `each`. */
 struct list_markup {
     struct markup around, each;
+    bool is_numbered; /* each text gets its number in front */
 };
 
 /* A format. One walk over the minutes serves both, so that they cannot differ in their contents. */
@@ -37,7 +38,7 @@ static const struct format markdown = {
     .result = {"\n**", "**\n"},
     .facts = {{"\n", ""}, {"- ", "\n"}},
     .names = {{"\n", ""}, {"- ", "\n"}},
-    .topics = {{"\n", ""}, {"1. ", "\n"}},
+    .topics = {{"\n", ""}, {". ", "\n"}, true},
     .quote = {{"", ""}, {"\n> ", "\n"}},
     .lines = {{"", ""}, {"\n", "\n"}},
     .entry_quote = {{"", ""}, {"\n  > ", "\n"}},
@@ -122,6 +123,7 @@ static void put_list(const struct writer *writer, const struct list_markup *mark
     }
     put(writer, markup->around.before);
     answer_foreach (text, from, path) {
+        put(writer, markup->is_numbered ? scope_number(text.scope, text_index + 1) : "");
         put_text(writer, markup->each, text, "");
     }
     put(writer, markup->around.after);

@@ -112,7 +112,7 @@ export const Presence = ({ sitting }: Props) => (
 type Business = { now: Api.Proposal[]; attached: Api.Proposal[]; decisions: Api.Decision[] };
 
 /** Returns whether a track leads to a step that needs a meeting. */
-const needsMeeting = (file: Api.Constitution['file'], { track }: Api.Proposal) =>
+const needsMeeting = (file: Api.Paths['constitution']['file'], { track }: Api.Proposal) =>
   file.tracks[track]?.steps.some((step) => step.meeting !== undefined) ?? false;
 
 async function loadBusiness({ meeting: id, at }: Api.Sitting): Promise<Business> {
@@ -150,13 +150,15 @@ function Standing({ proposal: { id, step, words } }: { proposal: Api.Proposal })
     { id: poll ?? '', member: reader.id, words: undefined },
     (event) => event.poll === poll && event.member === reader.id,
   ).value?.items[0];
+  const invitation =
+    step?.kind === 'review'
+      ? t('Read and second it')
+      : step?.kind === 'discussion' && t('Read, discuss or amend it');
   if (!step || !poll)
     return (
       <p>
         {words?.waits_for && t('Waits for: {what}', { what: words.waits_for })}{' '}
-        <a href={proposalPage(id)}>
-          {step?.kind === 'review' ? t('Read and second it') : t('Read, discuss or amend it')}
-        </a>
+        {invitation && <a href={proposalPage(id)}>{invitation}</a>}
       </p>
     );
   const isAsked = own !== undefined && !own.voted;
@@ -192,13 +194,15 @@ function Motion({ proposal, attached }: { proposal: Api.Proposal; attached: Api.
       <Standing proposal={proposal} />
       {attached.map((each) => (
         <div key={each.id} class="stack tight attached">
-          <b>
-            {each.attachment?.kind === 'amendment' ? (
-              tx('Amendment: {title}', { title: <bdi>{each.title}</bdi> })
-            ) : (
-              <bdi>{each.title}</bdi>
-            )}
-          </b>
+          <a href={proposalPage(each.id)}>
+            <b>
+              {each.attachment?.kind === 'amendment' ? (
+                tx('Amendment: {title}', { title: <bdi>{each.title}</bdi> })
+              ) : (
+                <bdi>{each.title}</bdi>
+              )}
+            </b>
+          </a>
           <Mover proposal={each} />
           <Standing proposal={each} />
         </div>
@@ -215,25 +219,30 @@ export function Business({ sitting }: Props) {
     movesProposals,
   );
   const move = reader.active && (
-    <a class="button" href="/submit">
-      {t('Make a motion')}
-    </a>
+    <div>
+      <a class="button" href="/submit">
+        {t('Make a motion')}
+      </a>
+    </div>
   );
   return (
     <Loaded from={business}>
       {({ now, attached, decisions }) => (
         <>
-          <Section title={t('Before the meeting now')} aside={move}>
+          <Section title={t('Before the meeting now')}>
             {now.length === 0 && <Empty>{t('No motion is before the meeting.')}</Empty>}
-            <ul class="stack motions">
-              {now.map((proposal) => (
-                <Motion
-                  key={proposal.id}
-                  proposal={proposal}
-                  attached={attached.filter(({ attachment }) => attachment?.main === proposal.id)}
-                />
-              ))}
-            </ul>
+            {now.length > 0 && (
+              <ul class="stack motions">
+                {now.map((proposal) => (
+                  <Motion
+                    key={proposal.id}
+                    proposal={proposal}
+                    attached={attached.filter(({ attachment }) => attachment?.main === proposal.id)}
+                  />
+                ))}
+              </ul>
+            )}
+            {move}
           </Section>
           {decisions.length > 0 && (
             <Section title={t('Results')}>

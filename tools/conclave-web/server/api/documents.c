@@ -11,6 +11,7 @@
 #include "client/report/report.h"
 #include "client/report/timezone.h"
 #include "client/words/effect.h"
+#include "client/words/name.h"
 #include "common/base/decimal.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
@@ -138,7 +139,11 @@ static void make_minutes(struct api_job *job, struct conclave_client *client)
     if (!check_layout(job, format, zone)) {
         return;
     }
-    answer_in_format(job, meeting_minutes_make(job_source(job, client), &request), format,
+    struct source *source = job_source(job, client);
+    if (!words_have_names()) { /* minutes are for people, also if no language is named */
+        words_use_names(&job->scope, source);
+    }
+    answer_in_format(job, meeting_minutes_make(source, &request), format,
                      meeting_minutes_write_html, meeting_minutes_write_markdown);
 }
 
