@@ -74,7 +74,8 @@ static bool keep_open(struct audit_rights *rights, struct audit_workflow_run *ru
                       uint64_t for_ms)
 {
     uint64_t deadline_ms = run->since_ms + run->step.within_ms;
-    if (run->state != AUDIT_RUN_ACTIVE || for_ms == 0 || now_ms > deadline_ms) {
+    if (run->state != AUDIT_RUN_ACTIVE || run->awaits_meeting || for_ms == 0 ||
+        now_ms > deadline_ms) {
         return false;
     }
     uint64_t until_ms = for_ms < deadline_ms - now_ms ? now_ms + for_ms : deadline_ms;
