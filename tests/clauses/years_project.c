@@ -2,7 +2,8 @@
  * its routine, and one event that changes the project. */
 #include "clauses/scenario.h"
 
-#define VETO    "'a':'no','veto':true,'why':'It loses data when the disk is full, as the test shows'"
+#define VETO "'a':'no','veto':true,'why':'It loses data when the disk is full, as the test shows'"
+
 #define QUARTER (UINT64_C(2190) * HOUR) /* a quarter of 365 days */
 
 static const char *numbered(const char *name, unsigned number)

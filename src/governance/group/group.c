@@ -260,6 +260,14 @@ enum conclave_code groups_count_joined(struct kv_transaction *transaction,
     return code;
 }
 
+enum conclave_code group_next_place(struct kv_transaction *transaction, struct slice name,
+                                    uint32_t *member)
+{
+    struct group group;
+    enum conclave_code code = group_load(transaction, name, &group);
+    return code == CONCLAVE_OK ? group_next_member(transaction, &group, member) : code;
+}
+
 enum conclave_code groups_lapsed(struct kv_transaction *transaction, const struct labels *groups,
                                  uint64_t now_ms, bool *lapsed)
 {

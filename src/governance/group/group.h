@@ -70,6 +70,11 @@ enum conclave_code groups_count_joined(struct kv_transaction *transaction,
                                        const struct labels *groups, uint64_t now_ms, uint32_t most,
                                        uint32_t *count) MUST_USE;
 
+/* Advances `member` to the number of the next member who has a place in the group, and so may be a
+ * holder. Start with 0. Returns NOT_FOUND after the last one, and for an unknown group. */
+enum conclave_code group_next_place(struct kv_transaction *transaction, struct slice name,
+                                    uint32_t *member) MUST_USE;
+
 /* Sets `lapsed` if a term in one of the groups is over, and its timer has not run yet. The labels
  * of the members are then outdated, so no roll may be built from them. */
 enum conclave_code groups_lapsed(struct kv_transaction *transaction, const struct labels *groups,

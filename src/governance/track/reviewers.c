@@ -4,7 +4,6 @@
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/group/group.h"
-#include "governance/group/group_record.h"
 #include "governance/member/member_table.h"
 #include "governance/track/authors.h"
 #include "governance/track/review.h"
@@ -162,14 +161,13 @@ static enum conclave_code enrol_members(const struct enrolment *enrolment)
 static enum conclave_code enrol_group(const struct enrolment *enrolment, struct slice name)
 {
     struct kv_transaction *transaction = enrolment->reviewers->transaction;
-    struct group group;
     uint32_t number = 0;
     if (slice_is_text(name, GROUP_MEMBERS)) {
         return enrol_members(enrolment);
     }
-    enum conclave_code code = group_load(transaction, name, &group);
+    enum conclave_code code = CONCLAVE_OK;
     while (code == CONCLAVE_OK &&
-           (code = group_next_member(transaction, &group, &number)) == CONCLAVE_OK) {
+           (code = group_next_place(transaction, name, &number)) == CONCLAVE_OK) {
         code = enrol(enrolment, number);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
