@@ -39,10 +39,9 @@ static void add_action(json_t *properties, json_t *required, json_t *actions)
     (void)json_array_append_new(required, json_string("action"));
 }
 
-/* --- Notices --- */
-
-static void run_acknowledge(struct agent *agent, const struct agent_tool *tool,
-                            const struct mcp_call *call, struct mcp_result *result)
+/* Sends the tool's command with its arguments as they are. */
+static void run_plain(struct agent *agent, const struct agent_tool *tool,
+                      const struct mcp_call *call, struct mcp_result *result)
 {
     send_command(agent, tool->source, PARAMS(agent_fields(agent, tool, call->arguments)), result);
 }
@@ -75,6 +74,19 @@ static void run_group(struct agent *agent, const struct agent_tool *tool,
         agent, answer_format(arguments, "group.{action}"),
         PARAMS(agent_fields(agent, tool, call->arguments), param_json("members", members.json)),
         result);
+}
+
+static void add_pause_arguments(json_t *properties, json_t *required)
+{
+    add_action(properties, required, json_pack("[s, s]", "pause", "return"));
+}
+
+static void run_pause(struct agent *agent, const struct agent_tool *tool,
+                      const struct mcp_call *call, struct mcp_result *result)
+{
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    send_command(agent, answer_format(arguments, "group.{action}"),
+                 PARAMS(agent_fields(agent, tool, call->arguments)), result);
 }
 
 /* --- Proposals --- */
@@ -158,7 +170,7 @@ const struct agent_tool agent_governing[] = {
      .source = "notice.acknowledge",
      .fields = "through",
      .signs = true,
-     .run = run_acknowledge},
+     .run = run_plain},
     {.name = "group_change",
      .title = "Change a group",
      .description = "Adds or removes holders, if you have that power. Remove yourself to resign.",
@@ -168,6 +180,22 @@ const struct agent_tool agent_governing[] = {
      .signs = true,
      .replaces = true,
      .run = run_group},
+    {.name = "group_pause",
+     .title = "Pause in a group, or return",
+     .description = "While you pause, you keep your seat but have no vote and no power there.",
+     .source = "group.pause",
+     .fields = "group",
+     .add_arguments = add_pause_arguments,
+     .signs = true,
+     .run = run_pause},
+    {.name = "member_affiliate",
+     .title = "Declare your affiliation",
+     .description = "Declares for whom you work. Caps of groups and conditions of votes count it.",
+     .source = "member.affiliate",
+     .fields = "affiliation",
+     .signs = true,
+     .replaces = true,
+     .run = run_plain},
     {.name = "proposal_manage",
      .title = "Manage a proposal",
      .description =

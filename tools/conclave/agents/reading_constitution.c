@@ -6,6 +6,7 @@
 #include "agents/reading.h"
 #include "client/answer/fields.h"
 #include "client/words/effect.h"
+#include "client/words/election.h"
 #include "client/words/group.h"
 #include "client/words/notice.h"
 #include "client/words/rule.h"
@@ -100,7 +101,8 @@ static void show_overview(struct agent *agent, struct answer constitution, json_
     (void)json_object_set_new(shown, "tracks", show_tracks(file, texts));
     (void)json_object_set_new(shown, "powers_by_hand", show_powers(file));
     agent_effects_add_texts(shown, texts, QUOTE_SOMEBODY);
-    quote_words(you, member, "groups powers");
+    quote_words(you, member, "groups inactive_in powers");
+    quote_texts(you, member, "affiliation", reading_member(agent));
     (void)json_object_set_new(shown, "you", you);
 }
 
@@ -146,6 +148,7 @@ static json_t *show_group(struct agent *agent, struct answer group, uint64_t ind
     quote_words(shown, group, "id powers");
     quote_texts(shown, group, "title", QUOTE_SOMEBODY);
     (void)json_object_set_new(shown, "holders", json_string(words_group(group)));
+    reading_add_words(shown, "election", words_next_election(group));
     return shown;
 }
 
@@ -156,7 +159,8 @@ static json_t *show_holder(struct agent *agent, struct answer holder, uint64_t i
     json_t *shown = json_object();
     quote_words(shown, holder,
                 answer_has(holder, "active") ? "id successor" : "id active successor");
-    quote_times(shown, holder, "until");
+    quote_times(shown, holder, "until inactive_since");
+    quote_texts(shown, holder, "affiliation", answer_text(holder, "id"));
     return shown;
 }
 

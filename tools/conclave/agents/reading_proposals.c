@@ -6,6 +6,7 @@
 #include "agents/reading.h"
 #include "agents/shown.h"
 #include "client/words/attached.h"
+#include "client/words/election.h"
 #include "client/words/meeting.h"
 #include "client/words/review.h"
 #include "client/words/step.h"
@@ -70,6 +71,7 @@ static json_t *show_facts(struct agent *agent, struct answer proposal)
         quote_words(shown, proposal, "poll");
     }
     quote_words(shown, standing, "superseded_by");
+    reading_add_words(shown, "election", words_election(proposal));
     reading_add_words(shown, "is", words_attachment(proposal));
     reading_add_words(shown, "waits_for", words_debate_awaits(proposal));
     if (answer_has(standing, "enacted")) {

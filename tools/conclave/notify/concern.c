@@ -22,6 +22,7 @@ static const struct {
     {"comment.", NAMED},
     {"delegation.", NOBODY}, /* to-do lists do not depend on delegations */
     {"leader.", NOBODY},
+    {"member.affiliated", NOBODY},
     {"member.changed", NAMED},   /* EVERYBODY if the member is not active; see classify */
     {"member.disputed", NOBODY}, /* its notice has an event of its own */
     {"member.invited", NOBODY},

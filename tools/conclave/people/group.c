@@ -1,6 +1,7 @@
 /* conclave group: shows groups, and adds and removes their holders. */
 #include "client/answer/pager.h"
 #include "client/report/compose.h"
+#include "client/words/election.h"
 #include "client/words/group.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
@@ -33,7 +34,13 @@ static int run_list(struct cli *cli)
 static const char *status_cell(struct answer holder, void *context)
 {
     (void)context;
-    return answer_has(holder, "active") ? "" : "suspended";
+    if (answer_has(holder, "inactive_since")) {
+        return answer_format(holder, "inactive since {inactive_since:time}");
+    }
+    if (!answer_has(holder, "active")) {
+        return "suspended";
+    }
+    return answer_u64(holder, "missed") > 0 ? answer_format(holder, "missed votes: {missed}") : "";
 }
 
 static int list_holders(struct cli *cli)
@@ -42,6 +49,7 @@ static int list_holders(struct cli *cli)
         {"MEMBER", OUTPUT_LEFT, "{id}"},
         {"NAME", OUTPUT_SHRINK, "{name}"},
         {"WEIGHT", OUTPUT_RIGHT, "{weight}"},
+        {"AFFILIATION", OUTPUT_SHRINK | OUTPUT_RARE, "{affiliation}"},
         {"STATUS", OUTPUT_RARE, .text = status_cell},
         {"TERM ENDS", OUTPUT_RARE, "{until:time}"},
         {"SUCCESSOR", OUTPUT_RARE, "{successor}"},
@@ -82,6 +90,7 @@ static int run_show(struct cli *cli)
     output_field(output, "group", answer_text(group, "id"));
     output_field(output, "title", answer_text(group, "title"));
     output_field(output, "holders", words_group(group));
+    output_field(output, "election", words_next_election(group));
     answer_foreach (power, group, "powers") {
         output_field(output, power_index == 0 ? "each can" : "",
                      words_named_power(power.scope, answer_text(power, "")));

@@ -394,9 +394,11 @@ static void print_other_keys(const struct output *output, struct answer member)
 
 static void print_groups(const struct output *output, struct answer member)
 {
+    output_field(output, "affiliation", answer_text(member, "affiliation"));
     output_field(output, "groups",
                  answer_has(member, "powers") ? answer_format(member, "{groups:list|none}")
                                               : member_words_groups(member, NULL));
+    output_field(output, "inactive in", answer_format(member, "{inactive_in:list}"));
     answer_foreach (power, member, "powers") {
         output_field(output, power_index == 0 ? "can alone" : "",
                      words_named_power(power.scope, answer_text(power, "")));

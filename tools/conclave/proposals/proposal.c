@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "client/words/step.h"
+#include "client/words/election.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "frame/session.h"
@@ -177,6 +178,7 @@ static int run_show(struct cli *cli)
     output_field(output, "title", answer_text(answer, "title"));
     output_field(output, "category", answer_text(answer, "category"));
     output_field(output, "author", answer_text(answer, "author"));
+    output_field(output, "election", words_election(answer));
     standing_print(output, answer);
     print_step(cli, answer);
     proposal_print_attachment(cli, answer);

@@ -157,8 +157,9 @@ static void add_context(cmark_node *document, const struct record *record)
     }
     record_add_context(document, answer_text(record->proposal, "body"));
     cmark_node *line = block_add(document, CMARK_NODE_PARAGRAPH);
-    block_line(line, "Proposal %s, revision %s, by %s: ", answer_text(tally, "proposal"),
-               answer_text(tally, "proposal_revision"), answer_text(record->proposal, "author"));
+    block_line(line, "Proposal %s, revision %s%s: ", answer_text(tally, "proposal"),
+               answer_text(tally, "proposal_revision"),
+               answer_format(record->proposal, "[, by {author}]"));
     block_code(
         line,
         answer_format(tally, "conclave proposal show {proposal} --revision {proposal_revision}"));

@@ -198,7 +198,9 @@ void counts_add_proposal(struct counts *counts, const struct facts *facts, struc
     }
     counts->proposals++;
     part_at(counts, answer_u64(proposal, "time"))->proposals++;
-    people_get(&counts->people, answer_text(proposal, "author"))->proposals++;
+    if (!answer_has(proposal, "election")) {
+        people_get(&counts->people, answer_text(proposal, "author"))->proposals++;
+    }
 }
 
 void counts_add_poll(struct counts *counts, struct answer poll)

@@ -228,7 +228,7 @@ static bool is_late(struct answer proposal)
 
 static void write_proposal(struct layout *layout, struct answer proposal)
 {
-    const char *facts = scope_join(layout->scope, ", ", answer_format(proposal, "by {author}"),
+    const char *facts = scope_join(layout->scope, ", ", answer_format(proposal, "[by {author}]"),
                                    describe_day(layout, "since", proposal, "since"),
                                    describe_day(layout, "due", proposal, "due"));
     const struct layout_item item = {.title = answer_text(proposal, "title"),

@@ -77,6 +77,9 @@ function groupChanged({ member, group, change }: Events['group.changed']) {
     resigned: tx('{name} resigned from {group}.', values),
     ended: tx('The term of {name} in {group} ended.', values),
     left: tx('{name} left {group}.', values),
+    paused: tx('{name} paused in {group}.', values),
+    absent: tx('{name} became inactive in {group} after missing votes.', values),
+    returned: tx('{name} is active in {group} again.', values),
   }[change];
 }
 
@@ -337,6 +340,12 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
     event.confirm_joins
       ? t('From now on, a second officer confirms everybody who joins.')
       : t('From now on, joining needs no confirmation.'),
+  'member.affiliated': ({ member, affiliation }) => {
+    const values = { name: person(member), affiliation: <bdi>{affiliation}</bdi> };
+    return affiliation
+      ? tx('The affiliation of {name} is now {affiliation}.', values)
+      : tx('{name} has no affiliation any more.', values);
+  },
   'member.renamed': ({ member, name, was }) => {
     const values = { former: was, name: <Subject on={`member/${member}`} title={name} /> };
     return was

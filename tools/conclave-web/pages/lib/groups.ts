@@ -5,7 +5,14 @@ import type { ClusterEvent } from './live.ts';
 import { labelWords } from './people.ts';
 
 export const concernsGroups = ({ type }: ClusterEvent) =>
-  type === 'group.changed' || type === 'member.changed' || type === 'constitution.adopted';
+  type === 'group.changed' ||
+  type === 'member.changed' ||
+  type === 'member.affiliated' ||
+  type === 'constitution.adopted';
+
+/** The page of a group also shows its election, which begins with a notice. */
+export const concernsGroup = (event: ClusterEvent) =>
+  concernsGroups(event) || event.type === 'notice.added';
 
 export const titleOf = ({ id, title }: Pick<Api.Group, 'id' | 'title'>) => title || labelWords(id);
 

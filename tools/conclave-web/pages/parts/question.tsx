@@ -49,9 +49,9 @@ function ProposalOf({ id, revision, isWhole }: { id: string; revision: string; i
               </details>
             )}
             <div class="row">
-              <Face id={author} size="s" />
+              {author && <Face id={author} size="s" />}
               <p class="small">
-                {tx('Proposed by {name}', { name: <Name id={author} /> })} ·{' '}
+                {author && <>{tx('Proposed by {name}', { name: <Name id={author} /> })} · </>}
                 <a href={`/${pathOf('proposals', id)}`}>{t('Its history and discussion')}</a>
               </p>
             </div>

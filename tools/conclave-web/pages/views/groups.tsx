@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { concernsGroups, titleOf, useGroups } from '../lib/groups.ts';
+import { concernsGroup, concernsGroups, titleOf, useGroups } from '../lib/groups.ts';
 import { t, tx } from '../lib/language.tsx';
 import { usePages } from '../lib/pages.ts';
 import { isAmong, may, useReader, type Reader } from '../lib/reader.ts';
@@ -97,23 +97,46 @@ export function Groups() {
   );
 }
 
-const Holder = ({ holder: { id, active, until, successor } }: { holder: Api.Holder }) => (
-  <Item
-    lead={<Face id={id} />}
-    href={`/${pathOf('members', id)}`}
-    title={<Name id={id} />}
-    end={!active && <Badge tone="warn">{t('Suspended')}</Badge>}
-  >
-    {until && (
-      <>
-        {tx('The term ends on {time}.', { time: dateTime(Number(until)) })}{' '}
-        {successor && tx('{name} is elected for the next one.', { name: <Name id={successor} /> })}
-      </>
-    )}
-  </Item>
-);
+function Holder({ holder }: { holder: Api.Holder }) {
+  const { id, active, until, successor, affiliation } = holder;
+  const state = holder.inactive_since ? t('Inactive##a holder of a group') : t('Suspended');
+  return (
+    <Item
+      lead={<Face id={id} />}
+      href={`/${pathOf('members', id)}`}
+      title={<Name id={id} />}
+      end={!active && <Badge tone="warn">{state}</Badge>}
+    >
+      {affiliation && <bdi>{affiliation}</bdi>}
+      {affiliation && until && ' · '}
+      {until && (
+        <>
+          {tx('The term ends on {time}.', { time: dateTime(Number(until)) })}{' '}
+          {successor &&
+            tx('{name} is elected for the next one.', { name: <Name id={successor} /> })}
+        </>
+      )}
+    </Item>
+  );
+}
 
-function Holders({ group, reader }: { group: string; reader: Reader }) {
+function Pause({ group, isInactive }: { group: string; isInactive: boolean }) {
+  const command = (kind: 'group.pause' | 'group.return') => () => ({ kind, body: { group } });
+  return isInactive ? (
+    <Act key="return" label={t('Become active again')} main command={command('group.return')}>
+      <p>{t('You take part in the votes that open from now on.')}</p>
+    </Act>
+  ) : (
+    <Act key="pause" label={t('Take a break')} command={command('group.pause')}>
+      <p>{t('You keep your seat, but have no vote and no power here until you return.')}</p>
+    </Act>
+  );
+}
+
+function Holders({ group: { id: group, pause }, reader }: { group: Api.Group; reader: Reader }) {
+  const own = useAnswer(reader.bound ? 'members/{id}' : null, { id: reader.id }, concernsGroups);
+  const isInactive = own.value?.inactive_in?.includes(group) ?? false;
+  const holds = reader.bound && (isInactive || reader.labels.includes(group));
   const { loaded, showMore } = usePages('groups/{group}/holders', { group }, 'id', concernsGroups);
   const resign = (): Command<'group.remove'> => ({
     kind: 'group.remove',
@@ -134,7 +157,8 @@ function Holders({ group, reader }: { group: string; reader: Reader }) {
           </>
         )}
       </Loaded>
-      {reader.bound && reader.labels.includes(group) && (
+      {holds && pause && <Pause group={group} isInactive={isInactive} />}
+      {holds && (
         <Act label={t('Resign')} danger command={resign}>
           <p>
             <strong>{t('You leave this group at once, and lose its powers.')}</strong>
@@ -208,12 +232,26 @@ function Proposing({ group, reader }: { group: string; reader: Reader }) {
   );
 }
 
-function About({ group: { id, words } }: { group: Api.Group }) {
+function About({ group }: { group: Api.Group }) {
+  const { id, words, election } = group;
   const reader = useReader();
   return (
     <div class="columns">
-      <Holders group={id} reader={reader} />
+      <Holders group={group} reader={reader} />
       <div class="stack wide">
+        {election && (
+          <Section title={t('Election##of a group')}>
+            {election.proposal ? (
+              <p>
+                <a class="button main" href={`/${pathOf('proposals', election.proposal)}`}>
+                  {t('Go to the running election')}
+                </a>
+              </p>
+            ) : (
+              <p>{words?.election}</p>
+            )}
+          </Section>
+        )}
         {words && words.powers.length > 0 && (
           <Section title={t('Each holder can, alone')}>
             <ul class="list">
@@ -238,7 +276,7 @@ function About({ group: { id, words } }: { group: Api.Group }) {
 }
 
 export function Group({ id }: { id: string }) {
-  const answer = useAnswer('groups/{group}', { group: id }, concernsGroups);
+  const answer = useAnswer('groups/{group}', { group: id }, concernsGroup);
   const all = (
     <a class="link" href="/groups">
       {t('All groups')}

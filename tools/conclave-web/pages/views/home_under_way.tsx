@@ -72,7 +72,7 @@ function Proposal({ proposal, mayStart }: { proposal: Api.Proposal; mayStart: bo
         {t({ one: '{count} concern', other: '{count} concerns' }, { count })}
       </Badge>
     ) : (
-      <Faces ids={[author]} />
+      author && <Faces ids={[author]} />
     );
   return (
     <Item lead={<Glyph name={icon} />} href={`/${pathOf('proposals', id)}`} title={title} end={end}>

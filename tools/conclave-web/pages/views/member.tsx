@@ -79,6 +79,16 @@ function Head({ member }: { member: Api.MemberGetAnswer }) {
               {titleOf(label)}
             </a>
           ))}
+          {member.inactive_in?.map((group) => (
+            <a class="tag" href={`/${pathOf('groups', group)}`}>
+              {t('{group} (inactive)', { group: titleOf(group) })}
+            </a>
+          ))}
+          {member.affiliation && (
+            <Badge>
+              <bdi>{member.affiliation}</bdi>
+            </Badge>
+          )}
           <span class="small">{t('Since {date}', { date: longDate(Number(member.time)) })}</span>
         </p>
       </div>

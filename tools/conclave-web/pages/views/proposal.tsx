@@ -231,20 +231,24 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
         <h1 tabindex={-1} dir="auto">
           {proposal.title}
         </h1>
-        <div class="row">
-          <Face id={author} size="s" />
-          <p class="small">
-            {tx('{name} proposed this on {date}', {
-              name: <Name id={author} link />,
-              date: longDate(Number(time)),
-            })}{' '}
-            {category && category !== 'proposal' && (
-              <Badge>
-                <bdi>{nameWords(category)}</bdi>
-              </Badge>
-            )}
-          </p>
-        </div>
+        {proposal.election ? (
+          <p>{proposal.words?.election}</p>
+        ) : (
+          <div class="row">
+            <Face id={author} size="s" />
+            <p class="small">
+              {tx('{name} proposed this on {date}', {
+                name: <Name id={author} link />,
+                date: longDate(Number(time)),
+              })}{' '}
+              {category && category !== 'proposal' && (
+                <Badge>
+                  <bdi>{nameWords(category)}</bdi>
+                </Badge>
+              )}
+            </p>
+          </div>
+        )}
         <AttachedTo proposal={proposal} />
       </header>
       <div class="stack">
@@ -260,7 +264,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
       <div class="beside">
         <div class="stack wide" ref={top}>
           {!from && <AmendedBy proposal={proposal} />}
-          <Text proposal={proposal} from={from} compare={compare} />
+          {!proposal.election && <Text proposal={proposal} from={from} compare={compare} />}
           <Replaces proposal={proposal} />
           {effects.length > 0 && (
             <Section title={t('Effects')}>
@@ -279,7 +283,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
         <Thread on={`proposal/${id}`} manages={manages} owner={author} />
         <div class="stack wide aside">
           <Way proposal={proposal} />
-          <Versions proposal={proposal} from={from} compare={compare} />
+          {!proposal.election && <Versions proposal={proposal} from={from} compare={compare} />}
           <Managing proposal={proposal} reader={reader} />
           <Section title={t('Tasks')} id="tasks">
             <Tasks

@@ -10,6 +10,7 @@ import { navigate } from '../lib/router.ts';
 import { saveTable } from '../lib/save.ts';
 import { awaitsPoll, nameWords, phaseOf, phases, stageOf } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
+import { Glyph } from '../parts/icon.tsx';
 import { Action, Badge, Empty, Heading, Item, Loaded, Section, Tabs } from '../parts/parts.tsx';
 import { Face, Name } from '../parts/person.tsx';
 import { StartVote } from '../parts/proposal_status.tsx';
@@ -88,8 +89,17 @@ function Row({
       step?.late && <Badge tone="warn">{t('Late')}</Badge>
     );
   return (
-    <Item lead={<Face id={author} />} href={`/${pathOf('proposals', id)}`} title={title} end={end}>
-      {tx('{name}, {time}', { name: <Name id={author} />, time: <Time at={time} /> })}
+    <Item
+      lead={author ? <Face id={author} /> : <Glyph name="vote" />}
+      href={`/${pathOf('proposals', id)}`}
+      title={title}
+      end={end}
+    >
+      {author ? (
+        tx('{name}, {time}', { name: <Name id={author} />, time: <Time at={time} /> })
+      ) : (
+        <Time at={time} />
+      )}
       {step?.state === 'active' && step.due !== '0' && (
         <>
           {' · '}

@@ -1,6 +1,7 @@
 // The names of the reader and of the group, its logo, and who may read.
 import { t } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';
+import { Affiliation } from '../parts/affiliation.tsx';
 import { GroupIdentity } from '../parts/identity.tsx';
 import { Heading, Section } from '../parts/parts.tsx';
 import { Rename } from '../parts/rename.tsx';
@@ -14,6 +15,11 @@ export function Settings() {
         {member && (active || applicant) && (
           <Section title={t('Your name')}>
             <Rename member={member} />
+          </Section>
+        )}
+        {member?.affiliation !== undefined && (active || applicant) && (
+          <Section title={t('Your affiliation')}>
+            <Affiliation member={member} />
           </Section>
         )}
         <GroupIdentity />

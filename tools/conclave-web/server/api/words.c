@@ -9,6 +9,7 @@
 #include "client/words/count.h"
 #include "client/words/delegation.h"
 #include "client/words/effect.h"
+#include "client/words/election.h"
 #include "client/words/figures.h"
 #include "client/words/flow.h"
 #include "client/words/group.h"
@@ -246,6 +247,9 @@ static void add_to_proposal(struct answer proposal)
 {
     struct answer words = begin_words(proposal);
     set_text(words, "waits_for", words_waits_for(proposal));
+    if (answer_has(proposal, "election")) {
+        set_text(words, "election", words_election(proposal));
+    }
     if (answer_has(proposal, "step.conditions")) {
         set(words, "conditions", words_review_conditions(answer_at(proposal, "step"), false));
     }
@@ -262,6 +266,9 @@ static void add_to_group(struct answer group)
     struct answer words = begin_words(group);
     struct answer powers = words_list(group.scope);
     describe_group(words, answer_text(group, "id"), group);
+    if (answer_has(group, "election")) {
+        set_text(words, "election", words_sentence(group.scope, words_next_election(group)));
+    }
     answer_foreach (power, group, "powers") {
         words_add(powers, words_power(group.scope, answer_text(power, "")));
     }

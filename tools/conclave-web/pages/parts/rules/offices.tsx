@@ -49,6 +49,17 @@ function Powers({ name }: { name: string }) {
   return tx('Without a vote, each of them can {powers}.', { powers: <Listed items={buttons} /> });
 }
 
+/** Says what limits the holders, apart from seats and terms. Only the file changes these rules. */
+function Limits({ group: { cap, pause, inactive_after: count } }: { group: Group }) {
+  const sentences = [
+    cap !== undefined && t('At most {most} can have the same affiliation.', { most: String(cap) }),
+    pause && t('They can take a break, and return at will.'),
+    count !== undefined &&
+      t('Missed votes in a row after which they become inactive: {number}.', { number: count }),
+  ];
+  return <>{sentences.map((sentence) => sentence && `${sentence} `)}</>;
+}
+
 function Office({ name, group, isNew }: { name: string; group: Group; isNew: boolean }) {
   const path = ['groups', name];
   const count = group.seats;
@@ -76,8 +87,8 @@ function Office({ name, group, isNew }: { name: string; group: Group; isNew: boo
   return (
     <Rule title={titleOf(name, group)} path={path}>
       <div class="rule-text">
-        {tx('It has {seats}, held for {term}.', { seats, term })} <Powers name={name} />{' '}
-        {isNew && <FirstHolders name={name} group={group} />}
+        {tx('It has {seats}, held for {term}.', { seats, term })} <Limits group={group} />
+        <Powers name={name} /> {isNew && <FirstHolders name={name} group={group} />}
       </div>
     </Rule>
   );
