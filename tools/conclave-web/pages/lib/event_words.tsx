@@ -238,7 +238,7 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
   'proposal.report_due': (event) =>
     tx('A report on {title} is due.', { title: proposal(event.proposal) }),
   'proposal.enacted': (event) =>
-    tx('{title} came into force.', { title: proposal(event.proposal) }),
+    tx('{title} was enacted.', { title: proposal(event.proposal) }),
   'proposal.replaced': (event) =>
     tx('{title} was replaced by {successor}.', {
       title: proposal(event.proposal),

@@ -24,7 +24,7 @@ export const phases = (): [string, string][] => [
 /** Returns the badge of a proposal. Its stage stays `voting` until it is enacted. */
 export function stageOf({ stage, step }: Api.Proposal): { tone: Tone; name: string } {
   if (step?.state === 'postponed') return { tone: '', name: t('Postponed') };
-  if (step?.state === 'active' && step.kind === 'enact')
+  if (step?.state === 'active' && step.kind === 'enact' && !step.option)
     return { tone: 'accent', name: t('To be enacted') };
   const stages: Record<typeof stage, { tone: Tone; name: string }> = {
     submitted: { tone: 'accent', name: t('Proposed') },
