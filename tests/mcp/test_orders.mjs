@@ -81,6 +81,8 @@ async function fill(team) {
     await as('ada', 'ballot.cast', { poll: closed, answers: [{ q: 'q', a: 'no', why: write('ada', body) }] });
     await (name === 'plain' ? as('chair', 'poll.close', { id: closed }) : as('chair', 'poll.cancel', { id: closed, reason: write('chair', body) }));
     await as('chair', 'decision.state', { poll: closed, question: 'q', text: write('chair', body.slice(0, 4000)) });
+    await as('chair', 'meeting.call', { id: `meet:${name}`, title: write('chair', title), at: Date.now() + 720 * HOUR_MS, for_ms: HOUR_MS,
+      place: write('chair', title), agenda: [write('chair', title)] });
     known.polls.push(poll);
     known.headings.set(poll, heading);
     known.closed.push(closed);
@@ -116,6 +118,7 @@ const reading = {
   proposal_list: () => [{ limit: 100 }],
   proposal_get: ({ proposals }) => proposals.map((id) => ({ id, reviews: true })),
   comment_list: ({ subjects }) => subjects.map((on) => ({ on })),
+  meeting_get: () => Object.keys(orders).map((name) => ({ id: `meet:${name}` })),
   task_list: () => [{ limit: 100 }],
   delegation_list: () => [{}],
   task_get: ({ tasks }) => tasks.map((task) => ({ task })),
