@@ -25,6 +25,8 @@ export type Policy = {
   experts?: { domain: string };
   by?: string;
   early_close?: object;
+  conditions?: string[];
+  close_when?: string;
   hidden?: string;
 };
 export type Step = {

@@ -12,10 +12,10 @@ import { Bar, type Piece } from './tally_bar.tsx';
 /** Shows the support for a question without options, with a mark at the threshold. */
 function Support({ tally }: { tally: Api.Tally }) {
   const { rule, verdict } = tally;
-  const share = passingShare(rule);
+  const markAt = (total: number) => (rule.pass ? passingShare(rule) * total : undefined);
   if (rule.method === 'score') {
     const [sum, most] = verdict.support.map(Number);
-    return <Bar pieces={[{ size: sum, tone: 'yes' }]} total={most} mark={share * most} />;
+    return <Bar pieces={[{ size: sum, tone: 'yes' }]} total={most} mark={markAt(most)} />;
   }
   const { yes, no, abstain } = votesOn(tally);
   const pieces: Piece[] = [
@@ -24,7 +24,7 @@ function Support({ tally }: { tally: Api.Tally }) {
     { size: no.weight, tone: 'no' },
   ];
   const total = baseOf(tally);
-  return <Bar pieces={pieces} total={total} mark={share * total} />;
+  return <Bar pieces={pieces} total={total} mark={markAt(total)} />;
 }
 
 /** Returns the label of the bar: "4 yes, 2 no, 1 abstained". */
@@ -47,6 +47,18 @@ function counts(tally: Api.Tally) {
           ];
   if (abstain.heads > 0) parts.push(t('{count} abstained', { count: abstain.heads }));
   return new Intl.ListFormat(locale, { type: 'unit', style: 'short' }).format(parts);
+}
+
+/** Says how each condition of the question stands. */
+function Conditions({ tally: { conditions, words } }: { tally: Api.Tally }) {
+  return conditions?.map(({ met }, index) => (
+    <p class="small">
+      {met !== undefined && (
+        <Badge tone={met ? 'good' : 'warn'}>{met ? t('Met') : t('Not met')}</Badge>
+      )}{' '}
+      {words?.conditions?.[index]}
+    </p>
+  ));
 }
 
 /** Says how many answered a question, and how many must. */
@@ -103,6 +115,7 @@ export function TallyOf({
           <Support tally={tally} />
         </div>
       )}
+      <Conditions tally={tally} />
       {!tally.uncounted && <Answered tally={tally} />}
       {[words?.experts, words?.vetoes].map(
         (text) =>

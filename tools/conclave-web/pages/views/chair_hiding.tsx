@@ -40,7 +40,7 @@ function cellsOf({ policy, options }: Planned['questions'][number]) {
 /** Returns why the poll can be neither sealed nor secret, or ''. */
 function againstHiding({ questions, roll }: Planned) {
   if (roll.length > HIDDEN_ROLL) return t('It has too many voters.');
-  return questions.some(({ policy }) => policy.early_close)
+  return questions.some(({ policy }) => policy.early_close ?? policy.close_when)
     ? t('Its rule closes it as soon as the result is certain.')
     : '';
 }

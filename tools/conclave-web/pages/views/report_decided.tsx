@@ -29,7 +29,7 @@ function Votes({ tally }: { tally: Api.Tally }) {
   const total = Number(roll.weight);
   const needed = neededOf(tally, baseOf(tally));
   const equal = roll.heads === roll.weight;
-  const marks = [{ at: needed, name: t('{count} yes needed', { count: needed }) }];
+  const marks = rule.pass ? [{ at: needed, name: t('{count} yes needed', { count: needed }) }] : [];
   if (rule.quorum && equal) {
     const quorum = quorumOf(tally);
     marks.push({ at: quorum, name: t('quorum: {count}', { count: quorum }) });

@@ -13,6 +13,9 @@ function Passing({ path, policy }: { path: Path; policy: Policy }) {
   const share = policy.pass && (
     <ShareValue path={[...path, 'pass']} question={t('How many must agree?')} value={policy.pass} />
   );
+  if (policy.method === 'yesno' && !policy.pass) return t('We vote yes or no.');
+  if (policy.method === 'score' && !policy.pass)
+    return tx('We give scores from {min} to {max}.', { min: policy.min, max: policy.max });
   if (policy.method === 'score')
     return tx('We give scores from {min} to {max}. The average must be {share} of the highest.', {
       min: policy.min,
@@ -42,6 +45,21 @@ function Passing({ path, policy }: { path: Path; policy: Policy }) {
         t('We rank the options, and each is compared with each other.')}
       {policy.method === 'stv' && t('We rank the candidates, and the seats mirror the voters.')}{' '}
       {Number(policy.pass?.[0]) > 0 && tx('A winner needs {share} of the votes.', { share })}
+    </>
+  );
+}
+
+/** Shows the conditions as the file has them. The whole rule beside them explains each one. */
+function Conditions({ policy: { conditions, close_when } }: { policy: Policy }) {
+  return (
+    <>
+      {conditions?.map((text) => (
+        <>{tx('It needs {condition}.', { condition: <code dir="ltr">{text}</code> })} </>
+      ))}
+      {close_when &&
+        tx('It can end early when {condition}.', {
+          condition: <code dir="ltr">{close_when}</code>,
+        })}
     </>
   );
 }
@@ -89,7 +107,9 @@ function PolicyRule({ name, policy, full }: { name: string; policy: Policy; full
     <Rule title={titleOf(name, policy)} path={path} full={full}>
       <div class="rule-text">
         {!own(base.policies, name) && <Method path={path} policy={policy} />}{' '}
-        <Passing path={path} policy={policy} /> {tx('It counts if {quorum} take part.', { quorum })}{' '}
+        <Passing path={path} policy={policy} /> <Conditions policy={policy} />{' '}
+        {(policy.quorum ?? !policy.conditions) &&
+          tx('It counts if {quorum} take part.', { quorum })}{' '}
         {policy.veto && tx('{group} can veto.', { group: groupWords(rules, policy.veto.class) })}{' '}
         {policy.experts && t('Experts must approve too.')}{' '}
         <ChoiceValue
