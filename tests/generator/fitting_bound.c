@@ -161,7 +161,7 @@ static bool track_presence(struct draft *draft, const char *field, unsigned *per
                  {"managers", {3, 70, 70, 60, 30, 30, 60, 50, 0}},
                  {"from", {60, 20, 20, 20, 20, 20, 10, 20, 0}},
                  {"repeal", {5, 25, 10, 0, 0, 0, 0, 0, 0}},
-                 {"routes", {8, 50, 50, 40, 10, 25, 25, 25, 0}},
+                 {"routes", {8, 60, 60, 60, 30, 40, 40, 40, 0}},
                  {"attempts", {5, 25, 25, 25, 10, 10, 10, 10, 0}},
                  {"policies", {5, 50, 30, 0, 0, 0, 0, 0, 0}}};
     for (size_t i = 0; i < COUNT_OF(table); i++) {
@@ -231,7 +231,7 @@ bool bound_list_size(struct draft *draft, uint32_t *size)
     } else if (same(draft->owner, "file_track steps")) {
         *size = draft->place.vote + 1 + (draft->plain ? 0 : below(draft, 3));
     } else if (same(draft->owner, "routes")) {
-        *size = 1u + chance(&draft->random, 30);
+        *size = 1u + (draft->place.step_kind == A_VOTE) + chance(&draft->random, 20);
     } else if (same(draft->owner, "initial")) {
         *size = 1 + below(draft, 4);
     } else if (same(draft->owner, "may") && draft->place.entry != FOR_AMENDMENTS) {
@@ -405,22 +405,26 @@ static void append_allowed(struct draft *draft, struct buffer *text)
 /* Appends one of the likely ends of the step that is being written. */
 static void append_end(struct draft *draft, struct buffer *text)
 {
-    static const char *const of_votes[] = {"failed", "failed",      "no_quorum",       "no_quorum",
-                                           "passed", "to_revision", "rejected_by_veto"};
-    static const char *const of_others[] = {"late", "done", "late", "objected", "objected"};
-    size_t others = draft->place.step_kind == A_REVIEW ? COUNT_OF(of_others) : 3;
-    fitting_append(text, "%s",
-                   draft->place.step_kind == A_VOTE ? PICK(of_votes)
-                                                    : of_others[below(draft, others)]);
+    static const char *const usual[] = {"no_quorum", "failed"};
+    static const char *const rare[] = {"passed", "to_revision", "rejected_by_veto"};
+    static const char *const of_reviews[] = {"objected", "objected", "late", "done"};
+    const char *end = draft->position == 0 ? "late" : "done";
+    if (draft->place.step_kind == A_VOTE) {
+        end = draft->position < COUNT_OF(usual) ? usual[draft->position] : PICK(rare);
+    } else if (draft->place.step_kind == A_REVIEW) {
+        end = PICK(of_reviews);
+    }
+    fitting_append(text, "%s", end);
 }
 
 /* Appends the target of a route, which is on the same side of `enact` as its step. */
 static void append_target(struct draft *draft, struct buffer *text)
 {
-    static const char *const others[] = {"author", "reject", "postpone", "postpone", "enact"};
+    static const char *const others[] = {"author",   "reject",   "postpone",
+                                         "postpone", "postpone", "enact"};
     if (draft->place.step > draft->place.vote) {
-        fitting_append(text, "s%" PRIu32, draft->place.step);
-    } else if (chance(&draft->random, 45)) {
+        fitting_append(text, "s%" PRIu32, draft->place.step + 1);
+    } else if (chance(&draft->random, 35)) {
         fitting_append(text, "%s", PICK(others));
     } else {
         fitting_append(text, "s%" PRIu32, below(draft, draft->place.vote + 1));
