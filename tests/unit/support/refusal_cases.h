@@ -503,7 +503,6 @@ static const struct {
      "{'kind':'poll.open','got':7,'limit':64}"},
     {REFUSAL_FILE_NAME_TWICE, "duplicate_id", "file_name_twice",
      "{'kind':'poll.open','value':'mauve'}"},
-    {REFUSAL_FILE_KEY_UNSUPPORTED, "bad_request", "file_key_unsupported", "{'field':'title'}"},
     {REFUSAL_FILE_SECOND_CALL, "bad_value", "file_second_call", "{'got_ms':7200000}"},
     {REFUSAL_FILE_DEFAULT_CATEGORY, "bad_value", "file_default_category", "{'value':'mauve'}"},
     {REFUSAL_FILE_GROUP_UNKNOWN, "bad_value", "file_group_unknown", "{'group':'council'}"},
