@@ -167,7 +167,8 @@ enum conclave_code audit_convening_follow(struct audit *audit, struct audit_auth
                            "step \"%s\" of proposal \"%s\" began without a meeting that had notice",
                            run->step.name, proposal->id);
     }
-    if (run->file != audit->constitution.file &&
+    /* An amendment restarts only proposals that are still to be decided. */
+    if (!run->voted && audit_is_undecided(&audit->rights, proposal) &&
         audit_place_is_outdated(&audit->constitution, proposal)) {
         return audit_break(
             audit, AUDIT_INVARIANT_STEPS,
