@@ -247,6 +247,35 @@ static void an_amended_text_is_reviewed_again_unless_reviews_are_kept(void **sta
     tracks_expect(&assembly, "b", "withdrawn: second 1 withdrawn");
 }
 
+static json_t *amendable_file(const char *title)
+{
+    return constitution_file(
+        "{'title':'%s','tracks':{'change':" ON_TRACK(
+            "{'proposal.amend':{}}") ",'amend':{'steps':[{'name':'talk','kind':'discussion','at_"
+                                     "least':"
+                                     "172800000,'at_most':172800000,'late':'next','takes':['change'"
+                                     "]}," CONSTITUTION_VOTE "]}}}",
+        title);
+}
+
+static void a_new_constitution_can_be_amended_before_its_vote(void **state)
+{
+    (void)state;
+    constitution_put(&assembly, "chair", amendable_file("First"));
+    assembly_propose("ada", "main", amendable_file("Second"));
+    machine_ok(
+        &assembly, "bob", "proposal.submit",
+        "{'id':'a','title':'T','body':'B','main':'main','effects':[{'constitution.apply':%s}]}",
+        constitution_body(&assembly, amendable_file("Third")));
+    second("a");
+    assembly_carry("a");
+    assembly_expect_notices("amendment", "ada main, ada main");
+    assembly_expect_answer("constitution.get", "{}", "file.title", "'First'");
+    assembly_pass(DAY);
+    assembly_carry("main");
+    assembly_expect_answer("constitution.get", "{}", "file.title", "'Third'");
+}
+
 /* --- Motions --- */
 
 static void motions_postpone_reject_and_close_the_debate(void **state)
@@ -465,6 +494,7 @@ int main(void)
         AUDITED_TEST(fixed_effects_and_recusal_outlast_an_amendment),
         AUDITED_TEST(an_amendment_to_an_earlier_revision_returns),
         AUDITED_TEST(an_amended_text_is_reviewed_again_unless_reviews_are_kept),
+        AUDITED_TEST(a_new_constitution_can_be_amended_before_its_vote),
         AUDITED_TEST(motions_postpone_reject_and_close_the_debate),
         AUDITED_TEST(votes_take_turns_with_motions_first_and_then_the_oldest),
         AUDITED_TEST(a_second_locks_the_main_author),

@@ -15,6 +15,9 @@
     "'join': {'categories': ['entry'], 'admits': true, "                           \
     "'effects': [{'group.add': {'group': 'new', 'members': ['$author']}}]}, "      \
     "'plain': {'categories': ['routine']}, 'offices': {'may': ['group:leader']}, " \
+    "'change': {'effects': [{'proposal.amend': {}}]}, "                            \
+    "'drop': {'effects': [{'proposal.move': {'to': 'reject'}}]}, "                 \
+    "'nominate': {'effects': [{'option.add': {'member': '$member'}}]}, "           \
     "'leave': {'effects': [{'member.revoke': {'id': '$member'}}]}}}"
 #define RECALL "[{'group.remove': {'group': 'leader', 'all': true}}]"
 #define JOINS  "sets the status of amy to active; adds amy to the group new"
@@ -60,11 +63,30 @@ static void a_revision_keeps_what_it_does_not_replace(void **state)
     expect("{'category': 'entry'}", "{'track': 'plain', 'category': 'routine'}", JOINS);
 }
 
+static void an_attached_proposal_names_its_main_one(void **state)
+{
+#define AMENDS  "replaces the text and the effects of P (version 2) with its own"
+#define CARRIES "; once this text is enacted: removes all holders from the group leader"
+    const char *recall = "{'id': 'P', 'revision': '2', 'track': 'offices', 'effects': " RECALL
+                         ", 'debate': {'takes': [{'track': 'drop'}]}}";
+    (void)state;
+    expect("{'main': 'P', 'track': 'change'}", recall, AMENDS CARRIES);
+    expect("{'main': 'P', 'track': 'change', 'effects': []}", recall, AMENDS);
+    expect("{'main': 'P'}", recall, "rejects the proposal P");
+    expect("{'main': 'P', 'track': 'nominate', 'member': 'bob'}", recall,
+           "puts bob on the ballot of P");
+    expect("{'title': 'T'}",
+           "{'track': 'change', 'attachment': {'main': 'P'}, 'effects': [{'proposal.amend': "
+           "{'id': 'P', 'revision': '1'}}, {'group.remove': {'group': 'leader', 'all': true}}]}",
+           "replaces the text and the effects of the main proposal with its own" CARRIES);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_submission_gets_the_effects_of_its_track),
         cmocka_unit_test(a_revision_keeps_what_it_does_not_replace),
+        cmocka_unit_test(an_attached_proposal_names_its_main_one),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
