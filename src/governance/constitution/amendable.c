@@ -251,7 +251,7 @@ enum conclave_code amendable_check_taken(struct machine_context *context, const 
                    ? CONCLAVE_OK
                    : refuse(context, REFUSAL_AMENDING_MOVE, .step = step, .value = id);
     }
-    if (taken->attaches != ATTACHES_AMEND || vote == track->step_count) {
+    if (taken->attaches != ATTACHES_AMEND) {
         return CONCLAVE_OK;
     }
     bool decides;

@@ -3,19 +3,32 @@
 
 #include "governance/constitution/amendable.h"
 #include "governance/constitution/file_election.h"
-#include "governance/constitution/file_step.h"
 #include "governance/constitution/file_track.h"
 #include "governance/constitution/ways.h"
+#include "governance/group/group.h"
 #include "governance/policy/policy_conditions.h"
 #include "governance/policy/policy_store.h"
 #include "governance/track/track_store.h"
 
+/* What a discussion must know of a track that it takes. A file can have thousands of such links,
+ * so each track is loaded only once. */
+struct taken {
+    bool is_read; /* and so, a discussion takes it */
+    enum track_attaches attaches;
+    struct slice move_to;
+    bool adds_candidates;
+    uint32_t measures;    /* those in its conditions, as a bitmap */
+    bool has_voters;      /* some vote of the track is not open to all members */
+    struct labels voters; /* the groups that all such votes have */
+};
+
 struct linking {
     struct machine_context *context;
     struct file *file;
-    bool is_taken[LIMIT_CONSTITUTION_ITEMS]; /* by the position of a track in the file */
-    struct slice id;                         /* of the track that is being checked */
+    struct taken taken[LIMIT_CONSTITUTION_ITEMS]; /* by the position of a track in the file */
+    struct slice id;                              /* of the track that is being checked */
     struct ways ways;
+    uint32_t measures[LIMIT_STEPS]; /* those that the policies of each vote are known to have */
 };
 
 static enum conclave_code load(struct machine_context *context, struct slice id,
@@ -97,30 +110,62 @@ static uint32_t next_vote(const struct track *track, uint32_t from)
     return vote < track->step_count ? vote : track_find_vote(track);
 }
 
-/* Refuses a vote on attached proposals that leaves out voters of the main proposal. These are the
- * voters of the first vote after the discussion. */
-static enum conclave_code check_voters(struct linking *linking, uint32_t from, struct slice id,
-                                       const struct track *taken)
+static void note_voters(struct taken *taken, const struct labels *voters)
 {
-    const struct track *track = linking->ways.track;
-    const uint32_t vote = next_vote(track, from);
-    for (uint32_t i = 0; vote < track->step_count && i < taken->step_count; i++) {
-        struct slice missing = taken->steps[i].kind == STEP_VOTE
-                                   ? file_step_lacks(&taken->steps[i], &track->steps[vote])
-                                   : slice_of_text("");
-        if (missing.size > 0) {
-            return refuse(linking->context, REFUSAL_FILE_ATTACHED_VOTERS,
-                          .step = track->steps[from].name, .value = id, .group = missing);
+    const struct labels before = taken->has_voters ? taken->voters : *voters;
+    taken->has_voters = true;
+    taken->voters.count = 0;
+    for (uint32_t i = 0; i < before.count; i++) {
+        if (labels_have(voters, before.items[i])) {
+            taken->voters.items[taken->voters.count++] = before.items[i];
+        }
+    }
+}
+
+static enum conclave_code read_taken(struct linking *linking, struct slice id, struct taken *taken)
+{
+    struct track_version found;
+    const struct track *track = &found.track;
+    enum conclave_code code = load(linking->context, id, &found);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    *taken =
+        (struct taken){.is_read = true, .attaches = track->attaches, .move_to = track->move_to};
+    if (track->attaches == ATTACHES_OPTION) {
+        const msgpack_object *effects =
+            file_find(file_find(linking->file->tracks, id), slice_of_text("effects"));
+        const msgpack_object *body =
+            file_find(&effects->via.array.ptr[0], slice_of_text("option.add"));
+        taken->adds_candidates = file_find(body, slice_of_text("member")) != NULL;
+    }
+    for (uint32_t i = 0; i < track->condition_count; i++) {
+        const struct condition condition = condition_of(track->conditions[i], CONDITION_OF_VOTE);
+        for (enum condition_measure measure = 0; measure < CONDITION_MEASURES; measure++) {
+            taken->measures |= condition_counts(&condition, measure) ? 1u << measure : 0;
+        }
+    }
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        if (track->steps[i].kind == STEP_VOTE && track->steps[i].classes.count > 0) {
+            note_voters(taken, &track->steps[i].classes);
         }
     }
     return CONCLAVE_OK;
 }
 
-static bool adds_candidates(const msgpack_object *track)
+/* Returns a group that votes in this step, but not in all votes of a taken track. Returns an empty
+ * slice if there is none. */
+static struct slice left_out(const struct track_step *vote, const struct taken *taken)
 {
-    const msgpack_object *effects = file_find(track, slice_of_text("effects"));
-    const msgpack_object *body = file_find(&effects->via.array.ptr[0], slice_of_text("option.add"));
-    return file_find(body, slice_of_text("member")) != NULL;
+    if (taken->has_voters && vote->classes.count == 0) {
+        return slice_of_text(GROUP_MEMBERS);
+    }
+    for (uint32_t i = 0; taken->has_voters && i < vote->classes.count; i++) {
+        if (!labels_have(&taken->voters, vote->classes.items[i])) {
+            return vote->classes.items[i];
+        }
+    }
+    return slice_of_text("");
 }
 
 /* Refuses conditions of options with a measure that a policy of this vote does not have. */
@@ -144,24 +189,51 @@ static enum conclave_code check_measures(struct machine_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+/* Checks a taken track against the first vote after the discussion, which is that of the main
+ * proposal. */
+static enum conclave_code check_main_vote(struct linking *linking, uint32_t from, struct slice id,
+                                          const struct taken *taken)
+{
+    struct machine_context *context = linking->context;
+    const struct track *track = linking->ways.track;
+    const uint32_t vote = next_vote(track, from);
+    if (vote == track->step_count) {
+        return CONCLAVE_OK;
+    }
+    struct slice missing = left_out(&track->steps[vote], taken);
+    if (missing.size > 0) {
+        return refuse(context, REFUSAL_FILE_ATTACHED_VOTERS, .step = track->steps[from].name,
+                      .value = id, .group = missing);
+    }
+    if ((taken->measures & ~linking->measures[vote]) == 0 && !track->amends) {
+        return CONCLAVE_OK;
+    }
+    struct track_version found;
+    enum conclave_code code = load(context, id, &found);
+    linking->measures[vote] |= taken->measures;
+    if (code == CONCLAVE_OK && taken->measures != 0) {
+        code = check_measures(context, &track->steps[vote], &found.track);
+    }
+    return code == CONCLAVE_OK && track->amends
+               ? amendable_check_taken(context, track, from, id, &found.track)
+               : code;
+}
+
 static enum conclave_code check_taken(struct linking *linking, uint32_t from, struct slice id)
 {
     struct machine_context *context = linking->context;
     const struct track *track = linking->ways.track;
     const struct track_step *step = &track->steps[from];
-    const uint32_t position = file_position(linking->file->tracks, id);
-    struct track_version found;
-    const struct track *taken = &found.track;
-    enum conclave_code code = load(context, id, &found);
+    struct taken *taken = &linking->taken[file_position(linking->file->tracks, id)];
+    enum conclave_code code = taken->is_read ? CONCLAVE_OK : read_taken(linking, id, taken);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    linking->is_taken[position] = true;
     if (taken->attaches == ATTACHES_NONE) {
         return refuse(context, REFUSAL_FILE_TAKES_PLAIN, .step = step->name, .value = id);
     }
     bool is_election = track->elects_group.size > 0;
-    if (adds_candidates(&linking->file->tracks->via.map.ptr[position].val) != is_election) {
+    if (taken->adds_candidates != is_election) {
         return refuse(context, REFUSAL_FILE_TAKES_KIND, .step = step->name, .value = id,
                       .state = slice_of_text(is_election ? "an election takes only candidates"
                                                          : "only an election takes candidates"));
@@ -170,16 +242,7 @@ static enum conclave_code check_taken(struct linking *linking, uint32_t from, st
     if (taken->attaches == ATTACHES_MOVE) {
         code = add_move(linking, from, id, taken->move_to);
     }
-    if (code == CONCLAVE_OK) {
-        code = check_voters(linking, from, id, taken);
-    }
-    uint32_t vote = next_vote(track, from);
-    if (code == CONCLAVE_OK && vote < track->step_count) {
-        code = check_measures(context, &track->steps[vote], taken);
-    }
-    return code == CONCLAVE_OK && track->amends
-               ? amendable_check_taken(context, track, from, id, taken)
-               : code;
+    return code == CONCLAVE_OK ? check_main_vote(linking, from, id, taken) : code;
 }
 
 static enum conclave_code check_takes(struct linking *linking, uint32_t from)
@@ -237,6 +300,7 @@ static enum conclave_code check_track(struct linking *linking, const struct trac
     struct machine_context *context = linking->context;
     struct file *file = linking->file;
     ways_init(&linking->ways, track);
+    memset(linking->measures, 0, sizeof linking->measures);
     place_entry(&file->place, "tracks", linking->id);
     enum conclave_code code = check_own_keys(linking);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
@@ -266,7 +330,7 @@ enum conclave_code file_links_check(struct machine_context *context, struct file
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(file->tracks); i++) {
         struct slice move_to;
-        if (!linking.is_taken[i] &&
+        if (!linking.taken[i].is_read &&
             file_track_attaches(&file->tracks->via.map.ptr[i].val, &move_to) != ATTACHES_NONE) {
             place_entry(&file->place, "tracks", file_name(file->tracks, i));
             return refuse(context, REFUSAL_FILE_ATTACHED_UNTAKEN,

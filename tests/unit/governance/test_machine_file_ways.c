@@ -341,6 +341,51 @@ static void no_minority_stops_or_rewrites_amendments(void **state)
 }
 /* clang-format on */
 
+/* Returns a track with ten steps of one form and a vote. Takes over `step`. */
+static json_t *long_track(json_t *step, const char *keys)
+{
+    json_t *track = machine_json("{%s'steps':[" VOTE("v", "") "]}", keys);
+    for (unsigned i = 0; i < LIMIT_STEPS - 2; i++) {
+        json_t *copy = json_deep_copy(step);
+        json_object_set_new(copy, "name", json_sprintf("%u", i));
+        json_array_insert_new(json_object_get(track, "steps"), i, copy);
+    }
+    json_decref(step);
+    return track;
+}
+
+/* Returns the file whose tracks have the most links: each discussion takes `count` long tracks. */
+static json_t *most_linked(unsigned count)
+{
+    json_t *file = constitution_file("{}");
+    json_t *tracks = json_object_get(file, "tracks");
+    json_t *talk = machine_json(TALK(",'takes':[]"));
+    for (unsigned i = 0; i < count; i++) {
+        json_array_append_new(json_object_get(talk, "takes"), json_sprintf("%c", 'a' + i));
+    }
+    for (unsigned i = 0; i < 54; i++) {
+        char id[8];
+        (void)snprintf(id, sizeof id, "t%u", i);
+        json_object_set_new(tracks, id, long_track(json_incref(talk), "'may':['polls'],"));
+    }
+    for (unsigned i = 0; i < count; i++) {
+        const char id[] = {(char)('a' + i), '\0'};
+        char keys[80];
+        (void)snprintf(keys, sizeof keys, MOVES("%u"), i % 10);
+        json_object_set_new(tracks, id, long_track(machine_json(VOTE("v", "")), keys));
+    }
+    json_decref(talk);
+    return file;
+}
+
+static void a_discussion_takes_16_tracks(void **state)
+{
+    (void)state;
+    assert_true(file_is_refused_as(&fixture, most_linked(16), NULL, NULL));
+    assert_true(
+        file_is_refused_as(&fixture, most_linked(17), "field_many", "tracks.t0.steps.0.takes"));
+}
+
 #define TEST(name_) MACHINE_TEST(name_, &fixture, STATE_VERSION_5)
 
 int main(void)
@@ -357,6 +402,7 @@ int main(void)
         TEST(no_step_blocks_amendments),
         TEST(a_second_body_can_ratify_amendments),
         TEST(no_minority_stops_or_rewrites_amendments),
+        TEST(a_discussion_takes_16_tracks),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
