@@ -16,6 +16,7 @@
 
 #define SEAT(member_) "'effects':[{'group.add':{'group':'board','members':['" member_ "']}}]"
 
+/* clang-format off */
 /* The chair is the clerk, who manages motions and can replace the file. */
 static json_t *file_with(const char *steps)
 {
@@ -26,20 +27,22 @@ static json_t *file_with(const char *steps)
         "'motion':{'managers':['clerk'],'may':['group:board'],'steps':[%s]},"
         "'expel':{'recuse':true,'steps':[" KEPT_SECOND "," TALK "," CONSTITUTION_VOTE "],"
         "'effects':[{'member.update':{'id':'$member','status':'retired'}}]},"
-        "'change':" ON_TRACK(
-            "{'proposal.amend':{}}") ","
-                                     "'rest':" ON_TRACK(
-                                         "{'proposal.move':{'to':'postpone'}}") ","
-                                                                                "'close':" ON_TRACK(
-                                                                                    "{'proposal."
-                                                                                    "move':{'to':'"
-                                                                                    "vote'}}") ","
-                                                                                               "'dr"
-                                                                                               "op'"
-                                                                                               ":" ON_TRACK(
-                                                                                                   "{'proposal.move':{'to':'reject'}}") "}}",
+        "'change':" ON_TRACK("{'proposal.amend':{}}") ","
+        "'rest':" ON_TRACK("{'proposal.move':{'to':'postpone'}}") ","
+        "'close':" ON_TRACK("{'proposal.move':{'to':'vote'}}") ","
+        "'drop':" ON_TRACK("{'proposal.move':{'to':'reject'}}") "}}",
         steps);
 }
+
+static json_t *amendable_file(const char *title)
+{
+    return constitution_file(
+        "{'title':'%s','tracks':{'change':" ON_TRACK("{'proposal.amend':{}}") ","
+        "'amend':{'steps':[{'name':'talk','kind':'discussion','at_least':172800000,"
+        "'at_most':172800000,'late':'next','takes':['change']}," CONSTITUTION_VOTE "]}}}",
+        title);
+}
+/* clang-format on */
 
 #define USUAL_STEPS KEPT_SECOND "," TALK "," CONSTITUTION_VOTE
 
@@ -245,17 +248,6 @@ static void an_amended_text_is_reviewed_again_unless_reviews_are_kept(void **sta
     assembly_carry("a");
     tracks_expect(&assembly, "main", "submitted: second 1 active");
     tracks_expect(&assembly, "b", "withdrawn: second 1 withdrawn");
-}
-
-static json_t *amendable_file(const char *title)
-{
-    return constitution_file(
-        "{'title':'%s','tracks':{'change':" ON_TRACK(
-            "{'proposal.amend':{}}") ",'amend':{'steps':[{'name':'talk','kind':'discussion','at_"
-                                     "least':"
-                                     "172800000,'at_most':172800000,'late':'next','takes':['change'"
-                                     "]}," CONSTITUTION_VOTE "]}}}",
-        title);
 }
 
 static void a_new_constitution_can_be_amended_before_its_vote(void **state)
