@@ -227,7 +227,14 @@ bool ballots_write_support(struct history *history, const msgpack_object *poll,
     codec_write_text(body, "q");
     codec_write_object(body, value_get(question, "question"));
     codec_write_text(body, "a");
-    if (value_is(value_get(rule, "method"), "score")) {
+    if (value_count(value_get(question, "options")) > 0) { /* voters differ about options */
+        const struct question choice = {
+            .random = &history->random,
+            .rule = rule,
+            .options = value_get(question, "options"),
+            .option_count = value_count(value_get(question, "options"))};
+        write_choice(&choice, body);
+    } else if (value_is(value_get(rule, "method"), "score")) {
         codec_write_object(body, value_get(rule, "max"));
     } else {
         codec_write_text(body, "yes");

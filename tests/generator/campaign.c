@@ -7,6 +7,7 @@
 #include "common/codec/writer.h"
 #include "generator/ballots.h"
 #include "generator/commands.h"
+#include "generator/debates.h"
 #include "generator/hidden.h"
 #include "generator/queries.h"
 
@@ -14,6 +15,7 @@
 #define WAIT_MOST_MS  (LIMIT_SECOND_CALL_MOST_MS + MINUTE_MS) /* within a history */
 #define LOOKS         8u   /* at proposals, to find an undecided one */
 #define ROUNDS_MOST   400u /* of the last amendment; each runs at least one due timer */
+#define DEBATE_ROUNDS 8u   /* enough for a discussion and two votes */
 #define ATTEMPTS_MOST 16u
 
 struct campaign {
@@ -181,6 +183,66 @@ static bool advance(struct campaign *campaign)
     return advanced;
 }
 
+/* --- Debates --- */
+
+/* Submits the body in the name of some active member. */
+static bool submit_as_anyone(struct campaign *campaign)
+{
+    struct history *history = campaign->history;
+    bool sent = send_as(campaign, people_pick(&history->people, ROLES_MEMBERS, &history->random),
+                        "proposal.submit");
+    history_flush(history);
+    return sent;
+}
+
+static void carry_through(struct campaign *campaign, const char *id)
+{
+    campaign->id = id;
+    uint64_t rounds = chance(&campaign->history->random, 80) ? DEBATE_ROUNDS : 1;
+    while (rounds > 0 && advance(campaign)) {
+        rounds--;
+    }
+    campaign->id = NULL;
+}
+
+/* Attaches some proposals to a main proposal, and brings it to a decision. */
+static void debate(struct campaign *campaign, const char *main_id)
+{
+    struct history *history = campaign->history;
+    for (uint64_t left = sim_random_below(&history->random, 6); left > 0; left--) {
+        struct query_answer answer;
+        char id[LIMIT_ID_BYTES + 1];
+        const msgpack_object *takes = value_get(
+            value_get(queries_get(history, "proposal.get", main_id, &answer), "debate"), "takes");
+        if (value_count(takes) > 0) {
+            (void)snprintf(id, sizeof id, "attached-%" PRIu64, ++history->serial);
+            debates_write_attached(history, id, main_id, takes, &campaign->body);
+            if (submit_as_anyone(campaign)) {
+                carry_through(campaign, id);
+            }
+        }
+        queries_close(&answer);
+    }
+    carry_through(campaign, main_id);
+}
+
+/* Takes part in the latest election, or debates a new proposal. */
+static void hold_debate(struct campaign *campaign)
+{
+    struct history *history = campaign->history;
+    const struct names_topic *elections = names_of(&history->names, "election");
+    char id[LIMIT_ID_BYTES + 1];
+    if (elections != NULL && chance(&history->random, 40)) {
+        debate(campaign, elections->all[elections->count - 1].id);
+        return;
+    }
+    (void)snprintf(id, sizeof id, "main-%" PRIu64, ++history->serial);
+    debates_write_main(history, id, &campaign->body);
+    if (submit_as_anyone(campaign)) {
+        debate(campaign, id);
+    }
+}
+
 void campaign_play(struct history *history)
 {
     static const unsigned turnouts[] = {100, 100, 100, 100, 100, 100, 60, 0};
@@ -189,6 +251,9 @@ void campaign_play(struct history *history)
     campaign.turnout =
         turnouts[sim_random_below(&history->random, sizeof turnouts / sizeof turnouts[0])];
     campaign.wait_most_ms = chance(&history->random, 70) ? WAIT_MOST_MS : 0;
+    if (debates_are_held(history) && chance(&history->random, 10)) {
+        hold_debate(&campaign);
+    }
     for (unsigned i = 0; i < LOOKS; i++) {
         const struct name *name = names_pick(&history->names, "proposal", &history->random);
         campaign.id = name == NULL ? NULL : name->id;

@@ -5,7 +5,8 @@
 
 #include "generator/history.h"
 
-/* Works on the present step of a recent proposal. Sometimes few members vote, or none. */
+/* Works on the present step of a recent proposal. Sometimes few members vote, or none. Now and then
+ * it also plays a whole debate (debates.h). */
 void campaign_play(struct history *history);
 
 /* Submits an amendment and carries it through. It is a fault if the active members together cannot

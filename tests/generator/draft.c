@@ -2,6 +2,7 @@
 #include "generator/draft.h"
 
 #include "common/codec/writer.h"
+#include "generator/debates.h"
 #include "generator/fitting.h"
 #include "generator/fitting_bound.h"
 
@@ -76,7 +77,11 @@ static void write_items(struct draft *draft, const struct schema_part *part, enu
     const uint32_t position = draft->position;
     const bool plain = draft->plain;
     const struct sim_random random = draft->random;
-    (part->form == SCHEMA_FORM_PAIRS ? codec_write_map : codec_write_array)(out, count);
+    struct buffer fixed;
+    buffer_init(&fixed, out->limit);
+    uint32_t fixed_count = edge == EDGE_NONE ? debates_write_entries(draft, &fixed) : 0;
+    (part->form == SCHEMA_FORM_PAIRS ? codec_write_map : codec_write_array)(out,
+                                                                            count + fixed_count);
     draft->plain = plain || count >= LONG_LIST;
     for (uint32_t i = 0; i < count; i++) {
         draft->position = edge == EDGE_REPEATED ? 0 : i;
@@ -86,6 +91,8 @@ static void write_items(struct draft *draft, const struct schema_part *part, enu
             write_next(draft, field, out);
         }
     }
+    buffer_append(out, fixed.data, fixed.size);
+    buffer_close(&fixed);
     draft->position = position;
     draft->plain = plain;
 }

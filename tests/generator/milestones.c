@@ -11,6 +11,16 @@ static void count_effect(struct counts *counts, struct slice kind)
     counts->effects[schema - schema_commands(&count)]++;
 }
 
+/* No command submits an election, so its id is learned from its steps. */
+static void note_election(struct history *history, struct slice id)
+{
+    static const char prefix[] = "election.";
+    if (id.size >= sizeof prefix && memcmp(id.data, prefix, sizeof prefix - 1) == 0) {
+        names_add(&history->names, "proposal", id, 0);
+        names_add(&history->names, "election", id, 0);
+    }
+}
+
 void milestones_note_event(struct history *history, const struct batch_parts *parts,
                            const msgpack_object *event)
 {
@@ -42,6 +52,11 @@ void milestones_note_event(struct history *history, const struct batch_parts *pa
         milestones[MILESTONE_FURTHER_CALL] += value_is(kind, "call");
     } else if (value_is(type, "proposal.step")) {
         milestones[MILESTONE_DETOUR] += value_is(end, "failed") || value_is(end, "no_quorum");
+        milestones[MILESTONE_TIE] += value_is(end, "tied");
+        milestones[MILESTONE_WINNING_RIVAL] += value_is(value_get(event, "track"), "rival") &&
+                                               value_is(value_get(event, "from"), "enact") &&
+                                               value_is(end, "done");
+        note_election(history, value_bytes(value_get(event, "proposal")));
         milestones[MILESTONE_POSTPONEMENT] += value_is(end, "postponed");
         /* Revisions, and the wait of `enact`, also restart steps. */
         milestones[MILESTONE_SWEEP] += parts->command_count == 0 && !value_is(kind, "enact") &&

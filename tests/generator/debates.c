@@ -1,0 +1,157 @@
+/* See debates.h. */
+#include "generator/debates.h"
+
+#include "common/codec/object.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
+
+#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
+#define ENTRY_BYTES      1024u
+
+/* The texts are JSON with single quotes. */
+#define SECOND                                                                               \
+    "{'name':'second','kind':'review','by':['members'],'approvals':1,'objections':'ignore'," \
+    "'within':1200000,'late':'reject'}"
+#define TALK "{'name':'talk','kind':'discussion','at_least':1200000,'at_most':3600000,'late':'next'"
+#define VOTE "{'name':'vote','kind':'vote','by':['members'],'open_for':300000"
+#define CHOICE                                                                 \
+    VOTE ",'policy':'choice','routes':{'passed':'enact','tied':'casting'}},"   \
+         "{'name':'casting','kind':'vote','by':['members'],'open_for':300000," \
+         "'policy':'casting'},{'name':'enact','kind':'enact'}"
+#define SECONDED_VOTE "'steps':[" SECOND "," VOTE ",'policy':'simple'}]"
+#define VARIANTS      4u
+
+/* An entry of a file has one of its variants. */
+static const struct entry {
+    const char *owner; /* the part of its section */
+    const char *key;
+    const char *variants[VARIANTS];
+} entries[] = {
+    {"file groups", "guests", {"{}"}},
+    {"file groups",
+     "elected",
+     {"{'seats':1,'term':360000000}", "{'seats':2,'term':360000000,'holdover':3600000}",
+      "{'seats':3,'term':720000000}"}},
+    {"file policies", "simple", {"{'method':'yesno','pass':[1,2,'>']}"}},
+    {"file policies", "casting", {"{'method':'approval','pass':[0,1,'>']}"}},
+    {"file policies",
+     "choice",
+     {"{'method':'approval','pass':[1,4,'>']}", "{'method':'ranked','unranked':'last'}",
+      "{'method':'ranked','unranked':'skip','quorum':[1,2,'heads']}",
+      "{'method':'approval','pass':[0,1,'>=']}"}},
+    {"file tracks",
+     "debate",
+     {"{'categories':['debate'],'may':['group:guests'],'steps':[" TALK
+      ",'takes':['rival','strict-rival','change','close','rest']}," CHOICE "]}",
+      "{'categories':['debate'],'may':['group:guests'],'managers':['author'],'steps':[" TALK
+      ",'quiet':600000,'takes':['rival','strict-rival','change','close','rest']}," CHOICE "]}"}},
+    {"file tracks", "rival", {"{'effects':[{'option.add':{}}],'steps':[]}"}},
+    {"file tracks",
+     "strict-rival",
+     {"{'effects':[{'option.add':{}}],'steps':[" SECOND "]}",
+      "{'effects':[{'option.add':{}}],'conditions':['yes >= 3/4 of yes + no'],'steps':[" SECOND
+      "]}"}},
+    {"file tracks", "change", {"{'effects':[{'proposal.amend':{}}]," SECONDED_VOTE "}"}},
+    {"file tracks", "close", {"{'effects':[{'proposal.move':{'to':'vote'}}]," SECONDED_VOTE "}"}},
+    {"file tracks",
+     "rest",
+     {"{'effects':[{'proposal.move':{'to':'postpone'}}]," SECONDED_VOTE "}",
+      "{'effects':[{'proposal.move':{'to':'reject'}}]," SECONDED_VOTE "}"}},
+    {"file tracks",
+     "election",
+     {"{'elects':{'group':'elected','before':7200000},'steps':[" TALK
+      ",'takes':['nominate']}," CHOICE "]}"}},
+    {"file tracks",
+     "nominate",
+     {"{'effects':[{'option.add':{'member':'$member'}}],'steps':[]}",
+      "{'effects':[{'option.add':{'member':'$member'}}],'steps':[" SECOND "]}"}}};
+
+bool debates_are_held(const struct history *history)
+{
+    return history->options.seed % 2 == 0;
+}
+
+static void write_json(const char *quoted, struct buffer *out)
+{
+    char text[ENTRY_BYTES];
+    const char *what;
+    size_t size = strlen(quoted);
+    ASSERT(size < sizeof text);
+    for (size_t i = 0; i < size; i++) {
+        text[i] = quoted[i] == '\'' ? '"' : quoted[i];
+    }
+    json_t *value = json_loadb(text, size, 0, NULL);
+    ASSERT(value != NULL && convert_to_msgpack(out, value, &what));
+    json_decref(value);
+}
+
+uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
+{
+    struct sim_random random = {draft->history->file.head};
+    uint32_t count = 0;
+    for (size_t i = 0; debates_are_held(draft->history) && i < COUNT_OF(entries); i++) {
+        const struct entry *entry = &entries[i];
+        uint64_t variant = sim_random_below(&random, VARIANTS);
+        if (same(entry->owner, draft->owner)) {
+            codec_write_text(pairs, entry->key);
+            write_json(entry->variants[entry->variants[variant] == NULL ? 0 : variant], pairs);
+            count++;
+        }
+    }
+    return count;
+}
+
+/* --- Proposals --- */
+
+static void put_text(struct buffer *map, const char *key, const char *text)
+{
+    codec_write_text(map, key);
+    codec_write_text(map, text);
+}
+
+static const char *pick_member(struct history *history)
+{
+    return people_pick(&history->people, ROLES_MEMBERS, &history->random)->id;
+}
+
+/* Begins a body that will get `more` further pairs. With `has_effect`, it adds a guest. */
+static void begin_body(struct history *history, const char *id, bool has_effect, uint32_t more,
+                       struct buffer *body)
+{
+    buffer_clear(body);
+    codec_write_map(body, 3u + has_effect + more);
+    put_text(body, "id", id);
+    put_text(body, "title", id);
+    put_text(body, "body", id);
+    if (has_effect) {
+        char effects[ENTRY_BYTES];
+        (void)snprintf(effects, sizeof effects,
+                       "[{'group.add':{'group':'guests','members':['%s']}}]", pick_member(history));
+        codec_write_text(body, "effects");
+        write_json(effects, body);
+    }
+}
+
+void debates_write_main(struct history *history, const char *id, struct buffer *body)
+{
+    begin_body(history, id, chance(&history->random, 50), 1, body);
+    put_text(body, "category", "debate");
+}
+
+void debates_write_attached(struct history *history, const char *id, const char *main_id,
+                            const msgpack_object *takes, struct buffer *body)
+{
+    /* Motions are rare, because most of them end the discussion. */
+    uint32_t count = value_count(takes);
+    count = count > 2 && chance(&history->random, 70) ? 2 : count;
+    const msgpack_object *track =
+        value_get(value_item(takes, (uint32_t)sim_random_below(&history->random, count)), "track");
+    bool names_member = value_is(track, "nominate");
+    begin_body(history, id, !names_member && chance(&history->random, 30), 2u + names_member, body);
+    put_text(body, "main", main_id);
+    codec_write_text(body, "track");
+    codec_write_object(body, track);
+    if (names_member) {
+        put_text(body, "member", pick_member(history));
+    }
+}
