@@ -20,6 +20,7 @@
 #include "governance/state/set_pack.h"
 #include "governance/state/set_reader.h"
 #include "governance/task/task_record.h"
+#include "governance/track/attached.h"
 #include "governance/track/concerns.h"
 #include "governance/track/election.h"
 #include "governance/track/review_roll.h"
@@ -376,6 +377,13 @@ static enum conclave_code load_frozen_lines(const struct record *record)
     return expect(record->value.size % 9 == 1);
 }
 
+static enum conclave_code load_debate(const struct record *record)
+{
+    const struct workflow_run attached = {.main = load_be32(record->rest.data)};
+    bool is_closed;
+    return attached_is_closed(record->transaction, &attached, &is_closed);
+}
+
 static enum conclave_code load_slate(const struct record *record)
 {
     struct slate slate;
@@ -473,6 +481,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_CAP] = load_cap,
         [KEY_ELECTION] = load_election,
         [KEY_ELECTION_PLAN] = load_election_plan,
+        [KEY_DEBATE] = load_debate,
         [KEY_OPTION] = load_number,
         [KEY_SLATE] = load_slate,
         [KEY_METER] = load_meter,
