@@ -54,7 +54,7 @@ const struct shape shapes_of_proposals[] = {
     SHAPE("attaches", "What an attached proposal does.",
         F("kind", WORD("amendment, motion, option, nomination or candidacy"),
           "`option` is a rival text. In a `candidacy`, authors nominate themselves"),
-        F("to", NULLABLE(ID), "Where a motion moves the main proposal: a step, postpone or reject")),
+        F("to", NULLABLE(ID), "The target of a motion: a step, `postpone` or `reject`")),
     SHAPE("attachment", "",
         F("main", ID, "The proposal to which it is attached"),
         ALL_OF("attaches"),
