@@ -1,6 +1,7 @@
 /* See election_plan.h. */
 #include "governance/group/election_plan.h"
 
+#include "common/base/mutant.h"
 #include "governance/group/group.h"
 #include "governance/group/group_term.h"
 #include "governance/state/timer.h"
@@ -99,7 +100,7 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
     if (vacant > 0 || end_ms <= plan->before_ms + plan->not_before_ms) {
         due->time_ms = plan->not_before_ms;
     } else if (end_ms != SEATS_NEVER) {
-        due->time_ms = end_ms - plan->before_ms;
+        due->time_ms = end_ms - plan->before_ms * (MUTANT(election_too_early) ? 2u : 1u);
     }
     /* A term whose own election would begin while this one runs is at stake, too. */
     due->stake = (struct stake){.vacant = vacant > 0, .until_ms = now_ms + 2 * plan->before_ms};

@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 
-#include "common/base/mutant.h"
 #include "common/codec/utf8.h"
 #include "governance/group/election_plan.h"
 #include "governance/member/affiliation.h"
@@ -186,8 +185,8 @@ static enum conclave_code begin_if_due(struct machine_context *context, const st
     if (code != CONCLAVE_OK || plan->count == ELECTIONS_MOST) {
         return code;
     }
-    if (due.time_ms < now_ms + (MUTANT(election_too_early) ? PAUSE_MS * 300 : 0)) {
-        ASSERT(due.seats > 0 || MUTANT(election_too_early));
+    if (due.time_ms < now_ms) {
+        ASSERT(due.seats > 0);
         code = begin(context, group, plan, &due);
     }
     return code == CONCLAVE_OK ? election_plan_follow(context, group, &seats) : code;
