@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "client/constitution/drawing.h"
 #include "client/constitution/planner.h"
 #include "client/words/words.h"
 #include "common/codec/writer.h"
@@ -316,6 +317,79 @@ static void an_amendment_says_what_happens_to_proposals_and_labels(void **state)
     assert_says(plan, "warnings", "The group g2 exists, so its new `initial` changes nothing.");
 }
 
+/* A board of three (m1, m2 and m3), and a track `t` with these steps. */
+#define BOARD(policies_, steps_)                                                                 \
+    "{'groups':{'board':{'seats':3,'initial':['m1','m2','m3']}},'policies':{" MAJORITY policies_ \
+    "},'tracks':{'t':{'categories':['t'],'steps':[" steps_ "]}," AMEND "}}"
+#define LAZY(ms_)                                                                   \
+    "{'name':'lazy','kind':'review','by':['members'],'approvals':0,'at_least':" ms_ \
+    ",'routes':{'done':'enact','objected':'vote'}}," VOTE("members", DAY)
+
+/* Expects "PASS UNOPPOSED BLOCK" of the first track. */
+static void expect_figures(const char *file, const char *expected)
+{
+    assert_string_equal(
+        answer_format(answer_at(first_plan(file), "tracks.0"), "{pass} {unopposed} {block}"),
+        expected);
+}
+
+static void the_figures_follow_routes_and_conditions(void **state)
+{
+    (void)state;
+    /* One objection of nine members only forces the vote. */
+    expect_figures(BOARD("", LAZY("259200000")), "5 1 5");
+    /* Five win the first vote, and two of them sit on the board. Two of the board stop it. */
+    expect_figures(BOARD("", VOTE("members", DAY) ",{'name':'second','kind':'vote','by':['board'],"
+                                                  "'policy':'majority','open_for':1}"),
+                   "5 1 2");
+    /* A review in place of a vote. The author can be one of the two who approve. */
+    expect_figures(BOARD("", "{'name':'r','kind':'review','by':['board'],'self_review':true,"
+                             "'conditions':['approve > 1/2 of seats'],'within':1}"),
+                   "2 2 2");
+    /* Four yes, and more than the noes. Two on the board can refuse their consent. */
+    expect_figures(
+        BOARD(",'own':{'method':'yesno','conditions':['yes >= 4','yes > no','yes in board >= 2']}",
+              "{'name':'vote','kind':'vote','policy':'own','open_for':1}"),
+        "5 4 2");
+}
+
+static void a_silence_of_less_than_72_hours_is_a_warning(void **state)
+{
+    (void)state;
+    assert_says(first_plan(BOARD("", LAZY("255600000"))), "warnings",
+                "On the track t, a proposal passes the step lazy after only 71 hours of silence");
+    assert_false(says(first_plan(BOARD("", LAZY("259200000"))), "warnings", "silence"));
+}
+
+static void a_track_is_drawn_within_its_columns(void **state)
+{
+    (void)state;
+    struct answer plan = first_plan(BOARD("", LAZY("259200000")));
+    assert_string_equal(words_list_join(drawing_lines(answer_at(plan, "flows.0.steps"), 60), "\n"),
+                        "     [lazy] Needs no approval from members, and passes after\n"
+                        "         3 days without an objection.\n"
+                        "+--------- if the review approved it, it goes to “enact”\n"
+                        "| +------- if reviewers objected, it goes to “vote”\n"
+                        "| +->[vote] A vote of 1 day by the rule “Majority”. All\n"
+                        "|     |  members vote.\n"
+                        "|     |  - if the vote failed, it is rejected\n"
+                        "|     v\n"
+                        "+--->[enact] It is enacted at once.");
+}
+
+static void voters_read_the_steps_of_a_changed_track(void **state)
+{
+    (void)state;
+    struct answer plan = planner_make(&node.source, file_of(BOARD("", LAZY("259200000"))),
+                                      file_of(BOARD("", LAZY("345600000"))), "");
+    assert_says(plan, "changes", "at_least was 3 days, and becomes 4 days");
+    assert_says(planner_summary(plan), "",
+                "The track t, step lazy: Needs no approval from members, and passes after 4 days "
+                "without an objection. If the review approved it, it goes to “enact”. If reviewers "
+                "objected, it goes to “vote”.");
+    assert_false(says(planner_summary(plan), "", "The track amend, step"));
+}
+
 static void no_difference_is_hidden(void **state)
 {
     (void)state;
@@ -459,6 +533,10 @@ int main(void)
         TEST(the_plan_says_who_could_read_hidden_ballots),
         TEST(a_secret_vote_that_cannot_begin_is_a_warning),
         TEST(the_least_ballots_of_a_secret_vote_act_as_a_quorum),
+        TEST(the_figures_follow_routes_and_conditions),
+        TEST(a_silence_of_less_than_72_hours_is_a_warning),
+        TEST(a_track_is_drawn_within_its_columns),
+        TEST(voters_read_the_steps_of_a_changed_track),
         TEST(no_difference_is_hidden),
         TEST(voters_get_the_changes_and_the_figures),
         TEST(a_failed_query_gives_no_plan),
