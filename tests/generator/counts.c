@@ -30,6 +30,7 @@ static const char *const milestone_names[MILESTONE_COUNT] = {
     [MILESTONE_WINNING_RIVAL] = "rival texts that won",
     [MILESTONE_FINAL_AMENDMENT] = "final states amended",
     [MILESTONE_COMPARED_ENTRY] = "entries alike after upgrade",
+    [MILESTONE_SITTING_STEP] = "states with minutes",
     [MILESTONE_SECOND_ROUND] = "second rounds",
     [MILESTONE_BOUND_OPENING] = "hidden votes of tracks"};
 

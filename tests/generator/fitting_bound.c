@@ -63,7 +63,7 @@ static const uint32_t section_sizes[FILES_SECTIONS][2] = {
     [FILES_POWERS] = {7, COUNT_OF(powers)},
     [FILES_POLICIES] = {TRACK_POLICIES, TRACK_POLICIES + 2},
     [FILES_TRACKS] = {FOR_RECALLS, PURPOSES},
-    [FILES_MEETINGS] = {0, 2}};
+    [FILES_MEETINGS] = {1, 3}};
 
 static uint32_t below(struct draft *draft, size_t limit)
 {
@@ -162,6 +162,7 @@ static bool track_presence(struct draft *draft, const char *field, unsigned *per
                  {"from", {60, 20, 20, 20, 20, 20, 10, 20, 0}},
                  {"repeal", {5, 25, 10, 0, 0, 0, 0, 0, 0}},
                  {"routes", {8, 60, 60, 60, 30, 40, 40, 40, 0}},
+                 {"meeting", {1, 35, 25, 15, 10, 10, 10, 10, 0}},
                  {"attempts", {5, 25, 25, 25, 10, 10, 10, 10, 0}},
                  {"policies", {5, 50, 30, 0, 0, 0, 0, 0, 0}}};
     for (size_t i = 0; i < COUNT_OF(table); i++) {

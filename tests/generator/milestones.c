@@ -1,6 +1,7 @@
 /* See milestones.h. */
 #include "generator/milestones.h"
 
+#include "governance/meeting/sitting.h"
 #include "governance/state/keys.h"
 
 static void count_effect(struct counts *counts, struct slice kind)
@@ -66,13 +67,25 @@ void milestones_note_event(struct history *history, const struct batch_parts *pa
     }
 }
 
+static bool has_key(struct history *history, struct kv_transaction *transaction,
+                    struct slice prefix)
+{
+    struct slice key;
+    enum conclave_code code = kv_seek(transaction, prefix, &key, NULL);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return false;
+    }
+    history_expect(history, code, "looking for a milestone");
+    return key.size >= prefix.size && memcmp(key.data, prefix.data, prefix.size) == 0;
+}
+
 void milestones_note_state(struct history *history, struct kv_transaction *transaction)
 {
-    const uint8_t queue = KEY_VOTE_QUEUE;
-    struct slice key;
-    enum conclave_code code = kv_seek(transaction, slice_of(&queue, 1), &key, NULL);
-    if (code != CONCLAVE_NOT_FOUND) {
-        history_expect(history, code, "reading the queue of votes");
-        history->counts->milestones[MILESTONE_WAITING_VOTE] += key.data[0] == queue;
-    }
+    static const uint8_t queue[] = {KEY_VOTE_QUEUE};
+    static const uint8_t business[] = {KEY_SITTING, SITTING_ITEM};
+    uint64_t *milestones = history->counts->milestones;
+    milestones[MILESTONE_WAITING_VOTE] +=
+        has_key(history, transaction, slice_of(queue, sizeof queue));
+    milestones[MILESTONE_SITTING_STEP] +=
+        has_key(history, transaction, slice_of(business, sizeof business));
 }
