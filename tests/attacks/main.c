@@ -1,7 +1,7 @@
 /* Runs all attacks, or those whose names match a pattern. See attack.h. */
 #include "attacks/attack.h"
 
-#define ATTACKS_MAX 100u
+#define ATTACKS_MAX 256u
 
 static struct CMUnitTest tests[ATTACKS_MAX];
 static size_t test_count;
