@@ -237,8 +237,7 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
     }),
   'proposal.report_due': (event) =>
     tx('A report on {title} is due.', { title: proposal(event.proposal) }),
-  'proposal.enacted': (event) =>
-    tx('{title} was enacted.', { title: proposal(event.proposal) }),
+  'proposal.enacted': (event) => tx('{title} was enacted.', { title: proposal(event.proposal) }),
   'proposal.replaced': (event) =>
     tx('{title} was replaced by {successor}.', {
       title: proposal(event.proposal),
