@@ -37,7 +37,8 @@ static const struct weight weights[] = {
     {"link.close", 3},         {"trustee.add", 1},        {"trustee.join", 2},
     {"trustee.deal", 2},       {"trustee.confirm", 2},    {"trustee.complain", 2},
     {"trustee.share", 2},      {"trustee.mix", 2},        {"trustee.part", 2},
-    {"trustee.result", 2}};
+    {"trustee.result", 2},     {"group.pause", 1},        {"group.return", 1},
+    {"member.affiliate", 1}};
 
 /* The differences under a constitution. */
 static const struct weight bound_weights[] = {
@@ -45,6 +46,7 @@ static const struct weight bound_weights[] = {
     {"poll.open", 6},          {"ballot.cast", 14},    {"proposal.review", 12},
     {"constitution.apply", 3}, {"group.add", 10},      {"group.remove", 4},
     {"notice.acknowledge", 3}, {"proposal.reject", 4}, {"proposal.repeat", 6},
+    {"group.pause", 6},        {"group.return", 10},   {"member.affiliate", 8},
     {"meeting.attend", 12},    {"member.admit", 8},    {"member.update", 8}};
 
 static void learn_listed(struct history *history, const char *method)

@@ -30,6 +30,9 @@ static const struct range presences[] = {
     {"file_group", "seats", 65, 0},
     {"file_group", "term", 60, 0},
     {"file_group", "initial", 90, 0},
+    {"file_group", "cap", 40, 0},
+    {"file_group", "pause", 70, 0},
+    {"member.affiliate", "id", 25, 0},
     {"file_step", "after", 70, 0},
     {"file_step", "classes", 3, 0},
     {"file_step", "late", 70, 0},
@@ -107,6 +110,8 @@ static const struct range ranges[] = {
     {NULL, "seats", 1, 6},
     {NULL, "term", 20 * MINUTE_MS, 5000 * MINUTE_MS},
     {NULL, "holdover", 0, 600 * MINUTE_MS},
+    {"cap", "most", 1, 2},
+    {NULL, "inactive_after", 1, 2},
     {NULL, "max_open", 1, 8},
 };
 

@@ -208,6 +208,7 @@ static void append_day(struct draft *draft, struct buffer *text)
 static void append_text(struct draft *draft, const struct schema_field *field, struct buffer *text)
 {
     static const char *const categories[] = {"technical", "docs", "Process"};
+    static const char *const affiliations[] = {"Acme", "ACME", "Initech", ""};
     static const char *const reviewers[] = {"general", "general", "chair", "expert:technical"};
     static const char *const constants[][2] = {
         {"class", "council"}, {"domain", "technical"}, {"model", "m1"}, {"section", "Because"}};
@@ -227,6 +228,10 @@ static void append_text(struct draft *draft, const struct schema_field *field, s
         fitting_append(text, "Zone/%" PRIu64, sim_random_below(&draft->random, 2));
     } else if (same(name, "after")) {
         append_place(draft, text);
+    } else if (same(name, "affiliation")) {
+        fitting_append(text, "%s", PICK(affiliations));
+    } else if (same(draft->owner, "cap")) {
+        fitting_append(text, "1/%" PRIu64, 2 + sim_random_below(&draft->random, 3));
     } else if (same(name, "supersedes")) {
         fitting_append(text, "%s/q0", pick_id(draft, "poll", false));
     } else if (same(name, "category") && draft->plain) {

@@ -84,7 +84,7 @@ static json_t *random_file(bool has_election)
     const char *rule = PICK("'pass':[0,1,'>=']", "'pass':[1,3,'>'],'quorum':[1,4,'heads']");
     group_number += random_one_in(10);
     json_t *file = constitution_file(
-        "{'groups':{'root':{'initial':['chair']},'g%u':{'seats':%u%s%s%s,'initial':['ann']},"
+        "{'groups':{'root':{'initial':['chair']},'g%u':{'seats':%u%s%s%s,'initial':['chair']},"
         "'core':{%s,'initial':['chair','ann','bob','cy','dee','eve','fay','gus']}},"
         "'powers':{'rules':['root'],'membership':['root'],'nodes':['root'],'group:core':['root'],"
         "'group:g%u':['root']},'policies':{'count':{'method':'approval',%s}},'tracks':{"
