@@ -3,6 +3,7 @@
 
 #include "common/base/memory.h"
 #include "governance/poll/meter_store.h"
+#include "governance/poll/poll_conditions.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_record.h"
 #include "governance/poll/tally_record.h"
@@ -475,7 +476,7 @@ uint64_t poll_quorum_missing(const struct poll *poll, uint32_t question)
     const struct tally_rule *rule = &poll->questions[question].policy.rule;
     struct tally_verdict verdict = {0};
     if (rule->quorum == TALLY_QUORUM_NONE) {
-        return 0;
+        return poll->metered ? poll_conditions_quorum_missing(poll, question) : 0;
     }
     poll_judge_quorum(poll, question, &verdict);
     return tally_quorum_missing(&verdict, rule);

@@ -156,14 +156,35 @@ void poll_conditions_decide(const struct poll *poll, uint32_t question, uint32_t
     }
 }
 
+/* Finds a condition of the quorum that leaves the question no chance. In a further call there is
+ * none, because the answers can make up for the turnout (meter_test). */
+static bool lacks_quorum(const struct poll *poll, uint32_t question, struct unmet *unmet)
+{
+    enum tally_outcome outcome = TALLY_FAILED;
+    return poll->metered && poll->call <= 1 &&
+           find_all_unmet(poll, question, reading_of(poll, question, 0), unmet, &outcome) &&
+           outcome == TALLY_NO_QUORUM;
+}
+
 bool poll_conditions_may_be_quorate(const struct poll *poll, uint32_t question)
 {
     struct unmet unmet;
-    enum tally_outcome outcome = TALLY_FAILED;
-    /* In a further call, the answers can make up for the turnout (meter_test). */
-    return !poll->metered || poll->call > 1 ||
-           !find_all_unmet(poll, question, reading_of(poll, question, 0), &unmet, &outcome) ||
-           outcome != TALLY_NO_QUORUM;
+    return !lacks_quorum(poll, question, &unmet);
+}
+
+uint64_t poll_conditions_quorum_missing(const struct poll *poll, uint32_t question)
+{
+    struct unmet unmet;
+    if (!lacks_quorum(poll, question, &unmet)) {
+        return 0;
+    }
+    const struct condition *condition = &unmet.condition;
+    bool counts_heads = is_on_turnout(condition) && condition->unit == CONDITION_HEADS &&
+                        condition->left.count == 1 &&
+                        condition->left.terms[0].measure == MEASURE_PRESENT;
+    return counts_heads && unmet.figures.needs > unmet.figures.have
+               ? unmet.figures.needs - unmet.figures.have
+               : 0;
 }
 
 /* Returns whether the question would pass if all missing voters said no, without a veto. */

@@ -18,6 +18,10 @@ void poll_conditions_decide(const struct poll *poll, uint32_t question, uint32_t
 /* Returns false if the turnout alone shows that the question has no quorum. */
 bool poll_conditions_may_be_quorate(const struct poll *poll, uint32_t question);
 
+/* Returns how many more voters must be present for the quorum, if it is a number of heads.
+ * Otherwise returns 0. */
+uint64_t poll_conditions_quorum_missing(const struct poll *poll, uint32_t question);
+
 /* Returns whether the `close_when` of the question's policy lets the poll end now. */
 bool poll_conditions_close(const struct poll *poll, uint32_t question);
 

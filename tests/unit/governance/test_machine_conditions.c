@@ -116,7 +116,9 @@ static void quorum_comes_first_and_zero_support_never_passes(void **state)
     scene_open("", QUESTION);
     cast("ada", NO ",'veto':true");
     expect_tally("{'verdict.outcome':'no_quorum','verdict.quorum_met':false}");
+    scene_expect_poll("{'quorum_missing':1}");
     cast("bob", NO);
+    scene_expect_poll("{'quorum_missing':0}");
     expect_outcome("to_revision");
     cast("bob", ABSTAIN);
     expect_outcome("rejected_by_veto");
@@ -446,6 +448,37 @@ static void a_policy_that_cannot_work_is_refused(void **state)
     adopt(YESNO("'yes in council > 1/2 of roll'")); /* it can pass among few voters */
 }
 
+/* Each of 17 policies names 4 groups of its own. */
+static void a_poll_names_at_most_64_groups(void **state)
+{
+    (void)state;
+    json_t *file = file_with("");
+    char questions[1024];
+    size_t size = 0;
+    size_t size_of_16 = 0;
+    for (unsigned i = 0; i < 17; i++) {
+        char name[16];
+        for (unsigned j = 0; j < 4; j++) {
+            (void)snprintf(name, sizeof name, "g%u-%u", i, j);
+            json_object_set_new(json_object_get(file, "groups"), name, json_object());
+        }
+        (void)snprintf(name, sizeof name, "p%u", i);
+        json_object_set_new(
+            json_object_get(file, "policies"), name,
+            machine_json(YESNO("'yes > no in g%u-0 + no in g%u-1 + no in g%u-2 + no in g%u-3'"), i,
+                         i, i, i));
+        size_of_16 = size;
+        size += (size_t)snprintf(questions + size, sizeof questions - size,
+                                 ",{'id':'q%u','title':'Q','policy':'p%u'}", i, i);
+    }
+    constitution_put(&scene, "chair", file);
+    scene_refused("poll_groups_many", "chair", "poll.open", scene_body("p", "", questions + 1));
+    questions[size_of_16] = '\0';
+    scene_open("", questions + 1);
+    bound_vote(&scene, "p", "q0", "yes", "ada");
+    close_as("passed");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -469,6 +502,7 @@ int main(void)
         SCENE_TEST(hidden_polls_refuse_what_would_betray_voters),
         SCENE_TEST(no_condition_blocks_amendments_for_ever),
         SCENE_TEST(a_policy_that_cannot_work_is_refused),
+        SCENE_TEST(a_poll_names_at_most_64_groups),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
