@@ -685,6 +685,7 @@ static const struct {
 #include "unit/support/refusal_cases_trustees.def"
 #include "unit/support/refusal_cases_attached.def"
 #include "unit/support/refusal_cases_ways.def"
+#include "unit/support/refusal_cases_affiliations.def"
     {REFUSAL_POLL_ID_RESERVED, "duplicate_id", "poll_id_reserved", "{'poll':'tea'}"},
     {REFUSAL_GROUPS_KEPT_FOR_VOTES, "limit_reached", "groups_kept_for_votes",
      "{'member':'ann','limit':64}"},

@@ -50,11 +50,10 @@ static void run_plain(struct agent *agent, const struct agent_tool *tool,
 
 static void add_group_arguments(json_t *properties, json_t *required)
 {
-    add_action(properties, required, json_pack("[s, s]", "add", "remove"));
+    add_action(properties, required, json_pack("[s, s, s, s]", "add", "remove", "pause", "return"));
     (void)json_object_set_new(
         properties, "members",
         json_pack("{s:s, s:{s:s}}", "type", "array", "items", "type", "string"));
-    (void)json_array_append_new(required, json_string("members"));
 }
 
 static void run_group(struct agent *agent, const struct agent_tool *tool,
@@ -62,6 +61,14 @@ static void run_group(struct agent *agent, const struct agent_tool *tool,
 {
     struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
     struct answer members = words_list(arguments.scope);
+    bool is_own = answer_is(arguments, "action", "pause") ||
+                  answer_is(arguments, "action", "return");
+    if (is_own == (answer_count(arguments, "members") > 0) ||
+        (is_own && answer_has(arguments, "reason"))) {
+        agent_fail(result, "nothing was sent: `add` and `remove` need `members`, and `pause` and "
+                           "`return` take only `group`");
+        return;
+    }
     answer_foreach (member, arguments, "members") {
         const char *id = answer_text(member, "");
         if (member_id_resolve(agent->cli, &id) != 0) {
@@ -70,23 +77,10 @@ static void run_group(struct agent *agent, const struct agent_tool *tool,
         }
         words_add(members, id);
     }
-    send_command(
-        agent, answer_format(arguments, "group.{action}"),
-        PARAMS(agent_fields(agent, tool, call->arguments), param_json("members", members.json)),
-        result);
-}
-
-static void add_pause_arguments(json_t *properties, json_t *required)
-{
-    add_action(properties, required, json_pack("[s, s]", "pause", "return"));
-}
-
-static void run_pause(struct agent *agent, const struct agent_tool *tool,
-                      const struct mcp_call *call, struct mcp_result *result)
-{
-    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
     send_command(agent, answer_format(arguments, "group.{action}"),
-                 PARAMS(agent_fields(agent, tool, call->arguments)), result);
+                 PARAMS(agent_fields(agent, tool, call->arguments),
+                        param_if(!is_own, param_json("members", members.json))),
+                 result);
 }
 
 /* --- Proposals --- */
@@ -173,24 +167,17 @@ const struct agent_tool agent_governing[] = {
      .run = run_plain},
     {.name = "group_change",
      .title = "Change a group",
-     .description = "Adds or removes holders, if you have that power. Remove yourself to resign.",
+     .description = "Adds or removes holders, if you have that power. Remove yourself to resign. "
+                    "While you pause, you have no vote there.",
      .source = "group.add",
      .fields = "group reason",
      .add_arguments = add_group_arguments,
      .signs = true,
      .replaces = true,
      .run = run_group},
-    {.name = "group_pause",
-     .title = "Pause in a group, or return",
-     .description = "While you pause, you keep your seat but have no vote and no power there.",
-     .source = "group.pause",
-     .fields = "group",
-     .add_arguments = add_pause_arguments,
-     .signs = true,
-     .run = run_pause},
     {.name = "member_affiliate",
      .title = "Declare your affiliation",
-     .description = "Declares for whom you work. Caps of groups and conditions of votes count it.",
+     .description = "Declares for whom you work.",
      .source = "member.affiliate",
      .fields = "affiliation",
      .signs = true,
