@@ -136,7 +136,8 @@ static void the_keys_of_reviews_and_discussions(void **state)
     static const struct file_case cases[] = {
         {NULL, NULL, MOTION(CHECK("r", CONDITION("approve in jury > 1/2 of roll in jury")))},
         {"condition_form", M "0.conditions.0", MOTION(CHECK("r", CONDITION("yes > no")))},
-        {"file_group_unknown", M "0.conditions.0", MOTION(CHECK("r", CONDITION("object in x < 1")))},
+        {"file_group_unknown", M "0.conditions.0",
+         MOTION(CHECK("r", CONDITION("object in x < 1")))},
         {"file_review_numbers", M "0.approvals",
          MOTION(CHECK("r", CONDITION("approve > 1") ",'approvals':1"))},
         {"field_missing", M "0", MOTION(CHECK("r", ",'within':9"))},
@@ -146,7 +147,8 @@ static void the_keys_of_reviews_and_discussions(void **state)
         {"file_lazy_kept", M "0.keep_reviews", MOTION(LAZY(",'keep_reviews':true"))},
         {"file_step_longer", M "0.at_least", MOTION(LAZY(",'within':8"))},
         {"file_step_longer", M "0.quiet", MOTION(TALK(",'quiet':10") "," VOTE("v", ""))},
-        {"!file_group_unknown", M "0.concerns.0", MOTION(TALK(",'concerns':['x']") "," VOTE("v", ""))},
+        {"!file_group_unknown", M "0.concerns.0",
+         MOTION(TALK(",'concerns':['x']") "," VOTE("v", ""))},
         {"field_unknown", M "0.meeting.days", MOTION(VOTE("v", ",'meeting':{'days':1}"))},
     };
     (void)state;
@@ -225,7 +227,8 @@ static void policies_fit_the_options(void **state)
          WITH_SIDE("motion", TALK(TAKES) "," CHOICE("v", ""), NOMINATES, "")},
         {"condition_never", M "0.policy",
          "{'groups':{'jury':{'seats':3}},'policies':{'four':{'method':'yesno','conditions':"
-         "['yes >= 4']}},'tracks':{" TRACK("motion", "", BALLOT("v", "four", ",'by':['jury']")) "}}"},
+         "['yes >= 4']}},'tracks':{" TRACK("motion", "",
+               BALLOT("v", "four", ",'by':['jury']")) "}}"},
         {"file_option_conditions", "tracks.motion.conditions",
          FILE_OF(TRACK("motion", "'conditions':['yes > no'],", VOTE("v", "")))},
         {"condition_of_option", "tracks.side.conditions.0",
@@ -253,7 +256,8 @@ static void an_election_has_no_author(void **state)
          ELECTION(ELECTS("jury", "1") "'managers':['clerk'],", CONTEST)},
         {"!file_election_key", "tracks.elect.from",
          ELECTION(ELECTS("jury", "1") "'from':['clerk'],", CONTEST)},
-        {"file_election_seats", "tracks.elect.elects.group", ELECTION(ELECTS("board", "1"), CONTEST)},
+        {"file_election_seats", "tracks.elect.elects.group",
+         ELECTION(ELECTS("board", "1"), CONTEST)},
         {"!file_group_unknown", "tracks.elect.elects.group", ELECTION(ELECTS("x", "1"), CONTEST)},
         {"file_election_late", "tracks.elect.steps.1",
          ELECTION(ELECTS("jury", "1"), TALK(TAKES) "," REVIEW("r", "") "," CHOICE("v", ""))},
@@ -294,7 +298,8 @@ static void no_step_blocks_amendments(void **state)
         {"!amending_key", "tracks.amend.min_weight",
          FILE_OF(TRACK("amend", "'min_weight':2,", VOTE("v", "")))},
         {"amending_review_short", A "0.within",
-         AMEND(CHECK("r", ",'approvals':1,'objections':'ignore','within':9" ROUTE("late", "postpone"))
+         AMEND(CHECK("r", ",'approvals':1,'objections':'ignore','within':9"
+               ROUTE("late", "postpone"))
                "," VOTE("v", ""))},
     };
     (void)state;
