@@ -67,7 +67,8 @@ bool words_author_repeats(struct answer step)
 {
     return answer_has(step, "repeats") &&
            (answer_is(step, "stuck", "absent") || answer_is(step, "stuck", "no_poll") ||
-            (answer_is(step, "stuck", "no_quorum") && answer_u64(step, "repeats") > 0));
+            ((answer_is(step, "stuck", "no_quorum") || answer_is(step, "stuck", "tied")) &&
+             answer_u64(step, "repeats") > 0));
 }
 
 const char *words_helper(struct answer step)

@@ -163,7 +163,7 @@
     F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
     F(step, ID, REQUIRED, 0, 0, "The step") \
     F(why, WORD, REQUIRED, 0, 0, \
-      "no_reviewers, objections, no_poll, no_quorum, cancelled, late or absent")
+      "no_reviewers, objections, no_poll, no_quorum, cancelled, late, absent or tied")
 
 #define TRACK_CHANGED(F) \
     F(track, ID, REQUIRED, 0, 0, "The track") \

@@ -238,7 +238,7 @@ static enum conclave_code repeat_as_author(struct workflow *workflow,
     if (code != CONCLAVE_OK || moved) {
         return code;
     }
-    if (run->stuck == STUCK_NO_QUORUM) {
+    if (workflow_run_repeat_is_attempt(run)) {
         run->begun[run->step]++;
     }
     if (run->stuck == STUCK_ABSENT) {
@@ -285,7 +285,7 @@ static enum conclave_code repeat(struct workflow *workflow, const struct command
         return repeat_as_author(workflow, &departure, reason);
     }
     code = check_manager(workflow, command);
-    if (code == CONCLAVE_NOT_CHAIR && is_author && run->stuck == STUCK_NO_QUORUM) {
+    if (code == CONCLAVE_NOT_CHAIR && is_author && workflow_run_repeat_is_attempt(run)) {
         return refuse(context, REFUSAL_REPEATS_USED, .proposal = run->id,
                       .limit = run->attempts - 1u);
     }

@@ -53,7 +53,7 @@ enum conclave_code step_count(struct kv_transaction *transaction, const struct p
 
 bool step_has_other_poll(const struct workflow_run *run, const struct proposal *proposal)
 {
-    bool lacks_poll = run->stuck == STUCK_NO_POLL || run->stuck == STUCK_NO_QUORUM ||
+    bool lacks_poll = run->stuck == STUCK_NO_POLL || workflow_run_repeat_is_attempt(run) ||
                       run->stuck == STUCK_CANCELLED;
     return lacks_poll && proposal->stage == PROPOSAL_VOTING;
 }

@@ -183,6 +183,8 @@ static const char *reason_of(const struct workflow_run *run)
         return "its poll could not be opened";
     case STUCK_NO_QUORUM:
         return "its poll had no quorum";
+    case STUCK_TIED:
+        return "its vote ended in a tie";
     case STUCK_CANCELLED:
         return "its poll was cancelled";
     case STUCK_ABSENT:

@@ -103,10 +103,11 @@ static enum conclave_code not_opened(struct workflow *workflow)
     return without_quorum(workflow);
 }
 
-/* Handles a vote on several options that chose another proposal, or none because of a tie. */
+/* Handles a vote on several options that chose another proposal, or none because of a tie. Under
+ * a constitution, only a tie gets here. */
 static enum conclave_code not_chosen(struct workflow *workflow)
 {
-    return undecided(workflow, STUCK_NO_POLL);
+    return undecided(workflow, workflow->run.constitution != 0 ? STUCK_TIED : STUCK_NO_POLL);
 }
 
 static enum conclave_code cancelled(struct workflow *workflow)

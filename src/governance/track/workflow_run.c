@@ -106,8 +106,9 @@ RECORD_FUNCTIONS(past_step, PAST_STEP_FIELDS)
 
 static const char *const state_names[] = {"active",   "returned",  "done",
                                           "rejected", "withdrawn", "postponed"};
-static const char *const stuck_names[] = {NULL,        "no_reviewers", "objections", "no_poll",
-                                          "no_quorum", "cancelled",    "late",       "absent"};
+static const char *const stuck_names[] = {NULL,      "no_reviewers", "objections",
+                                          "no_poll", "no_quorum",    "cancelled",
+                                          "late",    "absent",       "tied"};
 static const char *const end_names[] = {
     "",          "done",    "late",     "returned",  "revised",   "rejected", "moved",
     "withdrawn", "decided", "repeated", "restarted", "postponed", "convened"};
@@ -262,7 +263,7 @@ bool workflow_run_author_repeats(const struct workflow_run *run)
 {
     return run->constitution != 0 && run->state == RUN_ACTIVE &&
            (run->stuck == STUCK_ABSENT || run->stuck == STUCK_NO_POLL ||
-            (run->stuck == STUCK_NO_QUORUM && workflow_run_attempts_left(run) > 0));
+            (workflow_run_repeat_is_attempt(run) && workflow_run_attempts_left(run) > 0));
 }
 
 enum conclave_code workflow_run_leave_track(struct machine_context *context,

@@ -27,7 +27,8 @@ enum workflow_run_stuck {
     STUCK_NO_QUORUM,    /* the poll had no quorum */
     STUCK_CANCELLED,    /* the poll was cancelled */
     STUCK_LATE,         /* the step is late, and its track says `escalate` */
-    STUCK_ABSENT        /* an amendment failed only because members did not vote */
+    STUCK_ABSENT,       /* an amendment failed only because members did not vote */
+    STUCK_TIED          /* under a constitution: the vote was tied, and no route leads on */
 };
 
 /* Why a step ended. */
@@ -142,6 +143,12 @@ struct past_step {
 };
 
 const char *workflow_run_state_name(uint8_t state);
+/* Returns whether the run is stuck for a reason that costs its author an attempt to repeat it. */
+static inline bool workflow_run_repeat_is_attempt(const struct workflow_run *run)
+{
+    return run->stuck == STUCK_NO_QUORUM || run->stuck == STUCK_TIED;
+}
+
 const char *workflow_run_stuck_name(uint8_t stuck); /* NULL for STUCK_NOT */
 
 /* Returns "" for END_NONE. END_ROUTED has the name of its `cause` (struct past_step). */

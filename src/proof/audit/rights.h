@@ -58,8 +58,8 @@ enum audit_turn {
 
 /* What a vote step lacks while no poll is open. */
 enum audit_lack {
-    AUDIT_LACK_POLL, /* none has opened yet */
-    AUDIT_LACK_QUORUM,
+    AUDIT_LACK_POLL,   /* none has opened yet */
+    AUDIT_LACK_QUORUM, /* or the vote was tied; the author can use a further attempt */
     AUDIT_LACK_VOTERS, /* an amendment has earned a further call */
     AUDIT_LACK_RESULT  /* anything else */
 };

@@ -324,6 +324,30 @@ static void a_further_call_of_an_amendment_keeps_its_rivals(void **state)
     assembly_expect("a", "stage", "'rejected'");
 }
 
+static void the_author_repeats_a_tie_as_long_as_attempts_are_left(void **state)
+{
+    (void)state;
+    adopt_motions(APPROVAL, VOTE(",'attempts':2"), "'steps':[]");
+    assembly_submit("bob", "a", "");
+    assembly_submit("cy", "b", ON_A);
+    assembly_submit("dee", "c", ON_A);
+    next_day();
+    choose("a", "ada", "['a','b']");
+    next_day();
+    assembly_expect("a", "step.stuck", "'tied'");
+    machine_ok(&assembly, "bob", "proposal.repeat", "{'id':'a'}");
+    assembly_pass(1);
+    expect_ballot("a", "a b");
+    choose("a", "ada", "['a','b']");
+    next_day();
+    assembly_refused("repeats_used", "bob", "proposal.repeat", "{'id':'a'}");
+    machine_ok(&assembly, "ada", "proposal.repeat", "{'id':'a'}"); /* the manager */
+    assembly_pass(1);
+    choose("a", "ada", "['b']");
+    next_day();
+    assembly_expect("b", "stage", "'accepted'");
+}
+
 /* --- Sponsors --- */
 
 static void those_with_the_most_sponsors_fill_the_ballot(void **state)
@@ -499,6 +523,7 @@ int main(void)
         AUDITED_TEST(an_option_must_meet_the_conditions_of_its_track),
         AUDITED_TEST(a_casting_vote_has_only_the_tied_texts),
         AUDITED_TEST(a_further_call_of_an_amendment_keeps_its_rivals),
+        AUDITED_TEST(the_author_repeats_a_tie_as_long_as_attempts_are_left),
         AUDITED_TEST(those_with_the_most_sponsors_fill_the_ballot),
         AUDITED_TEST(a_candidate_stands_once_and_can_decline),
         AUDITED_TEST(a_casting_vote_fills_only_the_disputed_seats),

@@ -170,6 +170,16 @@ int proposal_nominate(struct cli *cli)
 
 /* --- Showing --- */
 
+/* Returns whether the command for an item of `debate.takes` would fit another item too. */
+static bool needs_track(struct answer proposal, struct answer taken)
+{
+    unsigned alike = 0;
+    answer_foreach (other, proposal, "debate.takes") {
+        alike += answer_is(other, "kind", answer_text(taken, "kind"));
+    }
+    return alike > 1 && !answer_is(taken, "kind", "motion");
+}
+
 void proposal_print_attachment(struct cli *cli, struct answer proposal)
 {
     const struct output *output = &cli->output;
@@ -181,9 +191,13 @@ void proposal_print_attachment(struct cli *cli, struct answer proposal)
     }
     output_field(output, "waits for", words_debate_awaits(proposal));
     answer_foreach (taken, proposal, "debate.takes") {
+        const char *command = command_for(taken, id);
+        if (needs_track(proposal, taken)) {
+            command =
+                scope_format(&cli->scope, "%s --track %s", command, answer_text(taken, "track"));
+        }
         output_field(output, taken_index == 0 ? "takes" : "",
-                     scope_format(&cli->scope, "%s: %s", words_attached_kind(taken),
-                                  command_for(taken, id)));
+                     scope_format(&cli->scope, "%s: %s", words_attached_kind(taken), command));
     }
 }
 

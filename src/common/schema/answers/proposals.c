@@ -107,7 +107,7 @@ const struct shape shapes_of_proposals[] = {
         F("state", WORD("active, returned, done, rejected, withdrawn or postponed"),
           "`returned`: waits for a revision"),
         F("stuck", NULLABLE(WORD("no_reviewers, objections, no_poll, no_quorum, cancelled, "
-                                 "late or absent")),
+                                 "late, absent or tied")),
           "Why it waits for a chair, a manager or its author"),
         F("since", TIME, ""),
         F("due", TIME, ""),

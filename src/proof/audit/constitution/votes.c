@@ -284,7 +284,8 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
     } else {
         bool is_absent = strcmp(outcome, "no_quorum") == 0 || strcmp(outcome, "not_opened") == 0;
         uint32_t target = audit_steps_leave(audit, proposal, outcome);
-        run->lack = is_absent ? AUDIT_LACK_QUORUM : AUDIT_LACK_RESULT;
+        run->lack = is_absent || strcmp(outcome, "tied") == 0 ? AUDIT_LACK_QUORUM
+                                                              : AUDIT_LACK_RESULT;
         run->voted = target != AUDIT_TO_NOWHERE;
         matter->in_force = matter->in_force && target == AUDIT_TO_REJECT;
     }

@@ -18,7 +18,9 @@ type Props = { proposal: Api.Proposal; step: Api.Step; reason: string };
 
 const authorRepeats = ({ stuck, repeats }: Api.Step) =>
   repeats !== undefined &&
-  (stuck === 'absent' || stuck === 'no_poll' || (stuck === 'no_quorum' && Number(repeats) > 0));
+  (stuck === 'absent' ||
+    stuck === 'no_poll' ||
+    ((stuck === 'no_quorum' || stuck === 'tied') && Number(repeats) > 0));
 
 function needed(reason: string) {
   if (reason === '') throw new Error(t('Enter the reason first.'));

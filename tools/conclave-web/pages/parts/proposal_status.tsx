@@ -171,6 +171,7 @@ function Stuck({ proposal, reader, step }: Props & { step: Api.Step }) {
     objections: t('This is held up by objections that came after its vote began.'),
     no_poll: t('This is held up, because its vote could not be opened.'),
     no_quorum: t('This is held up, because too few members voted.'),
+    tied: t('This is held up, because its vote ended in a tie.'),
     cancelled: t('This is held up, because its vote was cancelled.'),
     absent: t('This failed only because members did not vote, so it can have another call.'),
     late: t('This is held up, because its present step is late.'),
