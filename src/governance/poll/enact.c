@@ -6,6 +6,12 @@
 #include "governance/proposal/replaces.h"
 #include "governance/proposal/standing.h"
 
+struct slice decision_id_of(struct slice poll, struct slice question,
+                            uint8_t bytes[STANDING_ID_BYTES])
+{
+    return supersede_id(poll, question, bytes);
+}
+
 enum conclave_code decision_check_enact(struct machine_context *context, struct slice proposal,
                                         uint32_t revision)
 {

@@ -6,7 +6,11 @@
 #ifndef GOVERNANCE_ENACT_H
 #define GOVERNANCE_ENACT_H
 
-#include "governance/state/context.h"
+#include "governance/proposal/standing.h"
+
+/* Returns "poll/question", written to `bytes`. */
+struct slice decision_id_of(struct slice poll, struct slice question,
+                            uint8_t bytes[STANDING_ID_BYTES]);
 
 /* Refuses a revision if one of the proposals that it replaces is no longer in force. */
 enum conclave_code decision_check_enact(struct machine_context *context, struct slice proposal,

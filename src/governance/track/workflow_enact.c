@@ -5,7 +5,7 @@
  * submission. */
 #include "governance/effect/effect.h"
 #include "governance/poll/enact.h"
-#include "governance/poll/supersede.h"
+#include "governance/proposal/standing.h"
 #include "governance/state/events.h"
 #include "governance/state/share.h"
 #include "governance/track/attached.h"
@@ -112,8 +112,8 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
     struct proposal_enacted_event event = {.proposal = proposal->id,
                                            .revision = proposal->revision};
     struct slice poll = workflow->run.passed;
-    uint8_t bytes[SUPERSEDE_ID_BYTES]; /* the question has the id of its proposal */
-    struct slice decision = poll.size > 0 ? supersede_id(poll, workflow->run.id, bytes)
+    uint8_t bytes[STANDING_ID_BYTES]; /* the question has the id of its proposal */
+    struct slice decision = poll.size > 0 ? decision_id_of(poll, workflow->run.id, bytes)
                                           : slice_of("", 0);
     /* An attached proposal is never in force, because it only changes an undecided one. */
     bool is_attached = workflow->run.main != 0;

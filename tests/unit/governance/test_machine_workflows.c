@@ -550,9 +550,10 @@ static void chairs_move_proposals(void **state)
     machine_expect_at(
         steps, "items",
         "[{'id': '3', 'step': 'rest', 'kind': 'work', 'since': 1000000, 'until': "
-        "1000000, 'end': 'moved', 'by': 'chair', 'why': 'so'}, "
+        "1000000, 'end': 'moved', 'by': 'chair', 'why': 'so', "
+        "'outcome': '', 'next': '', 'exhausted': false}, "
         "{'id': '4', 'step': 'check', 'kind': 'review', 'since': 1000000, 'until': 0, "
-        "'end': '', 'by': '', 'why': ''}]");
+        "'end': '', 'by': '', 'why': '', 'outcome': '', 'next': '', 'exhausted': false}]");
     json_decref(steps);
 }
 
