@@ -1,9 +1,10 @@
-// One whole meeting of a club, from its agenda to its minutes, on a phone and on the command line. Each vote closes when all have voted, and a
+// One whole meeting of a club, from its agenda to its minutes, on a phone, by command and over MCP. Each vote closes when all have voted, and a
 // motion closes the debate, so nothing depends on the speed of the machine. CONCLAVE_SCREENSHOTS=DIR saves pictures and the printed minutes there.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
+import { askAgent, call } from '../mcp/support/ask.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { fieldOf, inspect, launch, open, press, sees, signIn } from './support/browser.mjs';
 import { Team } from './support/world.mjs';
@@ -78,10 +79,13 @@ async function arrive({ cluster, team, page }) {
   await sees(page, '2 of 4 present');
   await sees(page, 'There is no quorum');
   await cluster.json(['meeting', 'attend', 'spring']);
-  await team.submit('carla', 'meeting.attend', { id: 'spring' });
+  await askAgent(cluster, team.keyFile('carla'), [call('meeting_attend', { id: 'spring' })]);
   await sees(page, '4 of 4 present');
   await sees(page, 'There is a quorum');
   await sees(page, 'Read, discuss or amend it');
+  const { responses: [{ result }] } = await askAgent(cluster, team.keyFile('carla'), [call('meeting_get', { id: 'spring' })]);
+  assert.equal(result.structuredContent.present, 4);
+  assert.match(result.structuredContent.quorum[0], /^there is a quorum/);
 }
 
 async function decide(world) {
