@@ -1,6 +1,7 @@
 /* Warns of rules that are valid, but probably not what their author meant. See planning.h. */
 #include <string.h>
 
+#include "client/constitution/gates.h"
 #include "client/constitution/planning.h"
 #include "client/words/flow.h"
 #include "client/words/time.h"
@@ -187,25 +188,29 @@ static void warn_of_concerns(struct answer list, const struct route *route)
     }
 }
 
-/* Returns whether a review can end without any approval. */
-static bool passes_by_silence(struct answer step)
-{
-    bool passes = answer_is(step, "kind", "review") && answer_has(step, "at_least") &&
-                  answer_u64(step, "approvals") == 0;
-    answer_foreach (condition, step, "conditions") {
-        passes = passes && strstr(answer_text(condition, ""), "approve") == NULL;
-    }
-    return passes;
-}
-
 static void warn_of_silence(struct answer list, const struct route *route)
 {
     answer_foreach (step, route->question.track, "steps") {
         uint64_t least_ms = answer_u64(step, "at_least");
-        if (passes_by_silence(step) && least_ms < LAZY_LEAST_MS) {
+        if (gates_passes_by_silence(step) && least_ms < LAZY_LEAST_MS) {
             words_add(list, words_say(list.scope, "plan.warn.lazy", "track", route->name, "step",
                                       answer_text(step, "name"), "length",
                                       words_length(list.scope, least_ms)));
+        }
+    }
+}
+
+/* Warns of a review that comes too late to stop a proposal, unless the file itself puts it after
+ * `enact`. */
+static void warn_of_late_review(struct answer list, const struct route *route)
+{
+    struct flow flow;
+    flow_read(route->question.track, &flow);
+    bool is_implied = flow.count > answer_count(route->question.track, "steps");
+    for (size_t i = flow.enact; is_implied && i < flow.count; i++) {
+        if (answer_is(flow.steps[i], "kind", "review")) {
+            words_add(list, words_say(list.scope, "plan.warn.late_review", "track", route->name,
+                                      "step", answer_text(flow.steps[i], "name")));
         }
     }
 }
@@ -220,6 +225,7 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
             warn_of_managers(list, route);
             warn_of_concerns(list, route);
             warn_of_silence(list, route);
+            warn_of_late_review(list, route);
         }
         if (route->figures.pass == COVER_NONE && !is_stuck && !awaits_election(planning, route)) {
             words_add(list, words_say(list.scope, "plan.warn.never", "track", route->label, "why",

@@ -469,6 +469,16 @@ static void list_vote(const struct listing *listing, bool is_opposed)
 
 /* --- Reviews and discussions --- */
 
+bool gates_passes_by_silence(struct answer step)
+{
+    bool passes = answer_is(step, "kind", "review") && answer_has(step, "at_least") &&
+                  answer_u64(step, "approvals") == 0;
+    answer_foreach (condition, step, "conditions") {
+        passes = passes && strstr(answer_text(condition, ""), "approve") == NULL;
+    }
+    return passes;
+}
+
 static bool is_for_sponsors(struct answer step)
 {
     return answer_is(step, "objections", "ignore");
@@ -530,7 +540,7 @@ static void list_review(const struct listing *listing, size_t index, const char 
         }
     } else if (heads_of(listing, listing->own->set) <= answer_u64(step, "objections")) {
         need_heads(listing, COALITION_REVIEW, listing->own->set, NOBODY_CAN);
-    } else if (if_late == FLOW_NO_STEP) {
+    } else if (if_late == FLOW_NO_STEP && !gates_passes_by_silence(step)) {
         /* If the others stay silent, the supporters must approve, or object themselves. */
         need_heads(listing, COALITION_REVIEW, listing->own->set,
                    listing->own->condition_count > 0

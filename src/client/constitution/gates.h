@@ -72,6 +72,9 @@ struct gates {
 void gates_init(struct gates *gates, const struct census *census,
                 const struct coalition_question *question);
 
+/* Returns whether a step is a review that can end without any approval. */
+bool gates_passes_by_silence(struct answer step);
+
 /* Lists the gates through which a proposal leaves a step with this end. */
 void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mode mode,
               struct gate_list *list);

@@ -8,6 +8,8 @@
 /* The most searches that are repeated without the managers whom an effect on a group excludes. */
 #define RECOUNTS_MAX 256u
 
+#define DEFAULT_CALL_MS (90ull * 24u * 3600u * 1000u) /* of a file without `second_call` */
+
 const char *const powers_general[] = {"rules",    "membership", "register", "recover", "polls",
                                       "meetings", "moderate",   "nodes",    NULL};
 
@@ -271,7 +273,7 @@ static const char *calls_text(const struct planning *planning)
             route->figures.unopposed > 1) {
             return words_say(
                 planning->scope, "plan.detour.calls", "time",
-                words_length(planning->scope, call_ms > 0 ? call_ms : LIMIT_SECOND_CALL_LEAST_MS));
+                words_length(planning->scope, call_ms > 0 ? call_ms : DEFAULT_CALL_MS));
         }
     }
     return "";

@@ -358,6 +358,10 @@ static const char *step_sentences(struct answer step, bool is_bound)
         return words_sentence(scope, review_step(step));
     }
     if (answer_is(step, "kind", "discussion")) {
+        if (answer_u64(step, "at_least") == answer_u64(step, "at_most")) {
+            return words_sentence(scope, words_say(scope, "track.discussion_fixed", "length",
+                                                   length_at(step, "at_most")));
+        }
         return words_sentence(scope, words_say(scope, "track.discussion", "least",
                                                length_at(step, "at_least"), "most",
                                                length_at(step, "at_most")));

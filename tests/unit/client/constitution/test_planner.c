@@ -361,6 +361,38 @@ static void a_silence_of_less_than_72_hours_is_a_warning(void **state)
     assert_false(says(first_plan(BOARD("", LAZY("259200000"))), "warnings", "silence"));
 }
 
+#define CHECK "{'name':'check','kind':'review','by':['board'],'approvals':1,'within':1}"
+#define ENACT "{'name':'enact','kind':'enact'}"
+
+static void a_review_after_an_unwritten_enact_is_a_warning(void **state)
+{
+    (void)state;
+    assert_says(first_plan(BOARD("", VOTE("members", DAY) "," CHECK)), "warnings",
+                "On the track t, a proposal is enacted before the review check");
+    assert_false(says(first_plan(BOARD("", VOTE("members", DAY) "," ENACT "," CHECK)), "warnings",
+                      "is enacted before"));
+}
+
+/* The proposal passes if the board is silent. If the board objects, m4 overrides it alone. */
+static void an_override_of_objections_needs_no_reviewer(void **state)
+{
+    (void)state;
+    struct answer plan = first_plan(
+        "{'groups':{'board':{'initial':['m1','m2','m3']},'head':{'initial':['m4']}},"
+        "'policies':{" MAJORITY "},'tracks':{'t':{'categories':['t'],'steps':["
+        "{'name':'r','kind':'review','by':['board'],'at_least':1,'conditions':['object < 2'],"
+        "'routes':{'done':'enact','objected':'vote'}}," VOTE("head", DAY) "]}," AMEND "}}");
+    assert_int_equal(answer_u64(plan, "tracks.0.pass"), 1);
+}
+
+static void a_further_call_takes_90_days_by_default(void **state)
+{
+    (void)state;
+    assert_says(first_plan("{'policies':{'majority':{'method':'yesno','pass':[1,2,'>'],"
+                           "'quorum':[1,2,'heads']}},'tracks':{" AMEND "}}"),
+                "detours", "each further call takes at least 90 days");
+}
+
 static void a_track_is_drawn_within_its_columns(void **state)
 {
     (void)state;
@@ -535,6 +567,9 @@ int main(void)
         TEST(the_least_ballots_of_a_secret_vote_act_as_a_quorum),
         TEST(the_figures_follow_routes_and_conditions),
         TEST(a_silence_of_less_than_72_hours_is_a_warning),
+        TEST(a_review_after_an_unwritten_enact_is_a_warning),
+        TEST(an_override_of_objections_needs_no_reviewer),
+        TEST(a_further_call_takes_90_days_by_default),
         TEST(a_track_is_drawn_within_its_columns),
         TEST(voters_read_the_steps_of_a_changed_track),
         TEST(no_difference_is_hidden),
