@@ -1,5 +1,6 @@
 /* Runs the scenario of each row of docs/reference/CLAUSES.md, and so keeps that page true. It fails
- * if a row has no passing scenario, or a scenario has no row. It also runs the stories.
+ * if a row that "works" has no passing scenario, if a scenario has no such row, or if the page's
+ * counts are wrong. It also runs the stories.
  * `clauses 'K*'` runs only some. */
 #include <regex.h>
 #include <stdio.h>
@@ -14,16 +15,24 @@
 
 #define PAGE     CONCLAVE_SOURCE_DIR "/docs/reference/CLAUSES.md"
 #define ROWS_MAX 256u /* including the stories */
+#define PARTS    2u   /* the bodies with a template, and the further ones */
 
 struct row {
     const char *id;
     const char *result;
 };
 
+/* A part of the page begins with the sentence that states its counts. */
+struct page_part {
+    unsigned long stated_clauses, stated_working;
+    unsigned long clauses, working;
+};
+
 static struct scenario *scenarios;
 static struct row rows[ROWS_MAX];
 static size_t row_count;
-static unsigned long stated_count; /* of clauses, in the page's text */
+static struct page_part parts[PARTS];
+static size_t part_count;
 
 void scenario_register(struct scenario *scenario)
 {
@@ -36,27 +45,39 @@ static const char *matched(struct scope *scope, const char *line, regmatch_t mat
     return scope_copy(scope, slice_of(line + match.rm_so, (size_t)(match.rm_eo - match.rm_so)));
 }
 
-/* Reads the rows "|id|clause|result|" of all tables. */
+static bool works(const struct row *row)
+{
+    return strncmp(row->result, "works", 5) == 0;
+}
+
+/* Reads the sentences "Of these N clauses, M work", and the rows "|id|clause|result|". */
 static void read_page(struct scope *scope, FILE *page)
 {
-    static const char statement[] = "Each of these ";
+    regex_t statement;
     regex_t pattern;
     regmatch_t matches[3];
     char *line = NULL;
     size_t capacity = 0;
+    ASSERT(regcomp(&statement, "Of these ([0-9]+) clauses, ([0-9]+) work", REG_EXTENDED) == 0);
     ASSERT(regcomp(&pattern, "^\\|([^|]*)\\|[^|]*\\|?([^|]*)", REG_EXTENDED) == 0);
     while (getline(&line, &capacity, page) > 0) {
-        if (strstr(line, statement) != NULL) {
-            stated_count = strtoul(strstr(line, statement) + strlen(statement), NULL, 10);
+        if (regexec(&statement, line, 3, matches, 0) == 0) {
+            ASSERT(part_count < PARTS);
+            parts[part_count++] =
+                (struct page_part){.stated_clauses = strtoul(line + matches[1].rm_so, NULL, 10),
+                                   .stated_working = strtoul(line + matches[2].rm_so, NULL, 10)};
         }
         if (regexec(&pattern, line, 3, matches, 0) == 0 && strncmp(line, "|id|", 4) != 0 &&
             strncmp(line, "|-|", 3) != 0) {
-            ASSERT(row_count < ROWS_MAX);
-            rows[row_count++] =
+            ASSERT(row_count < ROWS_MAX && part_count > 0);
+            rows[row_count] =
                 (struct row){matched(scope, line, matches[1]), matched(scope, line, matches[2])};
+            parts[part_count - 1].clauses++;
+            parts[part_count - 1].working += works(&rows[row_count++]);
         }
     }
     free(line);
+    regfree(&statement);
     regfree(&pattern);
 }
 
@@ -73,9 +94,6 @@ static void row_is_true(void **state)
     }
     scenario->run();
     stage_finish();
-    if (strncmp(row->result, "works", 5) != 0) {
-        fail_msg("the scenario %s passes, so its result must begin with \"works\"", row->id);
-    }
 }
 
 static void story_holds(void **state)
@@ -91,13 +109,32 @@ static void each_scenario_has_one_row(void **state)
     for (const struct scenario *scenario = scenarios; scenario != NULL; scenario = scenario->next) {
         unsigned found = 0;
         for (size_t i = 0; i < row_count; i++) {
-            found += strcmp(rows[i].id, scenario->id) == 0;
+            found += strcmp(rows[i].id, scenario->id) == 0 && works(&rows[i]);
         }
         if (found != 1 && !scenario->is_story) {
-            fail_msg("the scenario %s has %u rows in %s", scenario->id, found, PAGE);
+            fail_msg("the scenario %s has %u rows with \"works\" in %s", scenario->id, found, PAGE);
         }
     }
-    assert_int_equal(stated_count, row_count);
+}
+
+/* The ids of a body have no gaps, so a clause cannot drop out of the counts. */
+static void the_counts_are_true(void **state)
+{
+    (void)state;
+    unsigned long number = 0;
+    for (size_t i = 0; i < row_count; i++) {
+        number = i > 0 && rows[i].id[0] == rows[i - 1].id[0] ? number + 1 : 1;
+        if (strtoul(rows[i].id + 1, NULL, 10) != number) {
+            fail_msg("the row %s must have the number %lu", rows[i].id, number);
+        }
+        if (!works(&rows[i]) && strncmp(rows[i].result, "**left out:** ", 14) != 0) {
+            fail_msg("the result of %s must begin with \"works\" or \"**left out:**\"", rows[i].id);
+        }
+    }
+    for (size_t i = 0; i < part_count; i++) {
+        assert_int_equal(parts[i].stated_clauses, parts[i].clauses);
+        assert_int_equal(parts[i].stated_working, parts[i].working);
+    }
 }
 
 static json_t *ask_stage(void *context, const char *method, json_t *params)
@@ -152,17 +189,19 @@ int main(int argument_count, char **arguments)
     read_page(&scope, page);
     (void)fclose(page);
 
-    struct CMUnitTest tests[2 + ROWS_MAX] = {
-        cmocka_unit_test(each_scenario_has_one_row),
+    struct CMUnitTest tests[3 + ROWS_MAX] = {
+        cmocka_unit_test(each_scenario_has_one_row), cmocka_unit_test(the_counts_are_true),
         cmocka_unit_test_setup_teardown(unedited_templates_have_a_plan, stage_open, stage_close)};
+    size_t count = 3;
     for (size_t i = 0; i < row_count; i++) {
-        tests[2 + i] =
-            (struct CMUnitTest){rows[i].id, row_is_true, stage_open, stage_close, &rows[i]};
+        if (works(&rows[i])) {
+            tests[count++] =
+                (struct CMUnitTest){rows[i].id, row_is_true, stage_open, stage_close, &rows[i]};
+        }
     }
-    size_t count = 2 + row_count;
     for (struct scenario *story = scenarios; story != NULL; story = story->next) {
         if (story->is_story) {
-            ASSERT(count < 2 + ROWS_MAX);
+            ASSERT(count < 3 + ROWS_MAX);
             tests[count++] =
                 (struct CMUnitTest){story->id, story_holds, stage_open, stage_close, story};
         }

@@ -78,17 +78,31 @@ struct answer stage_names(const char *who)
     return names;
 }
 
+static void append_rules(struct buffer *text, const char *name)
+{
+    for (const struct template_file *file = template_files; file->name != NULL; file++) {
+        if (strcmp(file->name, name) == 0) {
+            buffer_append(text, file->text, strlen(file->text));
+            return;
+        }
+    }
+    char piece[4096];
+    FILE *file =
+        fopen(scope_format(&stage.scope, CONCLAVE_SOURCE_DIR "/tests/clauses/%s.yaml", name), "r");
+    assert_non_null(file);
+    for (size_t size = sizeof piece; size == sizeof piece;) {
+        size = fread(piece, 1, sizeof piece, file);
+        buffer_append(text, piece, size);
+    }
+    (void)fclose(file);
+}
+
 json_t *stage_read_template(const char *name)
 {
-    const struct template_file *file = template_files;
-    while (file->name != NULL && strcmp(file->name, name) != 0) {
-        file++;
-    }
-    assert_non_null(file->name);
     struct rules_file draft;
     struct problems problems = {.file = name};
     rules_file_init(&draft, name);
-    buffer_append(&draft.text, file->text, strlen(file->text));
+    append_rules(&draft.text, name);
     if (!rules_file_parse(&draft, &stage.scope, &problems)) {
         fail_msg("%s.yaml:%s", name,
                  answer_format(answer_borrow(&stage.scope, problems.items), "{0.line}: {0.text}"));

@@ -39,7 +39,8 @@ void stage_note(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Returns the list of the ids in a text such as "ada m1..m3". */
 struct answer stage_names(const char *who);
 
-/* Returns the map of a template, as `conclave constitution` reads it. The stage owns it. */
+/* Returns the map of a template, or of a file in this folder such as "further/nix", as
+ * `conclave constitution` reads it. The stage owns it. */
 json_t *stage_read_template(const char *name);
 
 /* Returns the straw poll itself, or the latest poll of a proposal, or the id that its first poll
