@@ -5631,7 +5631,8 @@ export type ProposalStuckEvent = {
     | 'no_quorum'
     | 'cancelled'
     | 'late'
-    | 'absent';
+    | 'absent'
+    | 'tied';
 };
 
 /** a track has a new version */
@@ -5718,6 +5719,8 @@ export type Event =
 export type GroupWords = {
   size: string;
   powers: Array<string>;
+  /** The running or the next election */
+  election?: string;
 };
 
 export type Holder = {
@@ -6490,6 +6493,8 @@ export type Option = {
   effects?: Array<Effect>;
   /** Likewise, the proposals that it supersedes */
   replaces?: Array<string>;
+  /** While the poll is open: those of its track */
+  conditions?: Array<Condition>;
   /** The option cannot win */
   withdrawn?: {
     by: string;
@@ -7029,8 +7034,9 @@ export type Election = {
 export type Attachment = {
   /** The proposal to which it is attached */
   main: string;
-  kind: 'amendment' | 'motion' | 'option' | 'nomination';
-  /** Where a motion moves the main proposal: a step, postpone or reject */
+  /** `option` is a rival text. In a `candidacy`, authors nominate themselves */
+  kind: 'amendment' | 'motion' | 'option' | 'nomination' | 'candidacy';
+  /** The target of a motion: a step, `postpone` or `reject` */
   to: string | null;
   /** The revision of the main proposal for which it was written */
   revision: Integer;
@@ -7047,8 +7053,9 @@ export type TakenTrack = {
   title: string;
   /** The groups that may submit */
   from: Array<string>;
-  kind: 'amendment' | 'motion' | 'option' | 'nomination';
-  /** Where a motion moves the main proposal: a step, postpone or reject */
+  /** `option` is a rival text. In a `candidacy`, authors nominate themselves */
+  kind: 'amendment' | 'motion' | 'option' | 'nomination' | 'candidacy';
+  /** The target of a motion: a step, `postpone` or `reject` */
   to: string | null;
 };
 
@@ -7118,7 +7125,8 @@ export type Step = {
     | 'no_quorum'
     | 'cancelled'
     | 'late'
-    | 'absent' | null;
+    | 'absent'
+    | 'tied' | null;
   since: Time;
   due: Time;
   late: boolean;
@@ -7165,6 +7173,8 @@ export type Step = {
 };
 
 export type ProposalWords = {
+  /** What an election is for, and whom it has seated */
+  election?: string;
   /** How each condition of its review stands */
   conditions?: Array<string>;
   waits_for: string;
@@ -7715,8 +7725,9 @@ export type EffectCommand = {
 
 /** What an attached proposal does. */
 export type Attaches = {
-  kind: 'amendment' | 'motion' | 'option' | 'nomination';
-  /** Where a motion moves the main proposal: a step, postpone or reject */
+  /** `option` is a rival text. In a `candidacy`, authors nominate themselves */
+  kind: 'amendment' | 'motion' | 'option' | 'nomination' | 'candidacy';
+  /** The target of a motion: a step, `postpone` or `reject` */
   to: string | null;
 };
 
