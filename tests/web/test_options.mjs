@@ -1,0 +1,112 @@
+// One ballot has a text and its rivals. Voters see what each of them does, and a casting vote resolves their tie.
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import test from 'node:test';
+import { Cluster, binaryDirectory, run } from '../process/support/cluster.mjs';
+import { inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { Team } from './support/world.mjs';
+
+const DAY_MS = 86_400_000;
+const TALK_MS = 10_000;
+const ENDS_EARLY = { revote: 'final', early_close: { min_open_ms: 0 } };
+const vote = (name, by, policy) => ({ name, kind: 'vote', by: [by], policy, open_for: DAY_MS });
+const invite = (member) => [{ 'group.add': { group: 'guests', members: [member] } }];
+
+const file = {
+  title: 'Bylaws',
+  default_category: 'motion',
+  groups: { guests: {}, council: { initial: ['ada', 'bob'] }, leader: { seats: 1, initial: ['ada'] } },
+  policies: {
+    most: { method: 'yesno', pass: [1, 2, '>'] },
+    ranked: { method: 'ranked', unranked: 'last', ...ENDS_EARLY },
+    casting: { method: 'approval', most: 1, pass: [1, 2, '>'], ...ENDS_EARLY },
+  },
+  tracks: {
+    motion: { categories: ['motion'], may: ['group:guests'], steps: [
+      { name: 'debate', kind: 'discussion', at_least: TALK_MS, at_most: TALK_MS, late: 'next', takes: ['rival'] },
+      { ...vote('vote', 'council', 'ranked'), routes: { passed: 'enact', tied: 'casting' } },
+      vote('casting', 'leader', 'casting'),
+      { name: 'enact', kind: 'enact' }] },
+    rival: { effects: [{ 'option.add': {} }], steps: [] },
+    amend: { may: ['rules'], steps: [vote('vote', 'members', 'most')] },
+  },
+};
+
+async function look(page, name) {
+  await waitFor(page, 'the whole page', () => !document.body.innerText.includes('Loading'));
+  if (process.env.CONCLAVE_SCREENSHOTS) await page.screenshot({ fullPage: true, path: path.join(process.env.CONCLAVE_SCREENSHOTS, `${name}.png`) });
+  assert.deepEqual(await inspect(page), [], name);
+}
+
+async function pick(page, title) {
+  const row = await waitFor(page, `the row of ${title}`, (wanted) => [...document.querySelectorAll('.ballot :is(.rank, label)')].find((one) => one.innerText.includes(wanted)), title);
+  await row.click();
+}
+
+async function rankOnThePages({ site, ada }) {
+  await ada.goto(`${site}/proposals/party`);
+  await press(ada, 'Go to the vote');
+  for (const title of ['Invite Cy', 'Invite Dee']) await pick(ada, title);
+  await press(ada, 'Read the proposal “Invite Dee”');
+  for (const text of ['Dee comes.', 'If “Invite Dee” wins, it:', 'adds dee to the group guests']) await sees(ada, text);
+  await look(ada, 'rivals');
+  await press(ada, 'Review my ballot');
+  await sees(ada, 'Is this your ballot?');
+  await look(ada, 'rivals-review');
+  await press(ada, 'Cast my vote');
+  await sees(ada, 'Your vote is in.');
+}
+
+async function rankAsAnAgent({ tool }) {
+  const poll = await tool('poll_get', { id: 'party-vote' });
+  for (const member of ['cy', 'dee']) assert.ok(JSON.stringify(poll).includes(`adds ${member} to the group guests`), member);
+  await tool('vote_cast', { poll: 'party-vote', seen: poll.seen, answers: [{ question: 'party', answer: ['other', 'party'] }] });
+}
+
+async function breakTheTie({ site, ada, get }) {
+  await ada.goto(`${site}/proposals/party`);
+  await (await ada.waitForSelector('main a[href$="party-vote-2"]')).click();
+  await pick(ada, 'Invite Dee');
+  assert.deepEqual((await get('polls/party-vote-2')).questions[0].options.map(({ id }) => id).sort(), ['other', 'party']);
+  await look(ada, 'casting');
+  await press(ada, 'Cast my vote: Invite Dee');
+  await waitFor(ada, 'the result', () => !document.body.innerText.includes('Vote open'));
+  await look(ada, 'result');
+  await ada.goto(`${site}/proposals/other`);
+  await sees(ada, 'Dee comes.');
+  await look(ada, 'winner');
+  await ada.goto(`${site}/proposals/party`);
+  await sees(ada, 'Cy comes.');
+  await look(ada, 'loser');
+  const stages = await Promise.all(['party', 'other', 'nobody'].map(async (id) => (await get(`proposals/${id}`)).stage));
+  assert.deepEqual(stages, ['rejected', 'accepted', 'rejected']);
+}
+
+test('a vote on rival texts', { timeout: 600_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  for (const id of ['ada', 'bob', 'cy', 'dee']) await team.admit(id);
+  await team.submit('chair', 'constitution.apply', { file });
+  await team.submit('cy', 'proposal.submit', { id: 'party', title: 'Invite Cy', body: 'Cy comes.', category: 'motion', effects: invite('cy') });
+  await team.submit('dee', 'proposal.submit', { id: 'other', title: 'Invite Dee', body: 'Dee comes.', main: 'party', effects: invite('dee') });
+  await team.submit('bob', 'proposal.submit', { id: 'nobody', title: 'No guests', body: 'We stay among us.', main: 'party' });
+  const site = cluster.webUrl();
+  const ada = await open(await launch(t), site);
+  await signIn(ada, site, team.keyFile('ada'));
+  const tool = async (name, given) => {
+    const _meta = { 'io.modelcontextprotocol/protocolVersion': '2026-07-28', 'io.modelcontextprotocol/clientCapabilities': {} };
+    const input = `${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given, _meta } })}\n`;
+    const { out } = await run(path.join(binaryDirectory, 'conclave'), ['mcp'], { input, environment: {
+      CONCLAVE_ENDPOINTS: cluster.endpoints(), CONCLAVE_KEY: team.keyFile('bob'), CONCLAVE_RECEIPTS: 'off', XDG_DATA_HOME: path.join(cluster.directory, 'data') } });
+    const { content, structuredContent, isError } = JSON.parse(out).result;
+    assert.ok(!isError, content.at(-1).text);
+    return structuredContent ?? JSON.parse(content.at(-1).text);
+  };
+  const get = async (address) => (await fetch(`${site}/api/v1/${address}`)).json();
+  const world = { site, ada, get, tool };
+  await t.test('rank on the pages', () => rankOnThePages(world));
+  await t.test('rank as an agent', () => rankAsAnAgent(world));
+  await t.test('the casting vote', () => breakTheTie(world));
+  assert.deepEqual(ada.faults, []);
+});
