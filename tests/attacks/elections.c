@@ -32,7 +32,7 @@ ATTACK(take_the_id_of_the_next_election_or_submit_one)
     found_council();
     REFUSED("election_id_reserved", propose("ada", FIRST, CATEGORY("pep")));
     REFUSED("election_id_reserved", propose("ada", "Election.council.1", CATEGORY("pep")));
-    REFUSED("track_not_for_author", propose("ada", "mine", TRACK("election")));
+    REFUSED("election_not_by_hand", propose("ada", "mine", TRACK("election")));
 }
 
 /* The holdover ends after 60 days, and the elections go on. */

@@ -17,7 +17,7 @@ const char *words_next_election(struct answer group)
                          words_name(scope, WORDS_PROPOSAL, answer_text(election, "proposal")));
     }
     if (next_ms == 0) {
-        return words_say(scope, "election.when_too_few");
+        return words_say(scope, "election.on_vacancies");
     }
     return words_say(scope, "election.next", "time",
                      words_have_names() ? words_date(scope, next_ms) : scope_time(scope, next_ms));

@@ -277,6 +277,10 @@ static enum conclave_code check_author(struct search *search)
     if (code != CONCLAVE_OK || may) {
         return code;
     }
+    if (track->elects_group.size > 0) {
+        return refuse(context, REFUSAL_ELECTION_NOT_BY_HAND,
+                      .track = slice_of_text(search->placement->track));
+    }
     if (search->author.weight < track->min_weight) {
         return refuse(context, REFUSAL_AUTHOR_WEIGHT, .member = search->author.id,
                       .got = search->author.weight, .least = track->min_weight,

@@ -521,6 +521,10 @@ static const char *topic_of_notice(struct answer notice, const struct kind *kind
     if (kind != NULL) {
         return kind->topic;
     }
+    if (answer_is(notice, "kind", "election") || answer_is(notice, "kind", "cap") ||
+        answer_is(notice, "kind", "absence")) {
+        return "members";
+    }
     return answer_is(notice, "kind", "constitution") || answer_is(notice, "kind", "amendment") ||
                    answer_is(notice, "kind", "call")
                ? "rules"
