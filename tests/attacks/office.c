@@ -42,7 +42,7 @@ ATTACK(be_the_last_holder_of_nodes)
 ATTACK(resign_and_be_appointed_again)
 {
     found_association();
-    REFUSED("track_not_for_author", propose("ada", "early", TRACK("elect-president")));
+    REFUSED("election_not_by_hand", propose("ada", "early", TRACK("elect-president")));
     propose("ada", "again", TRACK("amend") EFFECTS(ADD("president", "ada")));
     approve("bob", "again");
     wait_for(30 * DAY + 1);
