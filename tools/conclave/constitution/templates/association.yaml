@@ -1,31 +1,37 @@
 # The bylaws of an association that decides at meetings, under Robert's Rules of Order.
-# Left out: who has the floor, the full order of precedence, amendments to amendments, and a limit
-# on proxies. For secret elections, add `hidden: secret` to the policy `election`. The cluster then
-# needs trustees.
+# Left out: the order of speakers, most ranks among motions, amending an amendment, and a limit on
+# the proxies that one member holds.
+# For secret elections, add `hidden: secret` to the policy `election`. The cluster then needs
+# trustees.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Bylaws of the association # EDIT
-reads: members
-default_category: motion
+reads: members # `public` would let anybody read the cluster
+default_category: motion # for proposals that name no category
 
 groups:
-  # `holdover` lets an officer stay after the term, until a successor is elected.
+  # `holdover` lets an officer stay for up to 90 days after the term, until a successor is elected.
+  # If you leave an office empty, its election begins right after the adoption.
   president: {seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
   secretary: {seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
-  committee: {initial: []}
+  committee: {initial: []} # reports on the motions that are referred to it; needs two members
 
-powers: # nobody admits by hand, because an officer could otherwise make a majority
-  register: [secretary]
-  nodes: [secretary]
-  meetings: [president]
-  moderate: [president]
-  group:committee: [president]
+# What an officer can do alone. `membership` is missing on purpose: whoever admits members by hand
+# can invent voters.
+powers:
+  register: [secretary] # let newcomers in as applicants, who have no vote
+  nodes: [secretary] # run the servers
+  meetings: [president] # call further meetings
+  moderate: [president] # hide comments
+  group:committee: [president] # appoint and dismiss its members
 
-# At a meeting, a fifth of the members must be present, whether they vote or not. Between meetings,
-# a fifth must send a ballot. Majorities are of the votes cast, without abstentions.
+# A policy says how a vote is counted. The first two are for meetings. Their quorum is a fifth of
+# the members, and `present` counts all who have voted or said "I am here". The others are for votes
+# between meetings ("by mail"), in which a fifth must cast a ballot. Abstentions count only for the
+# quorum.
 policies:
   majority:
     method: yesno
@@ -35,15 +41,19 @@ policies:
     conditions: ["present >= 1/5 of roll else no_quorum", "yes >= 2/3 of yes + no"]
   majority-by-mail: {method: yesno, pass: [1, 2, ">"], quorum: [1, 5, heads]}
   two-thirds-by-mail: {method: yesno, pass: [2, 3, ">="], quorum: [1, 5, heads]}
+  # Each voter chooses one candidate, and the winner needs more than half of the ballots.
   election: {method: approval, most: 1, pass: [1, 2, ">"], quorum: [1, 5, heads]}
 
+# A track lists the steps of a proposal. Most begin with a second: a review that one other member
+# must approve, and in which objections count for nothing. A step with `meeting` waits for the next
+# meeting that was announced 10 days before.
 tracks:
-  # A motion needs a second, and then waits for a meeting that was announced 10 days before. During
-  # the debate, members can attach the four kinds of motions in `takes` to it. These are voted on
-  # first, one at a time. After two hours the debate ends in any case.
+  # A motion is seconded, debated at a meeting, and put to the vote. During the debate, members can
+  # attach the four kinds of motions in `takes` to it. These are voted on first, one at a time.
+  # After two hours the debate ends in any case.
   motion:
-    categories: [motion, suspend-rules]
-    repeal: [rescind]
+    categories: [motion, suspend-rules] # the second kind needs two thirds
+    repeal: [rescind] # only that track can undo an adopted motion
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject, keep_reviews: true} # an amended motion needs no new second
@@ -52,11 +62,15 @@ tracks:
       - {name: vote, kind: vote, by: [members], open_for: 5m, policy: majority,
          policies: {suspend-rules: two-thirds}, meeting: {notice: 10d}, routes: {passed: enact},
          delegation: {}} # EDIT: proxies count only in votes that have this key
-      # Only the motion `refer` leads here. The committee's report reopens the debate.
+      # `routes` above skips this step, so a motion gets here only by `refer`. It returns to the
+      # debate when two members of the committee approve it, or after 90 days.
       - {name: committee, kind: review, by: [committee], approvals: 2, objections: ignore,
          within: 90d, routes: {done: debate, late: debate}}
       - {name: enact, kind: enact}
 
+  # The next four tracks are for motions about a motion that is being debated:
+  #   conclave proposal amend MOTION
+  #   conclave proposal motion MOTION postpone
   amend-motion: # its text becomes the text of the motion
     title: Amend the motion
     effects: [{proposal.amend: {}}]
@@ -75,7 +89,7 @@ tracks:
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
          meeting: {notice: 10d}, delegation: {}}
 
-  refer:
+  refer: # sends the motion to its step `committee`
     title: Refer it to the committee
     effects: [{proposal.move: {to: committee}}]
     steps:
@@ -93,14 +107,14 @@ tracks:
       - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 5m,
          meeting: {notice: 10d}, delegation: {}}
 
-  rescind:
+  rescind: # undoes an adopted motion, which its author names with `--replaces`
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 5m,
          meeting: {notice: 10d}, delegation: {}}
 
-  appeal: # the members undo what the president did by hand
+  appeal: # overrules the president. `may` lends these two powers to the proposal's effects
     may: [moderate, "group:committee"]
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
@@ -108,7 +122,9 @@ tracks:
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
          meeting: {notice: 10d}, delegation: {}}
 
-  special-meeting: # ten members call it without a vote, and the president cannot cancel it
+  # A petition for a meeting. Ten approvals, which can include the author's, call it without a vote.
+  # No officer can move or cancel such a meeting.
+  special-meeting:
     may: [meeting.call]
     steps:
       - {name: petition, kind: review, by: [members], approvals: 10, # EDIT
@@ -116,7 +132,7 @@ tracks:
 
   # The tracks below vote by mail, so they need no meeting.
 
-  join:
+  join: # an applicant applies, and becomes a member if the vote passes
     from: [applicants]
     effects: [{member.update: {id: $author, status: active}}]
     steps:
@@ -125,7 +141,8 @@ tracks:
       - {name: vote, kind: vote, by: [members], policy: majority-by-mail, open_for: 7d}
 
   # The cluster begins an election by itself, six weeks before the term ends or when the office is
-  # vacant. If no candidate has a majority, the members vote again.
+  # vacant. If no candidate has a majority, `routes` repeats the vote. After three ballots, a new
+  # election begins.
   elect-president:
     elects: {group: president, before: 42d}
     steps:
@@ -142,11 +159,11 @@ tracks:
       - {name: vote, kind: vote, by: [members], policy: election, open_for: 7d,
          routes: {failed: vote}}
 
-  nominate: # needs no second
+  nominate: # counts at once:  conclave proposal nominate election.president.1 bob
     effects: [{option.add: {member: $member}}]
     steps: []
 
-  remove-officer:
+  remove-officer: # takes both offices from the member whom the author names with `--member`
     effects:
       - group.remove: {group: president, members: [$member]}
       - group.remove: {group: secretary, members: [$member]}
@@ -155,7 +172,7 @@ tracks:
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 7d}
 
-  amend: # changes these bylaws
+  amend: # changes these bylaws. It needs no meeting, so no officer can block it
     may: [rules]
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
@@ -163,6 +180,8 @@ tracks:
       - {name: notice, kind: discussion, at_least: 30d, at_most: 30d, late: next}
       - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 14d}
 
-meetings: # EDIT: nobody can move or cancel these
+# EDIT: only an amendment can move or cancel these meetings. `at` is any one occurrence, and Z means
+# UTC. For a local time, write for example `at: 2027-01-12 18:00, zone: Europe/Berlin`.
+meetings:
   regular: {title: Regular meeting, at: 2027-01-12 18:00Z, for: 3h, repeat: monthly}
   annual: {title: Annual meeting, at: 2027-03-20 14:00Z, for: 4h, repeat: yearly}

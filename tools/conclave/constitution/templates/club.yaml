@@ -1,6 +1,7 @@
 # The rules of a club with an elected board. The board invites applicants and runs daily affairs.
 # All members decide proposals, and who joins, because a board that admits members could invent a
-# majority. Each use of a power is a notice to all members.
+# majority. Each election is a yes or no on one candidate. For elections with nominations, which
+# begin by themselves, see the template `association`.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -14,14 +15,14 @@ groups:
   board: {title: Board, seats: 3, term: 730d, holdover: 90d, initial: []} # EDIT
 
 powers:
-  register: [board]
-  recover: [board]
+  register: [board] # invite applicants, who have no vote
+  recover: [board] # confirm a new key for a member who has lost access
   polls: [board]
   meetings: [board]
   moderate: [board]
   nodes: [board]
 
-recovery: {officers: 2, wait: 7d} # for members who have lost access
+recovery: {officers: 2, wait: 7d} # two of the board confirm, and all members see it for a week
 
 policies:
   majority: {title: Majority, method: yesno, pass: [1, 2, ">"], quorum: [1, 4, heads]}
@@ -33,7 +34,7 @@ tracks:
   proposal:
     title: Proposal
     categories: [proposal]
-    managers: [author]
+    managers: [author] # authors can stop their own proposal, also during its vote
     steps:
       - {name: discussion, kind: discussion, at_least: 3d, at_most: 7d, late: next}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}

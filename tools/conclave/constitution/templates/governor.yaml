@@ -32,6 +32,8 @@ policies:
       - yes > no by weight
     revote: final
 
+# Each track waits a day before its vote, and for two days of timelock (`after`) before its effects
+# run. `delegation` lets delegates vote for absent holders, also for the quorum.
 tracks:
   proposal: # only a text
     categories: [proposal]

@@ -29,8 +29,8 @@ policies: # `seats` counts vacant ones too, so a majority is always four
   in-meeting: {method: yesno, conditions: ["present >= 5 else no_quorum", "yes > 1/2 of present"]}
   three-quarters: {method: yesno, conditions: ["yes >= 3/4 of seats"]}
   six-of-seven: {method: yesno, conditions: ["yes >= 6"]}
-  officers: {method: yesno, base: eligible, pass: [1, 2, ">"]}
-  condorcet: {method: ranked, unranked: skip, none: false} # voters may have no opinion
+  officers: {method: yesno, base: eligible, pass: [1, 2, ">"]} # of all election officers
+  condorcet: {method: ranked, unranked: skip, none: false} # omitting a candidate is neutral
 
 tracks:
   decision:

@@ -12,7 +12,8 @@ title: Charter of the technical steering committee # EDIT
 
 groups:
   # EDIT: all others are regular members. At most a quarter have the same employer, which members
-  # declare as their affiliation. Whoever misses three votes in a row is a regular member again.
+  # declare as their affiliation. Whoever misses three votes in a row becomes inactive, and so is
+  # like a regular member until `make-voting` passes.
   voting: {cap: 1/4, inactive_after: 3, initial: []}
   chairperson: {seats: 1, term: 365d, holdover: 60d, initial: []} # EDIT
   council: {initial: []} # EDIT: the second body, which approves changes of this charter

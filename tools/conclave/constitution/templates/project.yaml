@@ -1,6 +1,6 @@
 # An open-source project with a management committee (PMC) and lazy consensus, after the voting
 # process of the Apache Software Foundation.
-# Left out: the foundation's board, and advisory votes. Members outside the PMC comment instead.
+# Left out: the foundation's board, and non-binding votes. Those outside the PMC can comment.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -9,8 +9,9 @@
 title: Project bylaws # EDIT
 
 groups:
-  # Only the PMC's reviews and votes bind. With `pause`, its members can become emeritus and return
-  # at will, so that those who have moved on do not count as absent.
+  # Only the PMC reviews and votes. With `pause`, its members can go emeritus and come back, with
+  # `conclave group pause pmc` and `conclave group return pmc`. Meanwhile they have no vote, and do
+  # not count as absent.
   pmc: {pause: true, initial: []} # EDIT: at least three, or no release can pass
   committers: {initial: []} # EDIT: also list the members of the PMC
   pmc-chair: {seats: 1, initial: []} # EDIT
@@ -22,19 +23,25 @@ powers: # what one member can do alone; everything else takes a proposal
   moderate: [pmc]
   nodes: [pmc-chair]
 
-policies: # how votes are counted; a +1 is a yes, and a -1 is a no
-  majority: {method: yesno, pass: [1, 2, ">"]} # no quorum, and no veto
-  release: # three +1, and more +1 than -1; nobody can veto a release
+# A policy says how a vote is counted. A +1 is a yes, and a -1 is a no. A vote must meet all
+# `conditions`. The first one that it misses gives the outcome: `failed`, or what follows `else`.
+policies:
+  majority: {method: yesno, pass: [1, 2, ">"]} # more +1 than -1, however few vote
+  release: # at least three +1, and more +1 than -1. Nobody can veto a release
     {method: yesno, conditions: ["yes >= 3", "yes > no"]}
-  consensus: # three +1 and no veto; a veto needs a reason, and stands until its voter withdraws it
+  # Three +1, and no veto. A veto is a -1 that is marked as one, with a reason of at least 40 bytes.
+  # Its voter can lift it by voting again before the close.
+  consensus:
     method: yesno
     veto: {class: pmc, trigger: explicit, justification: 40}
     conditions: ["veto < 1 else rejected_by_veto", "yes >= 3"]
   two-thirds: {method: yesno, base: eligible, pass: [2, 3, ">="]} # of the whole PMC
 
+# A track lists the steps of a proposal. `from` says who may submit, and the proposal's category
+# chooses among the first three tracks.
 tracks:
-  # Lazy consensus: a change is accepted after 72 hours, unless a member of the PMC objects. Then
-  # the PMC votes. A revision starts the 72 hours again.
+  # Lazy consensus: the review needs no approval, only 72 hours without an objection. `routes` then
+  # skips the vote. After an objection the PMC votes instead. A revision starts the 72 hours again.
   code:
     from: [committers]
     categories: [code]
@@ -47,17 +54,18 @@ tracks:
   release:
     from: [committers]
     categories: [release]
-    managers: [author] # the release manager can cancel the vote
+    managers: [author] # whoever proposes a release can stop its vote, for example for a late bug
     steps: [{name: vote, kind: vote, by: [pmc], policy: release, open_for: 72h}]
 
-  procedure:
+  procedure: # all other decisions
     from: [committers]
     categories: [procedure]
     steps: [{name: vote, kind: vote, by: [pmc], policy: majority, open_for: 72h}]
 
-  # The following tracks carry themselves out. `$member` is the member whom the author names:
+  # The cluster runs the `effects` of the following tracks if their vote passes. `$member` is the
+  # member whom the author names:
   #   conclave proposal submit ID --track new-committer --member gus --title "Gus as a committer"
-  new-committer:
+  new-committer: # also makes an applicant a member
     from: [pmc]
     effects:
       - member.update: {id: $member, status: active}
@@ -69,14 +77,14 @@ tracks:
     effects: [{group.add: {group: pmc, members: [$member]}}]
     steps: [{name: vote, kind: vote, by: [pmc], policy: consensus, open_for: 7d}]
 
-  new-chair:
+  new-chair: # the old chair leaves in the same moment
     from: [pmc]
     effects:
       - group.remove: {group: pmc-chair, members: all}
       - group.add: {group: pmc-chair, members: [$member]}
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 7d}]
 
-  remove:
+  remove: # a retired member loses all groups
     from: [pmc]
     effects: [{member.update: {id: $member, status: retired}}]
     recuse: true # the member in question does not vote

@@ -45,7 +45,7 @@ tracks: # without managers, only the member who raised a concern can resolve it
          concerns: [lang], routes: {late: postpone}}
       - {name: enact, kind: enact}
 
-  # Motions are attached to an RFC:  conclave proposal submit ID --to RFC --track lang-merge
+  # Motions are attached to an RFC:  conclave proposal motion RFC lang-merge
   # One approval, also the mover's own, starts the sign-off for merging.
   lang-merge:
     from: [lang]
@@ -81,7 +81,8 @@ tracks: # without managers, only the member who raised a concern can resolve it
     from: [members, applicants]
     steps:
       - {name: debate, kind: discussion, at_least: 365d, at_most: 365d,
-         takes: [compiler-merge, compiler-close, compiler-postpone], routes: {done: postpone, late: postpone}}
+         takes: [compiler-merge, compiler-close, compiler-postpone],
+         routes: {done: postpone, late: postpone}}
       - {name: sign-off, kind: review, by: [compiler], self_review: true, within: 90d,
          conditions: ["approve > 1/2 of roll", "missing <= 2", "object < 1"],
          routes: {late: postpone}}
