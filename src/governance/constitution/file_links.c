@@ -71,7 +71,16 @@ static enum conclave_code check_attached(struct linking *linking)
 
 /* --- What a discussion takes --- */
 
-/* Refuses a move that avoids a review or vote which all routes from the discussion lead through. */
+/* Returns whether `enact` can be reached without these steps after a move, but not by routes. */
+static bool avoids(const struct ways *ways, uint32_t from, uint32_t target, uint32_t steps)
+{
+    uint32_t only_by_move = ways_reach(ways, WAYS_STEP(target), steps) &
+                            ~ways_reach(ways, WAYS_STEP(from), steps);
+    return (only_by_move & WAYS_STEP(ways->enact)) != 0;
+}
+
+/* Refuses a move that avoids a review or vote which all routes from the discussion lead through, or
+ * that avoids all of those among which the routes choose. */
 static enum conclave_code add_move(struct linking *linking, uint32_t from, struct slice id,
                                    struct slice to)
 {
@@ -85,15 +94,17 @@ static enum conclave_code add_move(struct linking *linking, uint32_t from, struc
         return refuse(linking->context, REFUSAL_FILE_MOVE_TARGET, .step = track->steps[from].name,
                       .value = id, .other = to);
     }
-    bool is_new = (ways->moved[from] & WAYS_STEP(target)) == 0;
-    for (uint32_t i = 0; is_new && i < ways->enact; i++) {
-        const struct track_step *step = &track->steps[i];
-        uint32_t only_by_move = ways_reach(ways, WAYS_STEP(target), WAYS_STEP(i)) &
-                                ~ways_reach(ways, WAYS_STEP(from), WAYS_STEP(i));
-        if ((step->kind == STEP_REVIEW || step->kind == STEP_VOTE) &&
-            (only_by_move & WAYS_STEP(ways->enact)) != 0) {
+    uint32_t deciders = 0;
+    for (uint32_t i = 0; (ways->moved[from] & WAYS_STEP(target)) == 0 && i < ways->enact; i++) {
+        bool decides = track->steps[i].kind == STEP_REVIEW || track->steps[i].kind == STEP_VOTE;
+        deciders |= decides ? WAYS_STEP(i) : 0;
+    }
+    for (uint32_t i = ways->enact; i-- > 0;) {
+        if ((deciders & WAYS_STEP(i)) != 0 &&
+            (avoids(ways, from, target, WAYS_STEP(i)) || avoids(ways, from, target, deciders))) {
             return refuse(linking->context, REFUSAL_FILE_MOVE_SKIPS,
-                          .step = track->steps[from].name, .value = id, .other = step->name);
+                          .step = track->steps[from].name, .value = id,
+                          .other = track->steps[i].name);
         }
     }
     ways->moved[from] |= WAYS_STEP(target);

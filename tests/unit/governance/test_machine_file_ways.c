@@ -200,9 +200,12 @@ static void a_move_skips_no_review_or_vote(void **state)
          MOVED("r", TALK(TAKES) "," VOTE("v", ROUTE("passed", "enact")) "," REVIEW("r", "") ","
                ENACT)},
         /* Each of two steps can be avoided, but not both. */
-        {"!file_way_undecided", M "0.takes",
+        {"!file_move_skips", M "0.takes.0",
          MOVED("enact", TALK(TAKES ROUTE("done", "v")) "," REVIEW("r", ROUTE("done", "enact")) ","
                VOTE("v", ""))},
+        {"!file_move_skips", M "1.takes.0",
+         MOVED("enact", SECOND("") "," TALK(TAKES ROUTE("done", "w")) ","
+               VOTE("v", ROUTE("passed", "enact")) "," VOTE("w", ""))},
     };
     (void)state;
     EXPECT_CASES(cases);

@@ -120,18 +120,26 @@ static const char *object_to_routes(const struct graph *graph, uint32_t place, u
     return NULL;
 }
 
-/* Returns true if a move leaves out a review or a vote that no route gets round. */
+static bool gets_round(const struct graph *graph, uint32_t from, uint32_t to, uint32_t enact,
+                       uint32_t closed)
+{
+    return (spread(graph, 1u << to, ANY_MEANING, closed) & 1u << enact) != 0 &&
+           (spread(graph, 1u << from, ANY_MEANING, closed) & 1u << enact) == 0;
+}
+
+/* Returns true if a move gets round a review or a vote, or round all of them, and no route does. */
 static bool skips(const struct graph *graph, uint32_t from, uint32_t to, uint32_t enact)
 {
-    for (uint32_t place = 0; place < enact; place++) {
+    uint32_t all = 0;
+    bool found = false;
+    for (uint32_t place = 0; !found && place < enact; place++) {
         enum audit_step_kind kind = graph->steps->all[place].kind;
-        if ((kind == AUDIT_STEP_REVIEW || kind == AUDIT_STEP_VOTE) &&
-            (spread(graph, 1u << to, ANY_MEANING, 1u << place) & 1u << enact) != 0 &&
-            (spread(graph, 1u << from, ANY_MEANING, 1u << place) & 1u << enact) == 0) {
-            return true;
+        if (kind == AUDIT_STEP_REVIEW || kind == AUDIT_STEP_VOTE) {
+            all |= 1u << place;
+            found = gets_round(graph, from, to, enact, 1u << place);
         }
     }
-    return false;
+    return found || (all != 0 && gets_round(graph, from, to, enact, all));
 }
 
 static const char *object_to_takes(const struct graph *graph, uint32_t place, uint32_t enact)
