@@ -48,7 +48,8 @@ static enum conclave_code check_main(const struct workflow *workflow)
         return refuse(context, REFUSAL_ATTACHED_TOO_LATE, .proposal = run.id);
     }
     bool is_full = workflow->run.attaches == ATTACHES_AMEND &&
-                   workflow->run.main_revision >= LIMIT_REVISIONS;
+                   (workflow->run.main_revision >= LIMIT_REVISIONS ||
+                    (MUTANT(carried_amendment_returns) && workflow->run.kind == STEP_ENACT));
     return code == CONCLAVE_OK && is_full ? refuse(context, REFUSAL_REVISIONS_FULL,
                                                    .proposal = run.id, .limit = LIMIT_REVISIONS)
                                           : code;

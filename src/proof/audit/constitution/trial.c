@@ -6,6 +6,7 @@
  * If the auditor's records cannot tell whether an effect would run, the effect counts as failed, so
  * that an honest return is never disputed. Functions return OK if the trial goes on. */
 #include "common/base/memory.h"
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/core.h"
 #include "proof/audit/recovery.h"
 #include "proof/audit/replaced.h"
@@ -283,6 +284,20 @@ static enum conclave_code try_track(struct audit *trial, const struct audit_auth
                : code;
 }
 
+/* Tries the effects that an amendment carries, as those of its main proposal. If the file has
+ * changed since that one started, it may be about to start again. */
+static enum conclave_code try_carried(struct audit *trial, const struct audit *audit,
+                                      const struct audit_authorship *attached)
+{
+    struct audit_authorship amended = *attached->attachment.main;
+    msgpack_object carried = audit_attached_carried(attached);
+    if (amended.run.file != audit->constitution.file || amended.revision >= LIMIT_REVISIONS) {
+        return MAY_FAIL;
+    }
+    amended.effects = &carried;
+    return try_on_copy(trial, audit, &amended, audit_steps_track(&amended));
+}
+
 enum conclave_code audit_trial(const struct audit *audit, const struct audit_authorship *proposal,
                                enum audit_trial_kind kind, bool *may_fail)
 {
@@ -296,7 +311,9 @@ enum conclave_code audit_trial(const struct audit *audit, const struct audit_aut
     *trial = *audit;
     enum conclave_code code = try_track(trial, proposal, track, kind);
     if (code == CONCLAVE_OK && proposal->effects != NULL) {
-        code = try_on_copy(trial, audit, proposal, track);
+        code = proposal->attachment.main != NULL && kind != AUDIT_TRIAL_RESTART
+                   ? try_carried(trial, audit, proposal)
+                   : try_on_copy(trial, audit, proposal, track);
     }
     memory_free(trial);
     *may_fail = code != CONCLAVE_OK;
