@@ -314,6 +314,9 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
     if (code == CONCLAVE_OK && !member->invited) {
         code = member_save_key(context, member->number, member->public_key);
     }
+    if (code == CONCLAVE_OK && !member->invited && member->status == MEMBER_ACTIVE) {
+        code = reviews_gained_member(context);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }

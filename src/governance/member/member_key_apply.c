@@ -254,9 +254,9 @@ static enum conclave_code add_device(struct machine_context *context, const stru
         code = roll_change_tell(context, after.number, ROLL_CHANGE_JOINED);
     }
     /* The first of a group to join takes the review of amendments back from all members. */
-    if (code == CONCLAVE_OK && !member_has_joined(before) &&
-        after.classes.count + after.roles.count > 0) {
-        code = reviews_changed(context);
+    if (code == CONCLAVE_OK && !member_has_joined(before)) {
+        code = after.classes.count + after.roles.count > 0 ? reviews_changed(context)
+                                                           : reviews_gained_member(context);
     }
     return code == CONCLAVE_OK ? emit_added(context, &after, key) : code;
 }

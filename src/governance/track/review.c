@@ -527,7 +527,7 @@ static void write_result(struct workflow *workflow, const struct workflow_run *c
 
 /* Sets `outdated` if the run's counts may differ from a new count, which reads all its reviews.
  * Every loss of a reviewer starts a sweep, but the sweep may not have run yet, and a term ends
- * before its timer runs. An admission starts no sweep. It matters only if the step lacks reviewers,
+ * before its timer runs. An admission may start none. It matters only if the step lacks reviewers,
  * or is one of an amendment: a newcomer can raise the number of sponsors that it needs, or give the
  * review back to its groups. */
 static enum conclave_code is_count_outdated(const struct workflow *workflow, bool *outdated)

@@ -95,6 +95,18 @@ enum conclave_code reviews_changed(struct machine_context *context)
     return save(context, &sweep);
 }
 
+enum conclave_code reviews_gained_member(struct machine_context *context)
+{
+    struct scan scan;
+    workflow_run_scan(&scan, LIST_STUCK, 0);
+    enum conclave_code code = has_constitution(context)
+                                  ? scan_next(context->transaction, &scan, NULL, NULL)
+                                  : CONCLAVE_NOT_FOUND;
+    return code == CONCLAVE_OK          ? reviews_changed(context)
+           : code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK
+                                        : code;
+}
+
 enum conclave_code reviews_pending(struct kv_transaction *transaction, bool *pending)
 {
     struct key key;

@@ -8,6 +8,10 @@
 /* Reports that the reviewers of any step may have changed. Does nothing before STATE_VERSION_5. */
 enum conclave_code reviews_changed(struct machine_context *context) MUST_USE;
 
+/* Reports that a member was admitted or has joined. Under a constitution, starts a sweep if a
+ * proposal is stuck, because a review with `at_least` begins again when it has reviewers. */
+enum conclave_code reviews_gained_member(struct machine_context *context) MUST_USE;
+
 /* Sets `pending` to whether a sweep has begun and not ended. */
 enum conclave_code reviews_pending(struct kv_transaction *transaction, bool *pending) MUST_USE;
 
