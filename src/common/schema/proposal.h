@@ -25,7 +25,9 @@
     F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces") \
     F(track, ID, OPTIONAL, 0, 0, "Its track (default: the one for its category, or direct)") \
     PROPOSAL_EFFECTS(F) \
-    F(main, ID, OPTIONAL, 0, 0, "The proposal to which it is attached")
+    F(main, ID, OPTIONAL, 0, 0, "The proposal to which it is attached") \
+    F(main_revision, NUMBER, OPTIONAL, 1, LIMIT_REVISIONS, \
+      "The revision of `main` that it is written for; refused if that is not the newest")
 
 #define PROPOSAL_TRANSFER(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \

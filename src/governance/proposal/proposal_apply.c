@@ -27,6 +27,7 @@ struct proposal_body {
     const msgpack_object *effects;  /* from STATE_VERSION_5 on */
     struct slice member;            /* from STATE_VERSION_5 on */
     struct slice main;              /* from STATE_VERSION_5 on */
+    uint64_t main_revision;         /* from STATE_VERSION_5 on */
 };
 
 /* Decodes a body by the fields of the current state machine version. The last `since_5` fields are
@@ -39,6 +40,9 @@ static enum conclave_code decode(struct machine_context *context, const struct c
     count -= context->head.state_version < STATE_VERSION_4 ? since_4 : 0;
     enum conclave_code code =
         codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
+    if (code == CONCLAVE_OK && body->main_revision != 0 && body->main.data == NULL) {
+        return refuse(context, REFUSAL_FIELD_MISSING, .field = slice_of_text("main"));
+    }
     if (code == CONCLAVE_OK && !has_constitution(context) &&
         (body->effects != NULL || body->member.data != NULL || body->main.data != NULL)) {
         const char *field = body->effects != NULL       ? "effects"
@@ -77,7 +81,8 @@ static struct placement_request request_of(const struct command *command,
                                       .effects = body->effects,
                                       .member = body->member,
                                       .replaces = replaces,
-                                      .main = body->main};
+                                      .main = body->main,
+                                      .main_revision = (uint32_t)body->main_revision};
 }
 
 /* Sets the hash of a revision from that of its body. No body has the same hash as a revision with
@@ -229,10 +234,12 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
         {"effects", CODEC_ARRAY, false, offsetof(struct proposal_body, effects), 0, 0},
         {"member", CODEC_STRING, false, offsetof(struct proposal_body, member), 0, 0},
         {"main", CODEC_STRING, false, offsetof(struct proposal_body, main), 0, 0},
+        {"main_revision", CODEC_U64, false, offsetof(struct proposal_body, main_revision), 1,
+         LIMIT_REVISIONS},
     };
     struct proposal_body body = {0};
     enum conclave_code code =
-        decode(context, command, fields, sizeof fields / sizeof fields[0], 2, 3, &body);
+        decode(context, command, fields, sizeof fields / sizeof fields[0], 2, 4, &body);
     if (code == CONCLAVE_OK) {
         code = check_id(context, "id", body.id);
     }
@@ -313,6 +320,13 @@ enum conclave_code proposal_load_editable(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
+/* Refuses to revise or withdraw a proposal whose step is over, or that attached proposals lock. */
+static enum conclave_code check_changeable(struct machine_context *context, uint32_t proposal)
+{
+    enum conclave_code code = workflow_check_in_time(context, proposal);
+    return code == CONCLAVE_OK ? attached_check_unlocked(context, proposal) : code;
+}
+
 static enum conclave_code revise(struct machine_context *context, const struct command *command,
                                  const struct proposal_body *body, struct proposal *proposal,
                                  struct placement *placement)
@@ -331,10 +345,7 @@ static enum conclave_code revise(struct machine_context *context, const struct c
         code = workflow_check_replacing(context, proposal);
     }
     if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = workflow_check_in_time(context, proposal->number);
-    }
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = attached_check_unlocked(context, proposal->number);
+        code = check_changeable(context, proposal->number);
     }
     bool categorized = body->category.data != NULL &&
                        !slice_equal(body->category, proposal->category);
@@ -460,7 +471,7 @@ enum conclave_code proposal_apply_withdraw(struct machine_context *context,
     struct proposal proposal;
     code = proposal_load_editable(context, command, body.id, &copy, &proposal);
     if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = attached_check_unlocked(context, proposal.number);
+        code = check_changeable(context, proposal.number);
     }
     if (code == CONCLAVE_OK) {
         enum proposal_stage was = proposal.stage;

@@ -83,6 +83,10 @@ enum conclave_code attached_choose_track(struct machine_context *context,
         !attached_are_taken(&run, &version.track, context->head.time_ms)) {
         return refuse(context, REFUSAL_ATTACHED_NOT_NOW, .proposal = request->main);
     }
+    if (request->main_revision != 0 && request->main_revision != proposal.revision) {
+        return refuse(context, REFUSAL_ATTACHED_OUTDATED, .proposal = request->main,
+                      .expected = request->main_revision);
+    }
     const struct labels *takes = &version.track.steps[run.step].takes;
     struct slice id = request->track.size == 0 && takes->count == 1 ? takes->items[0]
                                                                     : request->track;

@@ -77,7 +77,7 @@ static enum conclave_code check_managers_move(const struct workflow *workflow,
                                               const struct proposal *proposal, uint32_t to)
 {
     const struct workflow_run *run = &workflow->run;
-    bool ends_work = run->state == RUN_ACTIVE && run->kind == STEP_WORK &&
+    bool ends_work = run->state == RUN_ACTIVE && run->kind == STEP_WORK && to != run->step &&
                      to == workflow_onward(workflow, run->step);
     bool stuck;
     enum conclave_code code = is_stuck(workflow, &stuck);
@@ -161,7 +161,6 @@ static enum conclave_code check_rejection(const struct workflow *workflow,
     struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
     bool under_vote = proposal->stage == PROPOSAL_VOTING;
-    bool is_void = false;
     if (proposal_stage_decided(proposal->stage) || proposal->stage == PROPOSAL_WITHDRAWN) {
         return refuse(context, REFUSAL_REJECT_DECIDED, .proposal = run->id,
                       .state = slice_of_text(proposal_stage_name(proposal->stage)));
@@ -171,16 +170,12 @@ static enum conclave_code check_rejection(const struct workflow *workflow,
                       .poll = proposal->poll);
     }
     /* A late timer gives a manager no more time. */
-    uint64_t now_ms = context->head.time_ms;
+    bool is_over = false;
     enum conclave_code code = option_check_unfixed(context, run);
-    code = code == CONCLAVE_OK ? workflow_wait_is_void(workflow, &is_void) : code;
-    bool has_closed = false;
     if (code == CONCLAVE_OK && under_vote && run->kind == STEP_VOTE) {
-        code = has_closed_hidden(workflow, &has_closed);
+        code = has_closed_hidden(workflow, &is_over);
+        is_over = is_over || context->head.time_ms > run->due_ms;
     }
-    bool is_over = under_vote && (run->kind == STEP_VOTE ? now_ms > run->due_ms || has_closed
-                                                         : run->kind == STEP_ENACT &&
-                                                               now_ms >= run->due_ms && !is_void);
     return code == CONCLAVE_OK && is_over ? refuse(context, REFUSAL_STEP_OVER, .proposal = run->id,
                                                    .step = run->name, .time = run->due_ms)
                                           : code;

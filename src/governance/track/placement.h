@@ -18,7 +18,8 @@ struct placement_request {
     const msgpack_object *effects;
     struct slice member; /* for `$member` */
     const struct replaces *replaces;
-    struct slice main; /* the proposal to which it is attached */
+    struct slice main;      /* the proposal to which it is attached */
+    uint32_t main_revision; /* the revision of that which its author has read; 0: the newest */
 };
 
 /* The texts are copies, so they stay valid after writes. */

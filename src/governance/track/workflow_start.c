@@ -151,7 +151,7 @@ static enum conclave_code resume(struct workflow *workflow, const struct command
 {
     struct machine_context *context = workflow->context;
     enum conclave_code code = workflow_place_again(workflow, proposal, true, placement);
-    if (code == CONCLAVE_OK && placement->amends) {
+    if (code == CONCLAVE_OK && placement->is_heavy) {
         code = daily_check(context, command, DAILY_AMENDMENTS, 1);
         code = code == CONCLAVE_OK ? daily_count(context, command, DAILY_AMENDMENTS, 1) : code;
     }

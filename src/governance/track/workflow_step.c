@@ -48,10 +48,14 @@ bool workflow_step_is_over(const struct workflow *workflow)
 static enum conclave_code check_in_time(struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
-    return workflow_step_is_over(workflow)
+    bool is_void = false;
+    bool is_due = run->kind == STEP_ENACT && run->timer_ms != 0 && !option_is_qualified(run) &&
+                  workflow->context->head.time_ms >= run->due_ms;
+    enum conclave_code code = is_due ? workflow_wait_is_void(workflow, &is_void) : CONCLAVE_OK;
+    return code == CONCLAVE_OK && (is_due ? !is_void : workflow_step_is_over(workflow))
                ? refuse(workflow->context, REFUSAL_STEP_OVER, .proposal = run->id,
                         .step = run->name, .time = run->due_ms)
-               : CONCLAVE_OK;
+               : code;
 }
 
 enum conclave_code workflow_check_in_time(struct machine_context *context, uint32_t proposal)

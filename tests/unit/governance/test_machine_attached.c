@@ -431,6 +431,32 @@ static void a_new_attached_track_starts_its_proposals_again(void **state)
     tracks_expect(&assembly, "b", "withdrawn: second 1 withdrawn");
 }
 
+static void an_amendment_can_name_the_revision_that_its_author_read(void **state)
+{
+    (void)state;
+    begin();
+    machine_ok(&assembly, "ada", "proposal.revise", "{'id':'main','body':'Newer'}");
+    expect_refused("attached_outdated", "bob", "'track':'change','main_revision':1");
+    assembly_submit_refused("field_missing", "bob", "'main_revision':2");
+    attach_with("bob", "a", "change", "'main_revision':2");
+}
+
+static void a_withheld_amendment_stays_withheld_as_the_main_text(void **state)
+{
+    (void)state;
+    json_t *file = file_with(USUAL_STEPS);
+    json_object_set_new(json_object_get(file, "powers"), "moderate", json_pack("[s]", "clerk"));
+    constitution_put(&assembly, "chair", file);
+    assembly_submit("ada", "main", "");
+    assembly_review("bob", "main", "approve");
+    attach_seconded("bob", "a", "change");
+    assembly_carry("a");
+    machine_ok(&assembly, "chair", "text.withhold", /* the SHA-256 of "a" */
+               "{'ground':'other','digests':"
+               "'hex:ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb'}");
+    assembly_expect("main", "body", "'[withheld #1]'");
+}
+
 /* Returns how many of the attached proposals have this stage, up to one page of them. */
 static size_t count_attached(const char *stage)
 {
@@ -496,6 +522,8 @@ int main(void)
         AUDITED_TEST(a_rejection_withdraws_all_after_the_open_vote),
         AUDITED_TEST(a_new_main_track_withdraws_what_is_attached),
         AUDITED_TEST(a_new_attached_track_starts_its_proposals_again),
+        AUDITED_TEST(an_amendment_can_name_the_revision_that_its_author_read),
+        AUDITED_TEST(a_withheld_amendment_stays_withheld_as_the_main_text),
         ASSEMBLY_TEST(ten_thousand_are_withdrawn_in_bounded_work),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

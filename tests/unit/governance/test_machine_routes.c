@@ -373,6 +373,50 @@ static void a_postponed_proposal_can_be_rejected(void **state)
     tracks_expect(&assembly, "a", "rejected: check 1 rejected");
 }
 
+/* --- Late timers, and managers --- */
+
+static void a_late_timer_gives_nobody_more_time_before_enactment(void **state)
+{
+    (void)state;
+    adopt(ASSEMBLY_REVIEW("check") "}," ASSEMBLY_WAIT);
+    assembly_review("bob", "a", "approve");
+    assembly.time_ms += DAY;
+    assembly_refused("step_over", "ada", "proposal.reject", "{'id':'a','reason':'No'}");
+    assembly_refused("step_over", "cy", "proposal.revise", "{'id':'a','body':'Another text'}");
+    assembly_refused("step_over", "cy", "proposal.withdraw", AGAIN);
+    assembly.time_ms += 2 * HOUR; /* after an outage the wait starts again */
+    machine_ok(&assembly, "cy", "proposal.withdraw", AGAIN);
+}
+
+static void a_manager_cannot_repeat_work_that_leads_to_itself(void **state)
+{
+    (void)state;
+    adopt("{'name':'work','kind':'work','within':86400000,'late':'next',"
+          "'routes':{'done':'work'}}," VOTE("vote") "}");
+    assembly_refused("move_skips", "ada", "proposal.move", "{'id':'a','to':'work','why':'Again'}");
+}
+
+static void an_admission_wakes_lazy_consensus(void **state)
+{
+    static const char *const others[] = {"chair", "bob", "cy", "dee"};
+    (void)state;
+    json_t *file = file_with("{'name':'lazy','kind':'review','by':['members'],'approvals':0,"
+                             "'at_least':86400000}");
+    json_object_set_new(json_object_get(file, "powers"), "membership", json_pack("[s]", "clerk"));
+    constitution_put(&assembly, "chair", file);
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        machine_ok(&assembly, "ada", "member.update", "{'id':'%s','status':'retired'}", others[i]);
+    }
+    assembly_submit("ada", "a", "");
+    assembly_pass(2 * DAY);
+    assembly_expect("a", "step.stuck", "'no_reviewers'");
+    machine_ok(&assembly, "ada", "member.admit", "{'id':'eve','key':'%s'}",
+               machine_real_key("eve"));
+    assembly_pass(0);
+    assembly_pass(DAY + 1);
+    assembly_expect("a", "stage", "'accepted'");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -396,6 +440,9 @@ int main(void)
         AUDITED_TEST(a_postponed_proposal_gives_up_its_place),
         AUDITED_TEST(a_postponed_proposal_starts_under_the_file_in_force),
         AUDITED_TEST(a_postponed_proposal_can_be_rejected),
+        AUDITED_TEST(a_late_timer_gives_nobody_more_time_before_enactment),
+        AUDITED_TEST(a_manager_cannot_repeat_work_that_leads_to_itself),
+        AUDITED_TEST(an_admission_wakes_lazy_consensus),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -511,6 +511,33 @@ static void a_candidate_may_have_the_name_of_an_answer(void **state)
     assembly_expect_holders("board", "none");
 }
 
+static void a_manager_rejects_an_option_that_waits_for_the_ballot(void **state)
+{
+    (void)state;
+    adopt_motions(APPROVAL, VOTE(""), "'steps':[]");
+    assembly_submit("bob", "a", "");
+    assembly_submit("cy", "b", ON_A);
+    assembly_pass(HOUR);
+    machine_ok(&assembly, "ada", "proposal.reject", "{'id':'b','reason':'Off topic'}");
+    assembly_expect("b", "stage", "'rejected'");
+}
+
+static void a_rival_amendment_that_starts_again_is_a_notice(void **state)
+{
+    (void)state;
+    json_t *file = constitution_file(
+        "{'policies':{'choice':" APPROVAL "},'tracks':{'amend':{'steps':[" TALK("'rival'") "," VOTE(
+            "") "]},'rival':{'effects':[{'option.add':{}}],'steps':[{'name':'second',"
+                "'kind':'review','by':['members'],'approvals':1,'within':9,"
+                "'routes':{'late':'postpone'}}]}}}");
+    constitution_put(&assembly, "chair", json_incref(file));
+    assembly_propose("bob", "a", file);
+    assembly_submit("cy", "b", ON_A ",'effects':[{'member.update':{'id':'dee','weight':2}}]");
+    assembly_pass(HOUR);
+    machine_ok(&assembly, "cy", "proposal.repeat", "{'id':'b'}");
+    assembly_expect_notices("amendment", "bob a, cy b, cy b");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -533,6 +560,8 @@ int main(void)
         AUDITED_TEST(an_election_without_candidates_is_rejected),
         AUDITED_TEST(a_failed_ballot_is_repeated_with_the_same_candidates),
         AUDITED_TEST(a_candidate_may_have_the_name_of_an_answer),
+        AUDITED_TEST(a_manager_rejects_an_option_that_waits_for_the_ballot),
+        AUDITED_TEST(a_rival_amendment_that_starts_again_is_a_notice),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

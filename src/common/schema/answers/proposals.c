@@ -11,7 +11,7 @@ const struct shape shapes_of_proposals[] = {
     RESULT("proposal.revise", F("revision", NUMBER, ""), F("sha256", BYTES(32), "")),
     RESULT("proposal.review",
         F("approvals", NUMBER, ""),
-        F("needed", NUMBER, ""),
+        F("needed", NUMBER, "0 with conditions, whose figures are in the proposal's `step`"),
         F("objections", NUMBER, ""),
         F("allowed", NUMBER, ""),
         F("step", NULLABLE(ID), "")),

@@ -70,6 +70,11 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
     struct audit *audit = command->audit;
     struct audit_authorship *proposal = audit_authorship_find(&audit->rights, field(command, "id"));
     ASSERT(proposal != NULL); /* audit_rights_apply has found or added it */
+    if (audit_enact_is_due(audit, proposal)) {
+        return audit_break(audit, AUDIT_INVARIANT_CAUSE,
+                           "a %.*s of \"%s\" was accepted, but it came too late",
+                           SHOWN(command->envelope->kind), proposal->id);
+    }
     if (is(command, "proposal.submit") || is(command, "proposal.revise")) {
         enum conclave_code code = audit_replaced_apply(&audit->links, command->envelope);
         return code == CONCLAVE_OK ? audit_place_revision(command, proposal) : code;

@@ -198,6 +198,11 @@ enum conclave_code audit_absences_follow(struct audit *audit, const struct audit
 enum conclave_code audit_place_revision(struct audit_case *command,
                                         struct audit_authorship *proposal) MUST_USE;
 
+/* Expects a notice if the proposal, which starts on this track, can amend the constitution. */
+enum conclave_code audit_place_announce(struct audit *audit,
+                                        const struct audit_authorship *proposal,
+                                        const msgpack_object *track) MUST_USE;
+
 /* Makes the text and the carried effects of an amendment the next revision of the proposal. */
 enum conclave_code audit_place_amendment(struct audit *audit, struct audit_authorship *proposal,
                                          const struct audit_authorship *amendment) MUST_USE;
@@ -316,6 +321,9 @@ enum conclave_code audit_enact(struct audit *audit, const struct audit_event *ev
 
 /* Returns true if the wait of the proposal's step `enact` must start again. */
 bool audit_enact_is_void(const struct audit *audit, const struct audit_workflow_run *run);
+
+/* Returns true if that wait is over, so that no command may stop or change the proposal. */
+bool audit_enact_is_due(const struct audit *audit, const struct audit_authorship *proposal);
 
 /* --- trial.c --- */
 

@@ -13,6 +13,15 @@ bool audit_enact_is_void(const struct audit *audit, const struct audit_workflow_
             audit->times.now_ms > run->since_ms + run->step.at_least_ms + LATE_MS);
 }
 
+bool audit_enact_is_due(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    return run->state == AUDIT_RUN_ACTIVE && run->step.kind == AUDIT_STEP_ENACT &&
+           !audit_attached_is_qualified(proposal) &&
+           audit->times.now_ms >= run->since_ms + run->step.at_least_ms &&
+           !audit_enact_is_void(audit, run);
+}
+
 static enum conclave_code run_effect(struct audit *audit, const struct audit_authorship *proposal,
                                      const msgpack_object *track, const msgpack_object *effect)
 {

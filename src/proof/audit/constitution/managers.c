@@ -25,6 +25,7 @@ static bool is_concerned(const struct audit_groups *groups, const msgpack_object
     const msgpack_object *body = value_at(effect, 0);
     bool named = value_lists_text(value_get(body, "members"), person->id) ||
                  value_is(value_get(body, "owner"), person->id) ||
+                 value_is(value_get(body, "member"), person->id) ||
                  (audit_kind_begins(value_key(effect, 0), "member.") &&
                   value_is(value_get(body, "id"), person->id));
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
@@ -74,12 +75,8 @@ static enum conclave_code wrong(const struct audit_case *command,
 static enum conclave_code reject(struct audit_case *command, struct audit_authorship *proposal)
 {
     struct audit *audit = command->audit;
-    struct audit_workflow_run *run = &proposal->run;
-    struct audit_poll *poll = run->poll;
-    bool is_due = run->state == AUDIT_RUN_ACTIVE && run->step.kind == AUDIT_STEP_ENACT &&
-                  audit->times.now_ms >= run->since_ms + run->step.at_least_ms &&
-                  !audit_enact_is_void(audit, run);
-    if (!audit_is_undecided(&audit->rights, proposal) || is_due ||
+    struct audit_poll *poll = proposal->run.poll;
+    if (!audit_is_undecided(&audit->rights, proposal) ||
         (poll != NULL && audit->times.now_ms > poll->closes_ms)) {
         return wrong(command, proposal, AUDIT_INVARIANT_CAUSE, "it came too late");
     }
@@ -116,14 +113,9 @@ static bool author_repeats(const struct audit_workflow_run *run)
 static enum conclave_code resume(struct audit *audit, struct audit_authorship *proposal)
 {
     const struct audit_event *event = audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id);
-    const struct audit_notice notice = {.kind = "amendment",
-                                        .by = audit->people.all[proposal->author]->id,
-                                        .proposal = proposal->id};
+    struct slice track = slice_of_text(event != NULL ? event->track : "");
     audit_steps_turn(audit, proposal, AUDIT_TURN_START);
-    return event != NULL && audit_file_amends(audit_file_track(audit->constitution.file,
-                                                               slice_of_text(event->track)))
-               ? audit_expect_notice(audit, notice)
-               : CONCLAVE_OK;
+    return audit_place_announce(audit, proposal, audit_file_track(audit->constitution.file, track));
 }
 
 enum conclave_code audit_managers_apply(struct audit_case *command,

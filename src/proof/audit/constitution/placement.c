@@ -334,6 +334,19 @@ static void take_default_category(const struct audit_file *file, const msgpack_o
     }
 }
 
+enum conclave_code audit_place_announce(struct audit *audit,
+                                        const struct audit_authorship *proposal,
+                                        const msgpack_object *track)
+{
+    const struct audit_notice notice = {.kind = "amendment",
+                                        .by = audit->people.all[proposal->author]->id,
+                                        .proposal = proposal->id};
+    bool amends = audit_file_amends(track) ||
+                  (decider_of(proposal) != proposal && value_count(proposal->effects) > 1 &&
+                   audit_file_amends(audit_steps_track(decider_of(proposal))));
+    return amends ? audit_expect_notice(audit, notice) : CONCLAVE_OK;
+}
+
 enum conclave_code audit_place_revision(struct audit_case *command,
                                         struct audit_authorship *proposal)
 {
@@ -362,15 +375,16 @@ enum conclave_code audit_place_revision(struct audit_case *command,
     }
     enum conclave_code code = audit_attached_check_unlocked(audit, proposal);
     code = code == CONCLAVE_OK ? audit_attached_place(command, proposal, track, &written) : code;
+    uint64_t base = proposal->attachment.revision;
+    if (code == CONCLAVE_OK && value_u64(value_get(body, "main_revision"), base) != base) {
+        return audit_break(audit, AUDIT_INVARIANT_EFFECTS,
+                           "proposal \"%s\" was attached to another revision than it names",
+                           proposal->id);
+    }
     code = code == CONCLAVE_OK ? take_effects(audit, proposal, track, written) : code;
     code = code == CONCLAVE_OK ? audit_place_check(audit, proposal, id) : code;
     code = code == CONCLAVE_OK ? audit_steps_revised(audit, proposal, starts) : code;
-    const struct audit_notice notice = {
-        .kind = "amendment", .by = command->author->id, .proposal = proposal->id};
-    bool amends = audit_file_amends(track) ||
-                  (decider_of(proposal) != proposal && value_count(proposal->effects) > 1 &&
-                   audit_file_amends(audit_steps_track(decider_of(proposal))));
-    return code == CONCLAVE_OK && amends ? audit_expect_notice(audit, notice) : code;
+    return code == CONCLAVE_OK ? audit_place_announce(audit, proposal, track) : code;
 }
 
 enum conclave_code audit_place_amendment(struct audit *audit, struct audit_authorship *proposal,
@@ -378,9 +392,6 @@ enum conclave_code audit_place_amendment(struct audit *audit, struct audit_autho
 {
     const msgpack_object *track = audit_steps_track(proposal);
     const msgpack_object carried = audit_attached_carried(amendment);
-    const struct audit_notice notice = {.kind = "amendment",
-                                        .by = audit->people.all[proposal->author]->id,
-                                        .proposal = proposal->id};
     proposal->revision++;
     memcpy(proposal->text_sha256, amendment->text_sha256, sizeof proposal->text_sha256);
     enum conclave_code code = take_effects(audit, proposal, track, &carried);
@@ -388,6 +399,5 @@ enum conclave_code audit_place_amendment(struct audit *audit, struct audit_autho
         code = audit_steps_amended(audit, proposal,
                                    audit_place_is_outdated(&audit->constitution, proposal));
     }
-    return code == CONCLAVE_OK && audit_file_amends(track) ? audit_expect_notice(audit, notice)
-                                                           : code;
+    return code == CONCLAVE_OK ? audit_place_announce(audit, proposal, track) : code;
 }
