@@ -48,3 +48,57 @@ ATTACK(fill_a_group_that_amendments_need_by_hand)
     REFUSED("amending_power_voters", act("ada", "constitution.apply", "%s",
                                          amended("powers", "group:operators", "['guardian']")));
 }
+
+/* The second call counts none of the one absent head, but half of her weight. */
+ATTACK(amend_while_the_largest_holder_is_away)
+{
+    weigh("ada", 1000);
+    found_governor();
+    propose("eve", "a", AMENDMENT, amended("", "title", "'Ours'"));
+    wait_for(DAY + 1);
+    decide("a", "bob cy dee eve", "");
+    for (unsigned call = 2; call <= 4; call++) { /* 4 is below 4/100 of 504, 254 and 129 */
+        act("eve", "proposal.repeat", "{'id':'a'}");
+        decide("a", "bob cy dee eve", "");
+        expect_result("a", "no_quorum 4/4");
+    }
+    act("eve", "proposal.repeat", "{'id':'a'}");
+    decide("a", "bob cy dee eve", ""); /* but not of 66 */
+    expect_result("a", "passed 4/4");
+}
+
+/* Opens a vote without delegations, which can therefore also fail early. */
+static void bring_to_plain_vote_under(const char *policy)
+{
+    write_in("policies", "own", policy);
+    write_in("tracks.proposal", "steps",
+             "[{'name':'vote','kind':'vote','policy':'own','open_for':604800000}]");
+    found_governor();
+    propose("eve", "a", TEXT_ONLY);
+}
+
+/* Two opponents say yes, so that the vote would end before enough others have come. */
+ATTACK(close_the_vote_before_it_has_a_quorum)
+{
+    bring_to_plain_vote_under("{'method':'yesno','close_when':'yes >= 2',"
+                              "'conditions':['present >= 4 else no_quorum','yes > no']}");
+    vote("ada bob", "yes", "a");
+    wait_for(DAY);
+    expect_status("a", "voting at vote");
+    vote("cy dee", "yes", "a");
+    wait_for(1);
+    expect_result("a", "passed 4/4");
+}
+
+ATTACK(close_the_vote_before_the_experts_have_answered)
+{
+    write_in("groups", "expert:law", "{'initial':['ada']}");
+    bring_to_plain_vote_under("{'method':'yesno','pass':[1,2,'>'],'close_when':'yes > 1/2 of roll',"
+                              "'experts':{'domain':'law','approvals':1,'objections':0}}");
+    vote("cy dee eve", "yes", "a");
+    wait_for(DAY);
+    expect_status("a", "voting at vote");
+    vote_with("ada", "'review':'approve'", "a");
+    wait_for(1);
+    expect_result("a", "passed 3/3");
+}

@@ -225,6 +225,9 @@ bool poll_conditions_close(const struct poll *poll, uint32_t question)
         return false;
     }
     poll_verdict_now(poll, question, &verdict, NULL);
+    if (verdict.outcome == TALLY_NO_QUORUM || verdict.outcome == TALLY_EXPERTS_MISSING) {
+        return false; /* otherwise a quick yes could defeat the question */
+    }
     /* Delegated votes are counted only at the close, where they could make the question pass. */
     return verdict.outcome == TALLY_PASSED
                ? passes_against_missing(poll, question) || MUTANT(closed_at_lucky_moment)

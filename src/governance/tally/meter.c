@@ -113,19 +113,23 @@ static uint64_t measure(const void *context, const struct condition_term *term,
     return term->measure == MEASURE_MISSING ? total - counters[METER_ANSWERED] : total;
 }
 
-static uint64_t heads_of(const struct lookup *lookup, enum condition_measure name)
-{
-    return measure(lookup, &(const struct condition_term){.measure = name}, CONDITION_HEADS);
-}
-
-/* Returns whether all voters who count have said yes or given the highest score, without a veto. */
-static bool is_unanimous(const struct meter_reading *reading)
+static uint64_t total_of(const struct meter_reading *reading, enum condition_measure name,
+                         enum condition_unit unit)
 {
     const struct lookup lookup = {reading, true};
+    return measure(&lookup, &(const struct condition_term){.measure = name}, unit);
+}
+
+/* Returns whether all voters who count have said yes or given the highest score, without a veto. By
+ * weight, an absent voter can still count although no absent head does. */
+static bool is_unanimous(const struct meter_reading *reading, bool by_weight)
+{
+    const enum condition_unit unit = by_weight ? CONDITION_WEIGHT : CONDITION_HEADS;
     bool has_scores = reading->rule->method == TALLY_SCORE;
-    uint64_t all = heads_of(&lookup, MEASURE_ROLL) * (has_scores ? reading->rule->score_max : 1);
-    return all > 0 && heads_of(&lookup, has_scores ? MEASURE_SCORE : MEASURE_YES) == all &&
-           heads_of(&lookup, MEASURE_VETO) == 0;
+    uint64_t all = total_of(reading, MEASURE_ROLL, unit) *
+                   (has_scores ? reading->rule->score_max : 1);
+    return all > 0 && total_of(reading, has_scores ? MEASURE_SCORE : MEASURE_YES, unit) == all &&
+           total_of(reading, MEASURE_VETO, unit) == 0;
 }
 
 void meter_test(const struct meter_reading *reading, const struct condition *condition,
@@ -135,5 +139,6 @@ void meter_test(const struct meter_reading *reading, const struct condition *con
     const struct lookup lookup = {reading, reading->carried_in_quorum ||
                                                condition->outcome != TALLY_NO_QUORUM};
     condition_test(condition, measure, &lookup, figures);
-    figures->met = figures->met || (reading->absent_halvings > 0 && is_unanimous(reading));
+    figures->met = figures->met || (reading->absent_halvings > 0 &&
+                                    is_unanimous(reading, condition->unit == CONDITION_WEIGHT));
 }

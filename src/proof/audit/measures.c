@@ -290,23 +290,26 @@ static uint64_t measure(const void *context, const struct audit_term *term, enum
 
 /* --- Testing --- */
 
-static uint64_t heads_of(const struct count *count, const char *name)
+static uint64_t total_of(const struct count *count, const char *name, enum audit_unit unit)
 {
-    return measure(count, &(struct audit_term){.measure = slice_of_text(name)}, AUDIT_BY_HEADS);
+    return measure(count, &(struct audit_term){.measure = slice_of_text(name)}, unit);
 }
 
-/* Returns whether this is a further call in which all voters who count are in favour. */
-static bool is_waived(struct count count)
+/* Returns whether this is a further call in which all are in favour who count for the condition:
+ * by weight if it counts weights, and otherwise by heads. */
+static bool is_waived(struct count count, const struct audit_condition *condition)
 {
     const struct audit_rule *rule = &count.poll->questions[count.question].rule;
+    const enum audit_unit unit = condition->unit == AUDIT_BY_WEIGHT ? AUDIT_BY_WEIGHT
+                                                                    : AUDIT_BY_HEADS;
     if (count.sheet->roll.halvings == 0) {
         return false;
     }
     count.with_carried = true;
-    uint64_t roll = heads_of(&count, "roll");
-    return roll > 0 && heads_of(&count, "veto") == 0 &&
-           (rule->method == AUDIT_METHOD_SCORE ? heads_of(&count, "score") == roll * rule->max
-                                               : heads_of(&count, "yes") == roll);
+    uint64_t roll = total_of(&count, "roll", unit);
+    return roll > 0 && total_of(&count, "veto", unit) == 0 &&
+           (rule->method == AUDIT_METHOD_SCORE ? total_of(&count, "score", unit) == roll * rule->max
+                                               : total_of(&count, "yes", unit) == roll);
 }
 
 static bool counts_answers(const struct audit_condition *condition)
@@ -330,7 +333,8 @@ static const char *first_unmet(struct count count, const msgpack_object *list, b
          i++) {
         if ((strcmp(condition.outcome, "no_quorum") == 0) == of_quorum &&
             !(count.only_turnout && counts_answers(&condition)) &&
-            !audit_condition_met(&condition, measure, &count, NULL)) {
+            !audit_condition_met(&condition, measure, &count, NULL) &&
+            !is_waived(count, &condition)) {
             return condition.outcome;
         }
     }
@@ -347,7 +351,7 @@ static const char *judge(const struct count *count)
     for (unsigned i = 0; outcome == NULL && i < 4; i++) {
         outcome = first_unmet(*count, i % 2 == 0 ? question->rule.conditions : own, i < 2);
     }
-    return outcome != NULL && is_waived(*count) ? NULL : outcome;
+    return outcome;
 }
 
 /* Returns the outcome that the conditions give to the question, or NULL if some option meets them,
@@ -417,8 +421,10 @@ bool audit_measures_close(const struct audit_sheet *sheet, const struct audit_po
         return false;
     }
     audit_count(&sheet->roll, rule, question - sheet->first, &figures);
-    if (strcmp(correct(&count, figures.outcome), "passed") != 0) {
-        return poll->delegation_steps == 0;
+    const char *now = correct(&count, figures.outcome);
+    if (strcmp(now, "passed") != 0) {
+        return poll->delegation_steps == 0 && strcmp(now, "no_quorum") != 0 &&
+               strcmp(now, "experts_missing") != 0;
     }
     count.missing_say_no = true;
     const char *outcome = audit_count_against(&sheet->roll, rule, &figures);
