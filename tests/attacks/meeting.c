@@ -57,3 +57,91 @@ ATTACK(stretch_a_meeting_into_the_night)
     wait_for(HOUR);
     expect_waits("a");
 }
+
+/* --- Attendance --- */
+
+/* Submits motions whose votes open when their meeting begins, and waits until a minute before. */
+static void await_votes(const char *others, const char *motions, const char *hidden)
+{
+    admit(others);
+    write_in("tracks", "quick",
+             "{'categories':['quick'],'max_open':64,'steps':[{'name':'notice','kind':'discussion',"
+             "'at_least':864000000,'at_most':999000000},{'name':'vote','kind':'vote',"
+             "'policy':'two-thirds','open_for':600000,'meeting':{'notice':864000000}}]}");
+    if (hidden != NULL) {
+        hide("tracks.quick.steps.1", hidden);
+    }
+    found_association();
+    call_meeting("m", 10 * DAY);
+    answer_foreach (id, stage_names(motions), "") {
+        propose("eve", answer_text(id, ""), CATEGORY("quick"));
+    }
+    wait_for(10 * DAY - MINUTE);
+}
+
+static void attend(const char *who, const char *leaves)
+{
+    act(who, "meeting.attend", "{'id':'m','leave':%s}", leaves);
+}
+
+static void expect_present(const char *id, unsigned present)
+{
+    expect_answer("tally", TEXT("{'poll':'%s-vote'}", id), "questions.0.conditions.0.have", "%u",
+                  present);
+}
+
+/* Of the 35 members, 7 are a quorum. Each counts once, whether they attend, vote or both. A void
+ * ballot makes nobody present, and neither does an arrival after the close. */
+static void inflate_the_quorum(const char *mode)
+{
+    await_votes("m1..m30", "a b", mode);
+    attend("m1..m3", "false");
+    wait_for(2 * MINUTE);
+    attend("m4 m5", "false"); /* while the trustees make the key */
+    vote_hidden("m2 m3 m4 m6", "yes", "a");
+    vote_hidden("m2 m3 m4 m6 m7", "yes", "b");
+    vote_void("m1 m8", "a");
+    vote_void("m1 m8", "b");
+    attend("m6", "false");
+    attend("m3", "true"); /* she has voted, and so still counts */
+    expect_present("a", 7);
+    expect_answer("tally", "{'poll':'a-vote'}", "questions.0.conditions.1.text",
+                  "'yes >= 2/3 of yes + no'");
+    assert_false(
+        answer_has(stage_ask("tally", "{'poll':'a-vote'}"), "questions.0.conditions.1.have"));
+
+    wait_for_count("a");
+    wait_for(MINUTE);
+    attend("m9", "false");
+    attend("m5", "true");
+    trustees_work("tr1 tr3", "a");
+    trustees_work("tr1 tr3", "b");
+    wait_for(MINUTE);
+    expect_present("a", 6);
+    expect_status("a", "submitted at vote, stuck: no_quorum");
+    expect_present("b", 7);
+    expect_result("b", "passed 5/5");
+}
+
+ATTACK(inflate_the_quorum_of_a_sealed_vote)
+{
+    inflate_the_quorum("sealed");
+}
+
+ATTACK(inflate_the_quorum_of_a_secret_vote)
+{
+    inflate_the_quorum("secret");
+}
+
+/* Each vote reads all who attend. The first builds the roll, and so is alone in its log entry. Each
+ * further one takes 400 / 8 of the load of 1,000 that the timers of an entry may have. */
+ATTACK(open_many_votes_at_a_crowded_meeting)
+{
+    await_votes("m1..m400", "m1..m30", NULL);
+    attend("m1..m400", "false");
+    tracks_pass(&stage.machine, 2 * MINUTE);
+    tracks_pass(&stage.machine, 1);
+    expect_answer("meeting.sitting", "{'id':'m'}", "business", "21");
+    wait_for(MINUTE);
+    expect_present("m30", 400);
+}

@@ -111,6 +111,9 @@ void trustees_work(const char *who, const char *id);
 /* Casts encrypted ballots, as `vote` does. All trustees first make the key, if it is missing. */
 void vote_hidden(const char *who, const char *choice, const char *id);
 
+/* Likewise casts ballots that turn out void when the poll is opened. */
+void vote_void(const char *who, const char *id);
+
 /* Waits until the poll has closed, and lets two of the three trustees open it. */
 void wait_for_opening(const char *id);
 

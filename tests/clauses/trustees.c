@@ -48,7 +48,7 @@ void trustees_work(const char *who, const char *id)
     }
 }
 
-void vote_hidden(const char *who, const char *choice, const char *id)
+static void cast(const char *who, const char *choice, const char *id, enum hidden_flaw flaw)
 {
     const struct hidden_play play = {.ask = ask, .poll = stage_poll_of(id)};
     const char *quote = choice[0] == '[' ? "" : "'";
@@ -58,11 +58,23 @@ void vote_hidden(const char *who, const char *choice, const char *id)
                                                                 quote, choice, quote)));
     trustees_work(TRUSTEES, id);
     answer_foreach (name, stage_names(who), "") {
-        struct hidden_vote ballot = {
-            .member = answer_text(name, ""), .number = 1, .answers = buffer_slice(answers)};
+        struct hidden_vote ballot = {.member = answer_text(name, ""),
+                                     .number = 1,
+                                     .answers = buffer_slice(answers),
+                                     .flaw = flaw};
         assert_true(hidden_play_ballot(&play, &ballot, body));
         send_packed(ballot.member, "ballot.cast", body);
     }
+}
+
+void vote_hidden(const char *who, const char *choice, const char *id)
+{
+    cast(who, choice, id, HIDDEN_FLAWLESS);
+}
+
+void vote_void(const char *who, const char *id)
+{
+    cast(who, "yes", id, HIDDEN_FLAW_FOREIGN);
 }
 
 void wait_for_opening(const char *id)

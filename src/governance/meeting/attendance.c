@@ -10,6 +10,9 @@
 #include "governance/state/daily.h"
 #include "governance/state/events.h"
 #include "governance/state/query.h"
+#include "governance/state/timer.h"
+
+#define ATTENDEES_A_LOAD 8u /* counted in a new poll, for one unit of TIMER_LOAD_MOST */
 
 /* --- Polls --- */
 
@@ -27,6 +30,10 @@ enum conclave_code attendance_count(struct machine_context *context, const struc
     struct slice rest;
     struct slice value;
     struct sitting_member member;
+    uint32_t read = 0;
+    if (!poll_meter_counts_present(poll)) {
+        return CONCLAVE_OK;
+    }
     poll_key(&key, id, poll->number);
     enum conclave_code code = store_put_empty(context->transaction, &key);
     sitting_key(&key, SITTING_MEMBER, id);
@@ -37,7 +44,9 @@ enum conclave_code attendance_count(struct machine_context *context, const struc
         if (code == CONCLAVE_OK && (member.left_ms == 0 || MUTANT(departed_member_present))) {
             code = poll_meter_attend(context, poll, load_be32(rest.data), true);
         }
+        read++;
     }
+    timer_add_load(context, read / ATTENDEES_A_LOAD);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 

@@ -131,7 +131,7 @@ enum conclave_code poll_meter_voter(struct machine_context *context, struct poll
                : code;
 }
 
-static bool counts_present(const struct poll *poll)
+bool poll_meter_counts_present(const struct poll *poll)
 {
     bool counts = false;
     for (uint32_t i = 0; i < poll->question_count; i++) {
@@ -151,11 +151,7 @@ enum conclave_code poll_meter_attend(struct machine_context *context, struct pol
     struct key ballot;
     bool attended = attends;
     bool has_voted = false;
-    if (!poll->metered || poll->state != POLL_STATE_OPEN || poll_awaits_trustees(poll) ||
-        poll->hidden.round > 1 || context->head.time_ms > poll->closes_at_ms ||
-        !counts_present(poll)) {
-        return CONCLAVE_OK;
-    }
+    ASSERT(poll->metered);
     enum conclave_code code = roll_find(context->transaction, poll->roll, member, &voter);
     if (code == CONCLAVE_OK && voter.elector) {
         code = meter_attends(context->transaction, poll, member, &attended);

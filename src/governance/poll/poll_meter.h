@@ -1,6 +1,6 @@
 /* Keeps the meters of a poll (governance/tally/meter.h) in step with its ballots. If one question
  * has conditions, poll->metered is set and every question has a meter. The functions here need such
- * a poll, except for poll_meter_attend and poll_meter_clear_carried.
+ * a poll, except for poll_meter_counts_present and poll_meter_clear_carried.
  *
  * The roll marks the voters of a group that a condition names just as it marks those of a veto
  * class: the group is in poll->veto_classes. */
@@ -22,8 +22,11 @@ enum conclave_code poll_meter_answers(struct machine_context *context, struct po
 enum conclave_code poll_meter_voter(struct machine_context *context, struct poll *poll,
                                     const struct roll_voter *voter, bool adds) MUST_USE;
 
-/* Notes that a member attends the meeting of the current poll, or has left it. Does nothing if the
- * member may not vote, if no condition counts `present`, or if the poll takes no more ballots. */
+/* Returns whether some condition of the poll counts `present`. */
+bool poll_meter_counts_present(const struct poll *poll);
+
+/* Notes that a member attends the meeting of the current poll, or has left it. The poll must be in
+ * its first round of ballots. Does nothing if the member may not vote. */
 enum conclave_code poll_meter_attend(struct machine_context *context, struct poll *poll,
                                      uint32_t member, bool attends) MUST_USE;
 
