@@ -45,12 +45,26 @@ tracks:
       # During the discussion, developers can add rival texts. Each new one, and each revision,
       # keeps it open for another week, but never for more than three weeks in all.
       - {name: discussion, kind: discussion, at_least: 14d, quiet: 7d, at_most: 21d, late: next,
-         takes: [rival, rival-foundation]}
+         takes: [rival, rival-foundation, leader-rival]}
       # One ballot has the resolution and all its rivals. Only the winner is enacted.
       - {name: vote, kind: vote, by: [members], policy: schulze, open_for: 14d,
          routes: {passed: enact, tied: casting-vote}}
       - {name: casting-vote, kind: vote, by: [leader], policy: casting, open_for: 7d}
       - {name: enact, kind: enact}
+
+  leader-resolution: # the leader needs no sponsors for a text without effects
+    from: [leader]
+    categories: [leader]
+    repeal: [resolution] # so that every developer can propose to replace it
+    steps:
+      - {name: discussion, kind: discussion, at_least: 14d, quiet: 7d, at_most: 21d, late: next,
+         takes: [rival, rival-foundation, leader-rival]}
+      - {name: vote, kind: vote, by: [members], policy: schulze, open_for: 14d,
+         routes: {passed: enact, tied: casting-vote}}
+      - {name: casting-vote, kind: vote, by: [leader], policy: casting, open_for: 7d}
+      - {name: enact, kind: enact}
+
+  leader-rival: {from: [leader], effects: [{option.add: {}}], steps: []}
 
   rival: # a rival text is on the ballot once it has five sponsors
     effects: [{option.add: {}}]
