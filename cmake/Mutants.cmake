@@ -228,6 +228,10 @@ set(UNIT_MUTANTS
     "discussion_too_short|governance/track/workflow_step.c|test_audit_workflow|a discussion ends before its least time is over"
     "unfinished_task_ignored|governance/track/workflow_step.c|test_audit_workflow|work ends while a task is unfinished"
     "work_never_ends|governance/track/workflow_step.c|test_audit_workflow|work does not end with its last task"
+    "cap_one_too_high|governance/group/cap.c|test_audit_offices_random|a group takes one holder more than its cap"
+    "election_ignores_cap|governance/track/election_seat.c|test_audit_offices_random|an election seats winners beyond the cap"
+    "election_too_early|governance/group/election_plan.c|test_audit_offices_random|an election begins twice as long before the terms end"
+    "quick_votes_make_inactive|governance/group/missed.c|test_audit_offices_random|missed votes need not span 30 days"
     "casting_vote_among_all|governance/track/slate.c|test_machine_slate|a casting vote has options that were not tied"
     "main_text_enacted|governance/track/slate.c|test_machine_slate|the main text is enacted although a rival has won"
     "option_conditions_dropped|governance/track/slate_vote.c|test_machine_slate|an option escapes the conditions of its track"
@@ -274,10 +278,6 @@ set(UNIT_MUTANTS
     "discussion_ignores_attached|governance/track/attached_timer.c|test_machine_attached|a discussion ends before its amendment is decided"
     "attached_votes_overlap|governance/track/attached_timer.c|test_machine_attached|two attached votes are open together"
     "amendment_restarts_debate|governance/track/workflow_start.c|test_machine_attached|an amendment puts off the deadline of the discussion"
-    "cap_one_too_high|governance/group/cap.c|test_audit_offices_random|a group takes one holder more than its cap"
-    "election_ignores_cap|governance/track/election_seat.c|test_audit_offices_random|an election seats winners beyond the cap"
-    "election_too_early|governance/group/election_plan.c|test_audit_offices_random|an election begins twice as long before the terms end"
-    "quick_votes_make_inactive|governance/group/missed.c|test_audit_offices_random|missed votes need not span 30 days"
 )
 add_custom_target(unit-mutants)
 foreach(MUTANT IN LISTS UNIT_MUTANTS)
