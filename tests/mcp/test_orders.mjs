@@ -118,7 +118,7 @@ const reading = {
   proposal_list: () => [{ limit: 100 }],
   proposal_get: ({ proposals }) => proposals.map((id) => ({ id, reviews: true })),
   comment_list: ({ subjects }) => subjects.map((on) => ({ on })),
-  meeting_get: () => Object.keys(orders).map((name) => ({ id: `meet:${name}` })),
+  meeting_get: () => Object.keys(orders).flatMap((name) => [false, true].map((minutes) => ({ id: `meet:${name}`, minutes }))),
   task_list: () => [{ limit: 100 }],
   delegation_list: () => [{}],
   task_get: ({ tasks }) => tasks.map((task) => ({ task })),

@@ -70,6 +70,14 @@ static void add_missing_types(json_t *schema)
     }
 }
 
+/* Returns whether a description only repeats the argument's name or its enum. */
+static bool is_obvious(const char *name, const json_t *property)
+{
+    const char *text = json_string_value(json_object_get(property, "description"));
+    return json_object_get(property, "enum") != NULL || strcmp(name, "limit") == 0 ||
+           (text != NULL && strncmp(text, "The ", 4) == 0 && strcmp(text + 4, name) == 0);
+}
+
 json_t *arguments_short_schema(const struct agent_tool *tool)
 {
     json_t *schema = arguments_schema(tool);
@@ -80,8 +88,8 @@ json_t *arguments_short_schema(const struct agent_tool *tool)
     {
         (void)json_object_del(property, "minLength");
         (void)json_object_del(property, "maxLength");
-        if (json_object_get(property, "enum") != NULL) {
-            (void)json_object_del(property, "description"); /* it only repeats the enum */
+        if (is_obvious(name, property)) {
+            (void)json_object_del(property, "description");
         }
     }
     if (json_array_size(json_object_get(schema, "required")) == 0) {

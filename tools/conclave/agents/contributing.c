@@ -338,16 +338,15 @@ static void run_task(struct agent *agent, const struct agent_tool *tool,
 const struct agent_tool agent_contributing[] = {
     {.name = "comment_add",
      .title = "Comment",
-     .description = "Comments on a proposal, poll, decision or meeting. Everybody can read it. A "
-                    "`concern` keeps the discussion open until you resolve it.",
+     .description = "Writes a comment that everybody can read. A `concern` keeps the discussion "
+                    "open until you resolve it.",
      .source = "comment.add",
      .fields = "on body kind reply_to voter",
      .signs = true,
      .run = run_comment},
     {.name = "comment_resolve",
      .title = "Resolve a question or concern",
-     .description = "Marks your own question or concern as resolved. Only do this if the answer "
-                    "satisfies you.",
+     .description = "Resolves your own question or concern, if the answer satisfies you.",
      .source = "comment.resolve",
      .fields = "comment",
      .signs = true,
@@ -361,12 +360,10 @@ const struct agent_tool agent_contributing[] = {
      .run = run_comment_state},
     {.name = "proposal_submit",
      .title = "Submit a proposal",
-     .description =
-         "Submits a public proposal, with an id that you choose, such as P-012. Its `track` has "
-         "the steps to a decision: see constitution_get. Without a constitution, `charter` has "
-         "reviews, a discussion and a vote, and `direct` waits for a chair. To amend, move or "
-         "nominate, "
-         "give `main` and a `track` that proposal_get shows in `takes`.",
+     .description = "Submits a public proposal, with an id that you choose, such as P-012. "
+                    "constitution_get shows the tracks. Without a constitution, `charter` has "
+                    "reviews and a vote, and `direct` waits for a chair. To amend, move or "
+                    "nominate, give `main` and a `track` from `takes` in proposal_get.",
      .source = "proposal.submit",
      .fields = "id title category body track member main",
      .add_arguments = add_contents,
@@ -374,8 +371,7 @@ const struct agent_tool agent_contributing[] = {
      .run = run_submit},
     {.name = "proposal_revise",
      .title = "Revise a proposal",
-     .description = "Replaces the title, the category or the whole text of your proposal. Earlier "
-                    "revisions stay readable.",
+     .description = "Replaces the title, the category or the whole text of your proposal.",
      .source = "proposal.revise",
      .fields = "id title category body member",
      .add_arguments = add_revision,
@@ -384,8 +380,8 @@ const struct agent_tool agent_contributing[] = {
      .run = run_revise},
     {.name = "review_give",
      .title = "Review a proposal",
-     .description = "Approves a proposal in review, or objects to it. An objection needs a reason. "
-                    "Read the proposal with proposal_get first, and pass its `revision`.",
+     .description = "Approves a proposal in review, or objects to it. Read it with proposal_get "
+                    "first, and pass its `revision`.",
      .source = "proposal.review",
      .fields = "id verdict reason revision",
      .add_arguments = add_step,
@@ -402,8 +398,7 @@ const struct agent_tool agent_contributing[] = {
      .run = run_attend},
     {.name = "task_add",
      .title = "Add a task",
-     .description = "Adds a task that carries out a decision, a proposal or what a meeting agreed "
-                    "on.",
+     .description = "Adds a task that carries out what was decided.",
      .source = "task.add",
      .fields = "on title owner due note",
      .signs = true,

@@ -14,8 +14,7 @@ static void add_poll_arguments(json_t *properties, json_t *required)
 {
     (void)required;
     add_argument(properties, "count", "boolean", "Also show the count before you have voted");
-    add_argument(properties, "after", "string",
-                 "The next part of a long poll: `next.after` of the previous part");
+    add_argument(properties, "after", "string", "`next.after` of the previous part");
 }
 
 static void add_ballot_arguments(json_t *properties, json_t *required)
@@ -59,6 +58,12 @@ static void add_notice_arguments(json_t *properties, json_t *required)
     add_argument(properties, "all", "boolean", "Also those that you have acknowledged");
 }
 
+static void add_meeting_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "minutes", "boolean", "Show its latest minutes instead");
+}
+
 static void add_report_arguments(json_t *properties, json_t *required)
 {
     (void)required;
@@ -70,8 +75,7 @@ static void add_report_arguments(json_t *properties, json_t *required)
 
 static void add_request_arguments(json_t *properties, json_t *required)
 {
-    add_argument(properties, "request", "string",
-                 "The `request` in the answer to the command, such as ada:0000019a...");
+    add_argument(properties, "request", "string", "From the answer to the command");
     (void)json_array_append_new(required, json_string("request"));
 }
 
@@ -88,9 +92,8 @@ static void add_receipt_arguments(json_t *properties, json_t *required)
 const struct agent_tool agent_reading[] = {
     {.name = "todo",
      .title = "What waits for you",
-     .description = "Begin here. Lists what waits for you, sorted by deadline. In each item, `do` "
-                    "is the task, "
-                    "`read` is the tool to call first, and `settle` is the tool that completes it "
+     .description = "Begin here. Lists what waits for you, by deadline. In each item, `do` is the "
+                    "task, `read` the tool to call first, and `settle` the tool that completes it "
                     "once you add your own arguments.",
      .run = reading_todo},
     {.name = "text_search",
@@ -101,34 +104,30 @@ const struct agent_tool agent_reading[] = {
      .run = reading_text_search},
     {.name = "poll_list",
      .title = "List polls",
-     .description = "Lists polls, the newest first, with how many members have `voted`, `of` all "
-                    "who may. `next` has the argument for the next page.",
+     .description = "Lists polls, the newest first. `next` has the argument for the next page.",
      .source = "poll.list",
      .fields = "state after limit",
      .run = reading_poll_list},
     {.name = "poll_get",
      .title = "Read a poll",
-     .description = "Shows the questions of a poll, the texts that they are about, and the rules "
-                    "that decide. vote_cast needs `seen` from the answer. A long poll comes in "
-                    "parts: call again with `next` until you get `seen`. comment_list shows the "
-                    "`discussion`, if there is one. Until you have voted, the count is "
-                    "left out, so that you form an opinion of your own; `count` shows it.",
+     .description =
+         "Shows the questions of a poll, their texts, and the rules that decide. vote_cast needs "
+         "its `seen`. A long poll comes in parts: call again with `next` until you get `seen`. "
+         "Until you have voted, the count is left out, so that you form an opinion of your own.",
      .source = "poll.get",
      .fields = "id",
      .add_arguments = add_poll_arguments,
      .run = reading_poll_get},
     {.name = "ballot_get",
      .title = "Read a ballot",
-     .description = "Shows your ballot in a poll, or that of another member, with the reasons. "
-                    "Before you have voted, it shows ballots of others only with `count`.",
+     .description = "Shows your ballot in a poll, or that of another member, with the reasons.",
      .source = "ballot.get",
      .fields = "poll",
      .add_arguments = add_member_arguments,
      .run = reading_ballot_get},
     {.name = "ballot_list",
      .title = "Read all ballots",
-     .description = "Shows how the members voted in a poll, and their reasons. Before you have "
-                    "voted, only with `count`.",
+     .description = "Shows how the members voted in a poll, and their reasons.",
      .source = "ballot.list",
      .fields = "poll after limit",
      .add_arguments = add_ballot_arguments,
@@ -153,14 +152,14 @@ const struct agent_tool agent_reading[] = {
      .run = reading_decision_get},
     {.name = "proposal_list",
      .title = "List proposals",
-     .description = "Lists proposals, with the present step on their way to a decision.",
+     .description = "Lists proposals, each with its present step.",
      .source = "proposal.list",
      .fields = "stage search underway main unvoted after limit",
      .run = reading_proposal_list},
     {.name = "proposal_get",
      .title = "Read a proposal",
-     .description = "Shows the text of a proposal, its present step, and how much it is discussed: "
-                    "comment_list has the comments `on` it.",
+     .description = "Shows the text of a proposal, its step, and how it got there. comment_list "
+                    "has the comments `on` it.",
      .source = "proposal.get",
      .fields = "id revision",
      .add_arguments = add_proposal_arguments,
@@ -186,8 +185,8 @@ const struct agent_tool agent_reading[] = {
      .run = reading_notice_list},
     {.name = "comment_list",
      .title = "Read a discussion",
-     .description = "Shows the comments on a proposal, poll, decision or meeting, oldest first. "
-                    "Read them before you write one.",
+     .description =
+         "Shows the comments on a subject, oldest first. Read them before you write one.",
      .source = "comment.list",
      .fields = "on open since after last limit",
      .run = reading_comment_list},
@@ -196,6 +195,7 @@ const struct agent_tool agent_reading[] = {
      .description = "Shows a meeting's time, agenda, quorum, and the proposals before it.",
      .source = "meeting.sitting",
      .fields = "id",
+     .add_arguments = add_meeting_arguments,
      .run = reading_meeting_get},
     {.name = "task_list",
      .title = "List tasks",
@@ -205,7 +205,7 @@ const struct agent_tool agent_reading[] = {
      .run = reading_task_list},
     {.name = "task_get",
      .title = "Read a task",
-     .description = "Shows a task with the notes that members have written about it.",
+     .description = "Shows a task with its notes.",
      .source = "task.get",
      .fields = "task",
      .run = reading_task_get},
@@ -217,9 +217,8 @@ const struct agent_tool agent_reading[] = {
      .run = reading_report_get},
     {.name = "request_status",
      .title = "What became of a command",
-     .description = "Shows whether a command that you signed was decided, after a timeout for "
-                    "example. `absent` means that it may still arrive, and `unknown` that it is "
-                    "too long ago.",
+     .description = "Shows what became of a command that you signed, such as after a timeout. "
+                    "`absent`: it may still arrive. `unknown`: it is too long ago.",
      .add_arguments = add_request_arguments,
      .run = reading_request_status},
     {.name = "receipt_verify",

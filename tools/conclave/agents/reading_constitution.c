@@ -160,6 +160,7 @@ static json_t *show_holder(struct agent *agent, struct answer holder, uint64_t i
     quote_words(shown, holder,
                 answer_has(holder, "active") ? "id successor" : "id active successor");
     quote_times(shown, holder, "until inactive_since");
+    quote_numbers(shown, holder, answer_u64(holder, "missed") > 0 ? "missed" : "");
     quote_texts(shown, holder, "affiliation", answer_text(holder, "id"));
     return shown;
 }

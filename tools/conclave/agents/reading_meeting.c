@@ -1,9 +1,16 @@
 /* The tool meeting_get. See reading.h. */
+#include <string.h>
+
+#include "agents/arguments.h"
 #include "agents/quote.h"
 #include "agents/reading.h"
+#include "client/answer/fields.h"
+#include "client/report/minutes/minutes.h"
 #include "client/words/meeting.h"
 
 #define BUSINESS_MOST 50u
+#define MINUTES_TEXTS \
+    "title facts sections text names topics motions movers quote lines entries result foot"
 
 static json_t *show_agenda(struct answer sitting)
 {
@@ -41,9 +48,56 @@ static json_t *show_business(const struct agent *agent, struct answer page)
     return items;
 }
 
+/* Copies a part of the minutes. Each sentence becomes a quote, because it can have a member's text.
+ */
+static json_t *quote_minutes(struct answer part)
+{
+    if (json_is_string(part.json)) {
+        return quote_text(part.scope, answer_text(part, ""), QUOTE_SOMEBODY);
+    }
+    if (json_is_array(part.json)) {
+        json_t *items = json_array();
+        answer_foreach (item, part, "") {
+            (void)json_array_append_new(items, quote_minutes(item));
+        }
+        return items;
+    }
+    json_t *shown = json_object();
+    quote_words(shown, part, "id meeting proposal final");
+    quote_times(shown, part, "at time");
+    answer_foreach_field (name, value, part, "") {
+        bool is_empty = json_array_size(value.json) + json_string_length(value.json) == 0;
+        if (!is_empty && arguments_has(MINUTES_TEXTS, name)) {
+            (void)json_object_set_new(shown, strcmp(name, "quote") == 0 ? "body" : name,
+                                      quote_minutes(value));
+        }
+    }
+    return shown;
+}
+
+static void read_minutes(struct agent *agent, const char *meeting, struct mcp_result *result)
+{
+    if (agent->polls != NULL) {
+        agent_fail(result, "minutes are left out, because they can name hidden polls");
+        return;
+    }
+    const struct meeting_minutes_request request = {.meeting = meeting, .zone = "UTC"};
+    struct answer minutes = meeting_minutes_make(agent_source(agent, result), &request);
+    if (minutes.json != NULL) {
+        result->value = quote_minutes(minutes);
+    } else if (result->outcome != MCP_FAILED) {
+        agent_fail(result, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));
+    }
+}
+
 void reading_meeting_get(struct agent *agent, const struct agent_tool *tool,
                          const struct mcp_call *call, struct mcp_result *result)
 {
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    if (answer_has(arguments, "minutes")) {
+        read_minutes(agent, answer_text(arguments, "id"), result);
+        return;
+    }
     struct param fields = agent_fields(agent, tool, call->arguments);
     struct answer sitting = agent_ask(agent, result, tool->source, PARAMS(fields));
     if (sitting.json == NULL) {

@@ -8,6 +8,7 @@
 #include "client/words/attached.h"
 #include "client/words/election.h"
 #include "client/words/meeting.h"
+#include "client/words/option.h"
 #include "client/words/review.h"
 #include "client/words/step.h"
 #include "common/json/convert.h"
@@ -38,6 +39,7 @@ static json_t *show_step(struct answer step)
         (void)json_object_set_new(shown, "author_can_repeat", json_true());
     }
     reading_add_words(shown, "waits_for_meeting", words_awaited_meeting(step));
+    reading_add_words(shown, "ballot", words_option_step(step));
     quote_texts(shown, step, "why", QUOTE_SOMEBODY);
     quote_times(shown, step, "due report_due");
     if (answer_has(step, "earliest")) {
