@@ -215,6 +215,60 @@ static void warn_of_late_review(struct answer list, const struct route *route)
     }
 }
 
+/* Returns whether the file plans meetings of a group ("" for everybody), or lets anybody call one.
+ * The amending track does not count, although it has all powers. */
+static bool can_meet(const struct planning *planning, const char *group)
+{
+    const struct census *census = &planning->census;
+    const char *power = scope_format(planning->scope, "meetings:%s", group);
+    bool can = census_count(census, powers_holders(planning, "meetings")) > 0 ||
+               census_count(census, powers_holders(planning, power)) > 0;
+    answer_foreach_field (name, meeting, census->file, "meetings") {
+        can = can || answer_is(meeting, "group", group) ||
+              (group[0] == '\0' && answer_is(meeting, "group", "members"));
+    }
+    answer_foreach_field (name, track, census->file, "tracks") {
+        can = can || answer_contains(track, "may", "meetings") ||
+              answer_contains(track, "may", power) || answer_contains(track, "may", "meeting.call");
+        answer_foreach (effect, track, "effects") {
+            can = can || answer_field(effect, "meeting.call").json != NULL;
+        }
+    }
+    return can;
+}
+
+/* Returns the first vote from a step on, or else the last one. Its voters are those who meet. */
+static struct answer next_vote(struct answer track, struct answer from)
+{
+    struct answer vote = answer_borrow(track.scope, NULL);
+    bool has_reached = false;
+    answer_foreach (step, track, "steps") {
+        has_reached = has_reached || step.json == from.json;
+        vote = answer_is(step, "kind", "vote") ? step : vote;
+        if (has_reached && vote.json == step.json) {
+            break;
+        }
+    }
+    return vote;
+}
+
+static void warn_of_meetings(const struct planning *planning, struct answer list,
+                             const struct route *route)
+{
+    answer_foreach (step, route->question.track, "steps") {
+        struct answer voters = coalition_step_groups(next_vote(route->question.track, step));
+        bool is_of_group = answer_count(voters, "") == 1 && !answer_is(voters, "0", "members");
+        const char *group = is_of_group ? answer_text(voters, "0") : "";
+        if (answer_at(step, "meeting").json != NULL && !can_meet(planning, group)) {
+            words_add(list, words_say(list.scope, "plan.warn.meeting", "track", route->name, "step",
+                                      answer_text(step, "name"), "meeting",
+                                      is_of_group ? words_say(list.scope, "meeting.of_group",
+                                                              "group", group)
+                                                  : words_say(list.scope, "meeting.of_members")));
+        }
+    }
+}
+
 static void warn_of_tracks(const struct planning *planning, struct answer list)
 {
     bool is_stuck = false;
@@ -225,6 +279,7 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
             warn_of_managers(list, route);
             warn_of_concerns(list, route);
             warn_of_silence(list, route);
+            warn_of_meetings(planning, list, route);
             warn_of_late_review(list, route);
         }
         if (route->figures.pass == COVER_NONE && !is_stuck && !awaits_election(planning, route)) {
