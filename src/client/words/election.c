@@ -23,7 +23,7 @@ const char *words_next_election(struct answer group)
                      words_have_names() ? words_date(scope, next_ms) : scope_time(scope, next_ms));
 }
 
-/* Returns a sentence about the members in a list, or "" if it is empty. */
+/* Returns a phrase about the members in a list, or "" if it is empty. */
 static const char *about_members(struct answer election, const char *list, const char *id)
 {
     struct scope *scope = election.scope;
@@ -31,9 +31,18 @@ static const char *about_members(struct answer election, const char *list, const
     answer_foreach (member, election, list) {
         words_add(names, words_name(scope, WORDS_MEMBER, answer_text(member, "")));
     }
-    return answer_count(names, "") == 0
+    return answer_count(names, "") == 0 ? ""
+                                        : words_say(scope, id, "members", words_and_all(names));
+}
+
+const char *words_seated_instead(struct answer tally)
+{
+    struct answer election = answer_at(tally, "election");
+    return answer_count(election, "skipped") == 0 || !answer_is(tally, "verdict.outcome", "passed")
                ? ""
-               : words_sentence(scope, words_say(scope, id, "members", words_and_all(names)));
+               : scope_join(tally.scope, "; ",
+                            about_members(election, "skipped", "election.skipped"),
+                            about_members(election, "seated", "election.seated"));
 }
 
 const char *words_election(struct answer proposal)
@@ -50,9 +59,7 @@ const char *words_election(struct answer proposal)
     bool is_fruitless = answer_is(proposal, "stage", "rejected") ||
                         (answer_is(proposal, "stage", "accepted") &&
                          answer_count(election, "seated") < answer_u64(election, "seats"));
-    return scope_join(scope, " ", words_sentence(scope, about),
-                      about_members(election, "seated", "election.seated"),
-                      about_members(election, "skipped", "election.skipped"),
-                      is_fruitless ? words_sentence(scope, words_say(scope, "election.repeated"))
-                                   : "");
+    return words_sentences(scope, about, about_members(election, "seated", "election.seated"),
+                           about_members(election, "skipped", "election.skipped"),
+                           is_fruitless ? words_say(scope, "election.repeated") : "");
 }

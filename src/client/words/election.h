@@ -12,4 +12,8 @@ const char *words_next_election(struct answer group);
  * any other proposal. */
 const char *words_election(struct answer proposal);
 
+/* Says whom an election has skipped among the winners of its vote, and whom it has seated. Returns
+ * "" if it has skipped nobody. */
+const char *words_seated_instead(struct answer tally);
+
 #endif

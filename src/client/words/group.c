@@ -92,7 +92,10 @@ static const char *inactivity_words(struct answer group)
     struct scope *scope = group.scope;
     uint64_t votes = answer_u64(group, "inactive_after");
     return words_commas(scope, answer_has(group, "pause") ? words_say(scope, "holders.pause") : "",
-                        votes == 0 ? "" : words_count(scope, "holders.inactive_after", votes));
+                        votes == 0
+                            ? ""
+                            : words_say(scope, "holders.inactive_span", "rule",
+                                        words_count(scope, "holders.inactive_after", votes)));
 }
 
 const char *words_group(struct answer group)

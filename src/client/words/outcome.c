@@ -1,6 +1,7 @@
 /* See outcome.h. */
 #include "client/words/outcome.h"
 
+#include "client/words/attached.h"
 #include "client/words/condition.h"
 #include "client/words/count.h"
 #include "client/words/figures.h"
@@ -106,8 +107,9 @@ struct answer words_voters(struct answer decision)
 const char *words_force(struct answer decision)
 {
     if (answer_at(decision, "in_force").json == NULL || answer_has(decision, "straw") ||
-        !answer_is(decision, "outcome", "passed")) {
-        return "";
+        !answer_is(decision, "outcome", "passed") ||
+        words_effects_attach(answer_at(decision, "tally.effects"))) {
+        return ""; /* an amendment or a motion only acts on its main proposal */
     }
     return words_say(decision.scope, answer_has(decision, "in_force") ? "outcome.in_force"
                                      : answer_is(decision, "superseded_by", "") &&

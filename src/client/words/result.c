@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "client/words/condition.h"
+#include "client/words/election.h"
 #include "client/words/count.h"
 #include "client/words/hidden.h"
 #include "client/words/result_parts.h"
@@ -140,7 +141,8 @@ static const char *ending(struct words_question question)
     const char *text = leaders(question);
     text = id == NULL ? text : words_count(scope, id, count, "options", text);
     text = answer_is(outcome, "", "passed") ? explain_passed(tally, text) : text;
-    return words_note(scope, text, words_tie_note(tally));
+    return scope_join(scope, "; ", words_note(scope, text, words_tie_note(tally)),
+                      words_seated_instead(tally));
 }
 
 /* Says which options were withdrawn, because one of them may have had the most votes. */

@@ -58,7 +58,10 @@ void words_add_ties(struct answer list, struct words_question question)
 {
     struct answer open = result_open_tie(question.tally);
     words_add(list, words_open_tie(question));
-    if (open.json != NULL && question.is_final) {
+    /* After a binding vote, its track says what follows a tie. */
+    bool is_bound = answer_has(question.tally, "constitution") &&
+                    !answer_has(question.tally, "straw");
+    if (open.json != NULL && question.is_final && !is_bound) {
         words_add(list, next_vote(question, open));
     }
     struct answer ties = result_tiebreaks(question.tally);

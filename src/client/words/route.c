@@ -38,6 +38,9 @@ static const char *cause_of(struct answer past)
 const char *words_route(struct answer past)
 {
     const char *cause = cause_of(past);
+    if (answer_is(past, "end", "restarted") && answer_is(past, "by", "")) {
+        return words_say(past.scope, "route.restarted");
+    }
     return cause[0] == '\0'
                ? ""
                : words_say(past.scope, "route.so", "cause", cause, "result", result_of(past));

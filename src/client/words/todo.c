@@ -1,6 +1,8 @@
 /* See todo.h. */
 #include "client/words/todo.h"
 
+#define SILENCE "passes unless somebody objects"
+
 static const char *of_kind(struct answer item, const char *family, const char *otherwise)
 {
     return words_lookup(item.scope, family, answer_text(item, "kind"), otherwise);
@@ -11,8 +13,16 @@ const char *words_todo_short(struct answer item)
     return of_kind(item, "todo.short.", answer_text(item, "kind"));
 }
 
+static bool passes_by_silence(struct answer item)
+{
+    return answer_is(item, "kind", "review") && answer_is(item, "detail", SILENCE);
+}
+
 const char *words_todo(struct answer item)
 {
+    if (passes_by_silence(item)) {
+        return words_say(item.scope, "todo.may_object");
+    }
     return of_kind(item, "todo.text.", words_label(answer_text(item, "kind")));
 }
 
@@ -27,7 +37,7 @@ const char *words_todo_detailed(struct answer item)
         {"meeting", "has begun", "todo.detailed.begun"},
         {"meeting", "has a new time", "todo.detailed.new_time"},
         {"review", "revised since your objection", "todo.detailed.revised"},
-        {"review", "passes unless somebody objects", "todo.detailed.silence"},
+        {"review", SILENCE, "todo.detailed.silence"},
         {"review", "it lacks sponsors", "todo.detailed.sponsors"},
         {"review", "late, and you have objected", "todo.detailed.late"},
         {"applicant", "has not applied yet", "todo.detailed.not_applied"},
@@ -49,7 +59,9 @@ const char *words_todo_action(struct answer item)
 
 const char *words_todo_advice(struct answer item)
 {
-    return words_sentences(item.scope, words_todo(item), of_kind(item, "todo.advice.", ""));
+    return words_sentences(item.scope, words_todo(item),
+                           passes_by_silence(item) ? words_todo_detailed(item)
+                                                   : of_kind(item, "todo.advice.", ""));
 }
 
 const char *words_todo_due(struct answer item)

@@ -9,6 +9,7 @@
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/proposal/query_standing.h"
+#include "governance/track/election.h"
 #include "governance/track/option.h"
 #include "common/schema/poll.h"
 
@@ -145,6 +146,15 @@ static enum conclave_code write_effects(const struct query *query, struct buffer
     return code;
 }
 
+/* Writes whom an election has seated. They differ from the winners if it has skipped one. */
+static enum conclave_code write_election(const struct query *query, struct buffer *buffer,
+                                         struct slice id)
+{
+    struct proposal proposal;
+    enum conclave_code code = proposal_load(query->transaction, id, &proposal);
+    return code == CONCLAVE_OK ? election_write(query->transaction, proposal.number, buffer) : code;
+}
+
 /* Begins the map "tally", and writes all pairs but those of write_result. */
 static enum conclave_code begin_tally(const struct query *query, struct buffer *buffer,
                                       const struct poll *poll, uint32_t question)
@@ -156,8 +166,9 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
         poll_find_chosen(query->transaction, poll, question, &subject, &is_chosen);
     struct tally_roll roll = poll_question_roll(poll, question);
     bool is_uncounted = poll->state != POLL_STATE_OPEN && poll_hides_answers(poll);
-    codec_write_map(buffer, TALLY_PAIRS + query_count_binding(poll) + (poll->constitution > 0) +
-                                is_uncounted + is_chosen +
+    bool may_elect = poll_has_slate(asked) && poll->state == POLL_STATE_CLOSED && !is_chosen;
+    codec_write_map(buffer, TALLY_PAIRS + may_elect + query_count_binding(poll) +
+                                (poll->constitution > 0) + is_uncounted + is_chosen +
                                 poll_conditions_have_pair(poll, question) +
                                 (asked->option_count > 0 ? CONTEST_PAIRS : 0));
     pair_string(buffer, "question", asked->id);
@@ -182,6 +193,9 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
     poll_conditions_write(buffer, poll, question);
     query_write_carried(buffer, poll, question);
     pair_string_or_nil(buffer, "supersedes", asked->supersedes);
+    if (code == CONCLAVE_OK && may_elect) {
+        code = write_election(query, buffer, asked->proposal);
+    }
     return code == CONCLAVE_OK ? write_effects(query, buffer, poll, asked, is_chosen) : code;
 }
 

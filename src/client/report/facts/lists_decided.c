@@ -6,6 +6,7 @@
 #include "client/words/count.h"
 #include "client/words/delegation.h"
 #include "client/words/effect.h"
+#include "client/words/election.h"
 #include "client/words/figures.h"
 #include "client/words/hidden.h"
 #include "client/words/name.h"
@@ -63,7 +64,9 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
                       param_flag("imported", facts_is_imported(poll)),
                       param_if(tie[0] != '\0', param_text("tie", tie))));
     if (result_has_options(tally)) {
-        compose_set(item, PARAMS(compose_value("winners", answer_at(tally, "result.winners")),
+        const char *winners = words_seated_instead(tally)[0] != '\0' ? "election.seated"
+                                                                     : "result.winners";
+        compose_set(item, PARAMS(compose_value("winners", answer_at(tally, winners)),
                                  compose_value("stages", words_stages(question_of(tally)))));
     }
     if (answer_has(decision, "constitution")) {

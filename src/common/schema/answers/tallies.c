@@ -38,6 +38,7 @@ const struct shape shapes_of_tallies[] = {
         ALL_OF("binding"),
         MAY("effects", LIST(NAMED("effect")), "Under a constitution: those of its proposal"),
         MAY("chosen", FLAG, "`proposal`, `replaces` and `effects` are those of the text that won"),
+        MAY("election", NULLABLE(NAMED("election")), "After a vote of a track on options"),
         MAY("options", LIST(NAMED("option")), ""),
         MAY("seats", NUMBER, ""),
         MAY("none", NULLABLE(TEXT), ""),

@@ -393,6 +393,24 @@ static void a_further_call_takes_90_days_by_default(void **state)
                 "detours", "each further call takes at least 90 days");
 }
 
+/* A board that votes at its meetings. */
+#define SITTING(more_)                                                                          \
+    "{" more_ "'groups':{'board':{'initial':['m1','m2']}},'policies':{" MAJORITY                \
+    "},'tracks':{'t':{'categories':['t'],'steps':[{'name':'vote','kind':'vote','by':['board']," \
+    "'policy':'majority','open_for':1,'meeting':{}}]}," AMEND "}}"
+
+static void a_meeting_that_nobody_can_call_is_a_warning(void **state)
+{
+    (void)state;
+    const char *warning = "the step vote waits for a meeting of the group board, but none";
+    assert_says(first_plan(SITTING("")), "warnings", warning);
+    assert_says(first_plan(SITTING("'meetings':{'all':{'at':1}},")), "warnings", warning);
+    assert_false(says(first_plan(SITTING("'meetings':{'own':{'at':1,'group':'board'}},")),
+                      "warnings", warning));
+    assert_false(
+        says(first_plan(SITTING("'powers':{'meetings:board':['board']},")), "warnings", warning));
+}
+
 static void a_track_is_drawn_within_its_columns(void **state)
 {
     (void)state;
@@ -400,7 +418,7 @@ static void a_track_is_drawn_within_its_columns(void **state)
     assert_string_equal(words_list_join(drawing_lines(answer_at(plan, "flows.0.steps"), 60), "\n"),
                         "     [lazy] Needs no approval from members, and passes after\n"
                         "         3 days without an objection.\n"
-                        "+--------- if the review approved it, it goes to “enact”\n"
+                        "+--------- if it passed the review, it goes to “enact”\n"
                         "| +------- if reviewers objected, it goes to “vote”\n"
                         "| +->[vote] A vote of 1 day by the rule “Majority”. All\n"
                         "|     |  members vote.\n"
@@ -417,7 +435,7 @@ static void voters_read_the_steps_of_a_changed_track(void **state)
     assert_says(plan, "changes", "at_least was 3 days, and becomes 4 days");
     assert_says(planner_summary(plan), "",
                 "The track t, step lazy: Needs no approval from members, and passes after 4 days "
-                "without an objection. If the review approved it, it goes to “enact”. If reviewers "
+                "without an objection. If it passed the review, it goes to “enact”. If reviewers "
                 "objected, it goes to “vote”.");
     assert_false(says(planner_summary(plan), "", "The track amend, step"));
 }
@@ -570,6 +588,7 @@ int main(void)
         TEST(a_review_after_an_unwritten_enact_is_a_warning),
         TEST(an_override_of_objections_needs_no_reviewer),
         TEST(a_further_call_takes_90_days_by_default),
+        TEST(a_meeting_that_nobody_can_call_is_a_warning),
         TEST(a_track_is_drawn_within_its_columns),
         TEST(voters_read_the_steps_of_a_changed_track),
         TEST(no_difference_is_hidden),

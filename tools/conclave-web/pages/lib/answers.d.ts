@@ -6480,6 +6480,18 @@ export type Effect = {
   };
 };
 
+export type Election = {
+  group: string;
+  /** How many it fills */
+  seats: Integer;
+  /** It is also for vacant seats whose term would go on */
+  vacant: boolean;
+  /** From its enactment on: those who got a seat, best first */
+  seated: Array<string>;
+  /** Those who lost theirs because they had left, or by the cap */
+  skipped: Array<string>;
+};
+
 export type Option = {
   id: string;
   title: string;
@@ -6634,6 +6646,8 @@ export type Tally = {
   effects?: Array<Effect>;
   /** `proposal`, `replaces` and `effects` are those of the text that won */
   chosen?: boolean;
+  /** After a vote of a track on options */
+  election?: Election | null;
   options?: Array<Option>;
   seats?: Integer;
   none?: string | null;
@@ -7017,18 +7031,6 @@ export type Standing = {
   upheld_by: string | null;
   /** All failed attempts */
   upheld: Integer;
-};
-
-export type Election = {
-  group: string;
-  /** How many it fills */
-  seats: Integer;
-  /** It is also for vacant seats whose term would go on */
-  vacant: boolean;
-  /** From its enactment on: those who got a seat, best first */
-  seated: Array<string>;
-  /** Those who lost theirs because they had left, or by the cap */
-  skipped: Array<string>;
 };
 
 export type Attachment = {

@@ -68,6 +68,9 @@ export type Group = {
   title?: string;
   seats?: number;
   term?: number;
+  cap?: number;
+  pause?: boolean;
+  inactive_after?: number;
   initial?: (string | { id: string })[];
 };
 /** The file of a constitution. A group without one has only policies and tracks. */

@@ -22,7 +22,10 @@ export const phases = (): [string, string][] => [
 ];
 
 /** Returns the badge of a proposal. Its stage stays `voting` until it is enacted. */
-export function stageOf({ stage, step }: Api.Proposal): { tone: Tone; name: string } {
+export function stageOf({ stage, step, attachment }: Api.Proposal): { tone: Tone; name: string } {
+  const isCandidate = attachment?.kind === 'nomination' || attachment?.kind === 'candidacy';
+  if (isCandidate && stage === 'accepted') return { tone: 'good', name: t('Elected') };
+  if (isCandidate && stage === 'rejected') return { tone: '', name: t('Not elected') };
   if (step?.state === 'postponed') return { tone: '', name: t('Postponed') };
   if (step?.state === 'active' && step.kind === 'enact' && !step.option)
     return { tone: 'accent', name: t('To be enacted') };
@@ -64,7 +67,8 @@ export function phaseOf({ stage, step }: Api.Proposal): string {
   if (stage === 'revision' || step?.state === 'returned') return 'revision';
   if (stage === 'rejected' || stage === 'withdrawn') return 'ended';
   if (step?.state === 'postponed') return 'postponed';
-  if (step?.state === 'active') return step.kind;
+  // An option waits in the step `enact` for the vote on its main proposal.
+  if (step?.state === 'active') return step.kind === 'enact' && step.option ? 'poll' : step.kind;
   if (stage === 'voting') return 'vote';
   return stage === 'submitted' ? 'poll' : 'ended';
 }

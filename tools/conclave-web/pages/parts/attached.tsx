@@ -231,7 +231,10 @@ export function Debate({ proposal, reader }: { proposal: Api.Proposal; reader: R
     .map((item) => item.id);
   const offered = (debate?.takes ?? []).filter(({ from }) => isAmong(reader, from));
   return (
-    <Section title={election ? t('Candidates') : t('Amendments and motions')} id="attached">
+    <Section
+      title={election ? t('Candidates') : t('Amendments, motions and rival texts')}
+      id="attached"
+    >
       <Items main={id} reader={reader} awaited={awaited} />
       {debate?.locked && author === reader.id && (
         <p class="small">

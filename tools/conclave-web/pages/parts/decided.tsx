@@ -20,7 +20,7 @@ function outcomeWords({ straw, verdict, options }: Api.Tally, date: string) {
 
 const Winners = ({ tally }: { tally: OptionTally }) => (
   <ul class={isElection(tally) ? 'winners' : 'winners chosen'} aria-label={t('Winners')}>
-    {tally.result.winners.map((id) => (
+    {(tally.election?.skipped.length ? tally.election.seated : tally.result.winners).map((id) => (
       <li>
         {isElection(tally) && <Face id={faceOf(tally, id)} name={titleOf(tally, id)} size="l" />}
         <bdi>{titleOf(tally, id)}</bdi>

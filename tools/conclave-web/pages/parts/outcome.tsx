@@ -11,9 +11,11 @@ import { Item } from './parts.tsx';
 export const decisionPage = ({ poll, question }: Api.Decision) =>
   `/${pathOf('decisions', poll, question)}`;
 
-/** Returns the titles of the options that have won. */
-const winnersOf = ({ result, options = [] }: Api.Tally) =>
-  (result?.winners ?? []).map((winner) => options.find(({ id }) => id === winner)?.title ?? winner);
+/** Returns the titles of the options that have won, or of those whom an election has seated. */
+const winnersOf = ({ result, election, options = [] }: Api.Tally) =>
+  (
+    (result?.winners.length && election?.skipped.length ? election.seated : result?.winners) ?? []
+  ).map((winner) => options.find(({ id }) => id === winner)?.title ?? winner);
 
 /** Returns the outcome and the count in a few words: "Adopted, 31 to 8". */
 export function outcomeText({ outcome, tally, straw, words }: Api.Decision) {
@@ -25,6 +27,9 @@ export function outcomeText({ outcome, tally, straw, words }: Api.Decision) {
   const isCounted = tally.method === 'yesno' && yes.weight + no.weight > 0;
   if (isCounted && straw) return t('Straw poll, {yes} to {no}', count);
   if (isCounted && outcome === 'passed') return t('Adopted, {yes} to {no}', count);
+  const reason = tally.conditions && tally.words?.reason;
+  if (outcome === 'failed' && reason && yes.weight > no.weight)
+    return t('Not adopted. {reason}', { reason });
   if (isCounted && outcome === 'failed') return t('Not adopted, {yes} to {no}', count);
   return capital(words?.outcome ?? outcome);
 }

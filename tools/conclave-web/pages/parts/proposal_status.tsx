@@ -15,6 +15,7 @@ import { ProposalLink } from './links.tsx';
 import { Listed } from './listed.tsx';
 import { Status } from './parts.tsx';
 import { Name } from './person.tsx';
+import { LastRoute } from './way.tsx';
 
 const NAMED_MOST = 6;
 
@@ -41,7 +42,8 @@ export const StartVote = ({ id }: { id: string }) => (
   </Button>
 );
 
-function Ended({ proposal: { stage, standing, poll } }: Props) {
+function Ended({ proposal }: Props) {
+  const { stage, standing, poll, election } = proposal;
   const record = standing?.decision
     ? `/${pathOf('decisions', ...standing.decision.split('/'))}`
     : !standing && poll && `/${pathOf('polls', poll)}`;
@@ -58,7 +60,8 @@ function Ended({ proposal: { stage, standing, poll } }: Props) {
   if (stage === 'accepted')
     return (
       <Status tone="good" icon="check" action={action}>
-        <b>{t('We adopted this.')}</b> {standing?.enacted && t('Our rules needed no vote for it.')}{' '}
+        <b>{election ? t('The election is over.') : t('We adopted this.')}</b>{' '}
+        {standing?.enacted && t('Our rules needed no vote for it.')}{' '}
         {count > 0 &&
           t(
             {
@@ -77,7 +80,8 @@ function Ended({ proposal: { stage, standing, poll } }: Props) {
           : stage === 'withdrawn'
             ? t('This was withdrawn.')
             : t('This ended without a vote.')}
-      </b>
+      </b>{' '}
+      <LastRoute proposal={proposal} />
     </Status>
   );
 }
@@ -216,7 +220,7 @@ function InDiscussion({ step }: { step: Api.Step }) {
   );
 }
 
-function InVote({ id, children }: { id: string; children: string }) {
+function InVote({ id, children }: { id: string; children: ComponentChildren }) {
   const concerns = (event: ClusterEvent) => event.poll === id && event.type.startsWith('poll.');
   const poll = useAnswer('polls/{id}', { id, words: undefined }, concerns).value;
   return (
@@ -277,7 +281,8 @@ function Phase(props: Props) {
           )
         }
       >
-        <b>{t('This was postponed.')}</b> {t('Its author or a manager can start it again.')}
+        <b>{t('This was postponed.')}</b> <LastRoute proposal={proposal} />{' '}
+        {t('Its author or a manager can start it again.')}
       </Status>
     );
   if (phase === 'revision')
@@ -303,10 +308,17 @@ function Phase(props: Props) {
     );
   if (step?.meeting) return <AwaitsMeeting {...props} />;
   if (step?.stuck) return <Stuck {...props} step={step} />;
+  if (proposal.election && proposal.debate?.takes.length)
+    return (
+      <Status icon="people" action={<a href="#attached">{t('Candidates')}</a>}>
+        <b>{t('Nominations are open until {time}.', { time })}</b>
+      </Status>
+    );
   if (step?.kind === 'discussion') return <InDiscussion step={step} />;
   if (phase === 'vote' && poll && !step?.waits)
     return (
       <InVote id={poll}>
+        {step?.casting && `${proposal.words?.waits_for ?? ''} `}
         {step ? t('The vote is open until {time}.', { time }) : t('The vote is open.')}
       </InVote>
     );

@@ -36,6 +36,10 @@ const useHistory = (id: string | null) =>
     (event) => event.type === 'proposal.step' && event.proposal === id,
   );
 
+/** The step `enact` of an option stands for the vote on its main proposal. */
+const isOption = ({ attachment }: Api.Proposal) =>
+  attachment !== null && attachment.kind !== 'amendment' && attachment.kind !== 'motion';
+
 /** Returns what a step takes, in a few words. */
 function costOf(step: TrackStep) {
   if (step.kind === 'review' && Number(step.approvals) > 0)
@@ -119,6 +123,9 @@ export function Steps({ proposal }: Props) {
       ? legsByRoutes(proposal.step, steps, history)
       : legsOf(proposal, track)),
   ];
+  const last = legs[legs.length - 1];
+  if (isOption(proposal) && last.name === nameWords('enact'))
+    Object.assign(last, { name: t('Vote##a poll'), note: false });
   return (
     <ol class="steps" role="list" aria-label={t('Steps')}>
       {legs.map(({ name, note: small, state }) => (
@@ -150,6 +157,11 @@ function endWords({ end, by, words: worded }: Api.PastStep) {
   return words[end];
 }
 
+/** Says which route has ended or postponed a proposal. */
+export const LastRoute = ({ proposal: { id, constitution } }: Props) => (
+  <>{useHistory(constitution ? id : null).value?.items.at(-1)?.words?.route}</>
+);
+
 /** Lists the past steps in order, with the reasons that chairs or managers gave. */
 function History({ id }: { id: string }) {
   const answer = useHistory(id);
@@ -180,7 +192,9 @@ export function Way({ proposal }: Props) {
   const { steps } = track.track;
   const phase = phaseOf(proposal);
   const from = phase === 'ended' ? -1 : phase === 'postponed' ? 0 : Number(step.number) - 1;
-  const ahead = wayFrom(steps, from);
+  const ahead = wayFrom(steps, from).filter(
+    (at) => !isOption(proposal) || steps[at].kind !== 'enact',
+  );
   const detours = detoursFrom(steps, from);
   const facts = (places: number[]) => (
     <Facts>

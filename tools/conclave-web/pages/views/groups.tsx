@@ -116,6 +116,9 @@ function Holder({ holder }: { holder: Api.Holder }) {
             tx('{name} is elected for the next one.', { name: <Name id={successor} /> })}
         </>
       )}
+      {active && holder.missed !== '0' && (
+        <> {t('Missed votes in a row: {number}', { number: Number(holder.missed) })}</>
+      )}
     </Item>
   );
 }

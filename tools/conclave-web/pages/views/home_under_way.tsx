@@ -103,11 +103,13 @@ export function UnderWay({ reader, todo }: { reader: Reader; todo: Api.TodoItem[
     .filter(({ id }) => !pollsListed.has(id))
     .sort(byUrgency)
     .slice(0, POLLS_SHOWN);
-  // The poll stands for a proposal that is being voted on.
+  // The poll stands for a proposal that is being voted on, and a main proposal for its options.
   const going = (proposals.value?.items ?? [])
     .filter(
       ({ id, stage, step }) =>
-        !proposalsListed.has(id) && (stage !== 'voting' || step?.kind === 'enact'),
+        !proposalsListed.has(id) &&
+        !(step?.kind === 'enact' && step.option) &&
+        (stage !== 'voting' || step?.kind === 'enact'),
     )
     .sort((a, b) => (mayStart ? Number(awaitsPoll(b)) - Number(awaitsPoll(a)) : 0))
     .slice(0, PROPOSALS_SHOWN);

@@ -113,7 +113,7 @@ type Business = { now: Api.Proposal[]; attached: Api.Proposal[]; decisions: Api.
 
 /** Returns whether a track leads to a step that needs a meeting. */
 const needsMeeting = (file: Api.Paths['constitution']['file'], { track }: Api.Proposal) =>
-  file.tracks[track]?.steps.some((step) => step.meeting !== undefined) ?? false;
+  file.tracks?.[track]?.steps.some((step) => step.meeting !== undefined) ?? false;
 
 async function loadBusiness({ meeting: id, at }: Api.Sitting): Promise<Business> {
   const [business, underway, decided, { file }] = await Promise.all([

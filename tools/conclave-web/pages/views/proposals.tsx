@@ -100,7 +100,7 @@ function Row({
       ) : (
         <Time at={time} />
       )}
-      {step?.state === 'active' && step.due !== '0' && (
+      {step?.state === 'active' && step.due !== '0' && phaseOf(proposal) !== 'poll' && (
         <>
           {' · '}
           {step.late
