@@ -282,6 +282,7 @@ static void propose_all(void)
         propose(rivals[i].proposer, rivals[i].id, ",'main':'a'" TRACK("rival"));
         approve(rivals[i].seconds, rivals[i].id);
     }
+    REFUSED("options_of_member_full", propose("iwj", "i", ",'main':'a'" TRACK("rival")));
     wait_for_step("a");
 }
 
