@@ -15,7 +15,7 @@
 #include "unit/support/random_rule.h"
 #include "unit/support/tracks.h"
 
-#define SEEDS   8u /* CONCLAVE_SEEDS=FIRST-LAST runs others */
+#define SEEDS   24u /* CONCLAVE_SEEDS=FIRST-LAST runs others */
 #define ACTS    300u
 #define MEMBERS 8u
 
