@@ -29,7 +29,7 @@ enum work_kind {
     WORK_GROUP,    /* changes the members that it names */
     WORK_EMPTIES,  /* removes all holders of a group */
     WORK_CEREMONY, /* verifies a trustee's step towards a poll's key, its share or its result */
-    WORK_CALLS     /* meeting.call and delegation.set */
+    WORK_CALLS     /* reads up to some hundred meetings, delegations or groups */
 };
 
 /* Classifies a command by its kind. */

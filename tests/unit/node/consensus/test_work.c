@@ -71,6 +71,16 @@ static void delegations_are_longer_than_ballots(void **state)
     assert_in_range(work_us(work_kind(slice_of_text("delegation.set")), 300, &times), 90, 300);
 }
 
+/* A pause is noted in each open poll, like a removal. A new affiliation reads all groups. */
+static void pauses_and_affiliations_are_longer_than_ballots(void **state)
+{
+    const struct machine_times times = {.members = 10, .open_polls = 1000};
+    (void)state;
+    assert_in_range(work_us(work_kind(slice_of_text("group.pause")), 150, &times), 4000, 8000);
+    assert_in_range(work_us(work_kind(slice_of_text("group.return")), 150, &times), 4000, 8000);
+    assert_in_range(work_us(work_kind(slice_of_text("member.affiliate")), 150, &times), 90, 300);
+}
+
 /* With 100,000 voters of whom half delegate, it takes 60 to 70 ms to close a poll. Fifty of them in
  * one entry would take 3 seconds. */
 static void closings_that_may_read_all_ballots_are_long(void **state)
@@ -125,6 +135,7 @@ int main(void)
         cmocka_unit_test(emptying_a_group_is_long),
         cmocka_unit_test(calls_of_meetings_are_longer_than_ballots),
         cmocka_unit_test(delegations_are_longer_than_ballots),
+        cmocka_unit_test(pauses_and_affiliations_are_longer_than_ballots),
         cmocka_unit_test(closings_that_may_read_all_ballots_are_long),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
