@@ -5,7 +5,6 @@
 #include "governance/group/absence.h"
 #include "governance/group/cap.h"
 #include "governance/member/affiliation.h"
-#include "governance/notice/notice.h"
 #include "governance/state/timer.h"
 
 /* The leader plans at least TIMER_US for a timer, and more in a large cluster, in which a timer may
@@ -17,20 +16,25 @@
 #define SEAT_AND_POLL_US 10u /* the old and the new holder may be on the roll of each open poll */
 #define SEATS_A_TIMER    64u
 
-/* Adds the notice of an ended term, worded as the command with the same result. */
+enum conclave_code holders_add_notice(struct holders *holders, struct notice notice,
+                                      msgpack_object *ids, uint32_t count)
+{
+    msgpack_object_kv pairs[] = {
+        {codec_text_object(slice_of_text("group")), codec_text_object(group_name(&holders->group))},
+        {codec_text_object(slice_of_text("members")),
+         {.type = MSGPACK_OBJECT_ARRAY, .via.array = {count, ids}}},
+    };
+    const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, pairs}};
+    notice.body = &body;
+    return notice_add(holders->context, &notice);
+}
+
 static enum conclave_code add_notice(struct holders *holders, const char *command,
                                      struct slice member)
 {
     msgpack_object id = codec_text_object(member);
-    msgpack_object_kv pairs[] = {
-        {codec_text_object(slice_of_text("group")), codec_text_object(group_name(&holders->group))},
-        {codec_text_object(slice_of_text("members")),
-         {.type = MSGPACK_OBJECT_ARRAY, .via.array = {1, &id}}},
-    };
-    const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, pairs}};
-    const struct notice notice = {
-        .kind = NOTICE_TERM, .command = slice_of_text(command), .body = &body};
-    return notice_add(holders->context, &notice);
+    const struct notice notice = {.kind = NOTICE_TERM, .command = slice_of_text(command)};
+    return holders_add_notice(holders, notice, &id, 1);
 }
 
 /* Takes the seat from its holder, whose term is over. */

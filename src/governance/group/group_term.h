@@ -3,6 +3,12 @@
 #define GOVERNANCE_GROUP_TERM_H
 
 #include "governance/group/holder.h"
+#include "governance/notice/notice.h"
+
+/* Adds a notice that is worded as the command with the same result. `notice` lacks only the body,
+ * which names the group and the members with these ids. */
+enum conclave_code holders_add_notice(struct holders *holders, struct notice notice,
+                                      msgpack_object *ids, uint32_t count) MUST_USE;
 
 /* Gives the member a new term by the rules of group.elect. May refuse after it has written. */
 enum conclave_code holder_elect(struct holders *holders, const struct member *member) MUST_USE;

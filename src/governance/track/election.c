@@ -5,7 +5,6 @@
 
 #include "common/codec/utf8.h"
 #include "governance/group/election_plan.h"
-#include "governance/member/affiliation.h"
 #include "governance/notice/notice.h"
 #include "governance/state/timer.h"
 #include "governance/track/placement.h"
@@ -26,7 +25,6 @@
     FIELD(U32, group_number)   \
     FIELD(U32, seats)          \
     FIELD(U64, stake.until_ms) \
-    FIELD(U64, moment)         \
     FIELD(U32, skipped)        \
     FIELD(U32, seated)
 RECORD_FUNCTIONS(election, ELECTION)
@@ -159,8 +157,7 @@ static enum conclave_code begin(struct machine_context *context, const struct gr
     }
     struct election election = {.group_number = group->number,
                                 .seats = due->seats < LIMIT_OPTIONS ? due->seats : LIMIT_OPTIONS,
-                                .stake = due->stake,
-                                .moment = AFFILIATION_NOW};
+                                .stake = due->stake};
     memcpy(election.group, group->name, sizeof election.group);
     plan->running = context->head.proposals + 1;
     plan->refills = due->stake.vacant;
@@ -203,15 +200,11 @@ static bool is_stalled(const struct workflow_run *run)
 enum conclave_code election_follow(struct machine_context *context, const struct workflow_run *run)
 {
     struct election election;
-    if (!workflow_run_is_election(run)) {
+    if (!workflow_run_is_election(run) || !is_stalled(run)) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = election_load(context->transaction, run->number, &election);
-    if (code == CONCLAVE_OK && run->poll.size > 0 && election.moment == AFFILIATION_NOW) {
-        election.moment = affiliation_moment(context);
-        code = election_save(context, run->number, &election);
-    }
-    if (code == CONCLAVE_OK && is_stalled(run)) {
+    if (code == CONCLAVE_OK) {
         code = timer_set(context, context->head.time_ms, TIMER_ELECTION, election.group_number);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;

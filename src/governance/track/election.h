@@ -20,9 +20,6 @@ struct election {
     uint32_t group_number;
     uint32_t seats; /* 1 to LIMIT_OPTIONS; fixed at the submission, like `stake` */
     struct stake stake;
-    /* The cap counts the affiliations of this moment, at which the first vote opened. Otherwise a
-     * holder could declare that of a winner afterwards, to keep the winner out. */
-    uint64_t moment;
     /* From the enactment on: the ranking as far as it was used, and a bit for each of its members
      * who was seated, or was skipped for the next one. */
     uint32_t members[LIMIT_OPTIONS];

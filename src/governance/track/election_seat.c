@@ -6,7 +6,6 @@
 #include "governance/group/election_plan.h"
 #include "governance/group/group_term.h"
 #include "governance/member/affiliation.h"
-#include "governance/notice/notice.h"
 #include "governance/state/query.h"
 #include "governance/state/timer.h"
 #include "governance/state/trial.h"
@@ -66,11 +65,11 @@ static enum conclave_code count_alike(struct seating *seating, const uint32_t *w
 {
     struct kv_transaction *transaction = seating->holders.context->transaction;
     struct affiliation own;
-    enum conclave_code code = affiliation_load(transaction, member, seating->election.moment, &own);
+    enum conclave_code code = affiliation_load(transaction, member, seating->slate.moment, &own);
     *alike = 0;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
         struct affiliation other;
-        code = affiliation_load(transaction, winners[i], seating->election.moment, &other);
+        code = affiliation_load(transaction, winners[i], seating->slate.moment, &other);
         *alike += other.number == own.number;
     }
     return code;
@@ -100,7 +99,8 @@ static enum conclave_code choose(struct seating *seating, uint32_t seats)
             code = count_alike(seating, winners, count, member.number, &alike);
         }
         if (code == CONCLAVE_OK && !MUTANT(election_ignores_cap)) {
-            code = cap_check_election(holders, &member, &election->stake, election->moment, alike);
+            code = cap_check_election(holders, &member, &election->stake, seating->slate.moment,
+                                      alike);
         }
         if (store_failed(code)) {
             return code;
@@ -141,7 +141,7 @@ static enum conclave_code seat_chosen(struct seating *seating)
     return code;
 }
 
-/* Tells all members who is elected, in the words of the command with the same result. */
+/* Tells all members who is elected. */
 static enum conclave_code add_notice(struct seating *seating, struct slice proposal)
 {
     msgpack_object ids[LIMIT_OPTIONS];
@@ -151,18 +151,9 @@ static enum conclave_code add_notice(struct seating *seating, struct slice propo
             ids[count++] = codec_text_object(slice_of_text(seating->slate.options[i].candidate));
         }
     }
-    msgpack_object_kv pairs[] = {
-        {codec_text_object(slice_of_text("group")),
-         codec_text_object(slice_of_text(seating->election.group))},
-        {codec_text_object(slice_of_text("members")),
-         {.type = MSGPACK_OBJECT_ARRAY, .via.array = {count, ids}}},
-    };
-    const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, pairs}};
-    const struct notice notice = {.kind = NOTICE_EFFECT,
-                                  .proposal = proposal,
-                                  .command = slice_of_text("group.elect"),
-                                  .body = &body};
-    return count > 0 ? notice_add(seating->holders.context, &notice) : CONCLAVE_OK;
+    const struct notice notice = {
+        .kind = NOTICE_EFFECT, .proposal = proposal, .command = slice_of_text("group.elect")};
+    return count > 0 ? holders_add_notice(&seating->holders, notice, ids, count) : CONCLAVE_OK;
 }
 
 static enum conclave_code seat_winners(struct seating *seating)

@@ -281,10 +281,10 @@ enum conclave_code option_check_change(struct machine_context *context,
     bool is_candidate = slice_is_text(command->envelope->author, candidate);
     *declines = is_candidate && slice_is_text(command->envelope->kind, "proposal.withdraw");
     code = option_check_unfixed(context, &run);
-    /* Others could not nominate the candidate, so the author must not drop them at the last moment.
-     */
-    if (code == CONCLAVE_OK && candidate[0] != '\0' && !is_candidate && run.sponsors > 0 &&
-        run.state == RUN_ACTIVE && run.author == command->author) {
+    /* Nobody else can nominate the candidate, so the author must not drop them at the end. */
+    if (code == CONCLAVE_OK && candidate[0] != '\0' && !is_candidate &&
+        (run.sponsors > 0 || option_is_qualified(&run)) && run.state == RUN_ACTIVE &&
+        run.author == command->author) {
         return refuse(context, REFUSAL_CANDIDATE_SPONSORED, .member = slice_of_text(candidate),
                       .proposal = proposal->id);
     }

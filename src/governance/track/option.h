@@ -97,7 +97,7 @@ enum conclave_code slate_end(struct workflow *workflow, bool is_enacted) MUST_US
 /* Removes the slate of a proposal that goes back before its vote. Its options can change again. */
 enum conclave_code slate_release(struct workflow *workflow) MUST_USE;
 
-/* Likewise when a discussion that takes options begins, unless a vote has chosen the winners. */
+/* Likewise if the step that has just begun takes options. Another vote must then choose. */
 enum conclave_code slate_reopen(struct workflow *workflow) MUST_USE;
 
 /* --- query_option.c --- */

@@ -7,6 +7,7 @@
 
 #define SLATE_HEAD(FIELD)    \
     FIELD(U32, constitution) \
+    FIELD(U64, moment)       \
     FIELD(U8, count)         \
     FIELD(U8, ranked)        \
     FIELD(U8, from)          \

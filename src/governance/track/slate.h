@@ -25,12 +25,15 @@ struct slate_option {
 
 struct slate {
     uint32_t constitution; /* the version in force when it was drawn up */
+    /* A cap counts the affiliations of that moment. Otherwise a holder could declare the
+     * affiliation of a winner afterwards, to keep the winner out. */
+    uint64_t moment;
     uint8_t count;
     uint8_t ranked;
     uint8_t from, to;
     uint8_t seats;      /* those that the next ballot fills */
     uint8_t casting;    /* 1: the next ballot resolves a tie */
-    uint8_t decided;    /* 1: the options before `to` have won */
+    uint8_t decided;    /* 1: the options before `to` have won, whatever later votes say */
     contest_set chosen; /* those that are accepted if the proposal is enacted */
     struct slate_option options[LIMIT_OPTIONS];
 };

@@ -3,9 +3,11 @@
 
 #include "common/base/mutant.h"
 #include "common/hidden/terms.h"
+#include "governance/member/affiliation.h"
 #include "governance/member/member.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/poll_request.h"
+#include "governance/proposal/replaces.h"
 #include "governance/state/timer.h"
 #include "governance/track/attached.h"
 #include "governance/track/election.h"
@@ -76,6 +78,29 @@ static void insert(struct slate *slate, uint32_t *numbers, uint32_t number,
     slate->options[place] = *option;
 }
 
+/* Sets `fits` to whether the proposal could still take this option. It may have got another track
+ * or category since the option was attached. */
+static enum conclave_code check_fit(const struct workflow *workflow, const struct workflow_run *run,
+                                    bool *fits)
+{
+    struct machine_context *context = workflow->context;
+    const struct track *track = &workflow->version.track;
+    struct proposal option;
+    struct replaces replaces;
+    enum conclave_code code = proposal_load(context->transaction, run->id, &option);
+    if (code == CONCLAVE_OK) {
+        code = replaces_load(context->transaction, option.id, option.revision, &replaces);
+    }
+    if (code == CONCLAVE_OK && replaces.count > 0) {
+        code = option_check_replaces(context, run->main, &replaces);
+    }
+    *fits = false;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
+        *fits = *fits || labels_have(&track->steps[i].takes, run->track);
+    }
+    return store_failed(code) ? code : CONCLAVE_OK;
+}
+
 /* Draws up the slate from the proposal's own text and the options with the most sponsors. */
 static enum conclave_code draw_up(const struct workflow *workflow, struct slate *slate)
 {
@@ -97,12 +122,17 @@ static enum conclave_code draw_up(const struct workflow *workflow, struct slate 
     code = code == CONCLAVE_OK ? slate_count_places(transaction, track, proposal.category, &places)
                                : code;
     attached_scan(&scan, workflow->run.number, ATTACHED_OPTIONS);
-    while (code == CONCLAVE_OK && slate->count < places &&
-           (code = workflow_run_next(transaction, &scan, &run)) == CONCLAVE_OK) {
-        copy_id(option.proposal, run.id);
-        code = option_candidate(transaction, run.id, option.candidate);
-        insert(slate, numbers, run.number, &option);
+    for (uint32_t place = slate->count; code == CONCLAVE_OK && place < places; place++) {
+        bool fits = false;
+        code = workflow_run_next(transaction, &scan, &run);
+        code = code == CONCLAVE_OK ? check_fit(workflow, &run, &fits) : code;
+        if (code == CONCLAVE_OK && fits) {
+            copy_id(option.proposal, run.id);
+            code = option_candidate(transaction, run.id, option.candidate);
+            insert(slate, numbers, run.number, &option);
+        }
     }
+    slate->moment = affiliation_moment(workflow->context);
     slate->constitution = workflow->context->head.constitution;
     slate->ranked = slate->to = slate->count;
     slate->seats = (uint8_t)(seats < slate->count ? seats : slate->count);
@@ -260,7 +290,6 @@ enum conclave_code slate_open_vote(struct workflow *workflow, const struct track
     request->choice = &paper.choice;
     code = code == CONCLAVE_OK ? workflow_open_poll(workflow, request) : code;
     request->choice = NULL;
-    slate.decided = 0;
     return code == CONCLAVE_OK ? slate_save(context, workflow->run.number, &slate) : code;
 }
 
@@ -352,11 +381,17 @@ enum conclave_code slate_release(struct workflow *workflow)
 
 enum conclave_code slate_reopen(struct workflow *workflow)
 {
-    struct slate slate;
-    enum conclave_code code =
-        slate_load(workflow->context->transaction, workflow->run.number, &slate);
-    if (code != CONCLAVE_OK || slate.decided != 0) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    const struct labels *takes = &workflow->version.track.steps[workflow->run.step].takes;
+    for (uint32_t i = 0; i < takes->count; i++) {
+        struct track_version taken;
+        enum conclave_code code =
+            track_load(workflow->context->transaction, takes->items[i], 0, NULL, &taken);
+        if (code == CONCLAVE_OK && taken.track.attaches == ATTACHES_OPTION) {
+            return slate_release(workflow);
+        }
+        if (store_failed(code)) {
+            return code;
+        }
     }
-    return slate_release(workflow);
+    return CONCLAVE_OK;
 }

@@ -227,6 +227,11 @@ const struct audit_authorship *audit_place_stand_in(const struct audit_authorshi
                                                     const struct audit_authorship *rival,
                                                     struct audit_stand_in *stand_in);
 
+/* Returns the id of one that the newest revision replaces, although a proposal on this track may
+ * not. Returns NULL if there is none. */
+const char *audit_place_find_irreplaceable(const struct audit *audit,
+                                           const struct audit_authorship *proposal, const char *id);
+
 /* Checks that a proposal on this track may replace those that the newest revision names. */
 enum conclave_code audit_place_check_replaces(struct audit *audit,
                                               const struct audit_authorship *proposal,

@@ -121,11 +121,8 @@ static enum conclave_code begin(struct audit *audit, const char *id, const msgpa
     if (code != CONCLAVE_OK) {
         return code;
     }
-    (*made)->election = (struct audit_election){.group = group,
-                                                .stake = stake,
-                                                .seats = (uint32_t)seats,
-                                                .since_ms = audit->times.now_ms,
-                                                .moment = UINT64_MAX};
+    (*made)->election = (struct audit_election){
+        .group = group, .stake = stake, .seats = (uint32_t)seats, .since_ms = audit->times.now_ms};
     group->election = *made;
     audit_steps_turn(audit, *made, AUDIT_TURN_START);
     const struct audit_notice notice = {.kind = "election", .proposal = (*made)->id};
@@ -214,7 +211,8 @@ struct winners {
 };
 
 static bool can_be_seated(struct audit *audit, const struct audit_election *election,
-                          const struct winners *winners, const struct audit_person *person)
+                          uint64_t moment, const struct winners *winners,
+                          const struct audit_person *person)
 {
     struct audit_group *group = election->group;
     const struct audit_seat *own = group->term_ms > 0 ? audit_seat_held(group, person) : NULL;
@@ -226,10 +224,10 @@ static bool can_be_seated(struct audit *audit, const struct audit_election *elec
         return false;
     }
     for (uint32_t i = 0; i < winners->count; i++) {
-        alike += audit_affiliation_at(winners->all[i], election->moment) ==
-                 audit_affiliation_at(person, election->moment);
+        alike += audit_affiliation_at(winners->all[i], moment) ==
+                 audit_affiliation_at(person, moment);
     }
-    return audit_cap_allows(audit, group, person, &election->stake, election->moment, alike);
+    return audit_cap_allows(audit, group, person, &election->stake, moment, alike);
 }
 
 static void choose(struct audit *audit, struct audit_authorship *proposal, struct winners *winners)
@@ -245,7 +243,7 @@ static void choose(struct audit *audit, struct audit_authorship *proposal, struc
          i < slate->passed && winners->count < slate->running && winners->count < seats; i++) {
         struct audit_person *person =
             audit_people_find(&audit->people, audit_candidate(slate->options[i]));
-        if (person != NULL && can_be_seated(audit, election, winners, person)) {
+        if (person != NULL && can_be_seated(audit, election, slate->moment, winners, person)) {
             winners->all[winners->count++] = person;
             slate->chosen |= 1u << i;
         }

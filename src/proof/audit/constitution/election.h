@@ -18,7 +18,6 @@ struct audit_election {
     struct audit_stake stake;
     uint32_t seats;
     uint64_t since_ms;
-    uint64_t moment; /* of the affiliations when its first vote opened; UINT64_MAX before that */
 };
 
 /* Checks that an election is due, and adds it. `event` is the first about an unknown proposal. */

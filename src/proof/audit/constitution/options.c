@@ -74,8 +74,9 @@ static const char *object_to_change(const struct audit_case *command,
     }
     bool by_nominator = candidate.size > 0 && command->author->number == option->author &&
                         !slice_is_text(candidate, command->author->id);
-    return by_nominator && option->attachment.sponsors > 0 && option->run.state == AUDIT_RUN_ACTIVE
-               ? "it was a nomination with sponsors"
+    bool stands = option->attachment.sponsors > 0 || audit_attached_is_qualified(option);
+    return by_nominator && stands && option->run.state == AUDIT_RUN_ACTIVE
+               ? "the nomination had qualified, or had sponsors"
                : NULL;
 }
 

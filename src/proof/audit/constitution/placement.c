@@ -255,9 +255,8 @@ static bool may_replace(const struct audit_file *file, const struct audit_author
     return slice_equal(owner, id) && audit_same_category(category_of(old), category);
 }
 
-enum conclave_code audit_place_check_replaces(struct audit *audit,
-                                              const struct audit_authorship *proposal,
-                                              const char *id)
+const char *audit_place_find_irreplaceable(const struct audit *audit,
+                                           const struct audit_authorship *proposal, const char *id)
 {
     const struct audit_proposal *links =
         audit_index_find(&audit->links.proposals, slice_of_text(proposal->id));
@@ -268,12 +267,21 @@ enum conclave_code audit_place_check_replaces(struct audit *audit,
             audit_authorship_find(&audit->rights, slice_of_text(links->replaces[i]));
         if (old == NULL || !may_replace(audit->constitution.file, decider_of(old),
                                         category_of(decider), slice_of_text(id))) {
-            return audit_break(audit, AUDIT_INVARIANT_STEPS,
-                               "proposal \"%s\" cannot replace \"%s\" on the track \"%s\"",
-                               proposal->id, links->replaces[i], id);
+            return links->replaces[i];
         }
     }
-    return CONCLAVE_OK;
+    return NULL;
+}
+
+enum conclave_code audit_place_check_replaces(struct audit *audit,
+                                              const struct audit_authorship *proposal,
+                                              const char *id)
+{
+    const char *old = audit_place_find_irreplaceable(audit, proposal, id);
+    return old == NULL ? CONCLAVE_OK
+                       : audit_break(audit, AUDIT_INVARIANT_STEPS,
+                                     "proposal \"%s\" cannot replace \"%s\" on the track \"%s\"",
+                                     proposal->id, old, id);
 }
 
 /* Returns why the proposal cannot be on this track, or NULL. */

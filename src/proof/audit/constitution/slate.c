@@ -85,6 +85,17 @@ static struct audit_authorship *find_next(const struct audit *audit,
     return best;
 }
 
+/* Returns true if the present track and category of its main proposal still allow the option. */
+static bool fits(const struct audit *audit, const struct audit_authorship *option)
+{
+    const msgpack_object *steps = value_get(audit_steps_track(option->attachment.main), "steps");
+    bool is_taken = false;
+    for (uint32_t i = 0; i < value_count(steps); i++) {
+        is_taken |= value_lists_text(value_get(value_item(steps, i), "takes"), option->run.track);
+    }
+    return is_taken && audit_place_find_irreplaceable(audit, option, option->run.track) == NULL;
+}
+
 /* Returns the proposal's slate, or that which its first vote must have. */
 static struct audit_slate slate_of(const struct audit *audit, struct audit_authorship *proposal)
 {
@@ -101,7 +112,14 @@ static struct audit_slate slate_of(const struct audit *audit, struct audit_autho
         }
         slate.options[place] = next;
     }
+    const uint32_t listed = slate.count;
+    slate.count = 0;
+    for (uint32_t i = 0; i < listed; i++) {
+        slate.options[slate.count] = slate.options[i];
+        slate.count += slate.options[i] == proposal || fits(audit, slate.options[i]);
+    }
     uint32_t seats = audit_slate_seats(proposal);
+    slate.moment = audit->people.declarations;
     slate.passed = slate.running = slate.count;
     slate.seats = seats < slate.count ? seats : slate.count;
     return slate;
@@ -178,7 +196,6 @@ enum conclave_code audit_slate_open(struct audit *audit, struct audit_authorship
         question->options[i].conditions =
             value_get(audit_steps_track(slate.options[i]), "conditions");
     }
-    slate.is_decided = false;
     return keep(audit, proposal, &slate);
 }
 
@@ -209,9 +226,12 @@ void audit_slate_note_step(struct audit *audit, struct audit_authorship *proposa
     if (audit_attached_is_qualified(proposal)) {
         audit_discussion_stir(&audit->rights, proposal->attachment.main, audit->times.now_ms);
     }
-    if (proposal->slate != NULL && !proposal->slate->is_decided &&
-        value_names(value_get(proposal->run.step.map, "takes")) > 0) {
-        audit_slate_release(audit, proposal);
+    const msgpack_object *takes = value_get(proposal->run.step.map, "takes");
+    for (uint32_t i = 0; proposal->slate != NULL && i < value_names(takes); i++) {
+        if (audit_attached_kind(audit_file_track(audit->constitution.file, value_name(takes, i))) ==
+            AUDIT_ATTACHES_OPTION) {
+            audit_slate_release(audit, proposal);
+        }
     }
 }
 

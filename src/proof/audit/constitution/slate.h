@@ -15,6 +15,7 @@ struct audit_case;
 struct audit_slate {
     struct audit_authorship *options[LIMIT_OPTIONS];
     uint32_t count;
+    uint64_t moment;  /* of the affiliations when it was drawn up */
     uint32_t passed;  /* the first ones have not failed in a vote */
     uint32_t won;     /* the first ones have a seat, and are not on the next ballot */
     uint32_t running; /* the next ones are */

@@ -193,9 +193,6 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
         return code;
     }
     run->poll = audit_polls_find(&audit->polls, id);
-    if (proposal->election.moment == UINT64_MAX) {
-        proposal->election.moment = audit->people.declarations;
-    }
     run->poll->proposal = proposal;
     run->poll->extend_ms = value_u64(value_get(run->step.map, "extend"), 0);
     run->stuck = false;
