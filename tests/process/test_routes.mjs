@@ -59,6 +59,7 @@ test('routes on the command line', { timeout: 600_000 }, async (t) => {
     await conclave('proposal', 'review', 'new', '--approve', '--key', ada);
     await reaches('new', 'done');
     assert.match(await conclave('decision', 'list', '--in-force'), /no decisions by a vote\n\nIn force without a vote:\n.*\nnew +motion +New /);
+    assert.match(await conclave('meeting', 'agenda'), /Enacted without a vote since the last meeting\n +new +New: /);
     const report = JSON.parse(await conclave('report', '--period', 'all', '--json'));
     assert.deepEqual(report.unvoted.map(({ id }) => id), ['new']);
     assert.deepEqual(report.superseded.map(({ id, by }) => [id, by]), [['old', 'new']]);

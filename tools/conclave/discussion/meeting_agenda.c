@@ -47,6 +47,7 @@ enum section_number {
     STEPS,
     TASKS,
     DECISIONS,
+    UNVOTED, /* only under a constitution */
     SECTIONS
 };
 
@@ -60,6 +61,8 @@ static const struct section sections[SECTIONS] = {
                "task", "{on}"},
     [DECISIONS] = {"decisions", "Decided since the last meeting", "decision.list", "id", "id",
                    "decision/{id}"},
+    [UNVOTED] = {"unvoted", "Enacted without a vote since the last meeting", "proposal.list", "id",
+                 "id", "proposal/{id}"},
 };
 
 /* Prints a number as text, because the answers of the cluster have numbers as text too. */
@@ -188,6 +191,8 @@ static const char *remark(const struct agenda *agenda, enum section_number secti
             answer_u64(item, "due") < agenda->now_ms
                 ? due_text(agenda, item, "due")
                 : words_say(item.scope, "time.due", "time", due_text(agenda, item, "due")));
+    case UNVOTED:
+        return scope_time(item.scope, answer_u64(item, "standing.enacted"));
     default:
         return words_outcome(item.scope, answer_text(item, "outcome"));
     }
@@ -222,10 +227,13 @@ static void print_head(struct agenda *agenda)
 
 /* --- The sections --- */
 
-/* Returns whether an item belongs on the agenda. A proposal does only if its step is late or stuck.
- * Items of the other sections always do. */
-static bool is_topic(enum section_number section, struct answer item)
+/* Returns whether an item belongs on the agenda. A proposal does only if its step is late or stuck,
+ * or if it was enacted recently. Items of the other sections always do. */
+static bool is_topic(const struct agenda *agenda, enum section_number section, struct answer item)
 {
+    if (section == UNVOTED) {
+        return answer_u64(item, "standing.enacted") >= agenda->since_ms;
+    }
     return section != STEPS || ((answer_is(item, "step.state", "active") ||
                                  answer_is(item, "step.state", "returned")) &&
                                 (answer_has(item, "step.late") || answer_has(item, "step.stuck")));
@@ -241,6 +249,7 @@ static int read_section(struct agenda *agenda, enum section_number section)
         pager_open(cli_source(cli), sections[section].cursor, sections[section].method,
                    PARAMS(param_if(section == VOTES, param_text("state", "open")),
                           param_if(section == STEPS, param_flag("underway", true)),
+                          param_if(section == UNVOTED, param_flag("unvoted", true)),
                           param_if(section == TASKS, param_flag("unfinished", true)),
                           param_if(section == TASKS, param_number("due_before", agenda->until_ms)),
                           param_if(section == DECISIONS, param_number("since", agenda->since_ms)),
@@ -249,7 +258,7 @@ static int read_section(struct agenda *agenda, enum section_number section)
         json_stream_array(&agenda->stream, sections[section].name);
     }
     pager_foreach (item, &items) {
-        if (!is_topic(section, item)) {
+        if (!is_topic(agenda, section, item)) {
             continue;
         }
         add_topic(agenda, section, item);
@@ -298,7 +307,9 @@ static int propose(struct agenda *agenda)
     if (status == 0) {
         print_head(agenda);
     }
-    for (int section = 0; status == 0 && section < SECTIONS; section++) {
+    bool is_bound = status == 0 &&
+                    answer_has(cli_ask(cli, "cluster.get", .is_quiet = true), "constitution");
+    for (int section = 0; status == 0 && section < (is_bound ? SECTIONS : UNVOTED); section++) {
         status = read_section(agenda, (enum section_number)section);
     }
     if (status != 0) {
