@@ -90,6 +90,7 @@ async function useTheCommandLine({ team, conclave }) {
   await team.submit('cy', 'proposal.submit', { id: 'boat', title: 'Boat', body: 'Buy a boat.\n', effects: [{ 'group.add': { group: 'helpers', members: ['cy'] } }] });
   const asked = await conclave('ada', 'proposal', 'amend', 'boat', '--body', 'Buy two boats.\n');
   assert.match(asked, /replaces the text and the effects of boat \(version 1\) with its own\s+- once this text is enacted: adds cy to the group helpers/);
+  assert.match(await conclave('ada', 'proposal', 'amend', 'boat', '--body', 'Buy none.', '--revision', '2', '--yes'), /amends revision 2 of proposal "boat"/);
   assert.match(await conclave('ada', 'proposal', 'amend', 'boat', '--body', 'Buy two boats.\n', '--yes'), /submitted ada-boat, revision 1/);
   const diff = await conclave('bob', 'proposal', 'diff', 'ada-boat');
   assert.match(diff, /^-Buy a boat\.\n\+Buy two boats\.$/m);

@@ -27,6 +27,9 @@
 
 const struct args_option proposal_text_options[] = {
     {.name = "body", .argument = "TEXT", .help = "The whole new text"},
+    {.name = "revision",
+     .argument = "N",
+     .help = "The revision of MAIN that you have read; refused if there is a newer one"},
     ATTACH_OPTIONS,
     WRITTEN_EFFECT_OPTIONS,
     {.name = "no-effects", .help = "Give the new text no effects"},
@@ -123,6 +126,12 @@ static int attach(struct cli *cli, const char *kind, const char *to, struct subm
     struct answer taken = proposal.json == NULL ? proposal : find_taken(cli, proposal, kind, to);
     if (taken.json == NULL) {
         return cli->status;
+    }
+    submission.main_revision = answer_u64(proposal, "revision");
+    if (args_given(&cli->args, "revision") &&
+        (status = session_number(cli, "revision", 1, LIMIT_REVISIONS, 0,
+                                 &submission.main_revision)) != 0) {
+        return status;
     }
     submission.track = answer_text(taken, "track");
     submission.id = args_text(&cli->args, "id");

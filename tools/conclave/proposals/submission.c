@@ -114,6 +114,9 @@ static int write_fields(struct cli *cli, const struct submission *submission, co
     body_text(body, "track",
               submission->track != NULL ? submission->track : args_text(&cli->args, "track"));
     body_text(body, "main", submission->main);
+    if (submission->main_revision > 0) {
+        body_u64(body, "main_revision", submission->main_revision);
+    }
     body_text(body, "member", submission->member);
     body_text(body, "body", text);
     proposal_replaces_write(replaces, body);

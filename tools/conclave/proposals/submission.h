@@ -14,6 +14,8 @@ struct submission {
     const char *text;   /* the default of --body */
     const char *member; /* for a command without --member */
     const char *edited; /* the proposal whose text the editor opens with */
+
+    uint64_t main_revision; /* the revision of `main` for which it is written; 0: any */
 };
 
 /* Shows the effects, asks, and sends the command. Returns the exit status. */

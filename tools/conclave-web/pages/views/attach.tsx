@@ -41,6 +41,7 @@ function Form({ main, taken }: { main: Api.ProposalGetAnswer; taken: Api.TakenTr
         title: draft.title.trim(),
         body: draft.body,
         main: main.id,
+        main_revision: Number(main.revision),
         track: taken.track,
         effects: rows.length > 0 ? rows.map(effectOf) : undefined,
       },
