@@ -231,7 +231,6 @@
 #define LIMIT_STRAW_POLLS        8u    /* open straw polls of one member */
 #define LIMIT_STRAW_A_DAY        128u  /* questions in the straw polls of one member in 24 hours */
 #define LIMIT_MAX_OPEN           200u  /* the highest `max_open` of a track */
-#define LIMIT_VOTE_REPEATS       2u /* how often an author can repeat a vote that had no quorum */
 #define LIMIT_KEPT_POLLS \
     64u /* the part of LIMIT_OPEN_POLLS for amendments, and that for elections */
 #define LIMIT_SECOND_CALL_LEAST_MS (30ull * 24u * 3600u * 1000u)

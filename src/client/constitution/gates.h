@@ -1,6 +1,8 @@
-/* Turns each step of a track into gates: demands on the members who want a proposal to pass. The
- * rules are those of docs/reference/SEMANTICS.md, CONDITIONS.md and docs/guides/TRACKS.md. Only
- * coalition.c uses this. */
+/* Works out what each step of a track demands of the members who want a proposal to pass. One such
+ * demand, such as "three holders of pmc", is a gate. coalition.c, the only caller, collects the
+ * gates along a way through the track, and cover.h finds the fewest members who meet them all.
+ *
+ * The rules are those of SEMANTICS.md, CONDITIONS.md and REVIEWS.md in docs/reference. */
 #ifndef CONSTITUTION_GATES_H
 #define CONSTITUTION_GATES_H
 
@@ -8,20 +10,21 @@
 #include "client/words/flow.h"
 #include "governance/tally/condition.h"
 
-/* The first sets of the cover. Those of the steps follow, and equal sets share a number. */
+/* The numbers of the sets of members that every track has. The sets of its steps get the next
+ * numbers, and equal sets share one. */
 enum gates_set {
-    SET_VOTERS = COVER_WEIGHTED, /* of coalition_vote_step */
+    SET_VOTERS = COVER_WEIGHTED, /* the voters of coalition_vote_step, whose weights count */
     SET_MANAGERS,
     SET_AUTHORS,
     SET_ALL,
     SETS_FIXED
 };
 
-/* What the other members do. */
+/* What the members do who do not support the proposal. */
 enum gates_mode {
-    GATES_UNOPPOSED, /* nothing */
-    GATES_OPPOSED,   /* their worst, but a review gets its approvals first */
-    GATES_BLOCKED    /* their worst, and they object first */
+    GATES_UNOPPOSED, /* they do nothing */
+    GATES_OPPOSED,   /* they oppose it, but in a review the approvals arrive first */
+    GATES_BLOCKED    /* they oppose it, and their objections arrive first */
 };
 
 /* The supporters must have this many heads in a set, and this weight in SET_VOTERS. */
@@ -68,14 +71,15 @@ struct gates {
     uint32_t author_sets; /* a bitmap; 0 if the author is no member */
 };
 
-/* Finds the sets. All memory belongs to the scope of `question->track`. */
+/* Finds the sets of members that the track's steps name.
+ * All memory belongs to the scope of `question->track`. */
 void gates_init(struct gates *gates, const struct census *census,
                 const struct coalition_question *question);
 
 /* Returns whether a step is a review that can end without any approval. */
 bool gates_passes_by_silence(struct answer step);
 
-/* Lists the gates through which a proposal leaves a step with this end. */
+/* Lists the gates that the supporters must meet, so that the step `index` has this end. */
 void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mode mode,
               struct gate_list *list);
 

@@ -10,8 +10,8 @@ const char *words_attached_kind(struct answer attaches);
 /* Returns "amendment, attached to P-1", or "" if the proposal is not attached. */
 const char *words_attachment(struct answer proposal);
 
-/* Returns the attached proposal, or the turn, for which a proposal waits: "the decision on P-2".
- * Returns "" if there is none. */
+/* Says what a proposal in a debate waits for: "the decision on P-2", or the turn of its own vote.
+ * Returns "" if it waits for neither. */
 const char *words_debate_awaits(struct answer proposal);
 
 /* Returns whether the first of these effects attaches their proposal. The others then belong to the

@@ -1,4 +1,4 @@
-/* Words for the elections that the cluster itself begins. */
+/* Describes the elections that the cluster itself begins. */
 #ifndef CLIENT_WORDS_ELECTION_H
 #define CLIENT_WORDS_ELECTION_H
 

@@ -27,7 +27,7 @@ const char *flow_success(struct answer step);
 /* Returns the step to which a step leads if it ends in this way, or FLOW_NO_STEP. */
 size_t flow_next(const struct flow *flow, size_t index, const char *end);
 
-/* Returns the routes that a step has in `routes`, as sentences. */
+/* Returns the key `routes` of a step as sentences. */
 const char *words_routes_of(struct answer step);
 
 /* Returns the steps with their exits, as the shape `flow_step` of the gateway describes them.

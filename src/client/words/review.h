@@ -1,4 +1,5 @@
-/* Says how a review with conditions or a least time stands. `step` is that of a proposal. */
+/* Describes the state of a review that has `conditions` or `at_least`. Each `step` is the field
+ * `step` of a proposal in an answer. */
 #ifndef WORDS_REVIEW_H
 #define WORDS_REVIEW_H
 

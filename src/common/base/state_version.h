@@ -28,12 +28,27 @@
  *    - an index sorts lists by what is open and newest (governance/state/recent.h)
  *    - refusals are stored as data, without a sentence (common/codec/refusals/)
  *    - the events of each entry are stored (governance/state/event_record.h)
- * 5  protection against a single bad command, node or member:
+ * 5  constitutions (docs/reference/CONSTITUTION.md):
+ *    - a file of rules replaces the chairs (governance/constitution/constitution.h) with groups,
+ *      terms and powers (governance/group/group.h)
+ *    - proposals have effects (governance/effect/), and members get notices (governance/notice/)
+ *    - conditions decide votes and reviews (governance/tally/condition.h)
+ *    - steps have routes, so a track has any number of votes (governance/track/workflow_route.c)
+ *    - amendments, motions and options are attached to proposals (governance/track/attached.h)
+ *    - the cluster holds elections (governance/track/election.h)
+ *    - affiliations, caps and inactive holders (governance/group/cap.h, absence.h)
+ *    - steps can wait for a meeting, and members attend it (governance/meeting/sitting.h)
+ *    members and texts:
+ *    - invitations and spare keys (governance/member/invitation.h), open links
+ *      (governance/open_link/) and recoveries (governance/recovery/recovery.h)
+ *    - texts can be withheld (governance/text/withholding.h)
+ *    protection against a single bad command, node or member:
  *    - the number 2^64-1 is refused in all bodies (governance/state/body.h)
  *    - every node checks signatures (governance/member/member_signature.h)
  *    - each author has a share of open polls, tasks and to-do lists (governance/state/share.h)
  *    - no command takes effect twice after log time is set back (governance/state/epoch.h)
  *    polls:
+ *    - sealed and secret polls (governance/hidden/hidden.h)
  *    - descriptions and statements (governance/poll/poll_note.h); later deadlines, and candidates
  *      who withdraw (governance/poll/poll_change.c)
  *    names and times:

@@ -49,7 +49,7 @@
       .details = \
           "`replaces` ([up to 8](SEMANTICS.md#replacing-a-proposal)) and `track` need version 4. " \
           "On a track with `admits` only applicants submit, one open proposal each. " \
-          "`main` [attaches it](CONSTITUTION.md#attached-proposals) to another proposal.", \
+          "`main` [attaches it](ATTACHED.md) to another proposal.", \
       .example = "{'id': 'P-002', 'title': 'Meet weekly', 'body': 'On Mondays.'}") \
     C(proposal_transfer, PROPOSAL_TRANSFER, "proposal.transfer", STATE_VERSION_4, EDITORS, \
       .summary = "Give a proposal to another author", \
@@ -62,7 +62,8 @@
       .example = "{'id': 'P-001', 'to': 'bob'}", .done = "{to} is now the author of {id}") \
     C(proposal_withdraw, PROPOSAL_WITHDRAW, "proposal.withdraw", STATE_VERSION_2, EDITORS, \
       .summary = "Withdraw a proposal", \
-      .details = "Possible only in the stages `submitted` and `revision`.", \
+      .details = "Possible only in the stages `submitted` and `revision`. A candidate can also " \
+                 "withdraw a nomination that another member has submitted.", \
       .example = "{'id': 'P-001', 'reason': 'P-002 says it better'}", .done = "withdrew {id}")
 
 #define PROPOSAL_GET(F) \

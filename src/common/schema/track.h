@@ -43,15 +43,15 @@
       .example = "{'id': 'P-003', 'reason': 'Out of scope'}", .done = "rejected {id}") \
     C(proposal_repeat, PROPOSAL_REPEAT, "proposal.repeat", STATE_VERSION_5, CONTRIBUTORS, \
       .summary = "Repeat a stuck step, or start a postponed proposal again", \
-      .details = "For the managers of its track. The author can repeat a vote without a quorum " \
-                 "while it has attempts left, ask for the next call of an amendment, and start a " \
-                 "postponed proposal again at its first step.", \
+      .details = "For the managers of its track. The author can repeat a vote that decided " \
+                 "nothing while it has attempts left, ask for the next call of an amendment, and " \
+                 "start a postponed proposal again at its first step.", \
       .example = "{'id': 'P-003'}", .done = "{id} goes on along its track") \
     C(proposal_review, PROPOSAL_REVIEW, "proposal.review", STATE_VERSION_4, MEMBERS, \
       .summary = "Approve a proposal in review, or object to it", \
-      .details = "For the members whom the step names, except the proposal's authors. A later " \
-                 "review replaces your earlier one. If `revision` is given and the proposal has " \
-                 "been revised since, the review is refused.", \
+      .details = "For the members whom the step names. Authors can review only if it has " \
+                 "`self_review`. A later review replaces your earlier one. If `revision` is " \
+                 "given and the proposal has been revised since, the review is refused.", \
       .example = "{'id': 'P-003', 'verdict': 'approve'}") \
     C(track_put, TRACK_PUT, "track.put", STATE_VERSION_4, CHAIRS, \
       .summary = "Make a track, or the next version of one", \

@@ -6,6 +6,11 @@
  * adopt.c               constitution.apply, which checks a file while it adopts it
  * file.c                the outline of a file, and places in it
  * file_track.c          reads and checks one track of a file
+ * file_step.c           reads the keys that only the steps of a file have
+ * file_conditions.c     checks conditions against the groups and their seats
+ * file_election.c       checks the track of an election
+ * file_links.c          checks the tracks that name each other
+ * ways.c                checks the routes of a track as a graph
  * amendable.c           the rules that keep a constitution amendable
  * query_constitution.c  constitution.check, constitution.get and constitution.list
  */

@@ -1,10 +1,11 @@
-/* Checks what the tracks of a constitution say about each other, and the ways through each. */
+/* Checks the tracks of a constitution together: each track in `takes` must fit the track that takes
+ * it, and the ways through each track (ways.h) depend on the motions and options that it takes. */
 #ifndef GOVERNANCE_FILE_LINKS_H
 #define GOVERNANCE_FILE_LINKS_H
 
 #include "governance/constitution/file.h"
 
-/* All tracks of the file must be in force. Writes nothing. */
+/* Runs these checks. The adoption must have stored all tracks of the file. Writes nothing. */
 enum conclave_code file_links_check(struct machine_context *context, struct file *file) MUST_USE;
 
 #endif

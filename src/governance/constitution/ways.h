@@ -11,8 +11,8 @@ struct ways {
     const struct track *track;
     uint32_t enact;
     uint32_t routed[LIMIT_STEPS]; /* for each step, the set to which its routes lead */
-    uint32_t moved[LIMIT_STEPS];  /* likewise, by the proposals that it takes */
-    uint32_t optioned;            /* the discussions that take options or candidates */
+    uint32_t moved[LIMIT_STEPS];  /* for each step, the set to which its motions lead */
+    uint32_t optioned;            /* the set of discussions that take options */
 };
 
 /* Finds the routes. The caller adds `moved` and `optioned`. */
@@ -26,7 +26,7 @@ bool ways_has_end(const struct track_step *step, enum route_end end);
 uint32_t ways_reach(const struct ways *ways, uint32_t from, uint32_t avoided);
 
 /* Refuses a route that crosses the step `enact`, or that leads back after it. The other functions
- * rely on this. The place must be within the track. */
+ * rely on this. `file->place` must be within the track. */
 enum conclave_code ways_check_routes(struct machine_context *context, struct file *file,
                                      const struct track *track) MUST_USE;
 
@@ -35,7 +35,7 @@ enum conclave_code ways_check_routes(struct machine_context *context, struct fil
 enum conclave_code ways_check(struct machine_context *context, struct file *file,
                               const struct ways *ways) MUST_USE;
 
-/* Sets the place to the route of this end, or to the nearest key that the step has. */
+/* Sets `file->place` to the route of this end, or to the nearest key that the step has. */
 void ways_place_end(struct file *file, const struct track_step *step, enum route_end end);
 
 #endif

@@ -1,8 +1,8 @@
 /* Inactive holders, and the votes that active ones have missed.
  *
  * An inactive holder keeps the seat, but loses the group's label. So rolls, reviews and powers need
- * no rule of their own for inactivity. Only this record, the group's bitmap and its counter `taken`
- * still include the member. */
+ * no rule of their own for inactivity. Only this record, the group's bitmap of holders and its
+ * count of taken seats still include the member. */
 #ifndef GOVERNANCE_ABSENCE_H
 #define GOVERNANCE_ABSENCE_H
 

@@ -1,8 +1,8 @@
 /* The cap of a group: the most holders with the same affiliation. Suspended and inactive holders
  * count, because they can come back without a check. Holders without an affiliation have no cap.
  *
- * A cap refuses additions only. Any other change that breaks it unseats nobody, and is a notice.
- * One record of each group with a cap counts its holders by affiliation. */
+ * A cap refuses additions only. If another change breaks it, nobody is unseated, and all members
+ * get a notice. Each group with a cap has one record, which counts its holders by affiliation. */
 #ifndef GOVERNANCE_CAP_H
 #define GOVERNANCE_CAP_H
 

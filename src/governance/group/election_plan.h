@@ -1,5 +1,6 @@
-/* When the cluster begins the next election of a group that a track `elects`. Each change of the
- * group's seats moves the timer. track/election.h has the elections themselves. */
+/* Schedules the elections of each group that a track `elects`. A group has one timer for its next
+ * election, which is set again whenever its seats change. track/election.h has the elections
+ * themselves, and `struct stake` (seats.h) says which seats one of them fills. */
 #ifndef GOVERNANCE_ELECTION_PLAN_H
 #define GOVERNANCE_ELECTION_PLAN_H
 
@@ -30,7 +31,7 @@ enum conclave_code election_count_seats(struct kv_transaction *transaction,
 
 /* The next election of a group. */
 struct election_due {
-    uint64_t time_ms; /* it begins after this time; SEATS_NEVER: no election is in sight */
+    uint64_t time_ms; /* it begins after this time; SEATS_NEVER: none is planned */
     struct stake stake;
     uint32_t seats; /* how many it would fill if it began now */
 };

@@ -2,7 +2,10 @@
  * are the active members who have this label.
  *
  * In a list of groups, `members` stands for all active members, and `applicants` for all
- * applicants. An empty list includes nobody. */
+ * applicants. An empty list includes nobody.
+ *
+ * seats.h has seats and terms, election_plan.h the times of elections, cap.h the limit for one
+ * affiliation, and absence.h and missed.h the inactive holders. */
 #ifndef GOVERNANCE_GROUP_H
 #define GOVERNANCE_GROUP_H
 

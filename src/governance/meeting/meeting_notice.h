@@ -28,13 +28,12 @@ enum conclave_code meeting_notice_of(struct kv_transaction *transaction,
                                      const struct meeting *meeting, uint64_t at_ms,
                                      uint64_t *notice_ms) MUST_USE;
 
-/* A scan of the occurrences that are running and have a notice. */
+/* A scan of the occurrences that are running, and whose time was set before they began. */
 struct meeting_running {
     struct meeting_scan scan;
     uint32_t read;      /* meetings so far */
     uint64_t change_ms; /* when the first of them next begins or ends; UINT64_MAX: never */
-    /* The current occurrence, and the most that a step can ask of it. The group points into the
-     * store. */
+    /* The current occurrence, with its group and its notice. The group points into the store. */
     struct sitting_id id;
     struct meeting_need given;
 };

@@ -25,7 +25,7 @@ struct sitting_id {
     uint64_t at_ms;
 };
 
-/* The slices are those that the meeting had at the end of the sitting, or has now. */
+/* The texts are copied from the meeting, and follow its changes until the sitting ends. */
 struct sitting {
     struct slice title;
     struct slice place;

@@ -3,8 +3,9 @@
  * Each affiliation has a number. Spellings that differ only in spaces, or in the case of Latin,
  * Greek or Cyrillic letters, have the same number.
  *
- * Every declaration of a member is kept under its moment, which is head.member_changes. So a roll
- * freezes the affiliations of all its members by storing that one number. */
+ * A "moment" is a value of the counter head.member_changes, which each declaration raises. All
+ * declarations are kept, by member and moment. So a poll or review freezes the affiliations of all
+ * its members by storing only the moment at which it began. */
 #ifndef GOVERNANCE_AFFILIATION_H
 #define GOVERNANCE_AFFILIATION_H
 

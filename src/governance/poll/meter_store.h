@@ -1,4 +1,4 @@
-/* The records METER of a poll with conditions (poll_meter.h). */
+/* Stores the counters of a poll with conditions (poll_meter.h), in the key space METER. */
 #ifndef GOVERNANCE_METER_STORE_H
 #define GOVERNANCE_METER_STORE_H
 
@@ -18,7 +18,8 @@ enum conclave_code meter_save_first(struct machine_context *context, const struc
 enum conclave_code meter_load_first(struct kv_transaction *transaction, const struct poll *poll,
                                     uint32_t question, struct meter *meter) MUST_USE;
 
-/* How many voters of one affiliation each counter of a meter has. */
+/* The voters of one affiliation in each counter of a meter. An affiliation counts in a counter as
+ * long as this number is above 0. */
 struct meter_share {
     uint32_t heads[METER_CELLS][METER_COUNTERS];
 };

@@ -10,8 +10,8 @@
 struct contest poll_conditions_contest(const struct poll *poll, uint32_t question,
                                        uint32_t absent_halvings);
 
-/* Corrects a verdict from the other keys of the policy, in which the dropped options could not
- * win. */
+/* Applies the conditions to the verdict that the other keys of the policy have given. With options,
+ * that verdict must be for the contest from poll_conditions_contest. */
 void poll_conditions_decide(const struct poll *poll, uint32_t question, uint32_t absent_halvings,
                             struct tally_verdict *verdict);
 

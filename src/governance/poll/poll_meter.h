@@ -1,6 +1,7 @@
-/* Keeps the meters of a poll (governance/tally/meter.h) in step with its ballots. If one question
- * has conditions, poll->metered is set and every question has a meter. The functions here need such
- * a poll, except for poll_meter_counts_present and poll_meter_clear_carried.
+/* Keeps a poll's meters, which are the counters for its conditions (governance/tally/meter.h), in
+ * step with its ballots. If one question has conditions, poll->metered is set and every question
+ * has a meter. The functions here need such a poll, except for poll_meter_attend and
+ * poll_meter_clear_carried.
  *
  * The roll marks the voters of a group that a condition names just as it marks those of a veto
  * class: the group is in poll->veto_classes. */

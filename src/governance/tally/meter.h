@@ -15,12 +15,12 @@
 #define METER_UNITS   (CONDITION_AFFILIATIONS + 1u)
 #define METER_CELLS   (METER_CIRCLES * CONTEST_OPTIONS_MAX)
 
-/* There is a counter for each measure up to `present`. Instead of the missing voters, the last one
- * counts those who have answered. */
+/* The index of a counter is its measure, from MEASURE_YES to MEASURE_MISSING. That last counter has
+ * those who have answered, because the missing voters are the rest of the roll. */
 #define METER_ANSWERED MEASURE_MISSING
 #define METER_COUNTERS (METER_ANSWERED + 1u)
 
-/* How much one voter of weight 1 adds to each counter of an option. */
+/* The marks of an answer: how much one voter of weight 1 adds to each counter of an option. */
 struct meter_marks {
     uint32_t of[METER_COUNTERS];
 };

@@ -1,18 +1,19 @@
-/* Attached proposals: amendments, motions to move, and options (docs/reference/CONSTITUTION.md).
+/* Attached proposals: amendments, motions and options (docs/reference/ATTACHED.md).
  *
  * An attached proposal travels on a track of its own, and belongs to a discussion of its main
  * proposal. Its first effect names the main proposal, and says what happens to it. Any further
  * effects are only carried: they run if the amended proposal or the option is enacted.
  *
- * Each main proposal has an index of its attached ones, which follows from their workflow runs. A
- * change of the index sets a timer of the main proposal. That timer draws all consequences, a few
- * in each log entry, so no command moves two proposals. The rules do not depend on its speed,
- * because whatever would move an attached proposal calls attached_follow_main first.
+ * Each main proposal has an index of its attached ones, which is updated when their workflow runs
+ * are saved. A change of the index sets a timer of the main proposal. That timer withdraws or
+ * returns attached proposals, and opens their votes, a few in each log entry. So no command moves
+ * two proposals. A late timer changes no outcome, because all code that moves an attached proposal
+ * calls attached_follow_main first.
  *
  * attached.c         the index, and the end of a discussion
  * attached_place.c   checks and completes a proposal that is being attached
  * attached_effect.c  amends or moves the main proposal
- * attached_timer.c   withdraws, returns, and lets votes open one at a time
+ * attached_timer.c   withdraws and returns them, and lets their votes open one at a time
  */
 #ifndef GOVERNANCE_ATTACHED_H
 #define GOVERNANCE_ATTACHED_H
@@ -24,15 +25,15 @@ struct placement;
 struct placement_request;
 struct workflow;
 
-/* The lists of the index. Each is sorted by its group, if it has groups, and then oldest first. */
+/* The lists of the index. Each is sorted by the key that its comment names, then oldest first. */
 enum attached_list {
     ATTACHED_ALL,
     ATTACHED_OPEN,       /* undecided, except those in an open poll or in ATTACHED_OPTIONS */
-    ATTACHED_OF_AUTHOR,  /* undecided; grouped by author, and by whether they are options */
+    ATTACHED_OF_AUTHOR,  /* undecided; by author, and by whether they are options */
     ATTACHED_PENDING,    /* they have their sponsors, so the discussion waits for them */
-    ATTACHED_QUEUE,      /* their votes wait for their turn; motions are the first group */
+    ATTACHED_QUEUE,      /* their votes wait for their turn; motions come first */
     ATTACHED_TURN,       /* the one whose turn it is, from its vote until it is enacted */
-    ATTACHED_AMENDMENTS, /* those that can return; grouped by the revision that they amend */
+    ATTACHED_AMENDMENTS, /* those that a revision would outdate; by the revision that they amend */
     ATTACHED_OPTIONS,    /* qualified options (option.h); those with more sponsors come first */
     ATTACHED_LISTS
 };
@@ -64,7 +65,7 @@ static inline bool attached_is_in(const struct workflow_run *run, enum attached_
 enum conclave_code attached_index(struct machine_context *context, struct workflow_run *run)
     MUST_USE;
 
-/* Takes an attached proposal out of the index, before a field changes by which it is grouped. */
+/* Takes an attached proposal out of the index, before a field changes by which it is sorted. */
 enum conclave_code attached_unindex(struct machine_context *context, struct workflow_run *run)
     MUST_USE;
 
@@ -78,16 +79,17 @@ enum conclave_code attached_look_soon(struct machine_context *context, uint32_t 
 enum conclave_code attached_close(struct machine_context *context, uint32_t main_number,
                                   uint32_t spared) MUST_USE;
 
-/* Like attached_look_soon, if anything is attached. Called after a revision, which returns the
- * amendments to the earlier one, and when a discussion begins at its meeting. */
+/* Sets that timer only if something is attached. Call it after a revision, so that outdated
+ * amendments return to their authors, and when a discussion begins at its meeting. */
 enum conclave_code attached_wake(struct machine_context *context, uint32_t main_number) MUST_USE;
 
 /* Sets `closed` to whether attached_close has ended the debate in which the run was attached. */
 enum conclave_code attached_is_closed(struct kv_transaction *transaction,
                                       const struct workflow_run *run, bool *closed) MUST_USE;
 
-/* Returns whether attached proposals can lock this one. After its discussion only options can,
- * which would be lost with it, and only as long as it needs no help to go on. */
+/* Returns whether attached proposals can keep the author from revising or withdrawing this one.
+ * After its discussion, only qualified options do so, because they would be lost with it. They do
+ * not while it is stuck, because a revision may then be the only way forward. */
 static inline bool attached_can_lock(const struct workflow_run *run)
 {
     return run->state == RUN_ACTIVE && (run->kind == STEP_DISCUSSION || run->stuck == STUCK_NOT);
@@ -138,8 +140,8 @@ enum conclave_code attached_enact(struct workflow *workflow, const struct propos
 
 /* --- attached_timer.c --- */
 
-/* Withdraws an attached proposal whose debate has ended, and returns an amendment to an earlier
- * revision. Sets `moved` if it did. Does nothing for other proposals. */
+/* Withdraws an attached proposal whose debate has ended. Returns an amendment to its author if the
+ * main proposal has been revised. Sets `moved` in both cases. Does nothing for other proposals. */
 enum conclave_code attached_follow_main(struct workflow *workflow, bool *moved) MUST_USE;
 
 /* Sets `holds` to whether a discussion must go on, because of what is attached. If `is_late`, only

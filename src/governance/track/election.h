@@ -1,8 +1,8 @@
 /* Elections: proposals that the cluster itself submits, on a track with `elects`. They have no
  * author, so their run.author is 0, and no text and no effects. Their candidates are options.
  *
- * Nobody can revise, repeat or reject an election. So its timer rejects one that would wait for
- * that, and begins another for the seats that are still to be filled (group/election_plan.h).
+ * No member can revise, repeat or reject an election. So if one is returned, postponed or stuck,
+ * its timer rejects it, and begins another for the unfilled seats (group/election_plan.h).
  *
  * election.c       the record, and the timer that begins and ends elections
  * election_seat.c  who can stand, and seating the winners */
@@ -47,7 +47,8 @@ struct slice election_id(char id[LIMIT_ID_BYTES + 1], const char *group, uint32_
 /* Refuses an id of the form that elections have, so that no member can imitate one. */
 enum conclave_code election_check_id(struct machine_context *context, struct slice id) MUST_USE;
 
-/* Follows a run that has just been saved. Does nothing unless it is an election. */
+/* Call this after saving a workflow run, so that the timer of its election learns of a change. Does
+ * nothing for other proposals. */
 enum conclave_code election_follow(struct machine_context *context, const struct workflow_run *run)
     MUST_USE;
 

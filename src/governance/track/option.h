@@ -50,8 +50,9 @@ enum conclave_code option_record(struct workflow *workflow) MUST_USE;
 /* Changes the number of sponsors. The caller saves the workflow run. */
 enum conclave_code option_set_sponsors(struct workflow *workflow, uint32_t sponsors) MUST_USE;
 
-/* Refuses a command that changes or withdraws an option which is no longer in its author's hands.
- * Sets `declines` if it is a withdrawal by the candidate, who then needs no other right. */
+/* Refuses to change or withdraw an option that is on a slate. Once a nomination has qualified or
+ * has sponsors, only its candidate can withdraw it. Sets `declines` if the command is such a
+ * withdrawal by the candidate, who then needs no other right. */
 enum conclave_code option_check_change(struct machine_context *context,
                                        const struct command *command,
                                        const struct proposal *proposal, bool *declines) MUST_USE;

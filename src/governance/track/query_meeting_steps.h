@@ -1,4 +1,4 @@
-/* What answers say about steps with `meeting`. */
+/* Writes the parts of answers that concern steps which wait for a meeting (workflow_meeting.h). */
 #ifndef GOVERNANCE_QUERY_MEETING_STEPS_H
 #define GOVERNANCE_QUERY_MEETING_STEPS_H
 

@@ -6,7 +6,7 @@
  * nobody enters or leaves it later. Otherwise each enters it with their first review, so that
  * beginning the step reads no member.
  *
- * A roll is one record, which the next round of the same step replaces. */
+ * A roll is one record, which the next round (review.h) of the same step replaces. */
 #ifndef GOVERNANCE_REVIEW_ROLL_H
 #define GOVERNANCE_REVIEW_ROLL_H
 

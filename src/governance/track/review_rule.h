@@ -17,7 +17,7 @@ struct review_rule {
     bool written;        /* the step has `conditions`, and not their short form */
     bool needs_approval; /* silence is no consent, whatever the conditions say */
     bool has_roll;       /* it counts more than the heads of approvals and objections */
-    bool freezes;        /* it counts members who have not reviewed */
+    bool freezes;        /* it counts silent reviewers, so the roll is fixed at the start */
     uint32_t group_count;
     struct slice groups[REVIEW_RULE_GROUPS]; /* those that follow `in`, each once */
 };

@@ -2,7 +2,8 @@
  * rival texts, or the candidates of an election. option.h describes how options qualify.
  *
  * The slate is drawn up when the first vote opens. From then on its options cannot change. Each
- * count sorts them, and narrows the part that a further vote asks about:
+ * count sorts them, and narrows the part that a further vote asks about. These fields of the slate
+ * divide the list:
  *
  *     0          from                 to             ranked           count
  *     | have won | on the next ballot | passed, too  | did not pass   |

@@ -3,26 +3,41 @@
  *
  * docs/guides/TRACKS.md explains the rules. common/schema/answers/policies.c describes the map.
  *
- * track.c           reads and checks maps
- * route.c           where a proposal goes when a step ends
- * track_hiding.c    checks sealed and secret votes
- * track_write.c     writes maps and records
- * track_preset.c    the tracks that every cluster has
- * track_store.c     versions and categories of tracks, and track.put
- * workflow_run.c    the record of where a proposal is on its track
- * workflow.c        moves proposals from step to step
- * workflow_route.c  takes the route of a step that ends
- * workflow_start.c  starts a track, and takes a revised proposal back
- * workflow_vote.c   opens the poll of a vote step, or lets it wait
- * workflow_enact.c  the step `enact`
- * workflow_sweep.c  brings proposals under a new constitution
- * placement.c       chooses a proposal's track and effects under a constitution
- * manager_apply.c   proposal.move, proposal.reject and proposal.repeat
- * application.c     proposals whose vote admits their author
- * transfer.c        proposals that get another author
- * track_timer.c     what happens when a step's time is over
- * option.c          rival texts and candidates; slate.h has the votes on them
- * review.c          proposal.review
+ * The track itself:
+ *   track.c                reads and checks maps
+ *   route.c                finds the target of each end of a step
+ *   track_hiding.c         checks sealed and secret votes
+ *   track_write.c          writes maps and records
+ *   track_preset.c         the tracks that every cluster has
+ *   track_store.c          versions and categories of tracks, and track.put
+ *
+ * A proposal on its track:
+ *   placement*.c           choose its track and effects under a constitution
+ *   workflow_run.c         the record of where it is
+ *   workflow.c             the changes that can end a step
+ *   workflow_step.c        begins and ends steps
+ *   workflow_route.c       takes the route of a step that ends
+ *   workflow_start.c       starts a track, and takes a revised proposal back
+ *   workflow_sweep.c       brings proposals under a new constitution
+ *   track_timer.c          what happens when a step's time is over
+ *   manager*.c             managers, and proposal.move, proposal.reject and proposal.repeat
+ *   application.c          proposals that admit their author
+ *   transfer.c, authors.c  proposals that get another author
+ *
+ * The kinds of steps:
+ *   review*.c              proposal.review, the reviewers, and what a review needs
+ *   workflow_discussion.c  discussions; also concerns.c and discussed.c
+ *   workflow_vote.c        opens the poll of a vote, or lets it wait
+ *   workflow_meeting.c     steps that wait for a meeting
+ *   workflow_enact.c       the step `enact`
+ *   step_counts.c          counts the concerns and tasks on which a step depends
+ *
+ * Proposals that belong together:
+ *   attached*.c            amendments, motions and options, and the order of a debate
+ *   option.c, slate*.c     rival texts and candidates, and the votes among them
+ *   election*.c            proposals that the cluster itself submits, to fill seats
+ *
+ * query_*.c answer queries, and todo_*.c fill to-do lists.
  */
 #ifndef GOVERNANCE_TRACK_H
 #define GOVERNANCE_TRACK_H
@@ -167,12 +182,12 @@ struct track {
     struct slice effects;   /* the fixed effects as a packed array, with variables; empty: none */
     bool recuse;            /* `$member` neither reviews nor votes */
     bool amends;            /* it is the amending track */
-    bool elects;            /* group.elect is among its fixed effects */
+    bool elects;            /* it has the effect group.elect; not the key `elects` */
     uint32_t max_open;      /* undecided proposals of one member */
     uint64_t min_weight;    /* the least weight of an author */
     enum track_attaches attaches;
     struct slice move_to; /* with ATTACHES_MOVE: a step of the main track, postpone or reject */
-    struct slice elects_group; /* not empty: only the cluster submits, and `from` is empty */
+    struct slice elects_group; /* of the key `elects`; then only the cluster submits */
     uint64_t elects_before_ms;
     uint32_t condition_count; /* with ATTACHES_OPTION: what the vote asks of its options */
     struct slice conditions[LIMIT_TRACK_CONDITIONS];

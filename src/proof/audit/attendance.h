@@ -19,7 +19,7 @@ struct audit_sitting {
     uint64_t changes;              /* arrivals and departures so far */
     struct audit_index members;    /* the latest change of each member */
     struct audit_presence *latest; /* owned: all changes, the latest first */
-    struct audit_poll *first_poll; /* those that changes may still reach */
+    struct audit_poll *first_poll; /* the polls of the sitting that may still be open */
     struct audit_sitting *next;
 };
 

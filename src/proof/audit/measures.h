@@ -7,7 +7,7 @@
 
 #define AUDIT_CIRCLES LIMIT_QUESTIONS /* groups that the conditions of one poll can name */
 
-/* What the conditions of a poll need to know of the moment at which it opened. */
+/* The groups that a poll's conditions name (its circles), and its seats, when it opened. */
 struct audit_circles {
     uint64_t declarations; /* the moment of the affiliations */
     uint64_t seats;        /* of the voting groups; 0: one of them has no seats */
@@ -19,7 +19,7 @@ struct audit_circles {
     } groups[AUDIT_CIRCLES];
 };
 
-/* What conditions need to know of a voter on a sheet, beside the ballot. */
+/* The facts about a voter that conditions count, besides the ballot. */
 struct audit_standing {
     uint64_t groups; /* bit i: the voter is in audit_circles.groups[i] */
     uint32_t affiliation;

@@ -6,9 +6,9 @@
 
 struct audit_ranking {
     uint8_t order[LIMIT_OPTIONS]; /* all options, the best first; equals in the listed order */
-    uint8_t seated;               /* so many of the first have a seat */
-    uint8_t tied;                 /* so many of the next tie for the other seats */
-    uint8_t passed;               /* so many of the first may win */
+    uint8_t seated;               /* how many options, from the first, have a seat */
+    uint8_t tied;                 /* how many options after those tie for the other seats */
+    uint8_t passed;               /* how many options, from the first, have enough support */
 };
 
 struct audit_ranking audit_rank(const struct audit_contest *contest,

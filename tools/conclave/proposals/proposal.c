@@ -297,9 +297,10 @@ static const struct command proposal_commands[] = {
      .summary = "Revise your proposal, unless it is being voted on",
      .usage = "ID [--title TEXT] [--category TEXT] [--body TEXT | --file FILE] [--replaces ID]... "
               "[EFFECTS]",
-     .details = "Without options, your editor opens with the present text. Its reviews and its "
-                "discussion begin again. New effects replace all that you have written. Without a "
-                "constitution, a chair can revise any proposal.",
+     .details = "Without options, your editor opens with the present text. The proposal goes "
+                "back to its first review or discussion, and must pass its votes again. New "
+                "effects replace all that you have written. Without a constitution, a chair can "
+                "revise any proposal.",
      .examples = "conclave proposal revise P-001 --file p-001.md\n",
      .options = revise_options,
      .words_min = 1,

@@ -12,8 +12,9 @@ int proposal_second(struct cli *cli);
     {                                                                                              \
         .verb = "review", .summary = "Approve a proposal in review, or object to it",              \
         .usage = "ID (--approve | --object) [--reason TEXT] [--revision N]",                       \
-        .details = "For the members whom the step of its track names, except the author. A "       \
-                   "later review replaces your earlier one. An objection needs a reason.",         \
+        .details = "For the members whom the step of its track names. Authors can review only "    \
+                   "if it has `self_review`. A later review replaces your earlier one. An "        \
+                   "objection needs a reason.",                                                    \
         .examples = "conclave proposal review P-001 --approve\n"                                   \
                     "conclave proposal review P-001 --object --reason 'no tests'\n",               \
         .options = proposal_review_options, .words_min = 1, .words_max = 1, .run = proposal_review \

@@ -1,7 +1,7 @@
 /* The minutes of one occurrence of a meeting, made from the cluster's record.
  *
- * Minutes are one JSON object of finished sentences, in the language of the thread
- * (client/words). Markdown, HTML and the web page only lay it out, so all have the same contents.
+ * Minutes are one JSON object of finished sentences, in the language that client/words uses in the
+ * calling thread. Markdown, HTML and the web page only lay it out, so all have the same contents.
  * common/schema/answers/reports.c describes the object. Texts of members in it are not escaped.
  *
  * minutes.c           the heading, the attendance, the agenda and the notes

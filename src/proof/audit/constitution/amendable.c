@@ -1,4 +1,4 @@
-/* Checks the three rules that keep a constitution open to amendment
+/* Checks the rules that keep a constitution open to amendment
  * (docs/reference/CONSTITUTION.md). */
 #include "proof/audit/condition.h"
 #include "proof/audit/constitution/ways.h"

@@ -1,4 +1,4 @@
-/* Checks attached proposals (docs/reference/CONSTITUTION.md, "Attached proposals").
+/* Checks attached proposals (docs/reference/ATTACHED.md).
  *
  * The auditor keeps no index. It links the attached proposals to their main proposal, and finds
  * each fact by walking that list. Functions that return a code behave as in constitution.h. */
@@ -35,7 +35,7 @@ void audit_attached_pack(struct buffer *packed, const struct audit_authorship *p
                          const msgpack_object *track, const struct audit_variables *variables,
                          const msgpack_object *carried);
 
-/* Returns why the proposal cannot be attached, or stand alone, on the track `id`. NULL: it can. */
+/* Returns why the proposal cannot take the track `id`, given whether it is attached, or NULL. */
 const char *audit_attached_object(const struct audit *audit,
                                   const struct audit_authorship *proposal, const char *id,
                                   const msgpack_object *track);
@@ -50,7 +50,8 @@ enum conclave_code audit_attached_check_unlocked(struct audit *audit,
 void audit_attached_note_step(struct audit *audit, struct audit_authorship *proposal,
                               const char *left, const struct audit_event *event);
 
-/* Return true if the main proposal causes the cluster to withdraw the proposal, or to return it. */
+/* The first returns true if the cluster must withdraw the proposal, because its debate has ended.
+ * The second does so if it must return an amendment, because the main proposal was revised. */
 bool audit_attached_is_over(const struct audit *audit, const struct audit_authorship *proposal);
 bool audit_attached_is_outdated(const struct audit_authorship *proposal);
 
@@ -71,7 +72,7 @@ enum conclave_code audit_attached_vote(struct audit *audit, struct audit_authors
 enum conclave_code audit_attached_enact(struct audit *audit, struct audit_authorship *proposal)
     MUST_USE;
 
-/* After an entry, checks that the debate of a proposal, or that in which it is, goes on. */
+/* Checks after an entry that the debate goes on in which this main or attached proposal is. */
 enum conclave_code audit_attached_check_progress(struct audit *audit,
                                                  struct audit_authorship *proposal) MUST_USE;
 

@@ -2,27 +2,38 @@
  * ../invariant.h). It shares no code with src/governance.
  *
  * The auditor changes its own files, groups and members only for a cause that it has checked: a
- * command by somebody with the power, an effect of a proposal that has passed all its steps, or the
- * end of a term. It runs the effects itself. For each part of a log entry it then takes the events
- * of the replayed state machine (../events.h), and requires a cause for each. After the entry it
- * compares the members and proposals that were touched with the replayed state, and requires a
- * timer for its earliest deadline.
+ * command by somebody with the power, an effect of a proposal that has passed all its steps, an
+ * election, missed votes, or the end of a term. It runs the effects itself. For each part of a log
+ * entry it then takes the events of the replayed state machine (../events.h), and requires a cause
+ * for each. After the entry it compares the members and proposals that were touched with the
+ * replayed state, and requires a timer for its earliest deadline.
  *
  * constitution.c  the parts of an entry and their events, and adopting a file
+ * file.c          the versions of the file; copy.c keeps them
+ * ways.c          whether the routes of a file are valid
+ * amendable.c     whether a file can be amended
  * commands.c      accepted commands and effects
  * powers.c        who may do what by hand, and what a track lets its effects do
  * holders.c       commands that change members and groups
- * terms.c         elections, and the ends of terms
- * caps.c          affiliations, and the caps of groups
+ * groups.c        the holders and seats of groups
+ * terms.c         group.elect, and the ends of terms
+ * election.c      the elections that the cluster submits
+ * caps.c          member.affiliate, and the caps of groups; affiliations.c keeps the declarations
  * absences.c      holders who become inactive
  * placement.c     the track and the effects of a revision
  * steps.c         how proposals move along their tracks
+ * review_roll.c   the conditions of reviews
+ * discussion.c    the concerns and the quiet time of a discussion
+ * convening.c     steps that wait for a meeting
  * attached.c      amendments, motions and options that are attached to a proposal
+ * options.c       adding, sponsoring and withdrawing an option
+ * slate.c         the options on each ballot, and how they end
  * managers.c      commands by which managers and authors move them
  * votes.c         polls, their rolls and their results
  * rolls.c         the comparison of a roll with that in the replayed state
  * enact.c         enacting a proposal
  * trial.c         whether a proposal that was returned could have been enacted
+ * notices.c       the notices that must be sent
  * compare.c       the comparison with the replayed state
  *
  * Functions that return a code return NOT_PROVEN after they have recorded a fault. They can also

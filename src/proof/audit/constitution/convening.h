@@ -7,8 +7,8 @@
 
 struct audit;
 
-/* Sets when the times of a meeting were set, after a command other than meeting.set-occurrence, or
- * an adoption, has changed `was` into `meeting`. `was` is NULL for a new meeting. */
+/* Records from when the notice of a meeting counts. Call it after an adoption, or a command other
+ * than meeting.set-occurrence, has changed `was` into `meeting`. `was` is NULL for a new one. */
 void audit_convening_change(const struct audit_action *action, const struct audit_meeting *was,
                             struct audit_meeting *meeting);
 

@@ -1,6 +1,6 @@
-/* Tests the `conditions` of a review step (docs/reference/REVIEWS.md). Each
- * reviewer whom they count has a note. Functions that return a code can return NO_MEMORY and the
- * errors of the store. */
+/* Tests the `conditions` of a review step (docs/reference/REVIEWS.md). The auditor stores a record
+ * (../notes.h) for each reviewer whom they count. Functions that return a code can return NO_MEMORY
+ * and the errors of the store. */
 #ifndef AUDIT_REVIEW_ROLL_H
 #define AUDIT_REVIEW_ROLL_H
 
@@ -12,7 +12,7 @@ struct audit;
  * `objections`. */
 bool audit_review_has_conditions(const struct audit_workflow_run *run);
 
-/* Begins a new round. If a condition counts members who have not reviewed, notes all reviewers. */
+/* Begins a new round. If a condition counts members who have not reviewed, stores all reviewers. */
 enum conclave_code audit_review_roll_begin(struct audit *audit, struct audit_authorship *proposal)
     MUST_USE;
 

@@ -16,9 +16,9 @@ struct audit_slate {
     struct audit_authorship *options[LIMIT_OPTIONS];
     uint32_t count;
     uint64_t moment;  /* of the affiliations when it was drawn up */
-    uint32_t passed;  /* the first ones have not failed in a vote */
-    uint32_t won;     /* the first ones have a seat, and are not on the next ballot */
-    uint32_t running; /* the next ones are */
+    uint32_t passed;  /* how many options, from the first, have not failed in a vote */
+    uint32_t won;     /* how many of those have a seat, and are not on the next ballot */
+    uint32_t running; /* how many options after the winners are on the next ballot */
     uint32_t seats;   /* of the next ballot */
     bool is_casting;
     bool is_decided; /* the running ones have won, and `won` is 0 */

@@ -1,4 +1,4 @@
-/* Elections, and the ends of terms (docs/reference/CONSTITUTION.md, "Groups"). See constitution.h.
+/* group.elect, and ends of terms (docs/reference/CONSTITUTION.md, "Groups"). See constitution.h.
  */
 #include "proof/audit/core.h"
 

@@ -64,6 +64,7 @@ tracks:
       - {name: casting-vote, kind: vote, by: [leader], policy: casting, open_for: 7d}
       - {name: enact, kind: enact}
 
+  # The leader's rival texts need no sponsors either.
   leader-rival: {from: [leader], effects: [{option.add: {}}], steps: []}
 
   rival: # a rival text is on the ballot once it has five sponsors
