@@ -214,7 +214,9 @@ static void add_unvoted(struct motion *motion)
             continue;
         }
         struct answer attached = ask_proposal(taker, answer_text(listed, "id"), 1);
-        const char *verdict = words_say(taker->scope, "minutes.not_voted");
+        const char *verdict = words_say(taker->scope, answer_is(listed, "poll", "")
+                                                          ? "minutes.not_voted"
+                                                          : "minutes.undecided");
         (void)add_entry(motion, time_ms, attached_title(attached, verdict), attached,
                         movers_of(taker, attached, until_ms));
     }
