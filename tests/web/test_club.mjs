@@ -1,12 +1,16 @@
 // Checks the pages of a club that has a constitution and a mailer, as its founder, an officer, a member and a visitor see them. Chromium and
 // Firefox must show each page without a fault, and without ids or keys. test_pages.mjs checks the pages of a group without a constitution.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
+import { Clock } from '../process/support/clock.mjs';
 import { Cluster } from '../process/support/cluster.mjs';
 import { byTier } from '../process/support/tier.mjs';
 import { fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { fillClub, firstPages, people } from './support/club.mjs';
+import { fillCouncil } from './support/council.mjs';
 import { arrive, faultsOf, FIRST_PAGE_BYTES, keyboardFaultsOf, settled } from './support/looks.mjs';
 import { startMail } from './support/mail.mjs';
 import { textOf } from './support/people.mjs';
@@ -44,6 +48,30 @@ const OFFICER = [
 const MEMBER = [
   ['/', 'Shall we email you when a vote opens?'],
   ['/polls/fee', 'Result so far'],
+];
+const openAll = async (page) => {
+  await waitFor(page, 'a part to open', () => document.querySelector('main details'));
+  await settled(page);
+  await page.$$eval('main details', (parts) => parts.forEach((part) => { part.open = true; }));
+};
+const COUNCIL = [
+  ['/', 'Chosen: Ada Example and Carla Muster'],
+  ['/proposals', 'Waiting for a vote'],
+  ['/proposals/cache', 'unless somebody objects'],
+  ['/proposals/tabs', 'Reviewers objected, so it went to the step “vote”.', openAll],
+  ['/proposals/boat', 'The vote failed, so it was postponed.'],
+  ['/', 'Not adopted. Needs 3 yes, has 2.'],
+  ['/proposals/dues', 'First we decide on Dues of 30.'],
+  ['/proposals/dues/attach?track=change', 'The text as it should be'],
+  ['/polls/more-vote', 'What it changes'],
+  ['/meetings/spring', '1 of 3 present'],
+  ['/meetings/spring/minutes', 'Amendment “Dues of 30”: not decided at this meeting.'],
+  ['/proposals/election.auditor.1', 'Nominations are open until'],
+  ['/proposals/ben-auditor', 'Will be on the ballot'],
+  ['/proposals/election.council.1', 'Not elected'],
+  ['/polls/election.council.1-vote', 'cannot take a seat: Ben Sample; elected: Ada Example and Carla Muster'],
+  ['/groups/council', 'at most 1 with one affiliation'],
+  ['/rules', 'reviewers objected, it goes to “vote”', openAll],
 ];
 const visitorPages = ({ invitation, open: openLink }) => [
   ['/', 'Only members can read here.'],
@@ -164,4 +192,27 @@ test('the pages of a club', { timeout: 900_000 }, async (t) => {
   await t.test('Home counts only what needs the member', () => checkHome(browsers.chrome, site, club));
   await t.test('each first page has less than 100 kB', (size) => checkSizes(size, browsers.chrome, site, club));
   await t.test('an invitee joins and casts a secret ballot', () => voteSecretly(browsers.chrome, site, club));
+});
+
+async function restartPostponed(page, site) {
+  await page.goto(`${site}/proposals/boat`);
+  await press(page, 'Choose what happens');
+  await fillIn(page, 'Reason', 'Boats are cheaper now.');
+  await press(page, 'Start it again');
+  await (await page.waitForSelector('.ask button.main')).click();
+  await sees(page, 'The vote is open until');
+}
+
+test('the pages of routes, meetings and elections', { timeout: 900_000 }, async (t) => {
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-clock-'));
+  const clock = new Clock(path.join(directory, 'offset'));
+  const cluster = await Cluster.start(t, 3, { web: true, environment: clock.environment });
+  const site = cluster.webUrl();
+  const team = await fillCouncil(cluster, clock);
+  const browser = await launch(t, 'chrome', { env: { ...process.env, ...clock.environment } });
+  t.after(() => team.close());
+  t.after(() => fs.rmSync(directory, { recursive: true }));
+  const adasPage = () => pageOf(browser, site, team.keyFile('ada'));
+  await t.test('each page explains its state', async () => checkPages(await adasPage(), site, 'chrome', 'a core member', COUNCIL));
+  await t.test('the author starts a postponed proposal again', async () => restartPostponed(await adasPage(), site));
 });

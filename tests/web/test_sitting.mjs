@@ -86,6 +86,8 @@ async function arrive({ cluster, team, page }) {
   const { responses: [{ result }] } = await askAgent(cluster, team.keyFile('carla'), [call('meeting_get', { id: 'spring' })]);
   assert.equal(result.structuredContent.present, 4);
   assert.match(result.structuredContent.quorum[0], /^there is a quorum/);
+  const { responses: [{ result: minutes }] } = await askAgent(cluster, team.keyFile('carla'), [call('meeting_get', { id: 'spring', minutes: true })]);
+  assert.deepEqual(minutes.structuredContent.sections[0].text, { quote: '4 of 4 attended.', by: 'a member' });
 }
 
 async function decide(world) {
