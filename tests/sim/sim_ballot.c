@@ -43,6 +43,10 @@ static const char *take_answer(const struct sim_poll *poll, struct sim_voter *vo
     const struct sim_rule *rule = &poll->rules[q];
     struct sim_answer *given = &answers[q];
     size_t why_size = unpack_bytes(unpack_get(map, "why")).size;
+    if (poll->has_slate) { /* members make no mistakes in these ballots */
+        given->choice = SIM_CHOSEN;
+        return "ok";
+    }
     if (poll->options[q][0] != '\0') {
         return sim_options_take(poll, voter, q, map, given) ? "ok" : "?";
     }

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "sim/sim_constitution.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_hidden.h"
 #include "sim/sim_model.h"
@@ -338,7 +339,9 @@ const char *sim_command_ballot_in(struct sim *sim, struct buffer *body, unsigned
     codec_write_text(body, "answers");
     codec_write_array(body, count);
     for (unsigned q = 0; q < poll->question_count; q++) {
-        if (included[q] && poll->options[q][0] != '\0') {
+        if (included[q] && poll->has_slate) {
+            sim_constitution_choose(sim, body, poll);
+        } else if (included[q] && poll->options[q][0] != '\0') {
             sim_command_options_answer(sim, body, poll, voter, q);
         } else if (included[q]) {
             write_answer(sim, body, poll, voter, q);

@@ -26,6 +26,7 @@ void sim_constitution_open(struct sim *sim, uint64_t seed)
         sim->options.constitution;
     constitution->adopt_ms = sim_random_below(random, 5000);
     constitution->file_seed = sim_random_next(random);
+    constitution->skips_month = sim_random_below(random, 3) == 0;
     if (constitution->is_played) {
         sim_replay_open(sim);
     }
@@ -73,7 +74,7 @@ static void read_roll(struct sim *sim, struct sim_poll *poll)
     sim_query_close(&answer);
 }
 
-/* Adds a poll to the model. The policies of the files have no vetoes, experts or options. */
+/* Adds a poll to the model. The policies of the files have no vetoes or experts. */
 static void follow_opening(struct sim *sim, const msgpack_object *event)
 {
     struct sim_constitution *constitution = sim->constitution;
@@ -82,12 +83,15 @@ static void follow_opening(struct sim *sim, const msgpack_object *event)
     sim_model_name(poll->id, unpack_get(event, "poll"));
     const msgpack_object *map = sim_replay_get(sim, "poll.get", poll->id, &answer);
     const msgpack_object *question = unpack_item(unpack_get(map, "questions"), 0);
+    const msgpack_object *rule = unpack_get(question, "rule");
     ASSERT(unpack_size(unpack_get(map, "questions")) == 1);
     sim_model_name(poll->category, unpack_get(map, "category"));
     sim_model_name(poll->questions[0], unpack_get(question, "question"));
     sim_model_name(poll->policies[0], unpack_get(question, "policy"));
     poll->question_count = 1;
-    poll->rules[0] = sim_policy_read(unpack_get(question, "rule"));
+    poll->rules[0] = sim_policy_read(rule);
+    poll->has_slate = unpack_size(unpack_get(question, "options")) > 0;
+    poll->is_audited = poll->has_slate || unpack_size(unpack_get(rule, "conditions")) > 0;
     poll->by_cluster = unpack_is(unpack_get(map, "author"), "");
     poll->is_bound = true;
     poll->call = unpack_u64(unpack_get(map, "call"), 0);
@@ -108,7 +112,22 @@ static void follow_opening(struct sim *sim, const msgpack_object *event)
     }
 }
 
-/* Ends a poll that a command or an effect has ended. The model closes the others itself. */
+static void note_outcome(struct sim *sim, const struct sim_poll *poll, const msgpack_object *event)
+{
+    const msgpack_object *outcome = unpack_item(unpack_item(unpack_get(event, "decisions"), 0), 1);
+    bool has_conditions = poll->is_audited && !poll->has_slate;
+    SOMETIMES(sim, has_conditions && unpack_is(outcome, "passed"), conditions_met);
+    SOMETIMES(sim, has_conditions && unpack_is(outcome, "failed"), conditions_unmet);
+    SOMETIMES(sim, strcmp(poll->policies[0], "casting") == 0, casting_vote_held);
+    SOMETIMES(sim, strcmp(poll->policies[0], "floor") == 0, vote_at_meeting);
+    if (sim->constitution->skips_month && strcmp(poll->policies[0], "assent") == 0) {
+        sim->constitution->skips_month = false;
+        sim->constitution->call = poll;
+    }
+}
+
+/* Ends a poll that a command, an effect or `close_when` has ended. The model closes the others
+ * itself. */
 static void follow_closing(struct sim *sim, const msgpack_object *event)
 {
     char id[SIM_NAME];
@@ -120,7 +139,11 @@ static void follow_closing(struct sim *sim, const msgpack_object *event)
         (is_late || unpack_is(by, "chair") || unpack_is(by, "cancelled"))) {
         sim_model_end_poll(sim, poll, unpack_is(by, "cancelled") ? "cancelled" : "closed", false);
         sim_count(sim, SIM_bound_poll_ended_by_hand);
+    } else if (poll->is_audited && unpack_is(by, "settled")) {
+        sim_model_end_poll(sim, poll, "closed", false);
+        sim_count(sim, SIM_closed_by_condition);
     }
+    note_outcome(sim, poll, event);
 }
 
 /* --- Proposals --- */
@@ -154,7 +177,18 @@ static struct sim_motion *follow_proposal(struct sim *sim, const msgpack_object 
     motion->returned = unpack_is(stage, "revision");
     motion->undecided = motion->returned || unpack_is(stage, "submitted") ||
                         unpack_is(stage, "voting");
-    motion->stuck = unpack_bytes(unpack_get(step, "stuck")).size > 0;
+    motion->stuck = unpack_bytes(unpack_get(step, "stuck")).size > 0 ||
+                    unpack_is(unpack_get(step, "state"), "postponed");
+    motion->takes = unpack_size(unpack_get(unpack_get(map, "debate"), "takes")) > 0;
+    if (unpack_is(unpack_get(event, "type"), "proposal.enacted")) {
+        const msgpack_object *election = unpack_get(map, "election");
+        const msgpack_object *kind = unpack_get(unpack_get(map, "attachment"), "kind");
+        SOMETIMES(sim, unpack_is(kind, "amendment"), text_amended);
+        SOMETIMES(sim, unpack_is(kind, "motion"), motion_carried);
+        SOMETIMES(sim, unpack_is(kind, "option"), rival_enacted);
+        SOMETIMES(sim, unpack_size(unpack_get(election, "seated")) > 0, winner_seated);
+        SOMETIMES(sim, unpack_size(unpack_get(election, "skipped")) > 0, winner_skipped);
+    }
     SOMETIMES(sim, unpack_true(unpack_get(step, "waits")), vote_waited);
     sim_query_close(&answer);
     return motion;
@@ -165,7 +199,17 @@ static void follow_step(struct sim *sim, const msgpack_object *event)
     struct sim_constitution *constitution = sim->constitution;
     const struct sim_motion *motion = follow_proposal(sim, event);
     const msgpack_object *end = unpack_get(event, "end");
-    bool was_enacting = unpack_is(unpack_get(event, "from"), "enact");
+    const msgpack_object *from = unpack_get(event, "from");
+    bool was_enacting = unpack_is(from, "enact");
+    bool is_done = unpack_is(end, "done");
+    SOMETIMES(sim, is_done && unpack_is(from, "lazy"), lazy_consensus);
+    SOMETIMES(sim, is_done && unpack_is(from, "sign-off"), review_conditions_met);
+    SOMETIMES(sim, is_done && unpack_is(from, "assent"), second_vote_passed);
+    SOMETIMES(sim, unpack_is(end, "objected"), objection_routed);
+    SOMETIMES(sim, unpack_is(end, "failed") || unpack_is(end, "no_quorum"), vote_routed);
+    SOMETIMES(sim, unpack_is(end, "postponed"), proposal_postponed);
+    SOMETIMES(sim, unpack_is(end, "convened"), discussion_convened);
+    SOMETIMES(sim, unpack_is(unpack_get(event, "step"), "nominations"), election_begun);
     SOMETIMES(sim, was_enacting && unpack_is(end, "returned"), enactment_failed);
     SOMETIMES(sim, was_enacting && unpack_is(end, "restarted"), enactment_waited_again);
     SOMETIMES(sim, !was_enacting && unpack_is(end, "restarted"), track_restarted);
@@ -225,6 +269,8 @@ static void follow_group(struct sim *sim, const msgpack_object *event)
     SOMETIMES(sim, unpack_is(change, "removed"), holder_removed);
     SOMETIMES(sim, unpack_is(change, "resigned"), holder_resigned);
     SOMETIMES(sim, unpack_is(change, "left"), holder_left);
+    SOMETIMES(sim, unpack_is(change, "paused"), holder_paused);
+    SOMETIMES(sim, unpack_is(change, "absent"), holder_made_inactive);
 }
 
 static void follow_notice(struct sim *sim, const msgpack_object *event)
@@ -304,6 +350,7 @@ const char *sim_constitution_decide(struct sim *sim, const msgpack_object *kind,
         (!lacks_power && (unpack_begins(kind, "node.") || unpack_begins(kind, "cluster.")));
     SOMETIMES(sim, lacks_power, power_refused);
     SOMETIMES(sim, unpack_is(kind, "notice.acknowledge") && strcmp(code, "ok") == 0, notices_read);
+    SOMETIMES(sim, unpack_is(kind, "meeting.attend") && strcmp(code, "ok") == 0, meeting_attended);
     return is_modelled ? NULL : code;
 }
 
@@ -336,12 +383,13 @@ void sim_constitution_run(struct sim *sim)
     if (constitution->call == NULL || sim->now_ms < constitution->leap_at_ms) {
         return;
     }
-    if (strcmp(constitution->call->state, "open") == 0 && constitution->leaps < LEAPS &&
+    const struct sim_poll *poll = constitution->call;
+    if ((poll->call == 0 || strcmp(poll->state, "open") == 0) && constitution->leaps < LEAPS &&
         !sim->faults_over) {
         constitution->leaps++;
         sim->leap_ms += SIM_SECOND_CALL_MS;
         sim_count(sim, SIM_clocks_leapt);
-        sim_say(sim, "all clocks leap to the end of poll %s", constitution->call->id);
+        sim_say(sim, "all clocks leap by 30 days, because of poll %s", poll->id);
     }
     constitution->call = NULL;
 }

@@ -3,10 +3,11 @@
  * From then on members use groups, effects, amendments and straw polls, with or without the right
  * to. The model still decides nonces, keys, nodes, delegations and ballots, and it closes and
  * counts every poll. It takes all other results, and the rolls, from sim_replay.h, where the
- * auditor checks them.
+ * auditor checks them. That includes the outcomes of votes with conditions or options.
  *
  * A further call lasts 30 days, so all clocks leap forward when one has its ballots. They also leap
- * over the first wait of a recovery.
+ * over the first wait of a recovery. Some runs have one more leap, so that missed votes span 30
+ * days and elections are repeated.
  *
  * - sim_constitution.c: follows the events
  * - sim_constitution_file.c, sim_constitution_commands.c: random files and commands
@@ -30,8 +31,9 @@ struct sim_motion {
     unsigned author;
     char step[SIM_NAME], kind[SIM_NAME]; /* of its active step; empty: there is none */
     uint64_t due_ms;
-    bool undecided, returned, stuck;
-    uint64_t enacted_index; /* 0: it was not enacted */
+    bool undecided, returned, stuck; /* a postponed one counts as stuck */
+    bool takes;                      /* members can attach proposals to it */
+    uint64_t enacted_index;          /* 0: it was not enacted */
 };
 
 struct sim_constitution {
@@ -39,15 +41,18 @@ struct sim_constitution {
     bool is_played;                    /* the chair adopts a constitution in this run */
     uint64_t adopt_ms;                 /* not before this time */
     uint64_t file_seed;                /* the files of a run are variations of one */
+    uint64_t meeting_ms;               /* when the weekly meeting of the files first begins */
+    uint64_t affiliated, attending;    /* bit m is set if member m has tried to say so */
     uint64_t version;                  /* of the file in force; 0: none */
     uint8_t sha256[32];                /* its hash */
     unsigned names;                    /* ids that were made up */
     uint64_t comments, tasks, notices; /* the latest numbers */
     struct sim_motion motions[SIM_MOTIONS];
     unsigned motion_count;
-    const struct sim_poll *call; /* the further call for which the clocks will leap, or NULL */
+    const struct sim_poll *call; /* the poll for which the clocks will leap, or NULL */
     uint64_t leap_at_ms;
     unsigned leaps;
+    bool skips_month;      /* the clocks will leap after a vote of the panel */
     uint64_t wait_ends_ms; /* the end of the run's first wait of a recovery; 0: there was none */
     uint64_t wait_leap_at_ms;
     /* The motions whose `enact` step has ended, in the order of the log. */
@@ -104,6 +109,9 @@ const char *sim_constitution_adopt(struct sim *sim, struct buffer *body);
 
 /* Writes a random command of a member, by the number in the model. */
 const char *sim_constitution_command(struct sim *sim, struct buffer *body, unsigned member);
+
+/* Appends a valid answer to the question of a poll that has a slate. */
+void sim_constitution_choose(struct sim *sim, struct buffer *body, const struct sim_poll *poll);
 
 /* --- sim_enactments.c --- */
 

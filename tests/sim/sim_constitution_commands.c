@@ -15,6 +15,7 @@
 #include "sim/sim_replay.h"
 #include "sim/sim_rules.h"
 #include "sim/sim_unpack.h"
+#include "sim/sim_write.h"
 #include "unit/support/machine_json.h"
 
 #define UNDECIDED_MOST 12u /* more proposals would not find enough voters */
@@ -210,8 +211,28 @@ static void set_text(struct act act, const char *key, const char *text)
     ASSERT(json_object_set_new(act.body, key, json_string(text)) == 0);
 }
 
+/* Submits a text with a category, or attaches one to `debated` on a track. Rival texts and texts
+ * for the category `routine` have marked effects. */
+static struct act submit_text(struct sim *sim, const struct sim_motion *debated, const char *where)
+{
+    bool writes = strcmp(where, "rival") == 0 || strcmp(where, "routine") == 0;
+    char id[SIM_NAME];
+    (void)snprintf(id, sizeof id, "%s%u", writes ? SIM_MARKED : "item-",
+                   sim->constitution->names++);
+    struct act act = ACT("proposal.submit", "{'id':'%s','title':'Or this?','body':'%s'}", id, id);
+    set_text(act, debated == NULL ? "category" : "track", where);
+    if (debated != NULL) {
+        set_text(act, "main", debated->id);
+    }
+    return writes ? with_effects(sim, act, id, "motion") : act;
+}
+
 static struct act submit(struct sim *sim, unsigned member)
 {
+    static const char *const categories[] = {"routine", "routine", "debate", "ruling"};
+    if (!sim->model->members[member].applies && draw(sim, 5) < 2) {
+        return submit_text(sim, NULL, categories[draw(sim, 4)]);
+    }
     static const char *const tracks[] = {"motion",   "motion",   "motion", "offices", "offices",
                                          "election", "election", "amend",  "amend",   "expel"};
     const char *track = sim->model->members[member].applies
@@ -253,6 +274,28 @@ static struct act revise(struct sim *sim, const struct sim_motion *motion)
                                           : act;
 }
 
+/* Returns true the first time that it is called for a member and a set. */
+static bool is_first(uint64_t *set, unsigned member)
+{
+    bool first = (*set >> member & 1) == 0;
+    *set |= UINT64_C(1) << member;
+    return first;
+}
+
+/* Candidates first declare their employer, and other speakers first come to the meeting. */
+static struct act attach(struct sim *sim, const struct sim_motion *debated, unsigned member)
+{
+    static const char *const tracks[] = {"rival", "rival", "rival", "change", "change", "move"};
+    if (strcmp(debated->step, "nominations") == 0) {
+        return is_first(&sim->constitution->affiliated, member)
+                   ? ACT("member.affiliate", "{'affiliation':'firm %u'}", member % 2)
+                   : submit_text(sim, debated, "nominate");
+    }
+    return draw(sim, 3) == 0 && is_first(&sim->constitution->attending, member)
+               ? ACT("meeting.attend", "{'id':'weekly'}")
+               : submit_text(sim, debated, tracks[draw(sim, 6)]);
+}
+
 /* Returns what the proposal needs from the member. The kind is NULL if it needs nothing. */
 static struct act duty(struct sim *sim, const struct sim_motion *motion, unsigned member)
 {
@@ -269,7 +312,11 @@ static struct act duty(struct sim *sim, const struct sim_motion *motion, unsigne
     }
     if (strcmp(motion->kind, "review") == 0 && draw(sim, 3) == 0) {
         return ACT("proposal.review", "{'id':'%s','verdict':'%s','reason':'Read.'}", motion->id,
-                   draw(sim, 6) == 0 ? "object" : "approve");
+                   draw(sim, strcmp(motion->step, "review") == 0 ? 6 : 3) == 0 ? "object"
+                                                                               : "approve");
+    }
+    if (motion->takes && draw(sim, motion->author == SIM_NOBODY ? 3 : 5) == 0) {
+        return attach(sim, motion, member);
     }
     return (struct act){0};
 }
@@ -326,6 +373,11 @@ static struct act try_anything(struct sim *sim, unsigned member)
     if (choice < 40 && motion != NULL) {
         return manage(sim, motion);
     }
+    if (choice < 44) {
+        return choice == 40
+                   ? ACT("meeting.attend", "{'id':'weekly','leave':true}")
+                   : ACT(choice == 41 ? "group.return" : "group.pause", "{'group':'panel'}");
+    }
     if (choice < 60) {
         return change_group(sim);
     }
@@ -370,6 +422,26 @@ static const struct sim_poll *waiting_poll(struct sim *sim, unsigned member)
         }
     }
     return NULL;
+}
+
+void sim_constitution_choose(struct sim *sim, struct buffer *body, const struct sim_poll *poll)
+{
+    struct sim_answered answer;
+    const msgpack_object *questions =
+        unpack_get(sim_replay_get(sim, "poll.get", poll->id, &answer), "questions");
+    const msgpack_object *options = unpack_get(unpack_item(questions, 0), "options");
+    uint32_t size = unpack_size(options);
+    uint32_t first = (uint32_t)draw(sim, size);
+    uint32_t count = 1 + (uint32_t)draw(sim, size);
+    codec_write_map(body, 2);
+    pair(body, "q", poll->questions[0]);
+    codec_write_text(body, "a");
+    codec_write_array(body, count);
+    for (uint32_t i = 0; i < count; i++) {
+        const msgpack_object *option = unpack_item(options, (first + i) % size);
+        codec_write_string(body, unpack_bytes(unpack_get(option, "id")));
+    }
+    sim_query_close(&answer);
 }
 
 /* Returns true if the member is in one of the groups that invite or recover. */

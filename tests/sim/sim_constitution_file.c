@@ -83,7 +83,9 @@ static void write_groups(struct draft *draft)
     end_group(draft, 3, true);
     number(draft, ",'officers':{'seats':", 3, 3);
     end_group(draft, 3, false);
-    number(draft, ",'panel':{'seats':", 3, 3);
+    number(draft, ",'board':{'cap':1,'seats':", 2, 2);
+    ONE_OF(draft, "", "}", ",'term':8000}");
+    number(draft, ",'panel':{'pause':true,'inactive_after':2,'seats':", 3, 3);
     end_group(draft, 3, false);
     fputs("},'powers':{'nodes':['operators'],'register':['officers'],'moderate':['officers'],"
           "'group:panel':['officers','council'],'group:council':['officers'],"
@@ -110,7 +112,16 @@ static void write_policies(struct draft *draft)
     ONE_OF(draft, "}},'strict':{'method':'yesno',", "'pass':[2,3,'>=']",
            "'pass':[1,2,'>'],'base':'eligible'", "'pass':[1,2,'>'],'quorum':[3,4,'heads']",
            "'pass':[1,2,'>'],'quorum':[1,2,'weight']");
-    fputs("}}", draft->out);
+    ONE_OF(draft, "},'counted':{'method':'yesno','conditions':['yes > no',", "'yes >= 3'",
+           "'yes >= 2 by affiliation'", "'no in panel < 1 else to_revision'",
+           "'yes + abstain >= 1/3 of roll by weight else no_quorum'");
+    number(draft, "],'close_when':'present >= 1/3 of roll','min_open_ms':", 0, 400);
+    ONE_OF(draft, "},'choice':{'method':", "'approval','pass':[0,1,'>=']",
+           "'approval','conditions':['yes >= 2']", "'ranked','unranked':'last'");
+    fputs("},'casting':{'method':'approval','pass':[0,1,'>']},'assent':{'method':'yesno',"
+          "'conditions':['yes > no']},'floor':{'method':'yesno','conditions':"
+          "['present >= 1/4 of roll else no_quorum','yes > no']}}",
+          draft->out);
 }
 
 /* Writes the vote without its policy, and the step `enact`. The list of steps stays open. */
@@ -162,6 +173,60 @@ static void write_offices(struct draft *draft)
     fputs("]}", draft->out);
 }
 
+/* Silence or a sign-off enacts these proposals. An objection leads to the votes of two bodies. */
+static void write_consent(struct draft *draft)
+{
+    ONE_OF(draft,
+           ",'consent':{'categories':['routine'],'may':['meetings','polls','group:panel'],"
+           "'steps':[{'kind':'review','by':['members'],",
+           "'name':'lazy','approvals':0,'at_least':900,'routes':{'done':'enact','objected':'vote'}",
+           "'name':'sign-off','conditions':['approve >= 1/6 of roll','object < 1'],'within':1200,"
+           "'routes':{'done':'enact','objected':'vote','late':'postpone'}");
+    number(draft,
+           "},{'name':'vote','kind':'vote','policy':'counted','attempts':2,"
+           "'routes':{'no_quorum':'vote','failed':'vote'},'open_for':",
+           600, 600);
+    fputs("},{'name':'assent','kind':'vote','by':['panel'],'policy':'assent','open_for':700},"
+          "{'name':'enact','kind':'enact'}]},'ruling':{'categories':['ruling'],'steps':["
+          "{'name':'vote','kind':'vote','by':['panel'],'policy':'assent','open_for':500}]}",
+          draft->out);
+}
+
+/* Writes the steps of a track after its discussion, and ends the track. */
+static void write_choice(struct draft *draft)
+{
+    number(draft,
+           "},{'name':'vote','kind':'vote','policy':'choice','routes':{'passed':'enact',"
+           "'tied':'casting'},'open_for':",
+           600, 900);
+    fputs("},{'name':'casting','kind':'vote','policy':'casting','open_for':700},"
+          "{'name':'enact','kind':'enact'}]}",
+          draft->out);
+}
+
+/* A debate at a meeting, with all that it takes, and the election of the board. */
+static void write_debates(struct draft *draft)
+{
+    ONE_OF(draft,
+           ",'debate':{'categories':['debate'],'may':['meetings','polls','group:panel'],'steps':["
+           "{'name':'talk','kind':'discussion','at_least':900,'at_most':2000,'late':'next',"
+           "'takes':['rival','change','move'],'meeting':{'notice':500}",
+           "", ",'quiet':300");
+    write_choice(draft);
+    ONE_OF(draft, ",'rival':{'effects':[{'option.add':{}}],'steps':[]", "",
+           ",'conditions':['yes > no']");
+    fputs("},'change':{'effects':[{'proposal.amend':{}}],'steps':[{'name':'vote','kind':'vote',"
+          "'policy':'floor','open_for':600,'meeting':{'notice':500}}]}",
+          draft->out);
+    ONE_OF(draft, ",'move':{'effects':[{'proposal.move':{'to':", "'vote'", "'postpone'");
+    fputs("}}],'steps':[{'name':'vote','kind':'vote','policy':'counted','open_for':600}]},"
+          "'nominate':{'effects':[{'option.add':{'member':'$author'}}],'steps':[]},"
+          "'elect':{'elects':{'group':'board','before':2000},'steps':[{'name':'nominations',"
+          "'kind':'discussion','at_least':2500,'at_most':2500,'late':'next','takes':['nominate']",
+          draft->out);
+    write_choice(draft);
+}
+
 static void write_amending(struct draft *draft)
 {
     fprintf(draft->out, ",'amend':{'may':['rules'],%s",
@@ -199,10 +264,18 @@ char *sim_constitution_file(struct sim *sim)
     ONE_OF(&draft, "'confirm_joins':", "false,", "true,");
     number(&draft, "'recovery':{'officers':", 1, 2);
     fprintf(draft.out, ",'wait':%llu},", (unsigned long long)(2 * SIM_DAY_MS));
+    if (!sim_is_bound(sim)) {
+        constitution->meeting_ms = sim->model->time_ms + 2000;
+    }
+    fprintf(draft.out,
+            "'meetings':{'weekly':{'title':'Meet','at':%llu,'for_ms':%llu,'repeat':'weekly'}},",
+            (unsigned long long)constitution->meeting_ms, (unsigned long long)(6 * SIM_DAY_MS));
     write_groups(&draft);
     write_policies(&draft);
     write_motions(&draft);
     write_offices(&draft);
+    write_consent(&draft);
+    write_debates(&draft);
     write_amending(&draft);
     fputs("}}", draft.out);
     ASSERT(fclose(draft.out) == 0);

@@ -36,6 +36,14 @@ static uint32_t check(struct sim *sim, unsigned node, const struct sim_motion *m
     }
     uint32_t effects = unpack_size(unpack_get(&answer.unpacked.data, "effects"));
     bool accepted = unpack_is(unpack_get(&answer.unpacked.data, "stage"), "accepted");
+    const msgpack_object *kind =
+        unpack_get(unpack_get(&answer.unpacked.data, "attachment"), "kind");
+    if (unpack_size(unpack_get(unpack_get(&answer.unpacked.data, "election"), "seated")) > 0) {
+        effects = enacted; /* seating the winners counts as one */
+    } else if (kind !=
+               NULL) { /* its first effect only attaches it, and only a rival text runs others */
+        effects = unpack_is(kind, "option") ? effects - 1 : 0;
+    }
     sim_query_close(&answer);
     if (effects > 0 && accepted != enacted) {
         sim_break(sim, "effects: %s is %s on node %u, but it was %s", motion->id,

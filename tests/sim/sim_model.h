@@ -19,7 +19,7 @@
 #define SIM_ALL_POLLS (SIM_POLLS + SIM_VOTES)
 #define SIM_QUESTIONS 3u
 #define SIM_PROPOSALS 200u
-#define SIM_NAME      24u
+#define SIM_NAME      32u
 #define SIM_LABELS    4u
 #define SIM_OPTIONS   4u                /* limit for the options of a question */
 #define SIM_PLACES    (SIM_OPTIONS + 1) /* the options, and `none` */
@@ -170,6 +170,8 @@ struct sim_poll {
     uint64_t opened_ms, closes_ms;
     bool by_cluster;           /* it is the vote of a track */
     bool is_bound;             /* it opened under a constitution */
+    bool is_audited;           /* only the auditor knows its outcome, and when it ends early */
+    bool has_slate;            /* a track's vote on options, whose choices the model ignores */
     uint64_t call;             /* from 2 for a further call on an amendment; otherwise 0 */
     char category[SIM_NAME];   /* empty: none */
     char electorate[SIM_NAME]; /* the class that votes; empty: all members */

@@ -36,7 +36,7 @@ void sim_model_note_moment(struct sim *sim, struct sim_poll *poll)
         sim_recount(poll, q, &moment->figures[q]);
         if (strcmp(poll->state, "cancelled") == 0) {
             moment->figures[q].outcome = "cancelled";
-        } else if (strcmp(poll->state, "closed") == 0) {
+        } else if (strcmp(poll->state, "closed") == 0 && !poll->is_audited) {
             note_outcome(sim, &moment->figures[q]);
             sim_options_note(sim, poll, q, &moment->figures[q].result);
         }

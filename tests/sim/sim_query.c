@@ -263,7 +263,9 @@ static void compare_tally(struct comparing *comparing, const struct sim_poll *po
         }
         compare(comparing, "the right policy",
                 unpack_is(unpack_get(tally, "policy"), poll->policies[q]), 1);
-        compare_verdict(comparing, unpack_get(tally, "verdict"), &moment->figures[q]);
+        if (!poll->is_audited) {
+            compare_verdict(comparing, unpack_get(tally, "verdict"), &moment->figures[q]);
+        }
         if (poll->options[q][0] != '\0') {
             compare_result(comparing, poll, unpack_get(tally, "result"), &moment->figures[q]);
         }
