@@ -156,6 +156,20 @@ static void write_rationale(const msgpack_object *rationale, struct buffer *out)
     buffer_close(&text);
 }
 
+/* Chooses the only option, and ranks `none` behind it. */
+static void write_support_of_option(const struct question *question, struct buffer *out)
+{
+    bool has_scores = value_is(value_get(question->rule, "method"), "score");
+    uint32_t count = 1u + value_true(value_get(question->rule, "none"));
+    (has_scores ? codec_write_map : codec_write_array)(out, count);
+    for (uint32_t i = 0; i < count; i++) {
+        write_option(question, i, out);
+    }
+    if (has_scores) {
+        codec_write_object(out, value_get(question->rule, "max"));
+    }
+}
+
 static void write_by(struct history *history, const msgpack_object *poll,
                      const struct person *voter, struct buffer *out)
 {
@@ -210,6 +224,10 @@ bool ballots_write_support(struct history *history, const msgpack_object *poll,
     const msgpack_object *question = value_item(value_get(poll, "questions"), 0);
     const msgpack_object *rule = value_get(question, "rule");
     const msgpack_object *rationale = value_get(rule, "rationale");
+    const struct question choice = {.random = &history->random,
+                                    .rule = rule,
+                                    .options = value_get(question, "options"),
+                                    .option_count = value_count(value_get(question, "options"))};
     bool reviews = form < 2;
     bool has_by = form % 2 == 1;
     bool explains = value_is(value_get(rationale, "mode"), "required");
@@ -227,13 +245,10 @@ bool ballots_write_support(struct history *history, const msgpack_object *poll,
     codec_write_text(body, "q");
     codec_write_object(body, value_get(question, "question"));
     codec_write_text(body, "a");
-    if (value_count(value_get(question, "options")) > 0) { /* voters differ about options */
-        const struct question choice = {
-            .random = &history->random,
-            .rule = rule,
-            .options = value_get(question, "options"),
-            .option_count = value_count(value_get(question, "options"))};
+    if (choice.option_count > 1) { /* voters differ about options */
         write_choice(&choice, body);
+    } else if (choice.option_count == 1) {
+        write_support_of_option(&choice, body);
     } else if (value_is(value_get(rule, "method"), "score")) {
         codec_write_object(body, value_get(rule, "max"));
     } else {

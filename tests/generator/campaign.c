@@ -22,6 +22,7 @@ struct campaign {
     struct history *history;
     const char *id;        /* of the proposal */
     unsigned turnout;      /* in percent */
+    bool objects;          /* a reviewer objects */
     uint64_t wait_most_ms; /* longer waits are left out */
     struct buffer body, command;
     enum refusal_reason refusal; /* of the last command that was not sent */
@@ -57,6 +58,13 @@ static void begin_body(struct campaign *campaign, uint32_t pairs, const char *id
     buffer_clear(&campaign->body);
     codec_write_map(&campaign->body, pairs);
     put_text(&campaign->body, "id", id);
+}
+
+static void begin_pair(struct campaign *campaign, const char *key, const char *text)
+{
+    buffer_clear(&campaign->body);
+    codec_write_map(&campaign->body, 1);
+    put_text(&campaign->body, key, text);
 }
 
 /* Sends the body if the present state would accept it. */
@@ -111,6 +119,27 @@ static void cast_ballots(struct campaign *campaign, const char *poll_id,
     }
 }
 
+static void close_if_settled(struct campaign *campaign, const char *poll_id)
+{
+    struct query_answer answer;
+    wait_until(campaign, campaign->history->now_ms + 1);
+    const msgpack_object *poll = queries_get(campaign->history, "poll.get", poll_id, &answer);
+    const msgpack_object *rule = value_get(value_item(value_get(poll, "questions"), 0), "rule");
+    campaign->history->counts->milestones[MILESTONE_CLOSING_CONDITION] +=
+        value_is(value_get(poll, "closed_by"), "settled") && value_get(rule, "close_when") != NULL;
+    queries_close(&answer);
+}
+
+/* Waits for a meeting, which some members then attend. */
+static void meet(struct campaign *campaign, const msgpack_object *next)
+{
+    char id[LIMIT_ID_BYTES + 1];
+    ASSERT(value_copy_id(id, value_bytes(value_get(next, "id"))));
+    wait_until(campaign, value_u64(value_get(next, "at"), 0) + 1);
+    begin_body(campaign, 1, id);
+    (void)send_as_members(campaign, "meeting.attend", 3);
+}
+
 /* Does what the present phase of a poll needs. */
 static void vote(struct campaign *campaign, const char *poll_id)
 {
@@ -120,6 +149,7 @@ static void vote(struct campaign *campaign, const char *poll_id)
     const msgpack_object *phase = value_get(value_get(poll, "hidden"), "phase");
     if (phase == NULL || value_is(phase, "open")) {
         cast_ballots(campaign, poll_id, poll);
+        close_if_settled(campaign, poll_id);
         wait_until(campaign, value_u64(value_get(poll, "closes_at"), 0) + 1);
     } else {
         uint64_t index = history->index;
@@ -141,16 +171,23 @@ static bool work_on(struct campaign *campaign, const msgpack_object *step)
     const msgpack_object *kind = value_get(step, "kind");
     uint64_t now_ms = campaign->history->now_ms;
     uint64_t over_ms = value_u64(value_get(step, "due"), 0) + 1;
+    const msgpack_object *meeting = value_get(value_get(step, "meeting"), "next");
     char poll_id[LIMIT_ID_BYTES + 1];
     if (value_bytes(value_get(step, "stuck")).size > 0 && !value_is(kind, "review")) {
         begin_body(campaign, 1, campaign->id);
         return send_as_members(campaign, "proposal.repeat", 1);
     }
-    if (value_is(kind, "review")) {
-        begin_body(campaign, 2, campaign->id);
-        put_text(&campaign->body, "verdict", "approve");
-        (void)send_as_members(campaign, "proposal.review", UINT32_MAX);
-        wait_until(campaign, now_ms + 1);      /* a timer ends a review that needs no approval */
+    if (value_get(meeting, "id") != NULL) {
+        meet(campaign, meeting);
+    } else if (value_is(kind, "review")) {
+        begin_body(campaign, 3, campaign->id);
+        put_text(&campaign->body, "verdict", campaign->objects ? "object" : "approve");
+        put_text(&campaign->body, "reason", "I have read it.");
+        bool waits = !send_as_members(campaign, "proposal.review", UINT32_MAX) ||
+                     value_u64(value_get(step, "approvals"), 0) > 0;
+        /* A timer ends a review that needs no approval, or more than it has got. */
+        wait_until(campaign, value_u64(value_get(step, "earliest"), now_ms) + 1);
+        wait_until(campaign, waits ? over_ms : 0);
     } else if (value_is(kind, "discussion")) { /* it is often over long before it is due */
         uint64_t soon_ms = value_u64(value_get(step, "since"), 0) + MINUTE_MS + 1;
         wait_until(campaign, now_ms < soon_ms ? soon_ms : over_ms);
@@ -185,6 +222,49 @@ static bool advance(struct campaign *campaign)
 
 /* --- Debates --- */
 
+static const msgpack_object *amending_track(const msgpack_object *file)
+{
+    const msgpack_object_map *tracks = &value_get(file, "tracks")->via.map;
+    for (uint32_t i = 0; i < tracks->size; i++) {
+        const msgpack_object *may = value_get(&tracks->ptr[i].val, "may");
+        for (uint32_t j = 0; j < value_count(may); j++) {
+            if (value_is(value_item(may, j), "rules")) {
+                return &tracks->ptr[i].val;
+            }
+        }
+    }
+    return NULL;
+}
+
+/* Writes an amendment that adopts the file in force again. That keeps the groups for the checks of
+ * the final state. */
+static void write_amendment(struct campaign *campaign, const char *id)
+{
+    struct query_answer answer;
+    struct buffer *body = &campaign->body;
+    const msgpack_object *in_force =
+        queries_get(campaign->history, "constitution.get", NULL, &answer);
+    const msgpack_object *category =
+        value_item(value_get(amending_track(value_get(in_force, "file")), "categories"), 0);
+    begin_body(campaign, 4u + (category != NULL), id);
+    if (category != NULL) {
+        codec_write_text(body, "category");
+        codec_write_object(body, category);
+    }
+    put_text(body, "title", "An amendment");
+    put_text(body, "body", "");
+    codec_write_text(body, "effects");
+    codec_write_array(body, 1);
+    codec_write_map(body, 1);
+    codec_write_text(body, "constitution.apply");
+    codec_write_map(body, 2);
+    codec_write_text(body, "file");
+    codec_write_object(body, value_get(in_force, "file"));
+    codec_write_text(body, "replaces");
+    codec_write_object(body, value_get(in_force, "sha256"));
+    queries_close(&answer);
+}
+
 /* Submits the body in the name of some active member. */
 static bool submit_as_anyone(struct campaign *campaign)
 {
@@ -214,7 +294,10 @@ static void debate(struct campaign *campaign, const char *main_id)
         char id[LIMIT_ID_BYTES + 1];
         const msgpack_object *takes = value_get(
             value_get(queries_get(history, "proposal.get", main_id, &answer), "debate"), "takes");
-        if (value_count(takes) > 0) {
+        if (value_count(takes) == 0) { /* it may wait for a meeting */
+            campaign->id = main_id;
+            (void)advance(campaign);
+        } else {
             (void)snprintf(id, sizeof id, "attached-%" PRIu64, ++history->serial);
             debates_write_attached(history, id, main_id, takes, &campaign->body);
             if (submit_as_anyone(campaign)) {
@@ -226,18 +309,53 @@ static void debate(struct campaign *campaign, const char *main_id)
     carry_through(campaign, main_id);
 }
 
-/* Takes part in the latest election, or debates a new proposal. */
+/* Sets `id` to the election that is running. Otherwise waits for the next, and returns false. */
+static bool find_election(struct campaign *campaign, char id[LIMIT_ID_BYTES + 1])
+{
+    struct query_answer answer;
+    begin_pair(campaign, "group", "elected");
+    const msgpack_object *election = value_get(
+        queries_ask(campaign->history, "group.get", buffer_slice(&campaign->body), &answer),
+        "election");
+    const struct slice running = value_bytes(value_get(election, "proposal"));
+    const bool found = running.size > 0 && value_copy_id(id, running);
+    wait_until(campaign, value_u64(value_get(election, "next"), 0));
+    queries_close(&answer);
+    return found;
+}
+
+/* Lets the members declare one employer, so that caps apply, and then holds the election. */
+static void elect(struct campaign *campaign, const char *id)
+{
+    struct query_answer answer;
+    uint64_t *milestones = campaign->history->counts->milestones;
+    begin_pair(campaign, "affiliation", "Acme");
+    (void)send_as_members(campaign, "member.affiliate", UINT32_MAX);
+    debate(campaign, id);
+    const msgpack_object *election =
+        value_get(queries_get(campaign->history, "proposal.get", id, &answer), "election");
+    milestones[MILESTONE_SEATED_WINNER] += value_count(value_get(election, "seated")) > 0;
+    milestones[MILESTONE_SKIPPED_WINNER] += value_count(value_get(election, "skipped")) > 0;
+    queries_close(&answer);
+}
+
+/* Takes part in an election, or debates a new proposal, which may be an amendment. */
 static void hold_debate(struct campaign *campaign)
 {
     struct history *history = campaign->history;
-    const struct names_topic *elections = names_of(&history->names, "election");
     char id[LIMIT_ID_BYTES + 1];
-    if (elections != NULL && chance(&history->random, 40)) {
-        debate(campaign, elections->all[elections->count - 1].id);
-        return;
+    for (unsigned looks = chance(&history->random, 30) ? 2 : 0; looks > 0; looks--) {
+        if (find_election(campaign, id)) {
+            elect(campaign, id);
+            return;
+        }
     }
     (void)snprintf(id, sizeof id, "main-%" PRIu64, ++history->serial);
-    debates_write_main(history, id, &campaign->body);
+    if (chance(&history->random, 20)) {
+        write_amendment(campaign, id);
+    } else {
+        debates_write_main(history, id, &campaign->body);
+    }
     if (submit_as_anyone(campaign)) {
         debate(campaign, id);
     }
@@ -250,6 +368,7 @@ void campaign_play(struct history *history)
     open_campaign(&campaign, history);
     campaign.turnout =
         turnouts[sim_random_below(&history->random, sizeof turnouts / sizeof turnouts[0])];
+    campaign.objects = chance(&history->random, 10);
     campaign.wait_most_ms = chance(&history->random, 70) ? WAIT_MOST_MS : 0;
     if (debates_are_held(history) && chance(&history->random, 10)) {
         hold_debate(&campaign);
@@ -265,49 +384,6 @@ void campaign_play(struct history *history)
 }
 
 /* --- The last amendment --- */
-
-static const msgpack_object *amending_track(const msgpack_object *file)
-{
-    const msgpack_object_map *tracks = &value_get(file, "tracks")->via.map;
-    for (uint32_t i = 0; i < tracks->size; i++) {
-        const msgpack_object *may = value_get(&tracks->ptr[i].val, "may");
-        for (uint32_t j = 0; j < value_count(may); j++) {
-            if (value_is(value_item(may, j), "rules")) {
-                return &tracks->ptr[i].val;
-            }
-        }
-    }
-    return NULL;
-}
-
-/* Writes an amendment that adopts the file in force again. That keeps the groups for the checks of
- * the final state. */
-static void write_amendment(struct campaign *campaign)
-{
-    struct query_answer answer;
-    struct buffer *body = &campaign->body;
-    const msgpack_object *in_force =
-        queries_get(campaign->history, "constitution.get", NULL, &answer);
-    const msgpack_object *category =
-        value_item(value_get(amending_track(value_get(in_force, "file")), "categories"), 0);
-    begin_body(campaign, 4u + (category != NULL), campaign->id);
-    if (category != NULL) {
-        codec_write_text(body, "category");
-        codec_write_object(body, category);
-    }
-    put_text(body, "title", "The last amendment");
-    put_text(body, "body", "");
-    codec_write_text(body, "effects");
-    codec_write_array(body, 1);
-    codec_write_map(body, 1);
-    codec_write_text(body, "constitution.apply");
-    codec_write_map(body, 2);
-    codec_write_text(body, "file");
-    codec_write_object(body, value_get(in_force, "file"));
-    codec_write_text(body, "replaces");
-    codec_write_object(body, value_get(in_force, "sha256"));
-    queries_close(&answer);
-}
 
 static void resign_from(struct campaign *campaign, const msgpack_object *group)
 {
@@ -372,7 +448,7 @@ static bool wait_for_next(struct history *history, uint64_t least_ms)
 static bool submit(struct campaign *campaign)
 {
     for (unsigned round = 0; round < ROUNDS_MOST; round++) {
-        write_amendment(campaign);
+        write_amendment(campaign, campaign->id);
         if (send_as_members(campaign, "proposal.submit", 1)) {
             return true;
         }

@@ -28,6 +28,20 @@ static const char *const milestone_names[MILESTONE_COUNT] = {
     [MILESTONE_POSTPONEMENT] = "postponed proposals",
     [MILESTONE_TIE] = "ties that led to a step",
     [MILESTONE_WINNING_RIVAL] = "rival texts that won",
+    [MILESTONE_CASTING_VOTE] = "casting votes that passed",
+    [MILESTONE_AMENDED_TEXT] = "amended texts",
+    [MILESTONE_MOTION] = "carried motions",
+    [MILESTONE_SEATED_WINNER] = "elections with winners",
+    [MILESTONE_SKIPPED_WINNER] = "elections with skipped winners",
+    [MILESTONE_INACTIVE_HOLDER] = "holders made inactive",
+    [MILESTONE_CONVENED] = "convened discussions",
+    [MILESTONE_MEETING_VOTE] = "votes passed at meetings",
+    [MILESTONE_CLOSING_CONDITION] = "votes ended by close_when",
+    [MILESTONE_OBJECTION] = "objections that led to a step",
+    [MILESTONE_LAZY_AMENDMENT] = "amendments by silence",
+    [MILESTONE_SIGNED_AMENDMENT] = "amendments signed off",
+    [MILESTONE_CHOSEN_AMENDMENT] = "amendments that were debated",
+    [MILESTONE_SECOND_BODY] = "assents of a second body",
     [MILESTONE_FINAL_AMENDMENT] = "final states amended",
     [MILESTONE_COMPARED_ENTRY] = "entries alike after upgrade",
     [MILESTONE_SITTING_STEP] = "states with minutes",
@@ -138,7 +152,7 @@ static void print_milestones(const struct counts *counts)
     }
     printf("\n");
     for (size_t i = 0; i < MILESTONE_COUNT; i++) {
-        printf("%-27s %5" PRIu64 "\n", milestone_names[i], counts->milestones[i]);
+        printf("%-42s %6" PRIu64 "\n", milestone_names[i], counts->milestones[i]);
     }
 }
 

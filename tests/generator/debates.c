@@ -8,7 +8,7 @@
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 #define ENTRY_BYTES      1024u
 
-/* The texts are JSON with single quotes. */
+/* The texts are JSON with single quotes, in which @ stands for some active member. */
 #define SECOND                                                                               \
     "{'name':'second','kind':'review','by':['members'],'approvals':1,'objections':'ignore'," \
     "'within':1200000,'late':'reject'}"
@@ -19,7 +19,11 @@
          "{'name':'casting','kind':'vote','by':['members'],'open_for':300000," \
          "'policy':'casting'},{'name':'enact','kind':'enact'}"
 #define SECONDED_VOTE "'steps':[" SECOND "," VOTE ",'policy':'simple'}]"
-#define VARIANTS      4u
+#define AT_MEETING    ",'meeting':{'notice':3600000}"
+/* This vote is long enough to make an absent guest inactive. */
+#define ASSENT \
+    "{'name':'assent','kind':'vote','by':['guests'],'policy':'simple','open_for':2592000000}"
+#define VARIANTS 4u
 
 /* An entry of a file has one of its variants. */
 static const struct entry {
@@ -27,12 +31,24 @@ static const struct entry {
     const char *key;
     const char *variants[VARIANTS];
 } entries[] = {
-    {"file groups", "guests", {"{}"}},
+    {"file groups",
+     "guests",
+     {"{'inactive_after':1,'initial':[{'id':'@'}]}", "{}",
+      "{'inactive_after':2,'pause':true,'initial':[{'id':'@'}]}"}},
     {"file groups",
      "elected",
      {"{'seats':1,'term':360000000}", "{'seats':2,'term':360000000,'holdover':3600000,'cap':1}",
-      "{'seats':3,'term':720000000,'cap':'1/3','pause':true}", "{'seats':3,'pause':true}"}},
+      "{'seats':3,'term':720000000,'cap':'1/3','pause':true}", "{'seats':3,'cap':2}"}},
     {"file policies", "simple", {"{'method':'yesno','pass':[1,2,'>']}"}},
+    {"file policies",
+     "counted",
+     {"{'method':'yesno','conditions':['yes > no'],'close_when':'yes > 1/2 of roll'}",
+      "{'method':'yesno','conditions':['yes >= 9','present >= 1/2 of roll else no_quorum']}",
+      "{'method':'yesno','conditions':['yes >= 3 by affiliation','yes in guests > no in "
+      "guests']}"}},
+    {"file meetings",
+     "assembly",
+     {"{'title':'Assembly','at':1767225600000,'for_ms':86400000,'repeat':'weekly'}"}},
     {"file policies", "casting", {"{'method':'approval','pass':[0,1,'>']}"}},
     {"file policies",
      "choice",
@@ -44,14 +60,21 @@ static const struct entry {
      {"{'categories':['debate'],'may':['group:guests'],'steps':[" TALK
       ",'takes':['rival','strict-rival','change','close','rest']}," CHOICE "]}",
       "{'categories':['debate'],'may':['group:guests'],'managers':['author'],'steps':[" TALK
-      ",'quiet':600000,'takes':['rival','strict-rival','change','close','rest']}," CHOICE "]}"}},
+      ",'quiet':600000,'takes':['rival','strict-rival','change','close','rest']}," CHOICE "]}",
+      "{'categories':['debate'],'may':['group:guests'],'steps':[" TALK AT_MEETING
+      ",'takes':['rival','strict-rival','change','close','rest']}," CHOICE "]}"}},
+    {"file tracks", "ruling", {"{'categories':['ruling'],'steps':[" ASSENT "]}"}},
     {"file tracks", "rival", {"{'effects':[{'option.add':{}}],'steps':[]}"}},
     {"file tracks",
      "strict-rival",
      {"{'effects':[{'option.add':{}}],'steps':[" SECOND "]}",
       "{'effects':[{'option.add':{}}],'conditions':['yes >= 3/4 of yes + no'],'steps':[" SECOND
       "]}"}},
-    {"file tracks", "change", {"{'effects':[{'proposal.amend':{}}]," SECONDED_VOTE "}"}},
+    {"file tracks",
+     "change",
+     {"{'effects':[{'proposal.amend':{}}]," SECONDED_VOTE "}",
+      "{'effects':[{'proposal.amend':{}}],'steps':[{'name':'floor','kind':'vote','policy':'simple',"
+      "'open_for':300000" AT_MEETING "}]}"}},
     {"file tracks", "close", {"{'effects':[{'proposal.move':{'to':'vote'}}]," SECONDED_VOTE "}"}},
     {"file tracks",
      "rest",
@@ -66,23 +89,33 @@ static const struct entry {
      {"{'effects':[{'option.add':{'member':'$member'}}],'steps':[]}",
       "{'effects':[{'option.add':{'member':'$member'}}],'steps':[" SECOND "]}"}}};
 
+static const char *const amending_steps[] = {
+    "{'name':'lazy','kind':'review','by':['members'],'approvals':0,'at_least':1200000,"
+    "'routes':{'done':'enact','objected':'vote','late':'vote'}}," VOTE ",'policy':'counted'}",
+    "{'name':'sign-off','kind':'review','by':['members'],'conditions':['approve > 1/2 of roll',"
+    "'object < 1'],'within':1200000,'late':'next','routes':{'objected':'vote'}}," VOTE
+    ",'policy':'counted'}",
+    TALK ",'takes':['rival','strict-rival','change','close']}," CHOICE,
+    VOTE ",'policy':'counted'}," ASSENT};
+
 bool debates_are_held(const struct history *history)
 {
     return history->options.seed % 2 == 0;
 }
 
-static void write_json(const char *quoted, struct buffer *out)
+static void write_json(const char *quoted, const char *member, struct buffer *out)
 {
-    char text[ENTRY_BYTES];
+    struct buffer text;
     const char *what;
-    size_t size = strlen(quoted);
-    ASSERT(size < sizeof text);
-    for (size_t i = 0; i < size; i++) {
-        text[i] = quoted[i] == '\'' ? '"' : quoted[i];
+    buffer_init(&text, ENTRY_BYTES);
+    for (const char *at = quoted; *at != '\0'; at++) {
+        const char *part = *at == '@' ? member : *at == '\'' ? "\"" : at;
+        buffer_append(&text, part, *at == '@' ? strlen(member) : 1);
     }
-    json_t *value = json_loadb(text, size, 0, NULL);
+    json_t *value = json_loadb((const char *)text.data, text.size, 0, NULL);
     ASSERT(value != NULL && convert_to_msgpack(out, value, &what));
     json_decref(value);
+    buffer_close(&text);
 }
 
 uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
@@ -93,12 +126,30 @@ uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
         const struct entry *entry = &entries[i];
         uint64_t variant = sim_random_below(&random, VARIANTS);
         if (same(entry->owner, draft->owner)) {
+            struct sim_random other = random;
+            const char *member = people_pick(&draft->history->people, ROLES_MEMBERS, &other)->id;
             codec_write_text(pairs, entry->key);
-            write_json(entry->variants[entry->variants[variant] == NULL ? 0 : variant], pairs);
+            write_json(entry->variants[entry->variants[variant] == NULL ? 0 : variant], member,
+                       pairs);
             count++;
         }
     }
     return count;
+}
+
+bool debates_write_amending(const struct draft *draft, struct buffer *pairs)
+{
+    char track[ENTRY_BYTES];
+    uint64_t variant = draft->history->file.entries[FILES_TRACKS][0] %
+                       (COUNT_OF(amending_steps) + 1);
+    if (!debates_are_held(draft->history) || !same(draft->owner, "file tracks") ||
+        variant == COUNT_OF(amending_steps)) {
+        return false;
+    }
+    (void)snprintf(track, sizeof track, "{'may':['rules'],'steps':[%s]}", amending_steps[variant]);
+    codec_write_text(pairs, "t0");
+    write_json(track, "", pairs);
+    return true;
 }
 
 /* --- Proposals --- */
@@ -124,18 +175,17 @@ static void begin_body(struct history *history, const char *id, bool has_effect,
     put_text(body, "title", id);
     put_text(body, "body", id);
     if (has_effect) {
-        char effects[ENTRY_BYTES];
-        (void)snprintf(effects, sizeof effects,
-                       "[{'group.add':{'group':'guests','members':['%s']}}]", pick_member(history));
         codec_write_text(body, "effects");
-        write_json(effects, body);
+        write_json("[{'group.add':{'group':'guests','members':['@']}}]", pick_member(history),
+                   body);
     }
 }
 
 void debates_write_main(struct history *history, const char *id, struct buffer *body)
 {
-    begin_body(history, id, chance(&history->random, 50), 1, body);
-    put_text(body, "category", "debate");
+    bool is_ruling = chance(&history->random, 25);
+    begin_body(history, id, !is_ruling && chance(&history->random, 50), 1, body);
+    put_text(body, "category", is_ruling ? "ruling" : "debate");
 }
 
 void debates_write_attached(struct history *history, const char *id, const char *main_id,
@@ -143,7 +193,7 @@ void debates_write_attached(struct history *history, const char *id, const char 
 {
     /* Motions are rare, because most of them end the discussion. */
     uint32_t count = value_count(takes);
-    count = count > 2 && chance(&history->random, 70) ? 2 : count;
+    count = count > 3 && chance(&history->random, 60) ? 3 : count;
     const msgpack_object *track =
         value_get(value_item(takes, (uint32_t)sim_random_below(&history->random, count)), "track");
     bool names_member = value_is(track, "nominate");

@@ -14,6 +14,10 @@ bool debates_are_held(const struct history *history);
  * `pairs`. Returns their number. */
 uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs);
 
+/* If the draft is at the first track of such a file, sometimes appends the pair of an amending
+ * track with routes, conditions, options or two votes. Returns false if it has appended nothing. */
+bool debates_write_amending(const struct draft *draft, struct buffer *pairs);
+
 /* Replace `body` with that of a proposal.submit. The first writes a main proposal. The second
  * attaches a proposal to `main_id`, on one of the tracks in `takes` (the list in its `debate`). */
 void debates_write_main(struct history *history, const char *id, struct buffer *body);

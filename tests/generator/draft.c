@@ -87,6 +87,9 @@ static void write_items(struct draft *draft, const struct schema_part *part, enu
         draft->position = edge == EDGE_REPEATED ? 0 : i;
         draft->random = edge == EDGE_REPEATED ? random : draft->random;
         bound_begin_item(draft);
+        if (i == 0 && edge == EDGE_NONE && debates_write_amending(draft, out)) {
+            continue;
+        }
         for (const struct schema_field *field = part->fields; field->name != NULL; field++) {
             write_next(draft, field, out);
         }

@@ -4,6 +4,34 @@
 #include "governance/meeting/sitting.h"
 #include "governance/state/keys.h"
 
+/* The milestones that are the end of a step. The names are those of debates.c, and NULL is any. */
+static const struct {
+    enum milestone milestone;
+    const char *track, *step, *end;
+} step_ends[] = {{MILESTONE_DETOUR, NULL, NULL, "failed"},
+                 {MILESTONE_DETOUR, NULL, NULL, "no_quorum"},
+                 {MILESTONE_TIE, NULL, NULL, "tied"},
+                 {MILESTONE_OBJECTION, NULL, NULL, "objected"},
+                 {MILESTONE_POSTPONEMENT, NULL, NULL, "postponed"},
+                 {MILESTONE_CONVENED, NULL, NULL, "convened"},
+                 {MILESTONE_FAILED_ENACTMENT, NULL, "enact", "returned"},
+                 {MILESTONE_CASTING_VOTE, NULL, "casting", "done"},
+                 {MILESTONE_WINNING_RIVAL, "rival", "enact", "done"},
+                 {MILESTONE_WINNING_RIVAL, "strict-rival", "enact", "done"},
+                 {MILESTONE_AMENDED_TEXT, "change", "enact", "done"},
+                 {MILESTONE_MEETING_VOTE, "change", "floor", "done"},
+                 {MILESTONE_MOTION, "close", "enact", "done"},
+                 {MILESTONE_MOTION, "rest", "enact", "done"},
+                 {MILESTONE_LAZY_AMENDMENT, "t0", "lazy", "done"},
+                 {MILESTONE_SIGNED_AMENDMENT, "t0", "sign-off", "done"},
+                 {MILESTONE_CHOSEN_AMENDMENT, "t0", "talk", "done"},
+                 {MILESTONE_SECOND_BODY, "t0", "assent", "done"}};
+
+static bool has(const msgpack_object *event, const char *key, const char *wanted)
+{
+    return wanted == NULL || value_is(value_get(event, key), wanted);
+}
+
 static void count_effect(struct counts *counts, struct slice kind)
 {
     size_t count;
@@ -18,7 +46,6 @@ static void note_election(struct history *history, struct slice id)
     static const char prefix[] = "election.";
     if (id.size >= sizeof prefix && memcmp(id.data, prefix, sizeof prefix - 1) == 0) {
         names_add(&history->names, "proposal", id, 0);
-        names_add(&history->names, "election", id, 0);
     }
 }
 
@@ -46,24 +73,22 @@ void milestones_note_event(struct history *history, const struct batch_parts *pa
         history->rule_changes++;
         milestones[MILESTONE_ENACTMENT]++;
     } else if (value_is(type, "group.changed")) {
-        milestones[MILESTONE_ENDED_TERM] += value_is(value_get(event, "change"), "ended");
+        milestones[MILESTONE_ENDED_TERM] += has(event, "change", "ended");
+        milestones[MILESTONE_INACTIVE_HOLDER] += has(event, "change", "absent");
     } else if (value_is(type, "notice.added") && value_is(kind, "effect")) {
         count_effect(history->counts, value_bytes(value_get(event, "command")));
     } else if (value_is(type, "notice.added")) {
         milestones[MILESTONE_FURTHER_CALL] += value_is(kind, "call");
     } else if (value_is(type, "proposal.step")) {
-        milestones[MILESTONE_DETOUR] += value_is(end, "failed") || value_is(end, "no_quorum");
-        milestones[MILESTONE_TIE] += value_is(end, "tied");
-        milestones[MILESTONE_WINNING_RIVAL] += value_is(value_get(event, "track"), "rival") &&
-                                               value_is(value_get(event, "from"), "enact") &&
-                                               value_is(end, "done");
+        for (size_t i = 0; i < sizeof step_ends / sizeof step_ends[0]; i++) {
+            milestones[step_ends[i].milestone] += has(event, "track", step_ends[i].track) &&
+                                                  has(event, "from", step_ends[i].step) &&
+                                                  has(event, "end", step_ends[i].end);
+        }
         note_election(history, value_bytes(value_get(event, "proposal")));
-        milestones[MILESTONE_POSTPONEMENT] += value_is(end, "postponed");
         /* Revisions, and the wait of `enact`, also restart steps. */
         milestones[MILESTONE_SWEEP] += parts->command_count == 0 && !value_is(kind, "enact") &&
                                        (value_is(end, "restarted") || value_is(end, "withdrawn"));
-        milestones[MILESTONE_FAILED_ENACTMENT] += value_is(value_get(event, "from"), "enact") &&
-                                                  value_is(end, "returned");
     }
 }
 
