@@ -70,8 +70,8 @@ enum conclave_code member_apply_affiliate(struct machine_context *context,
         return refuse(context, REFUSAL_AFFILIATION_UNBOUND);
     }
     buffer_init(&record, KV_VALUE_BYTES);
-    code = member_named(context, body.id.size > 0 ? body.id : command->envelope->author, &record,
-                        &member);
+    code = member_named(context, body.id.data != NULL ? body.id : command->envelope->author,
+                        &record, &member);
     if (code == CONCLAVE_OK) {
         code = affiliate(context, command, &member, body.affiliation);
     }

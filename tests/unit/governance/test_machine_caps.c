@@ -45,6 +45,7 @@ static void affiliations_need_a_constitution(void **state)
     adopt("");
     affiliate("ann", "Acme");
     offices_expect("member.get", "{'id':'ann'}", "affiliation", "'Acme'");
+    offices_refused("member_unknown", "ann", "member.affiliate", "{'affiliation':'B','id':''}");
     affiliate("ann", "");
     offices_expect("member.get", "{'id':'ann'}", "affiliation", "null");
 }
