@@ -549,10 +549,9 @@ static void chairs_move_proposals(void **state)
     json_t *steps = machine_ask(&fixture, "proposal.steps", "{'id': 'a', 'after': '2'}");
     machine_expect_at(
         steps, "items",
-        "[{'id': '3', 'step': 'rest', 'kind': 'work', 'since': 1000000, 'until': "
-        "1000000, 'end': 'moved', 'by': 'chair', 'why': 'so', "
-        "'outcome': '', 'next': '', 'exhausted': false}, "
-        "{'id': '4', 'step': 'check', 'kind': 'review', 'since': 1000000, 'until': 0, "
+        "[{'id': '3', 'step': 'rest', 'kind': 'work', 'since': 1000000, 'until': 1000000, "
+        "'end': 'moved', 'by': 'chair', 'why': 'so', 'outcome': '', 'next': '', 'exhausted': "
+        "false}, {'id': '4', 'step': 'check', 'kind': 'review', 'since': 1000000, 'until': 0, "
         "'end': '', 'by': '', 'why': '', 'outcome': '', 'next': '', 'exhausted': false}]");
     json_decref(steps);
 }
