@@ -13,7 +13,7 @@
 #include "governance/poll/roll_open.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/events.h"
-#include "governance/track/review_sweep.h"
+#include "governance/track/review/review_sweep.h"
 #include "governance/track/track_store.h"
 
 #define CLUSTER_VERSION 2u

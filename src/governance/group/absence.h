@@ -21,6 +21,9 @@ enum conclave_code absence_load(struct kv_transaction *transaction, const struct
 enum conclave_code absence_save(struct machine_context *context, const struct group *group,
                                 uint32_t member, const struct absence *absence) MUST_USE;
 
+/* Returns whether the holder must become inactive, by the group's `inactive_after`. */
+bool absence_is_too_long(const struct group *group, const struct absence *absence);
+
 /* Remove the record of one member, or all records of the group. */
 enum conclave_code absence_clear(struct machine_context *context, const struct group *group,
                                  uint32_t member) MUST_USE;

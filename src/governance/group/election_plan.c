@@ -1,6 +1,8 @@
 /* See election_plan.h. */
 #include "governance/group/election_plan.h"
 
+#include <stdio.h>
+
 #include "common/base/mutant.h"
 #include "governance/group/group.h"
 #include "governance/group/group_term.h"
@@ -184,4 +186,11 @@ enum conclave_code election_plan_adopt(struct machine_context *context, struct s
         code = election_plan_save(context, group.number, &plan);
     }
     return code == CONCLAVE_OK ? election_plan_follow(context, &group, NULL) : code;
+}
+
+struct slice election_id(char id[LIMIT_ID_BYTES + 1], const char *group, uint32_t number)
+{
+    int size = snprintf(id, LIMIT_ID_BYTES + 1, ELECTION_ID_PREFIX "%s.%u", group, number);
+    ASSERT(size > 0 && size <= (int)LIMIT_ID_BYTES);
+    return slice_of(id, (size_t)size);
 }

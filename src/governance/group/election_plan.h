@@ -1,6 +1,6 @@
 /* Schedules the elections of each group that a track `elects`. A group has one timer for its next
- * election, which is set again whenever its seats change. track/election.h has the elections
- * themselves, and `struct stake` (seats.h) says which seats one of them fills. */
+ * election, which is set again whenever its seats change. track/election/election.h has the
+ * elections themselves, and `struct stake` (seats.h) says which seats one of them fills. */
 #ifndef GOVERNANCE_ELECTION_PLAN_H
 #define GOVERNANCE_ELECTION_PLAN_H
 
@@ -45,6 +45,12 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
  * NULL to load them. */
 enum conclave_code election_plan_follow(struct machine_context *context, const struct group *group,
                                         const struct seats *seats) MUST_USE;
+
+/* The ids of elections are this prefix, the group, a full stop and a number. */
+#define ELECTION_ID_PREFIX "election."
+
+/* Writes the id of the election with this number in a group, and returns it. */
+struct slice election_id(char id[LIMIT_ID_BYTES + 1], const char *group, uint32_t number);
 
 /* Before the tracks of a new file are adopted, forgets which tracks elect the groups. */
 enum conclave_code election_plans_reset(struct machine_context *context) MUST_USE;

@@ -5,7 +5,7 @@
  * applicants. An empty list includes nobody.
  *
  * seats.h has seats and terms, election_plan.h the times of elections, cap.h the limit for one
- * affiliation, and absence.h and missed.h the inactive holders. */
+ * affiliation, and absence.h the inactive holders. */
 #ifndef GOVERNANCE_GROUP_H
 #define GOVERNANCE_GROUP_H
 

@@ -14,7 +14,6 @@
 #include "governance/member/affiliation.h"
 #include "governance/member/query_member.h"
 #include "governance/state/head.h"
-#include "governance/track/election.h"
 
 #define GROUP_PAIRS  14u
 #define HOLDER_PAIRS 9u

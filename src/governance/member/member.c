@@ -11,7 +11,7 @@
 #include "governance/poll/roll_change.h"
 #include "governance/state/events.h"
 #include "governance/task/task_abandoned.h"
-#include "governance/track/review_sweep.h"
+#include "governance/track/review/review_sweep.h"
 
 #define MEMBER_VERSION  4u /* record version 3 adds the name of the model, and 4 the join */
 #define MEMBER_ID_BYTES 5u /* size of a MEMBER_ID value */

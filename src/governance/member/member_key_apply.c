@@ -10,7 +10,7 @@
 #include "governance/state/body.h"
 #include "governance/state/daily.h"
 #include "governance/state/events.h"
-#include "governance/track/review_sweep.h"
+#include "governance/track/review/review_sweep.h"
 #include "common/schema/invitation.h"
 #include "common/schema/member.h"
 

@@ -3,7 +3,7 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
-#include "governance/group/missed.h"
+#include "governance/poll/missed.h"
 #include "governance/hidden/hidden.h"
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
@@ -20,7 +20,7 @@
 #include "governance/proposal/proposal.h"
 #include "governance/state/events.h"
 #include "governance/state/query.h"
-#include "governance/track/slate.h"
+#include "governance/track/attached/slate.h"
 
 /* Record version 2 adds the result of a question with options. */
 #define DECISION_VERSION 2u

@@ -2,7 +2,7 @@
 #include "governance/poll/poll_note.h"
 
 #include "governance/poll/poll_subjects.h"
-#include "governance/track/option.h"
+#include "governance/track/attached/option.h"
 
 #define NOTE_VERSION 1u
 

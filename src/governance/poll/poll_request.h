@@ -8,7 +8,7 @@
 
 #include "governance/poll/poll.h"
 
-/* The options of a vote that chooses among rival texts or candidates (track/slate.h). */
+/* The options of a vote that chooses among rival texts or candidates (track/attached/slate.h). */
 struct poll_choice {
     uint32_t count; /* from 1 to LIMIT_OPTIONS */
     uint32_t seats; /* from 1 to `count` */

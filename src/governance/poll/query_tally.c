@@ -9,8 +9,8 @@
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/proposal/query_standing.h"
-#include "governance/track/election.h"
-#include "governance/track/option.h"
+#include "governance/track/election/election.h"
+#include "governance/track/attached/option.h"
 #include "common/schema/poll.h"
 
 #define TALLY_PAIRS   21u

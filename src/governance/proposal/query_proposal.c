@@ -7,8 +7,8 @@
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
 #include "governance/text/withheld.h"
-#include "governance/track/election.h"
-#include "governance/track/query_attached.h"
+#include "governance/track/election/election.h"
+#include "governance/track/attached/query_attached.h"
 #include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
 

@@ -7,7 +7,7 @@
 #include "governance/notice/notice.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/in_file.h"
-#include "governance/track/slate.h"
+#include "governance/track/attached/slate.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_run.h"
 

@@ -4,8 +4,8 @@
 #include "governance/poll/poll_request.h"
 #include "governance/state/body.h"
 #include "governance/track/manager.h"
-#include "governance/track/option.h"
-#include "governance/track/reviewers.h"
+#include "governance/track/attached/option.h"
+#include "governance/track/review/reviewers.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 

@@ -7,8 +7,8 @@
 #include "governance/group/group.h"
 #include "governance/policy/policy_store.h"
 #include "governance/state/share.h"
-#include "governance/track/attached.h"
-#include "governance/track/option.h"
+#include "governance/track/attached/attached.h"
+#include "governance/track/attached/option.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_run.h"
 

@@ -2,10 +2,10 @@
 #include "governance/group/group.h"
 #include "governance/policy/condition_map.h"
 #include "governance/state/query.h"
-#include "governance/track/option.h"
-#include "governance/track/review.h"
+#include "governance/track/attached/option.h"
+#include "governance/track/review/review.h"
 #include "governance/track/query_meeting_steps.h"
-#include "governance/track/reviewers.h"
+#include "governance/track/review/reviewers.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
 

@@ -5,7 +5,7 @@
 #include "governance/member/member.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/query.h"
-#include "governance/track/review.h"
+#include "governance/track/review/review.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_run.h"
 #include "common/schema/track.h"

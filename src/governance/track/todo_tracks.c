@@ -10,8 +10,8 @@
 #include "governance/state/todo.h"
 #include "governance/track/discussed.h"
 #include "governance/track/manager.h"
-#include "governance/track/review.h"
-#include "governance/track/reviewers.h"
+#include "governance/track/review/review.h"
+#include "governance/track/review/reviewers.h"
 #include "governance/track/step_counts.h"
 
 #define DETAIL_BYTES (LIMIT_NAME_BYTES + 64u) /* space for a step's name and a reason */

@@ -25,7 +25,7 @@
  *   transfer.c, authors.c  proposals that get another author
  *
  * The kinds of steps:
- *   review*.c              proposal.review, the reviewers, and what a review needs
+ *   review/                proposal.review, the reviewers, and what a review needs
  *   workflow_discussion.c  discussions; also concerns.c and discussed.c
  *   workflow_vote.c        opens the poll of a vote, or lets it wait
  *   workflow_meeting.c     steps that wait for a meeting
@@ -33,9 +33,8 @@
  *   step_counts.c          counts the concerns and tasks on which a step depends
  *
  * Proposals that belong together:
- *   attached*.c            amendments, motions and options, and the order of a debate
- *   option.c, slate*.c     rival texts and candidates, and the votes among them
- *   election*.c            proposals that the cluster itself submits, to fill seats
+ *   attached/              amendments, motions, rival texts and candidates, and their votes
+ *   election/              proposals that the cluster itself submits, to fill seats
  *
  * query_*.c answer queries, and todo_*.c fill to-do lists.
  */

@@ -2,8 +2,8 @@
 #include "common/base/mutant.h"
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
-#include "governance/track/attached.h"
-#include "governance/track/review.h"
+#include "governance/track/attached/attached.h"
+#include "governance/track/review/review.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 

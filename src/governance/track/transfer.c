@@ -2,7 +2,7 @@
 #include "common/base/state_version.h"
 #include "governance/track/authors.h"
 #include "governance/track/placement.h"
-#include "governance/track/review.h"
+#include "governance/track/review/review.h"
 #include "governance/track/workflow.h"
 #include "governance/track/workflow_step.h"
 

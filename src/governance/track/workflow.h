@@ -12,7 +12,7 @@
 
 #include "governance/state/context.h"
 #include "governance/tally/tally.h"
-#include "governance/track/reviewers.h"
+#include "governance/track/review/reviewers.h"
 
 struct member;
 struct placement;

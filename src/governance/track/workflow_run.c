@@ -2,8 +2,8 @@
 #include "governance/track/workflow_run.h"
 
 #include "common/base/state_version.h"
-#include "governance/track/attached.h"
-#include "governance/track/election.h"
+#include "governance/track/attached/attached.h"
+#include "governance/track/election/election.h"
 
 #define RUN_VERSION        1u
 #define RUN_VERSION_5      2u /* state machine version 5 adds RUN_FIELDS_5 and the refusal */

@@ -5,12 +5,12 @@
  * reached calls workflow_follow_constitution or workflow_wait_is_void first. */
 #include "governance/effect/effect_store.h"
 #include "governance/state/timer.h"
-#include "governance/track/attached.h"
-#include "governance/track/election.h"
+#include "governance/track/attached/attached.h"
+#include "governance/track/election/election.h"
 #include "governance/track/manager.h"
-#include "governance/track/option.h"
+#include "governance/track/attached/option.h"
 #include "governance/track/placement.h"
-#include "governance/track/review_sweep.h"
+#include "governance/track/review/review_sweep.h"
 #include "governance/track/workflow_step.h"
 
 #define SWEEP_VERSION 1u

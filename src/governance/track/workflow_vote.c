@@ -4,7 +4,7 @@
 #include "governance/poll/poll_request.h"
 #include "governance/state/timer.h"
 #include "governance/track/manager.h"
-#include "governance/track/option.h"
+#include "governance/track/attached/option.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow_meeting.h"
 #include "governance/track/workflow_step.h"

@@ -1,5 +1,5 @@
 /* See review.h. The command proposal.review. */
-#include "governance/track/review.h"
+#include "governance/track/review/review.h"
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
@@ -8,9 +8,9 @@
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
 #include "governance/track/authors.h"
-#include "governance/track/option.h"
-#include "governance/track/review_sweep.h"
-#include "governance/track/reviewers.h"
+#include "governance/track/attached/option.h"
+#include "governance/track/review/review_sweep.h"
+#include "governance/track/review/reviewers.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 

@@ -1,7 +1,7 @@
 /* The timer of a main proposal, which keeps the order of its debate. See attached.h. */
 #include "common/base/mutant.h"
 #include "governance/state/timer.h"
-#include "governance/track/attached.h"
+#include "governance/track/attached/attached.h"
 #include "governance/track/workflow_step.h"
 
 #define MOVES_MOST 64u /* the most proposals that one timer withdraws or returns */

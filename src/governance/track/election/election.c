@@ -1,5 +1,5 @@
 /* The records of elections, and the timer that begins and ends them. See election.h. */
-#include "governance/track/election.h"
+#include "governance/track/election/election.h"
 
 #include <stdio.h>
 
@@ -81,13 +81,6 @@ enum conclave_code election_seats(struct kv_transaction *transaction, uint32_t p
 }
 
 /* --- Ids --- */
-
-struct slice election_id(char id[LIMIT_ID_BYTES + 1], const char *group, uint32_t number)
-{
-    int size = snprintf(id, LIMIT_ID_BYTES + 1, ELECTION_ID_PREFIX "%s.%u", group, number);
-    ASSERT(size > 0 && size <= (int)LIMIT_ID_BYTES);
-    return slice_of(id, (size_t)size);
-}
 
 enum conclave_code election_check_id(struct machine_context *context, struct slice id)
 {

@@ -1,10 +1,10 @@
 /* See review_sweep.h. There is at most one sweep, so that the work of a thousand changes is that of
  * two sweeps. It has the record REVIEW_SWEEP and one timer. */
-#include "governance/track/review_sweep.h"
+#include "governance/track/review/review_sweep.h"
 
 #include "common/base/state_version.h"
 #include "governance/state/timer.h"
-#include "governance/track/review.h"
+#include "governance/track/review/review.h"
 #include "governance/track/workflow_step.h"
 
 #define SWEEP_VERSION 1u

@@ -1,14 +1,14 @@
 /* See option.h. */
-#include "governance/track/option.h"
+#include "governance/track/attached/option.h"
 
 #include "common/base/mutant.h"
 #include "governance/effect/effect_store.h"
 #include "governance/member/member.h"
 #include "governance/state/query.h"
-#include "governance/track/attached.h"
-#include "governance/track/election.h"
+#include "governance/track/attached/attached.h"
+#include "governance/track/election/election.h"
 #include "governance/track/placement.h"
-#include "governance/track/slate.h"
+#include "governance/track/attached/slate.h"
 
 /* The records of the key space OPTION. */
 enum option_part {

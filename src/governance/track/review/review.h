@@ -4,7 +4,7 @@
 #ifndef GOVERNANCE_REVIEW_H
 #define GOVERNANCE_REVIEW_H
 
-#include "governance/track/review_rule.h"
+#include "governance/track/review/review_rule.h"
 
 struct workflow;
 struct workflow_run;

@@ -2,8 +2,8 @@
 #include "common/base/mutant.h"
 #include "common/codec/object.h"
 #include "governance/effect/effect.h"
-#include "governance/track/attached.h"
-#include "governance/track/option.h"
+#include "governance/track/attached/attached.h"
+#include "governance/track/attached/option.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow_step.h"
 

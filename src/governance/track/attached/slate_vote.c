@@ -9,10 +9,10 @@
 #include "governance/poll/poll_request.h"
 #include "governance/proposal/replaces.h"
 #include "governance/state/timer.h"
-#include "governance/track/attached.h"
-#include "governance/track/election.h"
-#include "governance/track/option.h"
-#include "governance/track/slate.h"
+#include "governance/track/attached/attached.h"
+#include "governance/track/election/election.h"
+#include "governance/track/attached/option.h"
+#include "governance/track/attached/slate.h"
 
 static bool is_election(const struct track *track)
 {

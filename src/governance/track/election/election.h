@@ -12,9 +12,6 @@
 #include "governance/group/seats.h"
 #include "governance/track/workflow_run.h"
 
-/* The ids of elections are this prefix, the group, a full stop and a number. */
-#define ELECTION_ID_PREFIX "election."
-
 struct election {
     char group[LIMIT_LABEL_BYTES + 1];
     uint32_t group_number;
@@ -40,9 +37,6 @@ enum conclave_code election_save(struct machine_context *context, uint32_t propo
 /* Sets `seats` to the number of winners of a proposal: 1 unless it is an election. */
 enum conclave_code election_seats(struct kv_transaction *transaction, uint32_t proposal,
                                   uint32_t *seats) MUST_USE;
-
-/* Writes the id of the election with this number in a group, and returns it. */
-struct slice election_id(char id[LIMIT_ID_BYTES + 1], const char *group, uint32_t number);
 
 /* Refuses an id of the form that elections have, so that no member can imitate one. */
 enum conclave_code election_check_id(struct machine_context *context, struct slice id) MUST_USE;

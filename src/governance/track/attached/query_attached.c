@@ -1,8 +1,8 @@
 /* See query_attached.h. */
-#include "governance/track/query_attached.h"
+#include "governance/track/attached/query_attached.h"
 
 #include "governance/effect/effect.h"
-#include "governance/track/attached.h"
+#include "governance/track/attached/attached.h"
 
 static const char *const kind_names[] = {
     [ATTACHES_OPTION] = "option", [ATTACHES_AMEND] = "amendment", [ATTACHES_MOVE] = "motion"};

@@ -2,9 +2,9 @@
 #include "governance/effect/effect_store.h"
 #include "governance/proposal/query_standing.h"
 #include "governance/state/query.h"
-#include "governance/track/attached.h"
-#include "governance/track/option.h"
-#include "governance/track/slate.h"
+#include "governance/track/attached/attached.h"
+#include "governance/track/attached/option.h"
+#include "governance/track/attached/slate.h"
 
 enum conclave_code option_write_effects(const struct query *query, const struct poll_option *option,
                                         struct slice main_id, struct buffer *buffer)

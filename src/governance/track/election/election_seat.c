@@ -9,8 +9,8 @@
 #include "governance/state/query.h"
 #include "governance/state/timer.h"
 #include "governance/state/trial.h"
-#include "governance/track/election.h"
-#include "governance/track/slate.h"
+#include "governance/track/election/election.h"
+#include "governance/track/attached/slate.h"
 
 /* Refuses a member who has left, or who has a seat that is not at stake. */
 static enum conclave_code check_member(struct holders *holders, const struct election *election,

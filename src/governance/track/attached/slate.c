@@ -1,5 +1,5 @@
 /* See slate.h. */
-#include "governance/track/slate.h"
+#include "governance/track/attached/slate.h"
 
 #include "common/base/mutant.h"
 

@@ -2,7 +2,7 @@
 #ifndef GOVERNANCE_REVIEWERS_H
 #define GOVERNANCE_REVIEWERS_H
 
-#include "governance/track/review_roll.h"
+#include "governance/track/review/review_roll.h"
 #include "governance/track/workflow_run.h"
 
 /* The reviewers of one step of a track at one time. The slices point into the track. */

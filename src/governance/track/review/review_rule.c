@@ -1,8 +1,8 @@
 /* See review_rule.h. */
-#include "governance/track/review_rule.h"
+#include "governance/track/review/review_rule.h"
 
 #include "common/base/mutant.h"
-#include "governance/track/review_roll.h"
+#include "governance/track/review/review_roll.h"
 
 static struct condition compare_heads(enum condition_measure measure,
                                       enum condition_comparison comparison, uint32_t number)

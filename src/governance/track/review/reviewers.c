@@ -1,12 +1,12 @@
 /* See reviewers.h. */
-#include "governance/track/reviewers.h"
+#include "governance/track/review/reviewers.h"
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/group/group.h"
 #include "governance/member/member_table.h"
 #include "governance/track/authors.h"
-#include "governance/track/review.h"
+#include "governance/track/review/review.h"
 #include "governance/track/track_store.h"
 
 #define KNOWN_SETS 1024u /* most class sets in the cache; most clusters have fewer */

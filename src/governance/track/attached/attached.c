@@ -1,5 +1,5 @@
 /* The index of attached proposals. See attached.h. */
-#include "governance/track/attached.h"
+#include "governance/track/attached/attached.h"
 
 #include "common/base/mutant.h"
 #include "governance/state/timer.h"

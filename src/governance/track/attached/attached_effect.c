@@ -1,7 +1,7 @@
 /* What an enacted amendment or motion does to its main proposal. See attached.h. */
 #include "common/base/mutant.h"
 #include "governance/effect/effect_store.h"
-#include "governance/track/attached.h"
+#include "governance/track/attached/attached.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow_step.h"
 

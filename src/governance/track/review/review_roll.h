@@ -11,7 +11,7 @@
 #define GOVERNANCE_REVIEW_ROLL_H
 
 #include "governance/member/member.h"
-#include "governance/track/review_rule.h"
+#include "governance/track/review/review_rule.h"
 
 #define REVIEW_ROLL_ROWS  LIMIT_APPROVALS
 #define REVIEW_ROLL_WHOLE REVIEW_RULE_GROUPS /* in place of the index of a group */

@@ -1,9 +1,9 @@
 /* See review_roll.h. */
-#include "governance/track/review_roll.h"
+#include "governance/track/review/review_roll.h"
 
 #include "governance/group/group.h"
 #include "governance/member/affiliation.h"
-#include "governance/track/review.h"
+#include "governance/track/review/review.h"
 
 #define REVIEW_ROLL_VERSION 1u
 
