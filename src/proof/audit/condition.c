@@ -24,8 +24,9 @@ static size_t split(struct slice text, struct slice words[WORDS_MOST])
     for (size_t at = 0; at < text.size; at++) {
         uint8_t byte = text.data[at];
         uint8_t before = at > 0 ? text.data[at - 1] : ' ';
-        if ((is_name_byte(byte) && is_name_byte(before)) ||
-            (byte == '=' && (before == '<' || before == '>'))) {
+        bool continues = (is_name_byte(byte) && is_name_byte(before)) ||
+                         (byte == '=' && (before == '<' || before == '>'));
+        if (continues && count > 0) {
             words[count - 1].size++;
         } else if (byte != ' ' && count == WORDS_MOST) {
             return 0;

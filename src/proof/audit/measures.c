@@ -217,7 +217,7 @@ static struct part part_of(const struct count *count, const struct audit_standin
                         .max_score = answer.choice == AUDIT_SCORE ? question->rule.max : 0,
                         .present = by != NULL || standing->attends || count->missing_say_no,
                         .answered = answer.choice != AUDIT_LEFT_OUT};
-    if (question->contest.options > 0 && part.answered) {
+    if (question->contest.options > 0 && by != NULL && part.answered) {
         const struct audit_marks *marks =
             &by->marks[question->contest.number - sheet->first_contest];
         part.veto = by == voter && audit_set_has(marks->vetoes, count->option);
