@@ -34,7 +34,7 @@ int assembly_close(void **state);
 /* The same with an auditor, which checks the whole log. This cluster has no applicant. */
 int assembly_open_audited(void **state);
 int assembly_close_audited(void **state);
-#define AUDITED_TEST(name_) \
+#define AUDITED_ASSEMBLY_TEST(name_) \
     cmocka_unit_test_setup_teardown(name_, assembly_open_audited, assembly_close_audited)
 
 /* Lets time pass, and then a few milliseconds more, until no timer is due or about to be. */
