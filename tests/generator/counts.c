@@ -208,14 +208,21 @@ static bool reached(bool condition, const char *name, const char *what)
     return condition;
 }
 
+static bool has_milestones(const struct counts *counts, size_t first, size_t end)
+{
+    bool complete = true;
+    for (size_t i = first; i < end; i++) {
+        complete &= reached(counts->milestones[i] > 0, milestone_names[i], "never happened");
+    }
+    return complete;
+}
+
 bool counts_have_all_kinds(const struct counts *counts)
 {
     size_t count;
     bool complete = reached(counts->closings > 0, "a poll", "that closes by time");
     complete &= reached(counts->timers > 0, "a timer", "that runs");
-    for (size_t i = 0; i < MILESTONE_COUNT; i++) {
-        complete &= reached(counts->milestones[i] > 0, milestone_names[i], "never happened");
-    }
+    complete &= has_milestones(counts, 0, MILESTONE_FIRST_RARE);
     const struct schema_command *commands = schema_commands(&count);
     for (size_t i = 0; i < count; i++) {
         const char *kind = commands[i].rule.name;
@@ -238,7 +245,7 @@ bool counts_have_all_kinds(const struct counts *counts)
 bool counts_have_all_limits(const struct counts *counts)
 {
     size_t count;
-    bool complete = true;
+    bool complete = has_milestones(counts, MILESTONE_FIRST_RARE, MILESTONE_COUNT);
     const struct schema_command *commands = schema_commands(&count);
     for (size_t i = 0; i < count; i++) {
         const char *kind = commands[i].rule.name;

@@ -30,20 +30,21 @@ enum milestone {
     MILESTONE_BOUND_OPENING,
     MILESTONE_TIE,
     MILESTONE_WINNING_RIVAL,
-    MILESTONE_CASTING_VOTE,
     MILESTONE_AMENDED_TEXT,
-    MILESTONE_MOTION,
     MILESTONE_SEATED_WINNER,
-    MILESTONE_SKIPPED_WINNER,
     MILESTONE_INACTIVE_HOLDER,
     MILESTONE_CONVENED,
-    MILESTONE_MEETING_VOTE,
     MILESTONE_CLOSING_CONDITION,
     MILESTONE_OBJECTION,
     MILESTONE_LAZY_AMENDMENT,
-    MILESTONE_SIGNED_AMENDMENT,
     MILESTONE_CHOSEN_AMENDMENT,
     MILESTONE_SECOND_BODY,
+    MILESTONE_FIRST_RARE, /* a short run may miss those from here on */
+    MILESTONE_CASTING_VOTE = MILESTONE_FIRST_RARE,
+    MILESTONE_MOTION,
+    MILESTONE_SKIPPED_WINNER,
+    MILESTONE_MEETING_VOTE,
+    MILESTONE_SIGNED_AMENDMENT,
     MILESTONE_COUNT
 };
 
@@ -69,9 +70,9 @@ void counts_add(struct counts *sum, const struct counts *counts);
 void counts_print(const struct counts *counts);
 
 /* Print what the histories never reached, and return true if there is nothing. The first expects
- * each kind of command to be accepted, each query to be answered and each milestone to be reached.
- * The second expects every field to have had its values at the limits (edges.h), and each kind of
- * effect to have run. */
+ * each kind of command to be accepted, each query to be answered and the usual milestones. The
+ * second expects every field to have had its values at the limits (edges.h), each kind of effect to
+ * have run, and the rare milestones. */
 bool counts_have_all_kinds(const struct counts *counts);
 bool counts_have_all_limits(const struct counts *counts);
 

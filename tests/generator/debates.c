@@ -125,12 +125,14 @@ uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
     for (size_t i = 0; debates_are_held(draft->history) && i < COUNT_OF(entries); i++) {
         const struct entry *entry = &entries[i];
         uint64_t variant = sim_random_below(&random, VARIANTS);
+        while (entry->variants[variant] == NULL) {
+            variant = sim_random_below(&random, VARIANTS);
+        }
         if (same(entry->owner, draft->owner)) {
             struct sim_random other = random;
             const char *member = people_pick(&draft->history->people, ROLES_MEMBERS, &other)->id;
             codec_write_text(pairs, entry->key);
-            write_json(entry->variants[entry->variants[variant] == NULL ? 0 : variant], member,
-                       pairs);
+            write_json(entry->variants[variant], member, pairs);
             count++;
         }
     }

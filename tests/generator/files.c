@@ -67,17 +67,20 @@ static void draw_refused(struct history *history, struct slice params, const msg
 
 /* Checks the file with values at their edges. Commands alone reach few of them, because a file has
  * far more fields than a history has amendments. */
-static void check_edges(struct draft *draft, struct buffer *params)
+static void check_edges(struct draft *draft)
 {
+    struct buffer params;
+    buffer_init(&params, 2 * LIMIT_COMMAND_BYTES);
     for (unsigned i = 0; i < EDGE_CHECKS; i++) {
         struct query_answer answer;
-        draft_move_to_edge(draft, params);
+        draft_move_to_edge(draft, &params);
         if (draft->history->options.verbose) {
-            history_show("  ? constitution.check", buffer_slice(params));
+            history_show("  ? constitution.check", buffer_slice(&params));
         }
-        (void)queries_ask(draft->history, draft->name, buffer_slice(params), &answer);
+        (void)queries_ask(draft->history, draft->name, buffer_slice(&params), &answer);
         queries_close(&answer);
     }
+    buffer_close(&params);
 }
 
 void files_change(struct history *history)
@@ -107,13 +110,13 @@ void files_change(struct history *history)
         if (refused && history->options.verbose) {
             history_show("  check", buffer_slice(&answer.bytes));
         }
+        if (!refused || chance(&history->random, 3)) { /* some keys are only in refused files */
+            check_edges(&draft);
+        }
         if (refused) {
             draw_refused(history, buffer_slice(&params), value_get(refusal, "place"));
         }
         queries_close(&answer);
-    }
-    if (!refused) {
-        check_edges(&draft, &params);
     }
     buffer_close(&params);
 }

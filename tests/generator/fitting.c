@@ -33,6 +33,8 @@ static const struct range presences[] = {
     {"file_group", "cap", 40, 0},
     {"file_group", "pause", 70, 0},
     {"member.affiliate", "id", 25, 0},
+    {"file_track", "elects", 1, 0}, /* debates.c has valid tracks with these two keys */
+    {"file_track", "conditions", 1, 0},
     {"file_step", "after", 70, 0},
     {"file_step", "classes", 3, 0},
     {"file_step", "late", 70, 0},

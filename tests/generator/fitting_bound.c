@@ -6,6 +6,7 @@
 
 #include <inttypes.h>
 
+#include "generator/debates.h"
 #include "generator/fitting.h"
 #include "generator/queries.h"
 #include "governance/effect/effect.h"
@@ -172,6 +173,10 @@ static bool track_presence(struct draft *draft, const char *field, unsigned *per
             return true;
         }
     }
+    if (same(field, "takes")) {
+        *percent = debates_are_held(draft->history) ? 50 : 1;
+        return true;
+    }
     bool names_voters = same(field, "by") && draft->place.voters != ALL_MEMBERS;
     bool is_needed = (same(field, "objections") || same(field, "late")) && keeps_amendable(draft);
     *percent = 100;
@@ -233,6 +238,8 @@ bool bound_list_size(struct draft *draft, uint32_t *size)
         *size = draft->place.vote + 1 + (draft->plain ? 0 : below(draft, 3));
     } else if (same(draft->owner, "routes")) {
         *size = 1u + (draft->place.step_kind == A_VOTE) + chance(&draft->random, 20);
+    } else if (same(draft->owner, "takes")) {
+        *size = 1 + below(draft, 2);
     } else if (same(draft->owner, "initial")) {
         *size = 1 + below(draft, 4);
     } else if (same(draft->owner, "may") && draft->place.entry != FOR_AMENDMENTS) {
@@ -459,6 +466,10 @@ static bool append_in_file(struct draft *draft, const struct schema_field *field
         (same(name, "end") ? append_end : append_target)(draft, text);
     } else if (same(draft->owner, "file_step") && same(name, "name") && !draft->full) {
         fitting_append(text, "s%" PRIu32, draft->place.step);
+    } else if (same(name, "taken")) {
+        fitting_append(text, "%s", draft->position == 0 ? "change" : "rest");
+    } else if (same(draft->owner, "file_track conditions")) {
+        fitting_append(text, "yes > no");
     } else if (same(name, "allowed")) {
         append_allowed(draft, text);
     } else if (same(name, "policy")) {

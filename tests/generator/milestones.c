@@ -80,10 +80,14 @@ void milestones_note_event(struct history *history, const struct batch_parts *pa
     } else if (value_is(type, "notice.added")) {
         milestones[MILESTONE_FURTHER_CALL] += value_is(kind, "call");
     } else if (value_is(type, "proposal.step")) {
+        const uint64_t motions = milestones[MILESTONE_MOTION];
         for (size_t i = 0; i < sizeof step_ends / sizeof step_ends[0]; i++) {
             milestones[step_ends[i].milestone] += has(event, "track", step_ends[i].track) &&
                                                   has(event, "from", step_ends[i].step) &&
                                                   has(event, "end", step_ends[i].end);
+        }
+        if (milestones[MILESTONE_MOTION] > motions) { /* it has no notice */
+            count_effect(history->counts, slice_of_text("proposal.move"));
         }
         note_election(history, value_bytes(value_get(event, "proposal")));
         /* Revisions, and the wait of `enact`, also restart steps. */
