@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/words/name.h"
 #include "client/words/step.h"
 
 /* --- Reading --- */
@@ -118,9 +119,12 @@ static const char *cause_text(struct answer step, const char *end)
 static const char *route_text(struct scope *scope, const char *cause, const char *target)
 {
     const char *id = words_id(scope, "track.to.", target);
+    /* Pages show the names of steps in words, and the command line shows them as in the file. */
+    const char *step = words_have_names() ? words_of_name(scope, words_label(target))
+                                          : words_label(target);
     return words_say(scope, "track.route", "cause", cause, "result",
                      id != NULL ? words_say(scope, id)
-                                : words_say(scope, "track.to_step", "step", words_label(target)));
+                                : words_say(scope, "track.to_step", "step", step));
 }
 
 const char *words_routes_of(struct answer step)

@@ -69,6 +69,8 @@ const char *words_option_step(struct answer step)
     const char *id = words_id(scope, "option.place.", answer_text(step, "option.place"));
     return id == NULL ? ""
                       : words_note(scope, words_say(scope, id),
-                                   words_say(scope, "option.sponsors", "count",
-                                             words_number(step, "option.sponsors")));
+                                   answer_u64(step, "option.sponsors") == 0
+                                       ? ""
+                                       : words_say(scope, "option.sponsors", "count",
+                                                   words_number(step, "option.sponsors")));
 }
