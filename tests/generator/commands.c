@@ -47,7 +47,8 @@ static const struct weight bound_weights[] = {
     {"constitution.apply", 3}, {"group.add", 10},      {"group.remove", 4},
     {"notice.acknowledge", 3}, {"proposal.reject", 4}, {"proposal.repeat", 6},
     {"group.pause", 6},        {"group.return", 10},   {"member.affiliate", 8},
-    {"meeting.attend", 12},    {"member.admit", 8},    {"member.update", 8}};
+    {"meeting.attend", 12},    {"member.admit", 8},    {"member.update", 8},
+    {"member.invite", 8},      {"member.join", 10},    {"member.confirm", 12}};
 
 static void learn_listed(struct history *history, const char *method)
 {

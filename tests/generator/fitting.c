@@ -25,6 +25,7 @@ struct range {
 static const struct range presences[] = {
     {"ballot.cast", "by", 6, 0},
     {"file", "default_category", 60, 0},
+    {"file", "confirm_joins", 80, 0},
     {"file", "groups", 100, 0},
     {"file", "powers", 97, 0},
     {"file_group", "seats", 65, 0},
