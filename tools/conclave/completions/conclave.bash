@@ -47,9 +47,9 @@ _conclave() {
     proposal/revise) options+=" --replaces --title --category --body --file --remove --add --effects --member --no-effects --yes" ;;
     proposal/review) options+=" --approve --object --reason --revision --yes" ;;
     proposal/second) options+=" --revision --yes" ;;
-    proposal/amend) options+=" --body --title --file --id --track --yes --remove --add --effects --no-effects" ;;
+    proposal/amend) options+=" --body --revision --title --file --id --track --yes --remove --add --effects --no-effects" ;;
     proposal/motion) options+=" --body --title --file --id --track --yes" ;;
-    proposal/rival) options+=" --body --title --file --id --track --yes --remove --add --effects --no-effects" ;;
+    proposal/rival) options+=" --body --revision --title --file --id --track --yes --remove --add --effects --no-effects" ;;
     proposal/nominate) options+=" --body --title --file --id --track --yes" ;;
     proposal/transfer) options+=" --to" ;;
     proposal/withdraw) options+=" --reason" ;;

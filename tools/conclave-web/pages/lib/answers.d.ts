@@ -3429,6 +3429,8 @@ export type ProposalSubmitBody = {
   member?: string;
   /** The proposal to which it is attached */
   main?: string;
+  /** The revision of `main` that it is written for; refused if that is not the newest */
+  main_revision?: number;
 };
 
 /** Give a proposal to another author */
@@ -3770,6 +3772,7 @@ export type TextWithholdResult = {
 
 export type ProposalReviewResult = {
   approvals: Integer;
+  /** 0 with conditions, whose figures are in the proposal's `step` */
   needed: Integer;
   objections: Integer;
   allowed: Integer;
