@@ -1,6 +1,7 @@
 /* See file.h. */
 #include "governance/constitution/file.h"
 
+#include "common/codec/object.h"
 #include "common/schema/recovery.h"
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
@@ -49,15 +50,16 @@ uint32_t file_count(const msgpack_object *section)
 struct slice file_name(const msgpack_object *section, uint32_t index)
 {
     ASSERT(index < file_count(section));
-    const msgpack_object *key = &section->via.map.ptr[index].key;
-    return key->type == MSGPACK_OBJECT_STR ? slice_of(key->via.str.ptr, key->via.str.size)
-                                           : slice_of_text("");
+    struct slice name;
+    return codec_get_string(&section->via.map.ptr[index].key, &name) == CONCLAVE_OK
+               ? name
+               : slice_of_text("");
 }
 
 uint32_t file_position(const msgpack_object *map, struct slice key)
 {
     uint32_t i = 0;
-    while (i < file_count(map) && !slice_equal(file_name(map, i), key)) {
+    while (i < file_count(map) && !codec_is_text(&map->via.map.ptr[i].key, key)) {
         i++;
     }
     return i;
@@ -310,9 +312,9 @@ enum conclave_code file_explain(struct machine_context *context, struct file *fi
     if (parsed != CONCLAVE_OK) {
         return parsed;
     }
-    parsed = refusal_unpack(&tree.root, &details);
-    ASSERT(parsed == CONCLAVE_OK); /* refusal_pack has packed the details */
-    refine_place(file, refusal.reason, &details);
+    if (refusal_unpack(&tree.root, &details) == CONCLAVE_OK) { /* they quote outside bytes */
+        refine_place(file, refusal.reason, &details);
+    }
     codec_tree_close(&tree);
     return code;
 }

@@ -45,7 +45,8 @@ struct file {
 enum conclave_code file_read(struct machine_context *context, const msgpack_object *map,
                              struct file *file) MUST_USE;
 
-/* Return the number of entries in a section, and the name of one. */
+/* Return the number of entries in a section, and the name of one. A key that is not a text in UTF-8
+ * has an empty name. */
 uint32_t file_count(const msgpack_object *section);
 struct slice file_name(const msgpack_object *section, uint32_t index);
 

@@ -209,8 +209,8 @@ enum track_attaches file_track_attaches(const msgpack_object *track, struct slic
         const msgpack_object *move = file_find(effect, slice_of_text("proposal.move"));
         if (move != NULL) {
             const msgpack_object *to = file_find(move, slice_of_text("to"));
-            if (to != NULL && to->type == MSGPACK_OBJECT_STR) {
-                *move_to = slice_of(to->via.str.ptr, to->via.str.size);
+            if (to != NULL && codec_get_string(to, move_to) != CONCLAVE_OK) {
+                *move_to = slice_of_text("");
             }
             return ATTACHES_MOVE;
         }

@@ -3,10 +3,12 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <string.h>
 
 #include <cmocka.h>
 
 #include "common/base/state_version.h"
+#include "support/constitution.h"
 #include "support/file_cases.h"
 
 static struct machine_fixture fixture;
@@ -394,12 +396,37 @@ static void a_discussion_takes_16_tracks(void **state)
         file_is_refused_as(&fixture, most_linked(17), "field_many", "tracks.t0.steps.0.takes"));
 }
 
+/* The refusal quotes the end, and must still be a text that every client can read. */
+static void the_end_of_a_route_is_not_utf8(void **state)
+{
+    (void)state;
+    struct buffer params, answer;
+    buffer_init(&params, KV_VALUE_BYTES);
+    buffer_init(&answer, KV_VALUE_BYTES);
+    json_t *file = constitution_file(MOTION(VOTE("v", ROUTE("QQ", "v"))));
+    json_t *body = machine_json("%s", constitution_body(&fixture, file));
+    machine_pack(&params, body);
+    uint8_t *end = memmem(params.data, params.size, "QQ", 2);
+    assert_non_null(end);
+    *end = 0xff;
+    assert_int_equal(machine_ask_packed(&fixture, slice_of_text("constitution.check"),
+                                        buffer_slice(&params), &answer),
+                     CONCLAVE_OK);
+    json_t *checked = machine_unpack(buffer_slice(&answer));
+    machine_expect_at(checked, "refusal.reason", "'file_route_outcome'");
+    json_decref(checked);
+    json_decref(body);
+    buffer_close(&params);
+    buffer_close(&answer);
+}
+
 #define TEST(name_) MACHINE_TEST(name_, &fixture, STATE_VERSION_5)
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(routes_name_real_ends_and_steps),
+        TEST(the_end_of_a_route_is_not_utf8),
         TEST(no_route_crosses_enact),
         TEST(every_way_to_enact_has_support),
         TEST(the_keys_of_reviews_and_discussions),
