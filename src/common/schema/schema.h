@@ -101,7 +101,8 @@ struct schema_query {
     /* The fields of the items in the answer, which the generated ("plain") subcommand prints as a
      * table. NULL: there is no plain command for this query. */
     schema_fields *items;
-    const char *summary; /* one line for the help of the generated subcommand */
+    const char *last_column; /* only --json shows the fields after this one; NULL: the last field */
+    const char *summary;     /* one line for the help of the generated subcommand */
     /* The path in the HTTP API, below /api/v1/. Braces enclose a field of the params; the other
      * fields are in the query string. NULL: the HTTP API does not have this query. */
     const char *path;

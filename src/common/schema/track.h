@@ -115,7 +115,7 @@
     Q(proposal_steps, PROPOSAL_STEPS, "proposal.steps", .path = "proposals/{id}/steps", \
       .summary = "List the steps that a proposal has taken on its track", \
       .details = "The last one is the present step, unless the track has ended.", \
-      .items = fields_of_proposal_steps_item, .example = "{'id': 'P-003'}") \
+      .items = fields_of_proposal_steps_item, .last_column = "why", .example = "{'id': 'P-003'}") \
     Q(track_get, TRACK_GET, "track.get", .path = "tracks/{id}", \
       .example = "{'id': 'charter', 'version': 1}") \
     Q(track_list, TRACK_LIST, "track.list", .path = "tracks", \

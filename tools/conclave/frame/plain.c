@@ -228,9 +228,8 @@ static int run_command(struct cli *cli)
 
 /* Returns the column for a field of a query's items. */
 static struct listing_column make_column(struct scope *scope, const struct schema_field *fields,
-                                         const struct schema_field *field)
+                                         const struct schema_field *field, bool is_last)
 {
-    bool is_last = field[1].name == NULL;
     unsigned spare = field == fields ? 0 : OUTPUT_SPARE;
     const char *form = field->type == SCHEMA_TIME   ? ":time|-"
                        : field->type == SCHEMA_FLAG ? ":yes|no"
@@ -261,9 +260,12 @@ static int run_query(struct cli *cli)
     }
     const struct schema_field *fields = schema->items();
     struct listing_column columns[OUTPUT_COLUMNS_MAX + 1] = {{.header = NULL}};
-    for (size_t i = 0; fields[i].name != NULL; i++) {
+    bool is_last = false;
+    for (size_t i = 0; !is_last; i++) {
         ASSERT(i < OUTPUT_COLUMNS_MAX);
-        columns[i] = make_column(&cli->scope, fields, &fields[i]);
+        is_last = fields[i + 1].name == NULL ||
+                  (schema->last_column != NULL && strcmp(fields[i].name, schema->last_column) == 0);
+        columns[i] = make_column(&cli->scope, fields, &fields[i], is_last);
     }
     const char *verb = cli->command->verb;
     bool is_noun = verb[strlen(verb) - 1] == 's'; /* a plural such as "steps" gives "no steps" */
