@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
-import { Cluster, binaryDirectory, run } from '../process/support/cluster.mjs';
+import { Cluster, binaryDirectory, run, until } from '../process/support/cluster.mjs';
 import { inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { Team } from './support/world.mjs';
 
@@ -109,4 +109,35 @@ test('a vote on rival texts', { timeout: 600_000 }, async (t) => {
   await t.test('rank as an agent', () => rankAsAnAgent(world));
   await t.test('the casting vote', () => breakTheTie(world));
   assert.deepEqual(ada.faults, []);
+});
+
+test('the bars of an election show whom the cap has skipped', { timeout: 300_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  const employers = { ada: 'Acme', bob: 'Acme', cy: 'Other' };
+  for (const id of Object.keys(employers)) await team.admit(id);
+  const steps = [{ ...file.tracks.motion.steps[0], takes: ['nominate'] }, vote('vote', 'leader', 'count')];
+  await team.submit('chair', 'constitution.apply', { file: {
+    title: 'Bylaws',
+    groups: { leader: file.groups.leader, board: { seats: 2, cap: 1, term: 365 * DAY_MS } },
+    policies: { most: file.policies.most, count: { method: 'ranked', unranked: 'last', ...ENDS_EARLY } },
+    tracks: { amend: file.tracks.amend, election: { elects: { group: 'board', before: DAY_MS }, steps },
+      nominate: { effects: [{ 'option.add': { member: '$member' } }], steps: [] } } } });
+  const main = 'election.board.1';
+  const election = async () => (await fetch(`${cluster.webUrl()}/api/v1/proposals/${main}`)).json();
+  await until('the election', async () => (await election()).step);
+  for (const [member, affiliation] of Object.entries(employers)) {
+    await team.submit(member, 'member.affiliate', { affiliation });
+    await team.submit(member, 'proposal.submit', { id: `n-${member}`, title: member, body: '', main, member });
+  }
+  const poll = await until('the vote', async () => (await election()).step.poll);
+  await team.submit('ada', 'ballot.cast', { poll, answers: [{ q: main, a: ['ada', 'bob', 'cy'] }] });
+  await until('the seats', async () => (await election()).stage === 'accepted');
+  const page = await open(await launch(t), cluster.webUrl());
+  await page.goto(`${cluster.webUrl()}/polls/${poll}`);
+  await page.waitForSelector('.race');
+  const marks = await page.$$eval('.race .runner > div:last-child', (rows) => rows.map((row) => row.innerText.toLowerCase().replace(/\s+/g, ' ')));
+  assert.deepEqual(marks, ['ada won', 'bob skipped', 'cy won']);
+  await look(page, 'skipped');
 });

@@ -212,7 +212,11 @@ const char *words_mark(struct words_question question, const char *id)
     if (answer_has(answer_field(answer_at(tally, "dropped"), id), "")) {
         return words_say(tally.scope, "result.mark_dropped");
     }
-    if (!answer_contains(tally, "result.leading", id)) {
+    bool has_skipped = words_seated_instead(tally)[0] != '\0';
+    if (has_skipped && answer_contains(tally, "election.skipped", id)) {
+        return words_say(tally.scope, "result.mark_skipped");
+    }
+    if (!answer_contains(tally, has_skipped ? "election.seated" : "result.leading", id)) {
         return "";
     }
     return question.is_final ? words_lookup(tally.scope, "result.mark.",

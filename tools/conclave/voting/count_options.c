@@ -31,7 +31,8 @@ void count_texts(const struct output *output, const char *name, struct answer te
 
 enum output_style count_mark_style(struct answer tally, const char *id, bool final)
 {
-    if (answer_contains(result_open_tie(tally), "options", id)) {
+    if (answer_contains(result_open_tie(tally), "options", id) ||
+        answer_contains(tally, "election.skipped", id)) {
         return OUTPUT_NOTICE;
     }
     return !final                                          ? OUTPUT_ACCENT

@@ -254,6 +254,22 @@ static void votes_by_delegates_count_once(void **state)
     scope_clear(&scope);
 }
 
+static void a_skipped_candidate_has_not_won(void **state)
+{
+    (void)state;
+    json_t *tally = machine_json(
+        "{'method': 'approval', 'seats': 2, " OPTIONS "'verdict': {'outcome': 'passed'}, "
+        "'result': {'leading': ['a', 'b']}, 'election': {'seated': ['a', 'c'], 'skipped': ['b']}}");
+    struct words_question question = words_question(answer_own(&scope, tally), true);
+    assert_string_equal(words_mark(question, "a"), "won");
+    assert_string_equal(words_mark(question, "b"), "skipped");
+    assert_string_equal(words_mark(question, "c"), "won");
+    assert_string_equal(words_winners(question),
+                        "a and b won; skipped, because of the cap or because they cannot take a "
+                        "seat: b; elected: a and c");
+    scope_clear(&scope);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -271,6 +287,7 @@ int main(void)
         cmocka_unit_test(a_tie_is_named_only_if_it_decides),
         cmocka_unit_test(options_are_out_only_after_somebody_has_ranked_one),
         cmocka_unit_test(votes_by_delegates_count_once),
+        cmocka_unit_test(a_skipped_candidate_has_not_won),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

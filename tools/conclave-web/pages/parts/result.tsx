@@ -71,7 +71,8 @@ function Mark({ tally, id, open }: { tally: OptionTally; id: string; open: boole
   const isTied = tally.result.ties.some(
     ({ by, options }) => by === 'nobody' && options.includes(id),
   );
-  const tone = isTied ? 'warn' : open ? 'accent' : outcomeTone(tally.verdict.outcome);
+  const isSkipped = tally.election?.skipped.includes(id);
+  const tone = isTied || isSkipped ? 'warn' : open ? 'accent' : outcomeTone(tally.verdict.outcome);
   return (
     word && (
       <>
@@ -113,8 +114,10 @@ const Race = ({
   </ol>
 );
 
-const toneOf = ({ result }: OptionTally, id: string) =>
-  result.leading.includes(id) ? 'yes' : 'out';
+const toneOf = ({ result, election, verdict }: OptionTally, id: string) => {
+  const hasSkipped = verdict.outcome === 'passed' && election?.skipped.length;
+  return (hasSkipped ? election.seated : result.leading).includes(id) ? 'yes' : 'out';
+};
 
 /** Shows the approvals, the average scores, or the first choices. */
 function Sums({ tally, open }: Props) {
