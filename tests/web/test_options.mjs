@@ -59,13 +59,17 @@ async function rankOnThePages({ site, ada }) {
 
 async function rankAsAnAgent({ tool }) {
   const poll = await tool('poll_get', { id: 'party-vote' });
+  assert.equal(poll.kind, undefined);
   for (const member of ['cy', 'dee']) assert.ok(JSON.stringify(poll).includes(`adds ${member} to the group guests`), member);
   await tool('vote_cast', { poll: 'party-vote', seen: poll.seen, answers: [{ question: 'party', answer: ['other', 'party'] }] });
 }
 
-async function breakTheTie({ site, ada, get }) {
+async function breakTheTie({ site, ada, get, tool }) {
   await ada.goto(`${site}/proposals/party`);
   await (await ada.waitForSelector('main a[href$="party-vote-2"]')).click();
+  await sees(ada, 'A casting vote: an earlier vote ended in a tie');
+  assert.match((await tool('poll_get', { id: 'party-vote-2' })).kind, /^a casting vote/);
+  assert.equal((await get('polls/party-vote')).casting, undefined);
   await pick(ada, 'Invite Dee');
   assert.deepEqual((await get('polls/party-vote-2')).questions[0].options.map(({ id }) => id).sort(), ['other', 'party']);
   await look(ada, 'casting');

@@ -67,7 +67,7 @@ const char *words_closed_early(struct answer object)
         words_duration(object.scope, answer_u64(object, "closed_early.before_end")));
 }
 
-const char *words_poll_kind(struct answer poll)
+static const char *straw_or_call(struct answer poll)
 {
     uint64_t call = answer_u64(poll, "call");
     if (answer_has(poll, "straw") || call <= 1) {
@@ -77,6 +77,13 @@ const char *words_poll_kind(struct answer poll)
     unsigned long long share = 1ull << (call < 64 ? call - 1 : 63);
     return words_say(poll.scope, "outcome.call", "call", words_number(poll, "call"), "share",
                      scope_format(poll.scope, "%llu", share));
+}
+
+const char *words_poll_kind(struct answer poll)
+{
+    return scope_join(poll.scope, "; ",
+                      answer_has(poll, "casting") ? words_say(poll.scope, "outcome.casting") : "",
+                      straw_or_call(poll));
 }
 
 static const char *size_of(struct answer roll)

@@ -11,8 +11,10 @@
 #include "governance/poll/ballot.h"
 #include "governance/poll/carried_by.h"
 #include "governance/poll/poll_note.h"
+#include "governance/poll/poll_subjects.h"
 #include "governance/poll/roll.h"
 #include "governance/state/head.h"
+#include "governance/track/attached/slate.h"
 
 #define POLL_PAIRS 20u
 #define ROLL_PAIRS 8u
@@ -127,15 +129,37 @@ enum conclave_code query_write_recused(const struct query *query, struct buffer 
     return code;
 }
 
+/* Finds out whether a poll is open, and has only the options of a tie. */
+static enum conclave_code find_casting(struct kv_transaction *transaction, const struct poll *poll,
+                                       bool *is_casting)
+{
+    struct proposal proposal;
+    struct slate slate;
+    *is_casting = false;
+    if (poll->state != POLL_STATE_OPEN || !poll_has_slate(&poll->questions[0])) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = proposal_load(transaction, poll->questions[0].proposal, &proposal);
+    code = code == CONCLAVE_OK ? slate_load(transaction, proposal.number, &slate) : code;
+    *is_casting = code == CONCLAVE_OK && slate.casting != 0;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code write_poll(const struct query *query, const struct poll *poll)
 {
     struct buffer notes;
     uint32_t note_count;
     buffer_init(&notes, LIMIT_PAGE_BYTES);
     enum conclave_code code = poll_notes_write(query, poll, &notes, &note_count);
-    query_begin_shape(query, count_pairs(poll) + 2 + (poll->recused != 0) + note_count);
+    bool is_casting = false;
+    code = code == CONCLAVE_OK ? find_casting(query->transaction, poll, &is_casting) : code;
+    query_begin_shape(query,
+                      count_pairs(poll) + 2 + (poll->recused != 0) + note_count + is_casting);
     if (code == CONCLAVE_OK) {
         code = write_pairs(query, query->answer, poll);
+    }
+    if (is_casting) {
+        pair_bool(query->answer, "casting", true);
     }
     if (code == CONCLAVE_OK && note_count > 0) {
         codec_write_raw(query->answer, buffer_slice(&notes));

@@ -291,6 +291,7 @@ static void a_casting_vote_has_only_the_tied_texts(void **state)
     choose("a", "dee", "['c']");
     next_day();
     expect_ballot("a", "a b");
+    assembly_expect_poll("a", "casting", "true");
     assembly_refused("options_closed", "cy", "proposal.withdraw", "{'id':'b'}");
     choose("a", "ada", "['b']"); /* b has met its condition in the first vote */
     next_day();

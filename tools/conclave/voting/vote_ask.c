@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "client/words/hidden.h"
+#include "client/words/outcome.h"
 #include "client/words/rule.h"
 #include "common/base/decimal.h"
 #include "terminal/editor.h"
@@ -367,6 +368,10 @@ enum vote_ask_result vote_ask(const struct output *output, FILE *input, struct a
     ASSERT(output != NULL && input != NULL && draft != NULL && signal_number != NULL);
     output_safe(output, OUTPUT_BOLD, answer_text(poll, "title"));
     output_print(output, OUTPUT_DIM, "\nNothing is sent before you confirm; Ctrl-C stops.\n");
+    if (answer_has(poll, "casting")) {
+        output_styled_words(output, OUTPUT_NOTICE, 0,
+                            words_sentence(poll.scope, words_poll_kind(poll)));
+    }
     if (answer_has(poll, "hidden")) {
         output_styled_words(output, OUTPUT_NOTICE, 0, words_hidden_who(poll));
     }

@@ -44,6 +44,7 @@ const struct shape shapes_of_polls[] = {
         ALL_OF("poll_summary"),
         F("delegation", NULLABLE(NAMED("delegations")), "Nil if delegations do not count"),
         MAY("recused", ID, "Left off the roll, because the proposal is about this member"),
+        MAY("casting", FLAG, "While it is open: it has only the options of an earlier tie"),
         MAY("description", TEXT, "Markdown"),
         MAY("extend_until", TIME, "The latest deadline that a manager can give a binding vote"),
         MAY("extensions", LIST(NAMED("extension")), "The oldest first"),

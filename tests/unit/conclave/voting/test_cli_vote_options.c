@@ -58,6 +58,7 @@ static void vote(const char *lines, struct draft *draft, char **said)
 {
     size_t size;
     json_t *poll = json_of(poll_text);
+    assert_int_equal(json_object_set_new(poll, "casting", json_true()), 0);
     json_t *voter = json_of("{'elector':true,'classes':['legal'],'domains':[]}");
     FILE *input = fmemopen((void *)(uintptr_t)lines, strlen(lines), "r");
     FILE *file = open_memstream(said, &size);
@@ -115,6 +116,7 @@ static void answers_are_numbers(void **state)
          &draft, &said);
     expect_ballot(&draft, "[{'q':'logo','a':['fox',['owl','cat']]},{'q':'day','a':['tue']},"
                           "{'q':'food','a':{'rice':7,'soup':3}},{'q':'year','a':['2027','2028']}]");
+    expect_said(said, "\nA casting vote: an earlier vote ended in a tie");
     expect_said(said, "    3  Red fox (fox)\n");
     expect_said(said, "Type the numbers, best first: 3 1 2, or 3 1=2 if two are equal.\n"
                       "  Those that you leave out count as last.\n");
