@@ -79,7 +79,12 @@ async function arrive({ cluster, team, page }) {
   await sees(page, '2 of 4 present');
   await sees(page, 'There is no quorum');
   await cluster.json(['meeting', 'attend', 'spring']);
-  await askAgent(cluster, team.keyFile('carla'), [call('meeting_attend', { id: 'spring' })]);
+  const isListed = async () => /^since \d\d:\d\d +meeting +Spring meeting \(has begun\)/m.test((await cluster.conclave(['todo'])).out);
+  await until('the to-do list has the running meeting', isListed);
+  const { responses: [{ result: todo }] } = await askAgent(cluster, team.keyFile('carla'), [call('todo')]);
+  const { settle } = todo.structuredContent.items.find((item) => item.do.startsWith('The meeting has begun.'));
+  assert.deepEqual(settle, { tool: 'meeting_attend', arguments: { id: 'spring' } });
+  await askAgent(cluster, team.keyFile('carla'), [call(settle.tool, settle.arguments)]);
   await sees(page, '4 of 4 present');
   await sees(page, 'There is a quorum');
   await sees(page, 'Read, discuss or amend it');

@@ -1,7 +1,10 @@
 /* See todo.h. */
 #include "client/words/todo.h"
 
+#include "client/words/time.h"
+
 #define SILENCE "passes unless somebody objects"
+#define BEGUN   "has begun"
 
 static const char *of_kind(struct answer item, const char *family, const char *otherwise)
 {
@@ -34,7 +37,7 @@ const char *words_todo_detailed(struct answer item)
         const char *id;
     } cases[] = {
         {"concern", "your concern", "todo.detailed.own_concern"},
-        {"meeting", "has begun", "todo.detailed.begun"},
+        {"meeting", BEGUN, "todo.detailed.begun"},
         {"meeting", "has a new time", "todo.detailed.new_time"},
         {"review", "revised since your objection", "todo.detailed.revised"},
         {"review", SILENCE, "todo.detailed.silence"},
@@ -74,4 +77,17 @@ const char *words_todo_due(struct answer item)
                                  : answer_is(item, "kind", "meeting") ? "todo.begins"
                                  : answer_is(item, "kind", "discuss") ? "todo.ends"
                                                                       : "todo.due");
+}
+
+bool words_todo_has_begun(struct answer item)
+{
+    return answer_is(item, "kind", "meeting") && answer_is(item, "detail", BEGUN);
+}
+
+const char *words_todo_deadline(struct answer item, uint64_t now_ms)
+{
+    uint64_t due_ms = answer_u64(item, "due");
+    bool is_running = answer_is(item, "kind", "meeting") && due_ms > 0 && due_ms < now_ms;
+    return is_running ? words_say(item.scope, "todo.since", "time", words_clock(item.scope, due_ms))
+                      : words_deadline(item.scope, due_ms, now_ms);
 }

@@ -28,4 +28,10 @@ const char *words_todo_advice(struct answer item);
 /* Returns the label of the item's deadline, such as "closes", "begins" or "due". */
 const char *words_todo_due(struct answer item);
 
+/* Returns whether the item is a meeting that is running. */
+bool words_todo_has_begun(struct answer item);
+
+/* Like words_deadline, for the item's time. A running meeting is not late: "since 17:00". */
+const char *words_todo_deadline(struct answer item, uint64_t now_ms);
+
 #endif

@@ -26,8 +26,10 @@ static const struct todo_way {
     /* Template of the subject whose title is shown with the item, such as "poll/{id}". NULL: the
      * subject in the item's field `on`. */
     const char *titled;
-    /* Without a constitution only chairs get the item, and they settle it at the command line. */
+    /* Without a constitution nobody attends a meeting, and only chairs get a stuck proposal, which
+     * they settle at the command line. */
     bool needs_constitution;
+    bool has_begun; /* only for a meeting that is running */
 } ways[] = {
     {.kind = "vote",
      .read = {"poll_get", {{"id", "{id}"}}},
@@ -93,14 +95,20 @@ static const struct todo_way {
      .settle = {"notice_acknowledge", {{"through", "{number}"}}}},
     {.kind = "moved", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
     {.kind = "cancelled", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
+    {.kind = "meeting",
+     .read = {"meeting_get", {{"id", "{id}"}}},
+     .settle = {"meeting_attend", {{"id", "{id}"}}},
+     .needs_constitution = true,
+     .has_begun = true},
     {.kind = "meeting", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
 };
 
-static const struct todo_way *find_way(struct answer item)
+static const struct todo_way *find_way(struct answer item, bool has_constitution)
 {
     const char *kind = answer_text(item, "kind");
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
-        if (strcmp(ways[i].kind, kind) == 0) {
+        if (strcmp(ways[i].kind, kind) == 0 && (has_constitution || !ways[i].needs_constitution) &&
+            (!ways[i].has_begun || words_todo_has_begun(item))) {
             return &ways[i];
         }
     }
@@ -162,8 +170,8 @@ static void add_call(const struct agent *agent, json_t *shown, const char *name,
 static const struct todo_way *find_visible_way(const struct agent *agent, struct answer item,
                                                bool has_constitution)
 {
-    const struct todo_way *way = find_way(item);
-    if (way == NULL || (way->needs_constitution && !has_constitution)) {
+    const struct todo_way *way = find_way(item, has_constitution);
+    if (way == NULL) {
         return NULL;
     }
     bool is_poll = todo_is_vote(item) || answer_is(item, "kind", "quorum");
@@ -175,7 +183,7 @@ static const struct todo_way *find_visible_way(const struct agent *agent, struct
 static bool ask_has_constitution(struct agent *agent, struct answer todo, struct mcp_result *result)
 {
     answer_foreach (item, todo, "items") {
-        const struct todo_way *way = find_way(item);
+        const struct todo_way *way = find_way(item, true);
         if (way != NULL && way->needs_constitution) {
             return answer_has(agent_ask(agent, result, "cluster.get"), "constitution");
         }
@@ -186,7 +194,10 @@ static bool ask_has_constitution(struct agent *agent, struct answer todo, struct
 static json_t *show_item(struct agent *agent, const struct todo_way *way, struct answer item,
                          uint64_t index)
 {
-    json_t *shown = json_pack("{s:s}", "do", words_todo_advice(item));
+    const char *advice = way->has_begun ? words_sentences(item.scope, words_todo_detailed(item),
+                                                          words_say(item.scope, "todo.attend"))
+                                        : words_todo_advice(item);
+    json_t *shown = json_pack("{s:s}", "do", advice);
     const char *subject = answer_format(item, way->titled == NULL ? "{on}" : way->titled);
     if (subject[0] != '\0') { /* without a subject, no member wrote the title */
         reading_add_title(agent, shown, item, subject, index);

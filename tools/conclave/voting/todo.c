@@ -5,7 +5,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "client/words/time.h"
 #include "client/words/todo.h"
 #include "frame/commands.h"
 #include "frame/member_id.h"
@@ -88,7 +87,7 @@ void todo_print_list(const struct cli *cli, const char *member, struct answer an
         return;
     }
     answer_foreach (item, answer, "items") {
-        due_width = widest(due_width, words_deadline(scope, answer_u64(item, "due"), now_ms));
+        due_width = widest(due_width, words_todo_deadline(item, now_ms));
         what_width = widest(what_width, words_todo_short(item));
     }
     output_print(output, OUTPUT_BOLD, "%-*s  %-*s  %s", (int)due_width,
@@ -158,14 +157,15 @@ static void print_summary(struct cli *cli, struct answer answer)
     const struct output *output = &cli->output;
     struct scope *scope = answer.scope;
     size_t count = answer_count(answer, "items");
-    uint64_t due_ms = answer_u64(answer, "items.0.due");
+    struct answer first = answer_at(answer, "items.0");
+    uint64_t due_ms = answer_u64(first, "due");
     const char *id = answer_has(answer, "more") ? "todo.waiting_more" : "todo.waiting";
     output_print(output, OUTPUT_NOTICE, "%s", words_count(scope, id, count));
     output_print(output, OUTPUT_PLAIN, "%s%s: ", due_ms == 0 ? "" : words_comma(),
                  due_ms == 0
                      ? ""
                      : words_count(scope, "todo.first_due", count, "time",
-                                   words_deadline(scope, due_ms, own_clock_cluster_ms(cli))));
+                                   words_todo_deadline(first, own_clock_cluster_ms(cli))));
     output_safe(output, OUTPUT_ACCENT, todo_with_options(cli, scope, "conclave todo"));
     output_print(output, OUTPUT_PLAIN, "\n");
 }

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "client/words/time.h"
 #include "client/words/todo.h"
 #include "terminal/text.h"
 
@@ -139,10 +138,11 @@ void todo_print(const struct cli *cli, struct answer item, bool own, uint64_t no
     const struct output *output = &cli->output;
     uint64_t due_ms = answer_u64(item, "due");
     const char *command = own ? todo_command(cli, item) : "";
-    const char *due = words_deadline(item.scope, due_ms, now_ms);
+    const char *due = words_todo_deadline(item, now_ms);
     const char *what = words_todo_short(item);
-    output_print(output, todo_due_style(due_ms, now_ms), "%s%*s", due,
-                 (int)gap_after(due, due_width), "");
+    output_print(output,
+                 words_todo_has_begun(item) ? OUTPUT_NOTICE : todo_due_style(due_ms, now_ms),
+                 "%s%*s", due, (int)gap_after(due, due_width), "");
     column += text_width(due) + gap_after(due, due_width);
     output_safe(output, OUTPUT_BOLD, what);
     output_print(output, OUTPUT_PLAIN, "%*s", (int)gap_after(what, what_width), "");

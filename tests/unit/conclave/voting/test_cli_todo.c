@@ -89,6 +89,17 @@ static struct answer item_of(const char *kind, const char *id, const char *on, c
                                 "title", "A \033 title", "detail", detail, "due", due));
 }
 
+static void a_running_meeting_is_not_late(void **state)
+{
+    (void)state;
+    const char *due = "1797861000000"; /* ten minutes before NOW_MS */
+    struct answer meeting = item_of("meeting", "m", "meeting/m", "has begun", due);
+    assert_string_equal(words_todo_deadline(meeting, NOW_MS), "since 14:50");
+    assert_string_equal(words_todo_deadline(meeting, NOW_MS - HOUR_MS), "in 50 min (14:50)");
+    assert_string_equal(words_todo_deadline(item_of("task", "1", "", "", due), NOW_MS),
+                        "10 min late (14:50)");
+}
+
 static void commands_can_be_copied(void **state)
 {
     (void)state;
@@ -224,6 +235,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(deadlines_are_in_words),
         cmocka_unit_test(reminders_come_once),
+        cmocka_unit_test(a_running_meeting_is_not_late),
         cmocka_unit_test(commands_can_be_copied),
         cmocka_unit_test(every_kind_has_a_command),
         cmocka_unit_test(a_second_application_needs_another_id),
