@@ -112,6 +112,21 @@ static const char *new_id(struct cli *cli, const char *main_id, const char *memb
     return id;
 }
 
+/* Minutes and pages put "Amendment" or "Nomination" before a title, so it must not repeat them. */
+static const char *default_title(struct answer taken, const struct submission *submission)
+{
+    struct scope *scope = taken.scope;
+    if (answer_is(taken, "kind", "amendment")) {
+        return words_say(scope, "attached.title.amendment", "main", submission->main);
+    }
+    if (submission->member != NULL) {
+        return words_say(scope, "attached.title.candidacy", "member", submission->member, "main",
+                         submission->main);
+    }
+    return scope_format(scope, "%s: %s", words_capital(scope, words_attached_kind(taken)),
+                        submission->main);
+}
+
 static int attach(struct cli *cli, const char *kind, const char *to, struct submission submission)
 {
     int status = session_load_key(cli);
@@ -140,9 +155,7 @@ static int attach(struct cli *cli, const char *kind, const char *to, struct subm
                                submission.member != NULL ? submission.member : cli->author);
     }
     if (strcmp(kind, "option") != 0) { /* voters tell rival texts apart by their titles */
-        submission.title = scope_format(
-            &cli->scope, "%s: %s", words_capital(&cli->scope, words_attached_kind(taken)),
-            submission.member != NULL ? submission.member : submission.main);
+        submission.title = default_title(taken, &submission);
     }
     submission.member = answer_is(taken, "kind", "candidacy") ? NULL : submission.member;
     return submission_send(cli, &submission);
