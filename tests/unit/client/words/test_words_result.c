@@ -270,6 +270,30 @@ static void a_skipped_candidate_has_not_won(void **state)
     scope_clear(&scope);
 }
 
+static void the_track_says_what_follows_a_binding_tie(void **state)
+{
+    (void)state;
+#define TIED                                                                                \
+    "'method': 'approval', 'seats': 1, " OPTIONS "'verdict': {'outcome': 'tied'}, "         \
+    "'result': {'ties': [{'options': ['a', 'b'], 'seats': 1, 'by': 'nobody'}]}}"
+#define TIE \
+    "'a and b are tied for 1 seat, and no rule for ties was declared, so nothing is decided'"
+    expect_result("{'constitution': 1, " TIED, true, "[" TIE "]");
+    expect_result("{'constitution': 1, 'straw': true, " TIED, true,
+                  "[" TIE ", 'to decide, vote again on a and b, or on all options']");
+}
+
+static void an_enacted_amendment_is_not_called_unenacted(void **state)
+{
+    (void)state;
+#define PASSED "{'outcome': 'passed', 'in_force': false, 'tally': {'effects': [{'%s': {}}]}}"
+    struct answer amendment = answer_own(&scope, machine_json(PASSED, "proposal.amend"));
+    struct answer other = answer_own(&scope, machine_json(PASSED, "group.add"));
+    assert_string_equal(words_force(amendment), "");
+    assert_string_equal(words_force(other), words_say(&scope, "outcome.not_enacted"));
+    scope_clear(&scope);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -288,6 +312,8 @@ int main(void)
         cmocka_unit_test(options_are_out_only_after_somebody_has_ranked_one),
         cmocka_unit_test(votes_by_delegates_count_once),
         cmocka_unit_test(a_skipped_candidate_has_not_won),
+        cmocka_unit_test(the_track_says_what_follows_a_binding_tie),
+        cmocka_unit_test(an_enacted_amendment_is_not_called_unenacted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,7 +9,10 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "client/words/group.h"
+#include "client/words/route.h"
 #include "client/words/step.h"
+#include "client/words/todo.h"
 #include "unit/support/machine_json.h"
 
 /* Thursday 2026-12-17T15:00:00Z, from `date -d @1797519600` */
@@ -78,11 +81,40 @@ static void when_a_step_ends(void **state)
                      "{'kind': 'work', 'report_every': 604800000}");
 }
 
+static void expect_words(const char *(*say)(struct answer), const char *object, const char *text)
+{
+    struct scope scope = {0};
+    assert_string_equal(say(answer_own(&scope, machine_json("%s", object))), text);
+    scope_clear(&scope);
+}
+
+static void a_lazy_review_says_why_it_restarted_and_asks_for_no_approval(void **state)
+{
+    (void)state;
+    const char *item = "{'kind': 'review', 'detail': 'passes unless somebody objects'}";
+    expect_words(words_route, "{'kind': 'review', 'end': 'restarted'}",
+                 "it started again, because its rules or its text changed, or because members "
+                 "could not use its time, as in an outage");
+    expect_words(words_route, "{'kind': 'review', 'end': 'restarted', 'by': 'ada'}", "");
+    expect_words(words_todo, item, "you can object");
+    expect_words(words_todo_advice, item,
+                 "You can object. The proposal passes unless somebody objects: read it in time.");
+}
+
+static void missed_votes_count_only_in_a_row(void **state)
+{
+    (void)state;
+    expect_words(words_group, "{'inactive_after': 3}",
+                 "inactive after 3 missed votes in a row over at least 30 days");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(where_a_proposal_is),
         cmocka_unit_test(when_a_step_ends),
+        cmocka_unit_test(a_lazy_review_says_why_it_restarted_and_asks_for_no_approval),
+        cmocka_unit_test(missed_votes_count_only_in_a_row),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
