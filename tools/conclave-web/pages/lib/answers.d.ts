@@ -6895,6 +6895,8 @@ export type Poll = {
   delegation: Delegations | null;
   /** Left off the roll, because the proposal is about this member */
   recused?: string;
+  /** While it is open: it has only the options of an earlier tie */
+  casting?: boolean;
   /** Markdown */
   description?: string;
   /** The latest deadline that a manager can give a binding vote */
