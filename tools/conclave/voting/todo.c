@@ -162,10 +162,9 @@ static void print_summary(struct cli *cli, struct answer answer)
     const char *id = answer_has(answer, "more") ? "todo.waiting_more" : "todo.waiting";
     output_print(output, OUTPUT_NOTICE, "%s", words_count(scope, id, count));
     output_print(output, OUTPUT_PLAIN, "%s%s: ", due_ms == 0 ? "" : words_comma(),
-                 due_ms == 0
-                     ? ""
-                     : words_count(scope, "todo.first_due", count, "time",
-                                   words_todo_deadline(first, own_clock_cluster_ms(cli))));
+                 due_ms == 0 ? ""
+                             : words_count(scope, "todo.first_due", count, "time",
+                                           words_todo_deadline(first, own_clock_cluster_ms(cli))));
     output_safe(output, OUTPUT_ACCENT, todo_with_options(cli, scope, "conclave todo"));
     output_print(output, OUTPUT_PLAIN, "\n");
 }

@@ -273,8 +273,8 @@ static void a_skipped_candidate_has_not_won(void **state)
 static void the_track_says_what_follows_a_binding_tie(void **state)
 {
     (void)state;
-#define TIED                                                                                \
-    "'method': 'approval', 'seats': 1, " OPTIONS "'verdict': {'outcome': 'tied'}, "         \
+#define TIED                                                                        \
+    "'method': 'approval', 'seats': 1, " OPTIONS "'verdict': {'outcome': 'tied'}, " \
     "'result': {'ties': [{'options': ['a', 'b'], 'seats': 1, 'by': 'nobody'}]}}"
 #define TIE \
     "'a and b are tied for 1 seat, and no rule for ties was declared, so nothing is decided'"
