@@ -104,8 +104,8 @@ static void put(const struct writer *writer, const char *markup)
 }
 
 /* Writes the text at `path`, unless it is empty. */
-static void put_text(const struct writer *writer, struct markup markup, struct answer from,
-                     const char *path)
+static void put_field(const struct writer *writer, struct markup markup, struct answer from,
+                      const char *path)
 {
     if (answer_text(from, path)[0] != '\0') {
         put(writer, markup.before);
@@ -124,7 +124,7 @@ static void put_list(const struct writer *writer, const struct list_markup *mark
     put(writer, markup->around.before);
     answer_foreach (text, from, path) {
         put(writer, markup->is_numbered ? scope_number(text.scope, text_index + 1) : "");
-        put_text(writer, markup->each, text, "");
+        put_field(writer, markup->each, text, "");
     }
     put(writer, markup->around.after);
 }
@@ -138,8 +138,8 @@ static void put_entries(const struct writer *writer, struct answer from)
     put(writer, format->entries.before);
     answer_foreach (entry, from, "entries") {
         put(writer, format->entry.before);
-        put_text(writer, format->clock, entry, "clock");
-        put_text(writer, format->entry_text, entry, "text");
+        put_field(writer, format->clock, entry, "clock");
+        put_field(writer, format->entry_text, entry, "text");
         put_list(writer, &format->entry_quote, entry, "quote");
         put_list(writer, &format->entry_lines, entry, "lines");
         put(writer, format->entry.after);
@@ -151,25 +151,25 @@ static void put_motion(const struct writer *writer, struct answer motion)
 {
     const struct format *format = writer->format;
     put(writer, format->motion.before);
-    put_text(writer, format->motion_title, motion, "title");
-    put_text(writer, format->paragraph, motion, "movers");
+    put_field(writer, format->motion_title, motion, "title");
+    put_field(writer, format->paragraph, motion, "movers");
     put_list(writer, &format->quote, motion, "quote");
     put_list(writer, &format->lines, motion, "lines");
     put_entries(writer, motion);
-    put_text(writer, format->result, motion, "result");
+    put_field(writer, format->result, motion, "result");
     put(writer, format->motion.after);
 }
 
 static void put_minutes(const struct writer *writer, struct answer minutes)
 {
     const struct format *format = writer->format;
-    put_text(writer, format->kind, minutes, "kind");
-    put_text(writer, format->title, minutes, "title");
+    put_field(writer, format->kind, minutes, "kind");
+    put_field(writer, format->title, minutes, "title");
     put_list(writer, &format->facts, minutes, "facts");
     answer_foreach (section, minutes, "sections") {
         put(writer, format->section.before);
-        put_text(writer, format->heading, section, "heading");
-        put_text(writer, format->paragraph, section, "text");
+        put_field(writer, format->heading, section, "heading");
+        put_field(writer, format->paragraph, section, "text");
         put_list(writer, &format->names, section, "names");
         put_list(writer, &format->topics, section, "topics");
         answer_foreach (motion, section, "motions") {
@@ -178,7 +178,7 @@ static void put_minutes(const struct writer *writer, struct answer minutes)
         put_entries(writer, section);
         put(writer, format->section.after);
     }
-    put_text(writer, format->foot, minutes, "foot");
+    put_field(writer, format->foot, minutes, "foot");
 }
 
 void meeting_minutes_write_markdown(struct answer minutes, struct buffer *buffer)
@@ -189,14 +189,14 @@ void meeting_minutes_write_markdown(struct answer minutes, struct buffer *buffer
 void meeting_minutes_write_html(struct answer minutes, struct buffer *buffer)
 {
     const struct writer writer = {&html, buffer};
-    put_text(&writer, (struct markup){"<!DOCTYPE html>\n<html lang=\"", "\" dir=\"auto\">\n"},
-             minutes, "language");
+    put_field(&writer, (struct markup){"<!DOCTYPE html>\n<html lang=\"", "\" dir=\"auto\">\n"},
+              minutes, "language");
     put(&writer, "<head>\n<meta charset=\"utf-8\">\n"
                  "<meta http-equiv=\"Content-Security-Policy\" "
                  "content=\"default-src 'none'; style-src 'unsafe-inline'\">\n"
                  "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
-    put_text(&writer, (struct markup){"<title>", ": "}, minutes, "kind");
-    put_text(&writer, (struct markup){"", "</title>\n<style>\n"}, minutes, "title");
+    put_field(&writer, (struct markup){"<title>", ": "}, minutes, "kind");
+    put_field(&writer, (struct markup){"", "</title>\n<style>\n"}, minutes, "title");
     put(&writer, style);
     put(&writer, "</style>\n</head>\n<body>\n<main>\n");
     put_minutes(&writer, minutes);
