@@ -363,9 +363,12 @@ static void the_shapes_list_the_kinds_of_effects(void **state)
         const char *name = commands[i].rule.name;
         const struct effect_kind *kind = effect_kind_find(slice_of_text(name));
         bool only_written = kind != NULL && (kind->flags & EFFECT_ONLY_WRITTEN) != 0;
-        assert_int_equal(shape_find_field(shape_named("effect"), name) != NULL, only_written);
-        assert_int_equal(shape_find_field(shape_named("fixed_effect"), name) != NULL,
-                         kind != NULL && !only_written);
+        bool attaches = kind != NULL && (kind->flags & EFFECT_ATTACHES) != 0;
+        assert_int_equal(shape_find_field(shape_named("effect_command"), name) != NULL,
+                         only_written);
+        assert_int_equal(shape_find_field(shape_named("fixed_command"), name) != NULL,
+                         kind != NULL && !only_written && !attaches);
+        assert_int_equal(shape_find_field(shape_named("attaching_effect"), name) != NULL, attaches);
     }
 }
 

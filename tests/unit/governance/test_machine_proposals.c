@@ -76,7 +76,7 @@ static void submit_and_revise(void **state)
         "'category': 'Process', 'author': 'ann', 'stage': 'submitted', 'revision': 3, "
         "'sha256': '" SHA_TWO
         "', 'index': 4, 'time': 1000000, 'revised': 1000007, 'poll': null, 'replaces': [], "
-        "'standing': null, "
+        "'standing': null, 'election': null, 'attachment': null, 'debate': null, "
         "'track': 'direct', 'step': null, 'effects': [], 'member': null, 'constitution': null, "
         "'body': 'two', 'history': ["
         "{'revision': 1, 'title': 'Title', 'category': 'Process', 'sha256': '" SHA_ONE

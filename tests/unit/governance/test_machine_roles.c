@@ -271,7 +271,11 @@ static const struct {
 } bound_commands[] = {
     {"group.add", "ukaaccccYaakaa", "{'group': 'architects', 'members': ['victim']}"},
     {"group.elect", "ukaacccccaakaa", "{'group': 'architects', 'members': ['victim']}"},
+    {"group.pause", "ukaaYYYYYaakaa", "{'group': 'core'}"},
     {"group.remove", "ukaaccccYaakaa", "{'group': 'architects', 'members': ['bob']}"},
+    {"group.return", "ukaaYYYYYaakaa", "{'group': 'core'}"},
+    {"meeting.attend", "ukaaYYYYYaakaa", "{'id': 'weekly'}"},
+    {"member.affiliate", "ukaaYYYYYaakaa", "{'affiliation': 'Acme'}"},
     {"notice.acknowledge", "ukaaYYYYYaakaa", "{'through': 1}"},
     {"proposal.reject", "ukaaccccYaakaa", "{'id': 'stuck', 'reason': 'so'}"},
     {"proposal.repeat", "ukaacccYYaakaa", "{'id': 'stuck'}"},
@@ -299,7 +303,8 @@ static void adopt(void)
         &fixture, "chair",
         constitution_file(
             "{'groups': {'chair': {}, 'empty': {}, 'architects': {'initial': "
-            "['bob']}}, 'powers': {'group:architects': ['chair']}, 'tracks': "
+            "['bob']}, 'core': {'pause': true, 'initial': ['member', 'voter', 'expert', "
+            "'author', 'second-chair']}}, 'powers': {'group:architects': ['chair']}, 'tracks': "
             "{'motion': {'managers': ['chair'], 'steps': [{'name': 'vote', 'kind': "
             "'vote', 'by': ['empty'], 'policy': 'majority', 'open_for': 86400000}]}}}"));
     machine_ok(&fixture, "author", "proposal.submit", "{'id': 'stuck', 'title': 'P', 'body': ''}");
@@ -400,6 +405,9 @@ static json_t *attempt(const char *kind, const char *body, enum actor actor)
         0) { /* the one in the example, if the author may set it */
         (void)machine_submit(&fixture, id, "delegation.set",
                              "{'to': 'victim', 'category': 'technical'}");
+    }
+    if (strcmp(kind, "group.return") == 0) { /* after a pause, if the author may take one */
+        (void)machine_submit(&fixture, id, "group.pause", "%s", body);
     }
     if (strcmp(kind, "text.restore") == 0) {
         machine_ok(&fixture, "chair", "text.withhold",

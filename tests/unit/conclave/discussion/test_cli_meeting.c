@@ -72,6 +72,8 @@ static void experts_outside_the_electorate_are_not_counted(void **state)
     pack(&nothing, json_pack("{s:[], s:b}", "items", "more", 0));
     const struct fake_script script[] = {{.step = FAKE_HELLO},
                                          {.step = FAKE_ANSWER, .result = buffer_slice(&nothing)},
+                                         /* cluster.get, without a constitution */
+                                         {.step = FAKE_ANSWER, .result = buffer_slice(&nothing)},
                                          {.step = FAKE_ANSWER, .result = buffer_slice(&polls)},
                                          {.step = FAKE_ANSWER, .result = buffer_slice(&nothing)}};
     struct fake_node *node = fake_node_start(SCRIPT(script));
