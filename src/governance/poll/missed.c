@@ -36,7 +36,7 @@ static enum conclave_code count_holder(struct machine_context *context, const st
                                        const struct group *group, uint32_t member)
 {
     struct roll_voter voter;
-    struct absence absence;
+    struct absence absence = {0};
     bool voted = false;
     enum conclave_code code = roll_find(context->transaction, poll->roll, member, &voter);
     if (code == CONCLAVE_OK) {

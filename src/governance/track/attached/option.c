@@ -61,7 +61,7 @@ enum conclave_code option_candidate(struct kv_transaction *transaction, struct s
                                     char candidate[LIMIT_ID_BYTES + 1])
 {
     struct proposal proposal;
-    struct slice effects;
+    struct slice effects = {0};
     candidate[0] = '\0';
     enum conclave_code code = proposal_load(transaction, option, &proposal);
     if (code == CONCLAVE_OK) {

@@ -64,7 +64,7 @@ bool audit_cap_allows(struct audit *audit, struct audit_group *group,
 {
     const uint32_t own = group->cap == 0 ? 0 : audit_affiliation_at(person, moment);
     uint64_t present = 1 + alike;
-    uint64_t next = 1 + alike;
+    uint64_t next = present;
     if (own == 0) {
         return true;
     }
