@@ -311,7 +311,9 @@ static enum conclave_code check_policy(struct machine_context *context, struct f
     struct policy_version found;
     enum conclave_code code = policy_load(context->transaction, id, 0, &found);
     if (code == CONCLAVE_OK && found.policy.rule.has_experts) {
-        place_entry(&file->place, "policies", id);
+        /* The place outlives the store into which `id` points, so it gets the file's own key. */
+        place_entry(&file->place, "policies",
+                    file_name(file->policies, file_position(file->policies, id)));
         place_text(&file->place, 2, "experts");
         return refuse(context, REFUSAL_AMENDING_EXPERTS, .policy = id);
     }
