@@ -68,7 +68,7 @@ static void describe(const json_t *json)
     struct scope scope = {0};
     struct answer value = answer_borrow(&scope, json);
     struct words_question question = words_question(value, true);
-    struct condition conditions[CONDITIONS_MAX];
+    struct formula_test conditions[FORMULA_TESTS];
     const char *const texts[] = {words_formula(value),
                                  words_needed(value),
                                  words_reason(question),
@@ -92,7 +92,7 @@ static void describe(const json_t *json)
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         ASSERT(lists[i].json != NULL || scope.failed);
     }
-    ASSERT(words_conditions(value, conditions) <= CONDITIONS_MAX);
+    ASSERT(words_conditions(value, conditions) <= FORMULA_TESTS);
     scope_clear(&scope);
 }
 
