@@ -32,7 +32,7 @@ static void run_for(const char *member)
     propose(member, member, TRACK("nominate") ABOUT("%s") ",'main':'" ELECTION "'", member);
 }
 
-/* Lets these members stand with their endorsements, and waits until the vote opens. */
+/* Nominates these members, has three others endorse each, and waits until the vote opens. */
 static void bring_to_vote(const char *const *candidates)
 {
     for (; *candidates != NULL; candidates++) {

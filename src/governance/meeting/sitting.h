@@ -2,9 +2,9 @@
  * exists only under a constitution, from the first arrival of a member or the first step of a
  * proposal that begins in it.
  *
- * A key in the space SITTING has a part (enum sitting_part), the meeting's id, a zero byte, the
- * beginning of the occurrence u64, and then what the part names. So an occurrence that gets another
- * time is another sitting.
+ * Each key in the key space SITTING begins with the kind of record (enum sitting_part), the
+ * meeting's id, a zero byte, and the occurrence's start time as u64. The rest depends on the kind.
+ * Because the start time is in the key, an occurrence that is moved becomes a new sitting.
  */
 #ifndef GOVERNANCE_SITTING_H
 #define GOVERNANCE_SITTING_H

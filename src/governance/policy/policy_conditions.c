@@ -133,7 +133,8 @@ static enum conclave_code check_each(struct machine_context *context, const stru
                : CONCLAVE_OK;
 }
 
-/* Refuses a policy whose conditions do not stand in for a threshold that it omits. */
+/* Refuses a policy that omits `pass` or the thresholds of its veto, unless a condition tests the
+ * support or the vetoes instead. */
 static enum conclave_code check_omitted(struct machine_context *context,
                                         const struct policy *policy)
 {

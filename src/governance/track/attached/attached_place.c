@@ -1,4 +1,4 @@
-/* Checks a proposal that is being attached, and makes its effects. See attached.h. */
+/* Checks a proposal that is being attached, and builds its list of effects. See attached.h. */
 #include "common/base/mutant.h"
 #include "common/codec/object.h"
 #include "governance/effect/effect.h"
@@ -7,8 +7,8 @@
 #include "governance/track/placement.h"
 #include "governance/track/workflow_step.h"
 
-/* Checks and packs with copies of the main proposal's records, because a trial of effects writes.
- */
+/* Copies of the main proposal's records. Trying out effects writes to the store, which would make
+ * pointers into it invalid. */
 struct main_proposal {
     struct workflow workflow;
     struct buffer bytes;

@@ -1,4 +1,5 @@
-/* The timer of a main proposal, which keeps the order of its debate. See attached.h. */
+/* Handles the timer of a main proposal. It opens the votes on the attached proposals one at a time,
+ * and withdraws those that are left when the discussion ends. See attached.h. */
 #include "common/base/mutant.h"
 #include "governance/state/timer.h"
 #include "governance/track/attached/attached.h"
