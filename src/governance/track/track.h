@@ -169,8 +169,6 @@ struct track {
     /* A proposal that passes its vote makes its author an active member. Under a constitution, one
      * of `effects` does that. */
     bool admits;
-    uint32_t step_count; /* 0 only for the preset track "direct" */
-    struct track_step steps[LIMIT_STEPS];
 
     /* Only for the tracks of a constitution. */
     bool of_constitution;
@@ -190,6 +188,10 @@ struct track {
     uint64_t elects_before_ms;
     uint32_t condition_count; /* with ATTACHES_OPTION: what the vote asks of its options */
     struct slice conditions[LIMIT_TRACK_CONDITIONS];
+
+    uint32_t step_count; /* 0 only for the preset track "direct" */
+    /* This must be the last field, because track_decode clears only the steps that it needs. */
+    struct track_step steps[LIMIT_STEPS];
 };
 
 const char *step_kind_name(enum step_kind kind);

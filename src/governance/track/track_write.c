@@ -485,7 +485,8 @@ void track_encode(struct buffer *buffer, const struct track *track)
 
 void track_decode(struct decoder *decoder, bool of_constitution, struct track *track)
 {
-    *track = (struct track){.of_constitution = of_constitution};
+    memset(track, 0, offsetof(struct track, steps));
+    track->of_constitution = of_constitution;
     track->title = decode_slice(decoder);
     track->purpose = decode_slice(decoder);
     track->admits = decode_u8(decoder) != 0;
@@ -502,6 +503,8 @@ void track_decode(struct decoder *decoder, bool of_constitution, struct track *t
         decoder->failed = true;
         return;
     }
+    /* One more step is cleared, because `step_count` is the index of the track's end. */
+    memset(track->steps, 0, (step_count + (step_count < LIMIT_STEPS)) * sizeof track->steps[0]);
     for (; track->step_count < step_count; track->step_count++) {
         decode_step(decoder, &track->steps[track->step_count]);
     }
