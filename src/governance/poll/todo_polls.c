@@ -77,38 +77,46 @@ static enum conclave_code is_warned(const struct todo *todo, const struct poll *
     return manager_is(todo->query->transaction, id, todo->member, todo->now_ms, warned);
 }
 
-/* Adds the poll if it is in the last quarter of its time and a question has no quorum yet. `head`
- * has only the poll's first fields; `whole` is memory into which all of it is loaded. */
-static enum conclave_code add_quorum(const struct todo *todo, const struct poll *head,
-                                     struct poll *whole)
+/* Adds the poll if a question has no quorum yet, and the member is warned of that. */
+static enum conclave_code add_if_short(const struct todo *todo, const struct poll *poll)
 {
     char detail[DETAIL_BYTES];
     uint32_t first;
     uint64_t missing;
-    uint64_t from_ms = warn_from_ms(head);
-    if (todo->now_ms < from_ms) {
-        return CONCLAVE_OK;
-    }
-    enum conclave_code code = poll_load(todo->query->transaction, head->number, whole);
-    uint32_t count = code == CONCLAVE_OK ? count_short(whole, &first, &missing) : 0;
     bool warned = false;
-    if (count > 0) {
-        code = is_warned(todo, whole, &warned);
-    }
+    uint32_t count = count_short(poll, &first, &missing);
+    enum conclave_code code = count > 0 ? is_warned(todo, poll, &warned) : CONCLAVE_OK;
     if (code != CONCLAVE_OK || !warned) {
         return code;
     }
-    write_detail(whole, count, first, missing, detail);
+    write_detail(poll, count, first, missing, detail);
     return todo_add(todo, &(struct todo_waiting){.kind = "quorum",
-                                                 .id = whole->id,
-                                                 .title = whole->title,
+                                                 .id = poll->id,
+                                                 .title = poll->title,
                                                  .detail = detail,
-                                                 .since_ms = from_ms,
-                                                 .due_ms = whole->closes_at_ms});
+                                                 .since_ms = warn_from_ms(poll),
+                                                 .due_ms = poll->closes_at_ms});
 }
 
-static enum conclave_code add_poll(const struct todo *todo, struct open_polls *polls,
-                                   struct poll *whole)
+/* Checks the quorum in the last quarter of the poll's time. `head` has only the first fields. */
+static enum conclave_code add_quorum(const struct todo *todo, const struct poll *head)
+{
+    if (todo->now_ms < warn_from_ms(head)) {
+        return CONCLAVE_OK;
+    }
+    struct poll *whole = poll_new();
+    if (whole == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    enum conclave_code code = poll_load(todo->query->transaction, head->number, whole);
+    if (code == CONCLAVE_OK) {
+        code = add_if_short(todo, whole);
+    }
+    poll_free(whole);
+    return code;
+}
+
+static enum conclave_code add_poll(const struct todo *todo, struct open_polls *polls)
 {
     const struct poll *poll = polls->poll;
     bool revises = poll->hidden.round > 1;
@@ -129,17 +137,13 @@ static enum conclave_code add_poll(const struct todo *todo, struct open_polls *p
     bool may_be_warned = todo->has_constitution ? todo->member->status == MEMBER_ACTIVE
                                                 : todo->is_chair;
     /* No further member can vote in a second round. */
-    return code == CONCLAVE_OK && may_be_warned && !revises ? add_quorum(todo, poll, whole) : code;
+    return code == CONCLAVE_OK && may_be_warned && !revises ? add_quorum(todo, poll) : code;
 }
 
 enum conclave_code todo_polls(const struct todo *todo)
 {
     struct open_polls polls;
-    struct poll *whole = poll_new();
     enum conclave_code code = open_polls_begin(&polls, todo->query->transaction, todo->member);
-    if (whole == NULL) {
-        code = CONCLAVE_NO_MEMORY;
-    }
     while (code == CONCLAVE_OK) {
         code = open_polls_next(&polls);
         if (code == CONCLAVE_NOT_FOUND) {
@@ -147,10 +151,9 @@ enum conclave_code todo_polls(const struct todo *todo)
             break;
         }
         if (code == CONCLAVE_OK) {
-            code = add_poll(todo, &polls, whole);
+            code = add_poll(todo, &polls);
         }
     }
     poll_free(polls.poll);
-    poll_free(whole);
     return code;
 }
