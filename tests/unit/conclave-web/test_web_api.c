@@ -137,10 +137,10 @@ static void test_ids_that_are_words(void **state)
     struct route route;
     struct route other;
     struct route found;
-    for (size_t i = 0; (route = routes_get(i)).path != NULL; i++) {
+    for (size_t cursor = 0; routes_next(&cursor, &route);) {
         const char *field = strstr(route.path, "{id}");
         field = field != NULL ? field : strstr(route.path, "{poll}");
-        for (size_t k = 0; field != NULL && (other = routes_get(k)).path != NULL; k++) {
+        for (size_t inner = 0; field != NULL && routes_next(&inner, &other);) {
             const char *slash = strchr(other.path, '/');
             const char *word = slash == NULL ? "none" : slash + 1;
             char path[128];

@@ -7,7 +7,7 @@ static void print_queries(FILE *file)
 {
     struct route route;
     (void)fprintf(file, "|path|method|\n|-|-|\n");
-    for (size_t i = 0; (route = routes_get(i)).path != NULL; i++) {
+    for (size_t cursor = 0; routes_next(&cursor, &route);) {
         const char *method = route.query->rule.name;
         (void)fprintf(file, "|`%s`|[`%s`](PROTOCOL.md#", route.path[0] == '\0' ? "/" : route.path,
                       method);

@@ -172,7 +172,7 @@ static void print_paths(FILE *file, json_t *named)
     struct route route;
     (void)fprintf(file, "\n/** The answers by their path below /api/v1/. */\n"
                         "export interface Paths {\n");
-    for (size_t i = 0; (route = routes_get(i)).path != NULL; i++) {
+    for (size_t cursor = 0; routes_next(&cursor, &route);) {
         (void)fprintf(file, "  '%s': ", route.path);
         print_name(file, route.query->rule.name);
         (void)fprintf(file, "Answer;\n");

@@ -202,7 +202,7 @@ json_t *openapi_answer_schema(json_t *named, const struct schema_query *query)
 static void add_queries(json_t *paths, json_t *named)
 {
     struct route route;
-    for (size_t i = 0; (route = routes_get(i)).path != NULL; i++) {
+    for (size_t cursor = 0; routes_next(&cursor, &route);) {
         const struct schema_query *query = route.query;
         (void)add(
             paths, "get", route.path, query->summary != NULL ? query->summary : query->rule.name,

@@ -58,18 +58,24 @@ static const struct {
 
 #define MORE_PATHS (sizeof more_paths / sizeof more_paths[0])
 
-struct route routes_get(size_t i)
+bool routes_next(size_t *cursor, struct route *route)
 {
     size_t count;
     const struct schema_query *queries = schema_queries(&count);
-    for (size_t query = 0; query < count; query++) {
-        if (queries[query].path != NULL && i-- == 0) {
-            return (struct route){queries[query].path, &queries[query]};
+    while (*cursor < count) {
+        const struct schema_query *query = &queries[(*cursor)++];
+        if (query->path != NULL) {
+            *route = (struct route){query->path, query};
+            return true;
         }
     }
-    return i < MORE_PATHS ? (struct route){more_paths[i].path,
-                                           schema_find_query(slice_of_text(more_paths[i].method))}
-                          : (struct route){NULL, NULL};
+    if (*cursor - count == MORE_PATHS) {
+        return false;
+    }
+    size_t more = (*cursor)++ - count;
+    *route = (struct route){more_paths[more].path,
+                            schema_find_query(slice_of_text(more_paths[more].method))};
+    return true;
 }
 
 /* Returns whether the route has a field that must be given as a parameter. */
@@ -117,7 +123,7 @@ bool routes_find(const char *path, bool has_parameters, struct route *route)
     struct route second = {NULL, NULL}; /* a route that fits with fewer literal parts */
     struct route each;
     *route = second;
-    for (size_t i = 0; (each = routes_get(i)).path != NULL; i++) {
+    for (size_t cursor = 0; routes_next(&cursor, &each);) {
         unsigned this_fit = fit(each.path, path);
         if (this_fit > best_fit) {
             second = *route;

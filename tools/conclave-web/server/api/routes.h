@@ -17,8 +17,8 @@ struct route {
     const struct schema_query *query;
 };
 
-/* Returns the i-th route. Its path is NULL after the last one. */
-struct route routes_get(size_t i);
+/* Sets `route` to the next route, or returns false after the last one. `cursor` starts at 0. */
+bool routes_next(size_t *cursor, struct route *route);
 
 /* Returns whether a field of the route's query is part of its path. */
 bool routes_in_path(const struct route *route, const struct schema_field *field);
