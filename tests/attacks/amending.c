@@ -76,9 +76,7 @@ ATTACK(leave_the_second_body_empty)
     decide("a", "ada eve bob", "");
     wait_for(1);
     vote_in_calls("", 1);
-    resign("bob", "expert:technical");
-    resign("cy", "expert:technical");
-    resign("dee", "expert:technical");
+    resign("bob cy dee", "expert:technical");
     act("eve", "proposal.repeat", "{'id':'a'}");
     decide("a", TEAM, "");
     expect_amended();

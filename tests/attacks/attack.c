@@ -56,20 +56,23 @@ void found_governor(void)
     adopt("governor");
 }
 
+void found_debian(const char *members)
+{
+    admit(members);
+    seat("secretary", "ada");
+    adopt("debian");
+}
+
+void open_resolution(const char *id)
+{
+    propose("m1", id, CATEGORY("resolution"));
+    approve("m2..m6", id);
+}
+
 void open_straw_poll(const char *who, const char *id)
 {
     json_object_set_new(stage.straw_polls, id, json_true());
     act(who, "poll.open", STRAW_POLL, id, id, "majority");
-}
-
-void reject(const char *who, const char *id)
-{
-    act(who, "proposal.reject", "{'id':'%s','reason':'No'}", id);
-}
-
-void resign(const char *who, const char *group)
-{
-    act(who, "group.remove", "{'group':'%s','members':['%s']}", group, who);
 }
 
 void restore(const char *who)
@@ -96,9 +99,4 @@ void expect_notices(const char *kind, const char *expected)
         }
     }
     assert_string_equal(list.text, expected);
-}
-
-void expect_proposal(const char *id, const char *path, const char *expected)
-{
-    expect_answer("proposal.get", TEXT("{'id':'%s'}", id), path, "%s", expected);
 }

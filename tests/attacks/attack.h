@@ -8,9 +8,6 @@
 
 #define ATTACK(name_) CLAUSE(name_)
 
-#define ADD(group_, member_)    "{'group.add':{'group':'" group_ "','members':['" member_ "']}}"
-#define REMOVE(group_, member_) "{'group.remove':{'group':'" group_ "','members':['" member_ "']}}"
-
 /* The template `team`. ada is the leader, bob the reviewer, and bob, cy and dee are experts. */
 #define TEAM   "ada bob cy dee eve"
 #define RECALL EFFECTS(REMOVE("leader", "ada"))
@@ -34,8 +31,11 @@ void found_association(void);
  * operator. */
 void found_governor(void);
 
-/* Returns a formatted text, which the stage owns. */
-#define TEXT(...) scope_format(&stage.scope, __VA_ARGS__)
+/* The template `debian`, in which ada is the secretary. Without a leader, an election begins. */
+void found_debian(const char *members);
+
+/* Lets m1 submit a resolution under that template, and m2 to m6 sponsor it. */
+void open_resolution(const char *id);
 
 /* Opens a straw poll of a year among all members. */
 void open_straw_poll(const char *who, const char *id);
@@ -43,20 +43,13 @@ void open_straw_poll(const char *who, const char *id);
     "{'id':'%s','title':'Title','open_for_ms':31536000000,'questions':[{'id':" \
     "'%s','title':'Title','policy':'%s'}]}"
 
-void reject(const char *who, const char *id);
-void resign(const char *who, const char *group);
-
 /* Restores a backup of the whole log. */
 void restore(const char *who);
 
 /* Expects the sentence with which the last command was refused. */
 void expect_sentence(const char *expected);
 
-/* Expects the notices of one kind, each as the member who acted and the proposal: "eve a, eve b".
- */
+/* Expects the author and the proposal of each notice of one kind: "eve a, eve b". */
 void expect_notices(const char *kind, const char *expected);
-
-/* Expects a JSON value in a proposal. */
-void expect_proposal(const char *id, const char *path, const char *expected);
 
 #endif

@@ -1,10 +1,7 @@
 /* Attacks with amendments and motions, and on them. */
 #include "attacks/attack.h"
 
-#define MINUTE (HOUR / 60)
-#define MOMENT 20u /* in milliseconds; enough for timers that follow each other */
-
-#define ON(track_) ",'main':'main'" TRACK(track_)
+#define ON(track_) MAIN("main") TRACK(track_)
 
 /* The association's first meeting debates ada's motion. */
 static void debate(void)

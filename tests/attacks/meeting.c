@@ -1,8 +1,6 @@
 /* Abusing meetings. The association has five members here, so one is a quorum. */
 #include "attacks/attack.h"
 
-#define MINUTE (HOUR / 60)
-
 static void call_meeting(const char *id, uint64_t in_ms)
 {
     act("ada", "meeting.call",

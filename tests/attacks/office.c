@@ -57,7 +57,7 @@ ATTACK(block_the_election)
 {
     found_association();
     wait_for(324 * DAY);
-    propose("eve", "eve", ",'main':'election.president.1'" ABOUT("eve"));
+    propose("eve", "eve", MAIN("election.president.1") ABOUT("eve"));
     REFUSED("track_without_managers", reject("ada", "election.president.1"));
     wait_for(127 * DAY); /* nobody votes */
     expect_holders("president", "ada");

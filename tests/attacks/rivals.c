@@ -2,21 +2,7 @@
 #include "attacks/attack.h"
 
 #define ELECTION      "election.leader.1"
-#define RIVAL_OF(id_) ",'main':'" id_ "'" TRACK("rival")
-
-/* The template `debian`, in which ada is the secretary. Without a leader, an election begins. */
-static void found_debian(const char *members)
-{
-    admit(members);
-    seat("secretary", "ada");
-    adopt("debian");
-}
-
-static void open_resolution(const char *id)
-{
-    propose("m1", id, CATEGORY("resolution"));
-    approve("m2..m6", id);
-}
+#define RIVAL_OF(id_) MAIN(id_) TRACK("rival")
 
 ATTACK(attach_a_forbidden_effect_as_an_option)
 {
@@ -35,10 +21,10 @@ ATTACK(fill_the_ballot_with_friends)
     found_debian("m1..m33 honest fan");
     answer_foreach (name, stage_names("m1..m33"), "") {
         const char *id = answer_text(name, "");
-        propose(id, id, ",'main':'" ELECTION "'");
+        propose(id, id, MAIN(ELECTION));
     }
-    REFUSED("candidate_nominated", propose("m1", "again", ",'main':'" ELECTION "'"));
-    propose("honest", "honest", ",'main':'" ELECTION "'");
+    REFUSED("candidate_nominated", propose("m1", "again", MAIN(ELECTION)));
+    propose("honest", "honest", MAIN(ELECTION));
     expect_proposal("honest", "step.option.place", "'outside'");
     wait_for(8 * DAY);
     approve("fan", "honest"); /* during the campaign */

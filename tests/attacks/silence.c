@@ -80,7 +80,7 @@ static void begin_sign_off(void)
     write_in("powers", "group:lang", "['council']");
     adopt("rust");
     propose("eve", "a", CATEGORY("T-lang"));
-    propose("ada", "merge", TRACK("lang-merge") ",'main':'a'");
+    propose("ada", "merge", TRACK("lang-merge") MAIN("a"));
     approve("ada", "merge");
     wait_for(2);
 }

@@ -9,22 +9,14 @@
 /* The template `debian`, in which ada has all offices. */
 static void found_project(void)
 {
-    admit("m1..m8");
-    seat("secretary", "ada");
     seat("leader", "ada");
     seat("committee", "ada");
-    adopt("debian");
-}
-
-static void open_resolution(const char *id)
-{
-    propose("m1", id, CATEGORY("resolution"));
-    approve("m2..m6", id);
+    found_debian("m1..m8");
 }
 
 static void add_rival(const char *fields)
 {
-    propose("m7", "rival", ",'main':'idea'" TRACK("rival") "%s", fields);
+    propose("m7", "rival", MAIN("idea") TRACK("rival") "%s", fields);
     approve("m2..m6", "rival");
     wait_for(14 * DAY + 1);
 }

@@ -1,12 +1,9 @@
 /* An association under Robert's Rules of Order. It has 32 members, so its quorum is 7. */
-#include "clauses/scenario.h"
+#include "clauses/elections.h"
 
-#define MINUTE (HOUR / 60)
-#define MOMENT 20u /* in milliseconds; enough for timers that follow each other */
+/* The first of December 2026, which is six weeks before the first meeting. */
+#define FIRST_OF_DECEMBER_MS UINT64_C(1796083200000)
 
-#define FIRST_OF_DECEMBER_MS                                            \
-    UINT64_C(1796083200000) /* 2026, six weeks before the first meeting \
-                             */
 #define ELECTION "election.president.1"
 
 static void found(void)
@@ -46,17 +43,10 @@ static void bring_to_vote(const char *id, const char *fields)
 }
 
 /* Attaches a motion to `main`, and seconds it. Its text is its id. */
-static void attach(const char *who, const char *id, const char *track)
+static void attach_seconded(const char *who, const char *id, const char *track)
 {
-    act(who, "proposal.submit",
-        "{'id':'%s','title':'Title','body':'%s','main':'main','track':'%s'}", id, id, track);
+    attach(who, id, "main", track);
     approve("m2", id);
-    wait_for(MOMENT);
-}
-
-static void settle(const char *id, const char *yes, const char *no)
-{
-    decide(id, yes, no);
     wait_for(MOMENT);
 }
 
@@ -64,10 +54,7 @@ static void settle(const char *id, const char *yes, const char *no)
 static void nominate_for_president(const char *who)
 {
     wait_for((365 - 42) * DAY + MOMENT);
-    answer_foreach (name, stage_names(who), "") {
-        const char *id = answer_text(name, "");
-        propose(id, id, ",'main':'" ELECTION "','member':'%s'", id);
-    }
+    stand(who, ELECTION);
     wait_for(14 * DAY + MOMENT);
 }
 
@@ -92,19 +79,19 @@ CLAUSE(B2)
     found();
     bring_to_debate("main", TEXT_ONLY);
     wait_for(19 * MINUTE);
-    attach("m3", "dearer", "amend-motion");
+    attach_seconded("m3", "dearer", "amend-motion");
     REFUSED("attached_locks", act("m1", "proposal.withdraw", "{'id':'main'}"));
     wait_for(2 * MINUTE);
     REFUSED("poll_unknown", vote("m1", "yes", "main"));
     settle("dearer", "m3..m7", "m1 m2");
-    expect_answer("proposal.get", "{'id':'main'}", "body", "'dearer'");
+    expect_proposal("main", "body", "'dearer'");
 
-    attach("m4", "cheaper", "amend-motion");
+    attach_seconded("m4", "cheaper", "amend-motion");
     settle("cheaper", "m4..m6", "m7..m10");
     wait_for(15 * MINUTE);
     settle("main", "m1..m7", "");
     expect_status("main", "accepted");
-    expect_answer("proposal.get", "{'id':'main'}", "body", "'dearer'");
+    expect_proposal("main", "body", "'dearer'");
 }
 
 /* A majority or two thirds are of the votes cast, and a tie fails. */
@@ -219,21 +206,21 @@ CLAUSE(B10)
     bring_to_debate("main", TEXT_ONLY);
     REFUSED("track_without_managers",
             act("ada", "proposal.move", "{'id':'main','to':'vote','why':'Enough'}"));
-    attach("m3", "study", "refer");
+    attach_seconded("m3", "study", "refer");
     settle("study", "m3..m7", "m1 m2");
     expect_status("main", "submitted at committee");
     approve("m28 m29", "main");
 
-    attach("m3", "later", "postpone");
+    attach_seconded("m3", "later", "postpone");
     settle("later", "m3..m7", "m1 m2");
-    expect_answer("proposal.get", "{'id':'main'}", "step.state", "'postponed'");
+    expect_proposal("main", "step.state", "'postponed'");
     act("m1", "proposal.repeat", "{'id':'main'}");
     approve("m2", "main");
 
-    attach("m3", "too-few", "close-debate");
+    attach_seconded("m3", "too-few", "close-debate");
     settle("too-few", "m1..m5", "m6..m8");
     expect_status("main", "submitted at debate");
-    attach("m3", "enough", "close-debate");
+    attach_seconded("m3", "enough", "close-debate");
     settle("enough", "m1..m6", "m7..m9"); /* after 10 of the debate's 20 minutes */
     expect_status("main", "voting at vote");
 }
@@ -249,11 +236,11 @@ CLAUSE(B11)
     move_and_second("short", TRACK("rescind") REPLACES("dues"));
     decide("short", "m1..m19", "m21..m30");
     expect_result("short", "failed 19/29");
-    expect_answer("proposal.get", "{'id':'dues'}", "standing.state", "'in_force'");
+    expect_proposal("dues", "standing.state", "'in_force'");
 
     move_and_second("enough", TRACK("rescind") REPLACES("dues"));
     decide("enough", "m1..m20", "m21..m30");
-    expect_answer("proposal.get", "{'id':'dues'}", "standing.superseded_by", "'enough'");
+    expect_proposal("dues", "standing.superseded_by", "'enough'");
 }
 
 /* The members overrule the chair, and call a meeting that the chair cannot cancel. */

@@ -1,7 +1,7 @@
 /* The CNCF's Technical Oversight Committee, and GitVote. The TOC is m1 to m9. */
 #include <stdio.h>
 
-#include "clauses/scenario.h"
+#include "clauses/elections.h"
 
 static void found(void)
 {
@@ -142,13 +142,6 @@ CLAUSE(C7)
     expect_holders("own-seats", "m8");
 }
 
-static void nominate(const char *by, const char *candidate, const char *election)
-{
-    char id[32];
-    (void)snprintf(id, sizeof id, "for-%s", candidate);
-    propose(by, id, TRACK("nominate") ABOUT("%s") ",'main':'%s'", candidate, election);
-}
-
 /* Three bodies elect the seats, whose terms end in different years. */
 CLAUSE(C9)
 {
@@ -156,12 +149,8 @@ CLAUSE(C9)
     static const char users[] = "election.user-seat.1";
     found();
     wait_for((365 - 42) * DAY + 2);
-    nominate("m1", "m1", board);
-    nominate("m2", "m2", board);
-    nominate("m3", "m3", board);
-    nominate("fay", "fay", board);
-    nominate("m7", "m7", users);
-    nominate("gus", "gus", users);
+    stand("m1..m3 fay", board);
+    stand("m7 gus", users);
     wait_for(14 * DAY + 2);
     REFUSED("member_not_on_roll", vote("dee", "['m3','fay']", board));
     REFUSED("member_not_on_roll", vote("ada", "['m7','gus']", users));

@@ -11,9 +11,9 @@ static void found(void)
 }
 
 #define ELECTION          "election.leader.1"
-#define STANDS            ",'main':'" ELECTION "'"
-#define RIVAL_OF(id_)     ",'main':'" id_ "'" TRACK("rival")
-#define DELEGATE(member_) EFFECTS("{'group.add':{'group':'delegates','members':['" member_ "']}}")
+#define STANDS            MAIN(ELECTION)
+#define RIVAL_OF(id_)     MAIN(id_) TRACK("rival")
+#define DELEGATE(member_) EFFECTS(ADD("delegates", member_))
 
 static void open_discussion(const char *id)
 {
@@ -123,10 +123,10 @@ CLAUSE(D6)
 {
     found();
     open_discussion("keep");
-    propose("m7", "short", ",'main':'keep'" TRACK("rival-foundation"));
+    propose("m7", "short", MAIN("keep") TRACK("rival-foundation"));
     approve("m2..m6", "short");
     open_discussion("stay");
-    propose("m7", "enough", ",'main':'stay'" TRACK("rival-foundation"));
+    propose("m7", "enough", MAIN("stay") TRACK("rival-foundation"));
     approve("m2..m6", "enough");
     wait_for(14 * DAY + 1);
     vote("m1..m14", "['short','keep','none']", "keep");

@@ -2,8 +2,6 @@
  * president, and bob the secretary. Only m1 to m10 have used their badge, so the quorum is 5. */
 #include "clauses/elections.h"
 
-#define YEAR     (365 * DAY)
-#define MOMENT   20u /* in milliseconds; enough for timers that follow each other */
 #define ELECTION "election.directors.1"
 #define MEETING  "{'id':'%s','title':'Meeting','at':%llu,'for_ms':86400000%s}"
 #define OF_BOARD ",'group':'directors'"
@@ -42,7 +40,7 @@ static void found_and_begin_elections(void)
 /* Expects the stage of a proposal of m1 after these votes. */
 static void expect_vote(const char *fields, const char *yes, const char *no, const char *stage_name)
 {
-    const char *id = scope_format(&stage.scope, "at-%llu", time_in(0));
+    const char *id = TEXT("at-%llu", time_in(0));
     propose("m1", id, "%s", fields);
     wait_for(MOMENT);
     decide(id, yes, no);
@@ -74,7 +72,7 @@ CLAUSE(M2)
 CLAUSE(M4)
 {
     found();
-    act("m1", "group.remove", "{'group':'directors','members':['m1']}");
+    resign("m1", "directors");
     expect_holders("directors", "m2..m7");
     propose("m1", "goodbye", TRACK("resign"));
     approve("m1", "goodbye");
@@ -118,7 +116,7 @@ CLAUSE(M7)
 CLAUSE(M8)
 {
     found();
-    act("ada", "group.remove", "{'group':'president','members':['ada']}"); /* stops no vote */
+    resign("ada", "president"); /* stops no vote */
     expect_vote(TRACK("suspend") ABOUT("m38"), "m1 m2", "m3 bob", "rejected");
     expect_vote(TRACK("suspend") ABOUT("m38"), "m1 m2 bob", "m3", "accepted");
     REFUSED("author_not_active", propose("m38", "idea", TEXT_ONLY));
@@ -173,11 +171,9 @@ CLAUSE(M15)
     REFUSED("power_missing", act("m1", "meeting.call", MEETING, "weekly", time_in(DAY), weekly));
     act("ada", "meeting.call", MEETING, "weekly", time_in(DAY), weekly);
     unsigned long long later = time_in(2 * DAY);
-    expect_vote(scope_format(&stage.scope,
-                             CATEGORY("board")
-                                 EFFECTS("{'meeting.update':{'id':'weekly','at':%llu}}"),
-                             later),
-                "m1..m5", "", "accepted");
+    expect_vote(
+        TEXT(CATEGORY("board") EFFECTS("{'meeting.update':{'id':'weekly','at':%llu}}"), later),
+        "m1..m5", "", "accepted");
     wait_for(5 * DAY);
     expect_answer("meeting.get", "{'id':'weekly'}", "next", "%llu", later + 7 * DAY);
 }
@@ -258,7 +254,7 @@ CLAUSE(M28)
 {
     found_and_meet();
     REFUSED("group_full", propose("m1", "eighth", TRACK("interim-director") ABOUT("m20")));
-    act("m7", "group.remove", "{'group':'directors','members':['m7']}");
+    resign("m7", "directors");
     expect_vote(TRACK("interim-director") ABOUT("m20"), "m1..m3", "", "accepted");
     expect_holders("directors", "m1..m6 m20");
     wait_for(YEAR - 60 * DAY);

@@ -2,10 +2,7 @@
  * year. The board is ada, bob and cy. The voters are m1 to m20. */
 #include "clauses/elections.h"
 
-#define YEAR     (365 * DAY)
 #define ELECTION "election.steering.1"
-#define ADD(group_, member_) \
-    EFFECTS("{'group.add':{'group':'" group_ "','members':['" member_ "']}}")
 
 static void found_with_board(const char *board)
 {
@@ -32,17 +29,12 @@ static void found_and_begin_election(void)
     wait_for(YEAR - 42 * DAY + 10);
 }
 
-static void resign(const char *member)
-{
-    act(member, "group.remove", "{'group':'steering','members':['%s']}", member);
-}
-
 /* Lets members stand, each under a proposal with their id and with these endorsers. */
 static void endorse(const char *candidates, const char *endorsers)
 {
     answer_foreach (name, stage_names(candidates), "") {
         const char *id = answer_text(name, "");
-        propose(id, id, ",'main':'" ELECTION "'");
+        propose(id, id, MAIN(ELECTION));
         approve(id, id);
         approve(endorsers, id);
     }
@@ -62,8 +54,7 @@ static void expect_needs(const char *fields, const char *too_few, const char *en
 CLAUSE(X1)
 {
     found();
-    resign("m6");
-    resign("m7");
+    resign("m6 m7", "steering");
     expect_needs(TEXT_ONLY, "m1..m3", "m1..m4");
 }
 
@@ -107,7 +98,7 @@ CLAUSE(X4)
 CLAUSE(X5)
 {
     found();
-    expect_needs(ADD("moderators", "dee"), "m1..m3", "m1..m4");
+    expect_needs(EFFECTS(ADD("moderators", "dee")), "m1..m3", "m1..m4");
     expect_member("dee", "powers", "['moderate']");
     propose("m1", "back", EFFECTS("{'group.remove':{'group':'moderators','members':['dee']}}"));
     decide("back", "m1..m4", "");
@@ -176,7 +167,7 @@ CLAUSE(X11)
 CLAUSE(X12)
 {
     found();
-    expect_needs(ADD("election-committee", "dee"), "m1..m4", "m1..m5");
+    expect_needs(EFFECTS(ADD("election-committee", "dee")), "m1..m4", "m1..m5");
     expect_holders("election-committee", "officer dee");
 }
 
@@ -197,13 +188,13 @@ CLAUSE(X17)
     endorse("m8 m9", "m17..m19");
     expect_status("m8", "submitted at conduct");
     expect_status("m9", "submitted at endorsements"); /* m9 and m17 have one employer */
-    REFUSED("track_not_for_author", propose("dee", "dee", ",'main':'" ELECTION "'"));
+    REFUSED("track_not_for_author", propose("dee", "dee", MAIN(ELECTION)));
 }
 
 CLAUSE(X18)
 {
     found_and_begin_election();
-    resign("m7");
+    resign("m7", "steering");
     endorse("m8 m9", "m17..m19");
     object_to("m1..m3", "m8");
     object_to("m1..m4", "m9"); /* two thirds of the six who serve */
@@ -240,12 +231,10 @@ CLAUSE(X22)
 CLAUSE(X25)
 {
     found();
-    resign("m1");
-    resign("m2");
-    resign("m3");
+    resign("m1..m3", "steering");
     wait_for(DAY);
     expect_running("steering", "null");
-    resign("m4");
+    resign("m4", "steering");
     wait_for(1);
     expect_election(ELECTION, "seats", "4");
 }
@@ -253,8 +242,7 @@ CLAUSE(X25)
 CLAUSE(X27)
 {
     found();
-    resign("m6");
-    resign("m7");
+    resign("m6 m7", "steering");
     expect_needs(TRACK("reelection"), "m1", "m1 m2"); /* with the two vacant seats, four */
     wait_for(1);
     expect_election(ELECTION, "seats", "7");
@@ -275,7 +263,7 @@ CLAUSE(X29)
 {
     found();
     expect_needs(CATEGORY("values-wording"), "m1..m6", "m1..m7");
-    resign("m7");
+    resign("m7", "steering");
     propose("m1", "vacant", CATEGORY("values-wording"));
     decide("vacant", "m1..m6", "");
     expect_status("vacant", "rejected");

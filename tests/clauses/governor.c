@@ -17,7 +17,7 @@ static void found_with_admin(void)
 
 static void renounce(void)
 {
-    act("ada", "group.remove", "{'group':'admin','members':['ada']}");
+    resign("ada", "admin");
 }
 
 static void found(void)
@@ -171,8 +171,8 @@ CLAUSE(O10)
     bring_to_vote("mint", MINT);
     decide("mint", "bob", "");
     wait_for(2 * DAY - 1);
-    REFUSED("not_manager", act("cy", "proposal.reject", "{'id':'mint','reason':'I lost'}"));
-    act("dee", "proposal.reject", "{'id':'mint','reason':'An attack'}");
+    REFUSED("not_manager", reject("cy", "mint"));
+    reject("dee", "mint");
     wait_for(DAY);
     expect_status("mint", "rejected");
     expect_member("eve", "weight", "1");
@@ -180,11 +180,10 @@ CLAUSE(O10)
     bring_to_vote("again", MINT);
     decide("again", "bob", "");
     wait_for(2 * DAY + 1);
-    REFUSED("reject_decided", act("dee", "proposal.reject", "{'id':'again','reason':'Too late'}"));
+    REFUSED("reject_decided", reject("dee", "again"));
 
     propose("bob", "detour", TRACK("settings") MINT);
-    REFUSED("track_without_managers",
-            act("dee", "proposal.reject", "{'id':'detour','reason':'No'}"));
+    REFUSED("track_without_managers", reject("dee", "detour"));
 }
 
 /* The admin renounces, and cannot return without a vote. */

@@ -1,7 +1,6 @@
 /* The Kubernetes Steering Committee. Three of its seven terms end after a year, four after two. */
 #include "clauses/elections.h"
 
-#define YEAR     (365 * DAY)
 #define ELECTION "election.steering.1"
 #define VOTERS   "m1..m9"
 
@@ -29,26 +28,25 @@ static void begin_election(void)
 /* A member stands in an election, under a proposal that has the member's id. */
 static void run_for(const char *member)
 {
-    propose(member, member, TRACK("nominate") ABOUT("%s") ",'main':'" ELECTION "'", member);
+    propose(member, member, TRACK("nominate") ABOUT("%s") MAIN(ELECTION), member);
 }
 
 /* Nominates these members, has three others endorse each, and waits until the vote opens. */
-static void bring_to_vote(const char *const *candidates)
+static void bring_to_vote(const char *candidates)
 {
-    for (; *candidates != NULL; candidates++) {
-        run_for(*candidates);
-        approve("m7 m8 m9", *candidates);
+    answer_foreach (name, stage_names(candidates), "") {
+        run_for(answer_text(name, ""));
+        approve("m7 m8 m9", answer_text(name, ""));
     }
     wait_for(21 * DAY);
 }
-#define CANDIDATES(...) ((const char *const[]){__VA_ARGS__, NULL})
 
 /* A decision needs a majority of the seven seats, also if some are vacant. */
 CLAUSE(K1)
 {
     found();
-    act("fay", "group.remove", "{'group':'steering','members':['fay']}");
-    act("gus", "group.remove", "{'group':'steering','members':['gus']}");
+    resign("fay", "steering");
+    resign("gus", "steering");
     propose("ada", "three", CATEGORY("decision"));
     decide("three", "ada bob cy", "");
     expect_status("three", "rejected");
@@ -126,7 +124,7 @@ CLAUSE(K5)
     REFUSED("power_missing", act("ada", "group.add", "{'group':'voters','members':['ada']}"));
     act("officer", "group.remove", "{'group':'voters','members':['m1']}");
     act("officer", "group.add", "{'group':'voters','members':['gus']}");
-    bring_to_vote(CANDIDATES("ada", "bob", "cy", "m2"));
+    bring_to_vote("ada bob cy m2");
     vote("gus m2", "['ada','bob','cy']", ELECTION);
     REFUSED("member_not_on_roll", vote("m1", "['ada','bob']", ELECTION));
     REFUSED("member_not_on_roll", vote("ada", "['ada','bob']", ELECTION));
@@ -156,7 +154,7 @@ CLAUSE(K7)
 {
     found();
     begin_election();
-    bring_to_vote(CANDIDATES("cy", "m1", "ada", "bob"));
+    bring_to_vote("cy m1 ada bob");
     vote("m1..m4", "['cy','ada','bob','m1']", ELECTION);
     vote("m5..m7", "['bob','ada','m1','cy']", ELECTION);
     vote("m8..m9", "['m1','ada','bob','cy']", ELECTION);
@@ -171,7 +169,7 @@ CLAUSE(K8)
     hide("policies.condorcet", "secret");
     found();
     begin_election();
-    bring_to_vote(CANDIDATES("cy", "m1", "ada", "bob"));
+    bring_to_vote("cy m1 ada bob");
     vote_hidden("m1 m2", "['ada','bob','cy','m1']", ELECTION);
     vote_hidden("m3", "['m1','cy','bob','ada']", ELECTION);
     wait_for_opening(ELECTION); /* the first ranking wins each pair 2:1 */
@@ -185,7 +183,7 @@ CLAUSE(K9)
     found();
     affiliate("dee m1 m2", "Acme");
     begin_election();
-    bring_to_vote(CANDIDATES("m1", "m2", "m3", "m4"));
+    bring_to_vote("m1 m2 m3 m4");
     vote(VOTERS, "['m1','m2','m3','m4']", ELECTION);
     wait_for(35 * DAY);
     expect_holders("steering", "dee eve fay gus m1 m3 m4"); /* m2 would be the third */
@@ -198,7 +196,7 @@ CLAUSE(K10)
     found();
     begin_election();
     REFUSED("election_has_seat", run_for("dee"));
-    bring_to_vote(CANDIDATES("ada", "bob", "m1", "m2"));
+    bring_to_vote("ada bob m1 m2");
     vote(VOTERS, "['ada','m1','m2','bob']", ELECTION);
 
     wait_for(start + YEAR - time_in(0));

@@ -1,9 +1,8 @@
 /* The Node.js Technical Steering Committee. It has six voting members, and the regular member gus.
  * The second body is c1, c2 and c3. */
-#include "clauses/scenario.h"
+#include "clauses/elections.h"
 
 #define VOTING   "ada bob cy dee eve fay"
-#define YEAR     (365 * DAY)
 #define ELECTION "election.chairperson.1"
 
 static void found(void)
@@ -21,11 +20,6 @@ static void bring_to_vote(const char *id)
     propose("bob", id, CATEGORY("motion"));
     wait_for(2 * DAY + 1);
     object_to("cy", id);
-}
-
-static void nominate(const char *member)
-{
-    propose(member, member, TRACK("nominate") ABOUT("%s") ",'main':'" ELECTION "'", member);
 }
 
 /* Regular members discuss, and only voting members vote. */
@@ -104,9 +98,8 @@ CLAUSE(N5)
     const uint64_t start = time_in(0);
     found();
     wait_for(YEAR - 30 * DAY + 10);
-    nominate("ada");
-    nominate("bob");
-    REFUSED("track_not_for_author", nominate("gus"));
+    stand("ada bob", ELECTION);
+    REFUSED("track_not_for_author", stand("gus", ELECTION));
     wait_for(7 * DAY);
     vote("bob cy dee eve", "['bob','ada']", ELECTION);
     vote("ada fay", "['ada','bob']", ELECTION);
@@ -131,7 +124,7 @@ CLAUSE(N6)
     expect_status("disputed", "voting at vote");
 
     wait_for(YEAR - 35 * DAY);
-    nominate("cy");
+    stand("cy", ELECTION);
     wait_for(7 * DAY);
     expect_status(ELECTION, "accepted");
     expect_answer("proposal.get", "{'id':'" ELECTION "'}", "poll", "null");

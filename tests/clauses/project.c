@@ -149,8 +149,8 @@ CLAUSE(A9)
     propose("fay", "rc1", CATEGORY("release"));
     expect_status("rc1", "voting at vote");
     vote("ada bob cy", "yes", "rc1");
-    REFUSED("not_manager", act("ada", "proposal.reject", "{'id':'rc1','reason':'I am the chair'}"));
-    act("fay", "proposal.reject", "{'id':'rc1','reason':'A licence is missing'}");
+    REFUSED("not_manager", reject("ada", "rc1"));
+    reject("fay", "rc1");
     expect_result("rc1", "cancelled 3/3");
     expect_status("rc1", "rejected");
 

@@ -17,10 +17,8 @@
 
 #include "clauses/elections.h"
 
-#define TEXT(...)    scope_format(&stage.scope, __VA_ARGS__)
 #define COUNT_OF(a_) (sizeof(a_) / sizeof(a_)[0])
 #define FILE_BYTES   65536u
-#define YEAR         (365 * DAY)
 
 /* Returns the text of a published file, or skips the scenario. */
 static char *read_published(const char *name)
@@ -273,16 +271,16 @@ static void admit_developers(json_t *ballots)
 static void propose_all(void)
 {
     propose("hartmans", "a", CATEGORY("leader"));
-    propose("hartmans", "c", ",'main':'a'" TRACK("leader-rival"));
+    propose("hartmans", "c", MAIN("a") TRACK("leader-rival"));
     act("hartmans", "proposal.withdraw", "{'id':'c'}");
-    propose("hartmans", "b", ",'main':'a'" TRACK("leader-rival"));
-    REFUSED("track_not_for_author", propose("iwj", "d", ",'main':'a'" TRACK("leader-rival")));
+    propose("hartmans", "b", MAIN("a") TRACK("leader-rival"));
+    REFUSED("track_not_for_author", propose("iwj", "d", MAIN("a") TRACK("leader-rival")));
     for (size_t i = 0; i < COUNT_OF(rivals); i++) {
         wait_for(3 * DAY);
-        propose(rivals[i].proposer, rivals[i].id, ",'main':'a'" TRACK("rival"));
+        propose(rivals[i].proposer, rivals[i].id, MAIN("a") TRACK("rival"));
         approve(rivals[i].seconds, rivals[i].id);
     }
-    REFUSED("options_of_member_full", propose("iwj", "i", ",'main':'a'" TRACK("rival")));
+    REFUSED("options_of_member_full", propose("iwj", "i", MAIN("a") TRACK("rival")));
     wait_for_step("a");
 }
 
@@ -317,7 +315,7 @@ STORY(debian_2019)
     }
     expect_order("a", "b f h d g a"); /* e lost to "Further Discussion", and was dropped */
     expect_result("a", "passed: b");
-    expect_answer("proposal.get", "{'id':'b'}", "standing.state", "'in_force'");
+    expect_proposal("b", "standing.state", "'in_force'");
     answer_foreach (loser, stage_names("a d e f g h"), "") {
         expect_status(answer_text(loser, ""), "rejected");
     }

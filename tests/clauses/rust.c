@@ -13,18 +13,12 @@ static void found(void)
     adopt("rust");
 }
 
-/* Attaches a motion to an RFC. */
-static void move(const char *mover, const char *id, const char *track, const char *rfc)
-{
-    propose(mover, id, ",'track':'%s','main':'%s'", track, rfc);
-}
-
 /* gus submits an RFC to the language team, and bob moves to merge it. */
 static void bring_to_sign_off(const char *id, const char *fields)
 {
-    const char *motion = scope_format(&stage.scope, "merge-%s", id);
+    const char *motion = TEXT("merge-%s", id);
     propose("gus", id, CATEGORY("T-lang") "%s", fields);
-    move("bob", motion, "lang-merge", id);
+    attach("bob", motion, id, "lang-merge");
     approve("bob", motion);
     wait_for(2);
     expect_status(id, "submitted at sign-off");
@@ -51,7 +45,7 @@ CLAUSE(R1)
     register_applicant("gus", "newcomer");
     propose("newcomer", "linker", CATEGORY("T-compiler"));
     REFUSED("category_unknown", propose("gus", "lost", CATEGORY("T-nobody")));
-    move("dee", "merge", "compiler-merge", "linker");
+    attach("dee", "merge", "linker", "compiler-merge");
     approve("dee", "merge");
     wait_for(2);
     expect_todo("eve", "review", "linker");
@@ -65,9 +59,9 @@ CLAUSE(R2)
     found();
     bring_to_sign_off("good", "");
     propose("gus", "bad", CATEGORY("T-lang"));
-    REFUSED("track_not_for_author", move("gus", "own", "lang-merge", "bad"));
-    REFUSED("track_not_for_author", move("dee", "foreign", "lang-close", "bad"));
-    move("cy", "close", "lang-close", "bad");
+    REFUSED("track_not_for_author", attach("gus", "own", "bad", "lang-merge"));
+    REFUSED("track_not_for_author", attach("dee", "foreign", "bad", "lang-close"));
+    attach("cy", "close", "bad", "lang-close");
     expect_status("bad", "submitted at debate");
     carry("close");
     expect_status("bad", "rejected");
@@ -84,7 +78,7 @@ CLAUSE(R3)
     expect_status("syntax", "submitted at final-comments");
 
     propose("gus", "linker", CATEGORY("T-compiler"));
-    move("dee", "merge", "compiler-merge", "linker");
+    attach("dee", "merge", "linker", "compiler-merge");
     approve("dee", "merge");
     wait_for(2);
     approve("dee", "linker"); /* only 1 is missing, but 1 of 2 is no majority */
@@ -145,7 +139,7 @@ CLAUSE(R8)
     act("gus", "proposal.revise", "{'id':'swapped','body':'Other'}");
     wait_for(HOUR + 2);
     expect_status("syntax", "accepted");
-    expect_answer("proposal.get", "{'id':'syntax'}", "poll", "null");
+    expect_proposal("syntax", "poll", "null");
     expect_status("swapped", "submitted at debate");
 }
 
@@ -154,13 +148,13 @@ CLAUSE(R9)
 {
     found();
     propose("gus", "early", CATEGORY("T-lang"));
-    move("cy", "later", "lang-postpone", "early");
+    attach("cy", "later", "early", "lang-postpone");
     carry("later");
     wait_for(400 * DAY);
-    expect_answer("proposal.get", "{'id':'early'}", "step.state", "'postponed'");
+    expect_proposal("early", "step.state", "'postponed'");
     act("gus", "proposal.repeat", "{'id':'early'}");
     expect_status("early", "submitted at debate");
-    expect_answer("proposal.get", "{'id':'early'}", "step.state", "'active'");
+    expect_proposal("early", "step.state", "'active'");
 }
 
 /* An accepted RFC is changed only by a new RFC. */
@@ -174,7 +168,7 @@ CLAUSE(R10)
             propose("gus", "new", CATEGORY("T-compiler") REPLACES("old")));
 
     bring_to_final_comments("new", REPLACES("old"));
-    expect_answer("proposal.get", "{'id':'old'}", "standing.state", "'in_force'");
+    expect_proposal("old", "standing.state", "'in_force'");
     wait_for(10 * DAY + 2);
-    expect_answer("proposal.get", "{'id':'old'}", "standing.superseded_by", "'new'");
+    expect_proposal("old", "standing.superseded_by", "'new'");
 }

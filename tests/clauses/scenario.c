@@ -5,8 +5,6 @@
 
 #include "support/constitution.h"
 
-#define TEXT(...) scope_format(&stage.scope, __VA_ARGS__)
-
 /* --- Founding --- */
 
 static void admit_as(const char *officer, const char *member, const char *status)
@@ -99,6 +97,13 @@ void propose(const char *author, const char *id, const char *fields, ...)
     act(author, "proposal.submit", "{'id':'%s','title':'Title','body':'Text'%s}", id, text);
 }
 
+void attach(const char *author, const char *id, const char *main_id, const char *track)
+{
+    act(author, "proposal.submit",
+        "{'id':'%s','title':'Title','body':'%s'" MAIN("%s") TRACK("%s") "}", id, id, main_id,
+        track);
+}
+
 const char *amended(const char *path, const char *key, const char *value)
 {
     struct answer file = answer_at(stage_ask("constitution.get", "{}"), "file");
@@ -117,6 +122,19 @@ void approve(const char *who, const char *id)
 void object_to(const char *who, const char *id)
 {
     act(who, "proposal.review", "{'id':'%s','verdict':'object','reason':'Not yet'}", id);
+}
+
+void reject(const char *manager, const char *id)
+{
+    act(manager, "proposal.reject", "{'id':'%s','reason':'No'}", id);
+}
+
+void resign(const char *who, const char *group)
+{
+    answer_foreach (name, stage_names(who), "") {
+        const char *member = answer_text(name, "");
+        act(member, "group.remove", "{'group':'%s','members':['%s']}", group, member);
+    }
 }
 
 void comment(const char *who, const char *kind, const char *id)
@@ -179,6 +197,17 @@ void decide(const char *id, const char *yes, const char *no)
     wait_for_count(id);
 }
 
+void settle(const char *id, const char *yes, const char *no)
+{
+    decide(id, yes, no);
+    wait_for(MOMENT);
+}
+
+void wait_for_step(const char *id)
+{
+    stage_run_until(answer_u64(stage_ask("proposal.get", "{'id':'%s'}", id), "step.due") + 2);
+}
+
 /* --- Expectations --- */
 
 static const char *joined(struct answer items, const char *path)
@@ -229,6 +258,11 @@ void expect_holders(const char *group, const char *who)
     answer_foreach (holder, holders, "") {
         assert_true(answer_contains(names, "", answer_text(holder, "id")));
     }
+}
+
+void expect_proposal(const char *id, const char *path, const char *expected)
+{
+    expect_answer("proposal.get", TEXT("{'id':'%s'}", id), path, "%s", expected);
 }
 
 void expect_member(const char *member, const char *path, const char *expected)

@@ -11,7 +11,13 @@
 #define TESTS_CLAUSES_SCENARIO_H
 
 #include "clauses/stage.h"
-#include "unit/support/tracks.h" /* HOUR, DAY */
+#include "unit/support/tracks.h" /* MINUTE, HOUR, DAY */
+
+#define YEAR   (365 * DAY)
+#define MOMENT 20u /* in milliseconds; enough for timers that follow each other */
+
+/* Returns a formatted text, which the stage owns. */
+#define TEXT(...) scope_format(&stage.scope, __VA_ARGS__)
 
 #define PRINTF_LIKE(at_) __attribute__((format(printf, at_, (at_) + 1)))
 
@@ -74,9 +80,17 @@ void propose(const char *author, const char *id, const char *fields, ...) PRINTF
 #define CATEGORY(category_) ",'category':'" category_ "'"
 #define TRACK(track_)       ",'track':'" track_ "'"
 #define ABOUT(member_)      ",'member':'" member_ "'"
+#define MAIN(id_)           ",'main':'" id_ "'"
 #define REPLACES(id_)       ",'replaces':['" id_ "']"
 #define EFFECTS(effects_)   ",'effects':[" effects_ "]"
 #define AMENDMENT           EFFECTS("{'constitution.apply':%s}") /* takes amended(...) */
+
+/* Effects for EFFECTS. */
+#define ADD(group_, member_)    "{'group.add':{'group':'" group_ "','members':['" member_ "']}}"
+#define REMOVE(group_, member_) "{'group.remove':{'group':'" group_ "','members':['" member_ "']}}"
+
+/* Attaches a proposal to the proposal `main_id`. Its text is its own id. */
+void attach(const char *author, const char *id, const char *main_id, const char *track);
 
 /* Returns the body of a constitution.apply: the file in force, with a JSON value for one key of the
  * map at `path`. */
@@ -84,6 +98,8 @@ const char *amended(const char *path, const char *key, const char *value);
 
 void approve(const char *who, const char *id);
 void object_to(const char *who, const char *id);
+void reject(const char *manager, const char *id);
+void resign(const char *who, const char *group);
 
 /* Comments on a proposal. Comments are numbered from 1. */
 void comment(const char *who, const char *kind, const char *id);
@@ -131,6 +147,12 @@ void wait_for_count(const char *id);
 /* Casts these ballots, and waits for the count. */
 void decide(const char *id, const char *yes, const char *no);
 
+/* Like `decide`, and also waits for the timers that follow the count. */
+void settle(const char *id, const char *yes, const char *no);
+
+/* Waits until the current step of a proposal has reached its deadline. */
+void wait_for_step(const char *id);
+
 /* --- Expectations --- */
 
 /* Expects the stage of a proposal, and its step if the track has not ended: "rejected",
@@ -144,7 +166,8 @@ void expect_result(const char *id, const char *expected);
 /* Expects the holders of a group, in any order. */
 void expect_holders(const char *group, const char *who);
 
-/* Expects a JSON value in the record of a member. */
+/* Expect a JSON value in the record of a proposal, or of a member. */
+void expect_proposal(const char *id, const char *path, const char *expected);
 void expect_member(const char *member, const char *path, const char *expected);
 
 /* Expects the items of one kind in a member's to-do list: their ids, with spaces between them. */

@@ -10,8 +10,6 @@
 #include "unit/support/machine_audit.h"
 #include "unit/support/tracks.h"
 
-#define ENTRIES_MAX 1000u /* in one wait; more mean that a timer never ends */
-
 struct stage stage;
 
 int stage_open(void **state)
@@ -185,25 +183,7 @@ struct answer stage_ask(const char *method, const char *params, ...)
     return answer_own(&stage.scope, machine_ask(&stage.machine, method, "%s", text));
 }
 
-static uint64_t next_due(void)
-{
-    struct kv_transaction *transaction;
-    uint64_t due_ms;
-    assert_int_equal(kv_begin(stage.machine.stores[0], false, &transaction), CONCLAVE_OK);
-    enum conclave_code code = machine_next_due(transaction, &due_ms);
-    kv_abort(transaction);
-    assert_true(code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND);
-    return code == CONCLAVE_OK ? due_ms : UINT64_MAX;
-}
-
 void stage_run_until(uint64_t time_ms)
 {
-    struct machine_fixture *machine = &stage.machine;
-    assert_true(time_ms >= machine->time_ms);
-    unsigned entries = 0;
-    for (uint64_t due_ms = next_due(); due_ms <= time_ms; due_ms = next_due()) {
-        assert_true(++entries <= ENTRIES_MAX);
-        tracks_pass(machine, due_ms > machine->time_ms ? due_ms - machine->time_ms : 0);
-    }
-    machine->time_ms = time_ms;
+    tracks_run_until(&stage.machine, time_ms);
 }

@@ -119,7 +119,7 @@ CLAUSE(P6)
     wait_for(8 * DAY);
     expect_holders("council", "m1 m2 m4 m5 m6");
 
-    act("m6", "group.remove", "{'group':'council','members':['m6']}");
+    resign("m6", "council");
     REFUSED("group_cap_reached", propose("m1", "third", TRACK("vacancy") ABOUT("m7")));
 }
 
@@ -138,7 +138,7 @@ CLAUSE(P7)
     REFUSED("power_missing", act("bob", "comment.hide", "{'comment':1,'reason':'Rude'}"));
 
     wait_for(100 * DAY);
-    act("m4", "group.remove", "{'group':'council','members':['m4']}");
+    resign("m4", "council");
     expect_running("council", "null"); /* four can still vote */
     propose("ada", "vacancy", TRACK("vacancy") ABOUT("m5"));
     decide("vacancy", "ada m1..m3", "");
@@ -194,8 +194,7 @@ CLAUSE(P9)
 
     propose("m1", "enough", TRACK("recall") ABOUT("ada"));
     approve("m2", "enough");
-    REFUSED("track_without_managers",
-            act("bob", "proposal.reject", "{'id':'enough','reason':'No'}"));
+    REFUSED("track_without_managers", reject("bob", "enough"));
     decide("enough", "m1..m20", "m21..m25 " COUNCIL);
     expect_holders("council", "bob cy dee eve");
 }

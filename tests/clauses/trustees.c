@@ -4,8 +4,6 @@
 #include "clauses/scenario.h"
 #include "support/hidden_play.h"
 
-#define TEXT(...) scope_format(&stage.scope, __VA_ARGS__)
-
 void hide(const char *path, const char *mode)
 {
     answer_foreach (name, stage_names(TRUSTEES), "") {

@@ -2,10 +2,7 @@
  * members, so 7 are a quorum. It meets on the 12th of each month at 18:00, and on 20 March. */
 #include <time.h>
 
-#include "clauses/scenario.h"
-
-#define MINUTE (HOUR / 60)
-#define MOMENT 20u /* in milliseconds; enough for timers that follow each other */
+#include "clauses/elections.h"
 
 static unsigned long long time_of(int year, int month, int day, int hour)
 {
@@ -38,30 +35,16 @@ static void move(const char *who, const char *id, const char *fields)
     wait_for(MOMENT);
 }
 
-static void attach(const char *who, const char *id, const char *to, const char *track)
+static void attach_seconded(const char *who, const char *id, const char *to, const char *track)
 {
-    act(who, "proposal.submit", "{'id':'%s','title':'Title','body':'%s','main':'%s','track':'%s'}",
-        id, id, to, track);
+    attach(who, id, to, track);
     approve("m2", id);
-    wait_for(MOMENT);
-}
-
-static void settle(const char *id, const char *yes, const char *no)
-{
-    decide(id, yes, no);
     wait_for(MOMENT);
 }
 
 static void expect_waits_for(const char *id, unsigned long long at_ms)
 {
-    expect_answer("proposal.get", scope_format(&stage.scope, "{'id':'%s'}", id),
-                  "step.meeting.next.at", "%llu", at_ms);
-}
-
-static void nominate(const char *who, const char *candidate, const char *election)
-{
-    propose(who, scope_format(&stage.scope, "%s-in-%s", candidate, election),
-            ",'main':'%s','member':'%s'", election, candidate);
+    expect_answer("proposal.get", TEXT("{'id':'%s'}", id), "step.meeting.next.at", "%llu", at_ms);
 }
 
 /* The first meeting amends the dues, and sends the bees to the committee. */
@@ -71,16 +54,16 @@ static void first_winter(void)
     move("m3", "bees", TEXT_ONLY);
     expect_waits_for("dues", time_of(2027, 1, 12, 18));
     meet(2027, 1, "ada bob m1..m10");
-    attach("m4", "lower-dues", "dues", "amend-motion");
-    attach("m5", "ask-committee", "bees", "refer");
+    attach_seconded("m4", "lower-dues", "dues", "amend-motion");
+    attach_seconded("m5", "ask-committee", "bees", "refer");
     vote("m5..m10", "yes", "ask-committee");
     settle("lower-dues", "m4..m9", "m1..m3");
     expect_status("bees", "submitted at committee");
-    attach("m6", "enough", "dues", "close-debate");
+    attach_seconded("m6", "enough", "dues", "close-debate");
     settle("enough", "m1..m8", "m9 m10");
     settle("dues", "m1..m4", "m9 m10"); /* six of the twelve who are present vote */
     expect_status("dues", "accepted");
-    expect_answer("proposal.get", "{'id':'dues'}", "body", "'lower-dues'");
+    expect_proposal("dues", "body", "'lower-dues'");
     expect_answer("meeting.sitting", "{'id':'regular'}", "business", "6");
 
     go_to(2027, 1, 25);
@@ -107,9 +90,9 @@ static void first_spring(void)
     move("m7", "skip-the-report", CATEGORY("suspend-rules"));
     move("m8", "shed", TEXT_ONLY);
     meet_at("annual", time_of(2027, 3, 20, 14), "ada bob m1..m24");
-    attach("m9", "next-year", "shed", "postpone");
+    attach_seconded("m9", "next-year", "shed", "postpone");
     settle("next-year", "m9..m24", "m1..m8");
-    expect_answer("proposal.get", "{'id':'shed'}", "step.state", "'postponed'");
+    expect_proposal("shed", "step.state", "'postponed'");
     wait_for(15 * MINUTE + MOMENT);
     settle("skip-the-report", "m1..m15", "m16..m24");
     expect_result("skip-the-report", "failed 15/24");
@@ -143,16 +126,16 @@ static void first_summer(void)
     meet_at("stings", time_of(2027, 8, 28, 10), "m1..m18");
     settle("no-bees", "m5..m16", "m1..m4 m17 m18");
     expect_result("no-bees", "passed 12/18");
-    expect_answer("proposal.get", "{'id':'bees'}", "standing.superseded_by", "'no-bees'");
+    expect_proposal("bees", "standing.superseded_by", "'no-bees'");
 }
 
 /* The elections begin by themselves on 20 October, and the terms end on 1 December. */
 static void first_elections(void)
 {
     go_to(2027, 10, 21);
-    nominate("ada", "ada", "election.president.1");
-    nominate("m5", "m9", "election.president.1");
-    nominate("m1", "bob", "election.secretary.1");
+    nominate_by("ada", "ada", "election.president.1");
+    nominate_by("m5", "m9", "election.president.1");
+    nominate_by("m1", "bob", "election.secretary.1");
     go_to(2027, 11, 4);
     vote("m5..m16", "['m9']", "election.president.1");
     vote("ada bob m1..m4", "['ada']", "election.president.1");
@@ -180,7 +163,7 @@ static void second_spring(void)
     move("m11", "lost-minutes", TRACK("remove-officer") ABOUT("bob"));
     settle("lost-minutes", "m1..m14", "m15..m20");
     expect_holders("secretary", "");
-    nominate("m11", "fay", "election.secretary.2");
+    nominate_by("m11", "fay", "election.secretary.2");
     go_to(2028, 4, 25);
     vote("m1..m9", "['fay']", "election.secretary.2");
     go_to(2028, 5, 2);
@@ -210,7 +193,7 @@ static void second_autumn(void)
     expect_status("gate", "accepted");
 
     go_to(2028, 10, 20);
-    nominate("m1", "m9", "election.president.2");
+    nominate_by("m1", "m9", "election.president.2");
     go_to(2028, 11, 3);
     vote("m1..m12", "['m9']", "election.president.2");
     go_to(2028, 12, 1);

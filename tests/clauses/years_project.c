@@ -8,7 +8,7 @@
 
 static const char *numbered(const char *name, unsigned number)
 {
-    return scope_format(&stage.scope, "%s-%u", name, number);
+    return TEXT("%s-%u", name, number);
 }
 
 /* Three changes pass by silence, and then the PMC approves a release. */
@@ -60,7 +60,7 @@ static void a_summer_release_takes_three_candidates(void)
 {
     propose("fay", "rc1", CATEGORY("release"));
     vote("ada bob cy", "yes", "rc1");
-    act("fay", "proposal.reject", "{'id':'rc1','reason':'A licence is missing'}");
+    reject("fay", "rc1");
     propose("fay", "rc2", CATEGORY("release"));
     decide("rc2", "ada bob", ""); /* the others are on holiday */
     expect_status("rc2", "rejected");
@@ -157,5 +157,5 @@ STORY(project)
     }
     expect_answer("proposal.list", "{'stage':'submitted'}", "items", "[]");
     expect_answer("proposal.list", "{'stage':'voting'}", "items", "[]");
-    expect_answer("proposal.get", "{'id':'change-0'}", "standing.state", "'in_force'");
+    expect_proposal("change-0", "standing.state", "'in_force'");
 }

@@ -65,7 +65,7 @@ static void follow_a_change_of_employer(void)
     affiliate("dee", "ACME");
     expect_answer("group.get", "{'group':'council'}", "over_cap", "true");
     expect_answer("notice.list", "{'recent':true}", "items.0.kind", "'cap'");
-    act("dee", "group.remove", "{'group':'council','members':['dee']}");
+    resign("dee", "council");
     expect_answer("group.get", "{'group':'council'}", "over_cap", "false");
     propose("ada", "vacancy", TRACK("vacancy") ABOUT("m2"));
     decide("vacancy", "ada bob eve m1", "");

@@ -84,13 +84,13 @@ static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
                "{'id':'red','title':'Red','body':'In red.','main':'gate','track':'change'}");
     sittings_run_until(FIRST + 3 * MINUTE);
     sittings_arrive("dee", "m");
-    sittings_vote("ann cy", "yes", "three");
-    sittings_vote("bob", "no", "three");
-    sittings_vote("ann bob", "yes", "spring");
+    tracks_cast(&audited, "three", "ann cy", "'a':'yes'");
+    tracks_cast(&audited, "three", "bob", "'a':'no'");
+    tracks_cast(&audited, "spring", "ann bob", "'a':'yes'");
     machine_ok(&audited, "bob", "comment.add", "{'on':'meeting/m','body':'Thanks to ann.'}");
     sittings_run_until(FIRST + 28 * MINUTE); /* 20 minutes after the amendment */
-    sittings_vote("ann cy dee", "yes", "bees");
-    sittings_vote("bob", "abstain", "bees");
+    tracks_cast(&audited, "bees", "ann cy dee", "'a':'yes'");
+    tracks_cast(&audited, "bees", "bob", "'a':'abstain'");
     sittings_run_until(FIRST + HOUR);
     machine_ok(&audited, "bob", "meeting.attend", "{'id':'m','leave':true}");
     write_minutes(0, meeting_minutes_write_markdown);
@@ -117,7 +117,7 @@ static void minutes_tell_the_meeting_and_stay_as_they_are(void **state)
     machine_ok(&audited, "cy", "proposal.repeat", "{'id':'gate'}");
     machine_ok(&audited, "ann", "proposal.review", "{'id':'gate','verdict':'approve'}");
     sittings_run_until(FIRST + 7 * DAY + 21 * MINUTE);
-    sittings_vote("ann bob cy", "no", "gate");
+    tracks_cast(&audited, "gate", "ann bob cy", "'a':'no'");
     sittings_run_until(FIRST + 8 * DAY);
     write_minutes(FIRST, meeting_minutes_write_markdown);
     assert_string_equal(text, first);
@@ -131,7 +131,7 @@ static void a_vote_without_a_quorum_decides_nothing(void **state)
     found();
     move("bees", "'title':'Keep bees','body':''");
     sittings_run_until(FIRST + 21 * MINUTE);
-    sittings_vote("ann cy", "yes", "bees");
+    tracks_cast(&audited, "bees", "ann cy", "'a':'yes'");
     sittings_run_until(FIRST + DAY);
     write_minutes(0, meeting_minutes_write_markdown);
     EXPECT("Vote on the motion: no quorum.", "has 2", "**Not decided at this meeting.**");

@@ -1,19 +1,11 @@
 /* Tests reviews with conditions, lazy consensus, `concerns`, `quiet` and `min_weight`. The auditor
  * checks every log. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 
-#include <cmocka.h>
-
-#include "support/constitution.h"
+#include "unit/support/assembly.h"
 #include "unit/support/machine_audit.h"
-#include "unit/support/tracks.h"
 
-static struct machine_fixture fixture;
-
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, set_up, tear_down)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, set_up, assembly_close_audited)
 
 #define TEAM "'team':{'initial':['bob','cy','dee','eve','fay']}"
 
@@ -33,86 +25,72 @@ static struct machine_fixture fixture;
 
 static int set_up(void **state)
 {
-    static const char *const members[] = {"ann", "bob", "cy", "dee", "eve", "fay", "gus"};
-    (void)state;
-    machine_audit_open(&fixture, NULL, 5);
-    for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
-        machine_ok(&fixture, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
-                   machine_real_key(members[i]));
-        machine_sign_with(&fixture, members[i], members[i]);
-    }
-    return 0;
-}
-
-static int tear_down(void **state)
-{
-    (void)state;
-    machine_close(&fixture);
-    return 0;
+    int status = assembly_open_audited(state);
+    machine_audit_admit(&assembly, "eve");
+    machine_audit_admit(&assembly, "fay");
+    machine_audit_admit(&assembly, "gus");
+    return status;
 }
 
 /* Adopts a file in which the chair can change everything by hand, and in which the track `motion`
  * has this step before its vote. */
 static void adopt(const char *groups, const char *step)
 {
-    constitution_put(&fixture, "chair",
+    constitution_put(&assembly, "chair",
                      constitution_file("{'groups':{'root':{'initial':['chair']},%s},"
                                        "'powers':{'rules':['root'],'membership':['root'],"
                                        "'group:team':['root'],'nodes':['root']},"
                                        "'tracks':{'motion':{'managers':['root'],"
                                        "'steps':[%s," CONSTITUTION_VOTE "]}}}",
                                        groups, step));
-    tracks_pass(&fixture, 1); /* so that the sweep after an adoption does not restart a review */
+    tracks_pass(&assembly, 1); /* so that the sweep after an adoption does not restart a review */
 }
 
 static void submit(const char *author)
 {
-    machine_ok(&fixture, author, "proposal.submit", "{'id':'a','title':'A','body':''}");
+    machine_ok(&assembly, author, "proposal.submit", "{'id':'a','title':'A','body':''}");
 }
 
 static void revise(void)
 {
-    machine_ok(&fixture, "ann", "proposal.revise", "{'id':'a','body':'At %llu'}",
-               (unsigned long long)fixture.time_ms);
+    machine_ok(&assembly, "ada", "proposal.revise", "{'id':'a','body':'At %llu'}",
+               (unsigned long long)assembly.time_ms);
 }
 
 static void review(const char *member, const char *verdict)
 {
-    machine_ok(&fixture, member, "proposal.review", "{'id':'a','verdict':'%s','reason':'So'}",
-               verdict);
+    assembly_review(member, "a", verdict);
 }
 
 static void expect_no_review(const char *member, const char *reason)
 {
-    machine_refused(&fixture, "not_reviewer", member, "proposal.review",
+    machine_refused(&assembly, "not_reviewer", member, "proposal.review",
                     "{'id':'a','verdict':'approve'}");
-    tracks_expect_reason(&fixture, reason);
+    tracks_expect_reason(&assembly, reason);
 }
 
 static void change_team(const char *kind, const char *member)
 {
-    machine_ok(&fixture, "chair", kind, "{'group':'team','members':['%s']}", member);
-    tracks_pass(&fixture, 0);
+    machine_ok(&assembly, "chair", kind, "{'group':'team','members':['%s']}", member);
+    tracks_pass(&assembly, 0);
 }
 
 static void expect(const char *expected)
 {
-    tracks_expect(&fixture, "a", expected);
+    tracks_expect(&assembly, "a", expected);
 }
 
 static void expect_step(const char *path, const char *expected)
 {
-    json_t *proposal = machine_ask(&fixture, "proposal.get", "{'id':'a'}");
-    machine_expect_at(json_object_get(proposal, "step"), path, "%s", expected);
-    json_decref(proposal);
+    tracks_expect_field(&assembly, "a", path, expected);
 }
 
 /* Expects the step to last exactly this much longer, and the vote to follow. */
 static void expect_vote_after(uint64_t ms, const char *until_then)
 {
-    tracks_pass(&fixture, ms);
+    tracks_pass(&assembly, ms);
     expect(until_then);
-    tracks_pass(&fixture, 1);
+    tracks_pass(&assembly, 1);
     expect(IN_VOTE);
 }
 
@@ -122,7 +100,7 @@ static void every_condition_must_be_met(void **state)
 {
     (void)state;
     adopt(TEAM, CHECK("'conditions':['approve > 1/2 of roll','missing <= 1']"));
-    submit("ann");
+    submit("ada");
     review("bob", "approve");
     review("cy", "approve");
     expect_step("conditions.0.have", "2");
@@ -139,7 +117,7 @@ static void an_unmet_condition_on_objections_ends_the_review(void **state)
 {
     (void)state;
     adopt(TEAM, CHECK("'conditions':['approve >= 4','object < 2/5 of roll']"));
-    submit("ann");
+    submit("ada");
     review("bob", "object");
     review("bob", "approve");
     review("cy", "object");
@@ -152,7 +130,7 @@ static void ignored_objections_count_as_missing(void **state)
 {
     (void)state;
     adopt(TEAM, CHECK("'objections':'ignore','conditions':['missing <= 3']"));
-    submit("ann");
+    submit("ada");
     review("bob", "approve");
     review("bob", "object");
     review("cy", "approve");
@@ -165,8 +143,8 @@ static void conditions_need_an_approval(void **state)
 {
     (void)state;
     adopt(TEAM, CHECK("'conditions':['object < 1']"));
-    submit("ann");
-    tracks_pass(&fixture, HOUR);
+    submit("ada");
+    tracks_pass(&assembly, HOUR);
     expect(IN_CHECK);
     review("bob", "approve");
     expect(IN_VOTE);
@@ -176,10 +154,10 @@ static void a_roll_is_frozen(void **state)
 {
     (void)state;
     adopt(TEAM, CHECK("'conditions':['approve > 1/2 of roll']"));
-    submit("ann");
+    submit("ada");
     change_team("group.add", "gus");
     expect_no_review("gus", "review_not_on_roll");
-    tracks_expect_todo(&fixture, "gus", "");
+    tracks_expect_todo(&assembly, "gus", "");
     review("bob", "approve");
     review("cy", "approve");
     change_team("group.remove", "dee");
@@ -199,7 +177,7 @@ static void heads_alone_need_no_roll(void **state)
 {
     (void)state;
     adopt(TEAM, CHECK("'conditions':['approve >= 6']"));
-    submit("ann");
+    submit("ada");
     expect(STUCK);
     change_team("group.add", "gus");
     expect(IN_CHECK);
@@ -211,9 +189,9 @@ static void a_revoked_reviewer_is_missing(void **state)
 {
     (void)state;
     adopt(TEAM, CHECK("'conditions':['missing <= 3']"));
-    submit("ann");
+    submit("ada");
     review("bob", "approve");
-    machine_ok(&fixture, "bob", "member.revoke", "{'id':'bob','reason':'Stolen'}");
+    machine_ok(&assembly, "bob", "member.revoke", "{'id':'bob','reason':'Stolen'}");
     review("cy", "approve");
     expect_step("conditions.0.have", "4");
     review("dee", "approve");
@@ -225,7 +203,7 @@ static void seats_include_vacant_ones(void **state)
     (void)state;
     adopt("'team':{'seats':7,'initial':['bob','cy','dee','eve','fay']}",
           CHECK("'conditions':['approve > 1/2 of seats']"));
-    submit("ann");
+    submit("ada");
     review("bob", "approve");
     review("cy", "approve");
     review("dee", "approve");
@@ -237,11 +215,11 @@ static void seats_include_vacant_ones(void **state)
 static void weights_and_groups_are_those_of_the_roll(void **state)
 {
     (void)state;
-    machine_ok(&fixture, "chair", "member.update", "{'id':'bob','weight':6}");
-    adopt(TEAM ",'elders':{'initial':['ann','eve','fay']}",
+    machine_ok(&assembly, "chair", "member.update", "{'id':'bob','weight':6}");
+    adopt(TEAM ",'elders':{'initial':['ada','eve','fay']}",
           CHECK("'conditions':['approve > 3/5 of roll by weight','missing in elders <= 1']"));
-    submit("ann");
-    machine_ok(&fixture, "chair", "member.update", "{'id':'bob','weight':100}");
+    submit("ada");
+    machine_ok(&assembly, "chair", "member.update", "{'id':'bob','weight':100}");
     review("bob", "approve");
     expect_step("conditions.0.have", "6");
     expect_step("conditions.0.of", "10");
@@ -255,11 +233,11 @@ static void affiliations_count_once(void **state)
 {
     (void)state;
     adopt(TEAM, CHECK("'conditions':['approve >= 3 by affiliation']"));
-    machine_ok(&fixture, "bob", "member.affiliate", "{'affiliation':'Acme'}");
-    machine_ok(&fixture, "dee", "member.affiliate", "{'affiliation':'ACME'}");
-    machine_ok(&fixture, "fay", "member.affiliate", "{'affiliation':'Zenith'}");
-    submit("ann");
-    machine_ok(&fixture, "dee", "member.affiliate", "{'affiliation':'Invented'}");
+    machine_ok(&assembly, "bob", "member.affiliate", "{'affiliation':'Acme'}");
+    machine_ok(&assembly, "dee", "member.affiliate", "{'affiliation':'ACME'}");
+    machine_ok(&assembly, "fay", "member.affiliate", "{'affiliation':'Zenith'}");
+    submit("ada");
+    machine_ok(&assembly, "dee", "member.affiliate", "{'affiliation':'Invented'}");
     review("bob", "approve");
     review("cy", "approve");
     review("dee", "approve");
@@ -279,7 +257,7 @@ static void the_author_is_on_the_roll_only_with_self_review(void **state)
 
     adopt(TEAM, CHECK("'self_review':true,'conditions':['approve >= 1/2 of roll']"));
     expect_step("conditions.0.of", "5");
-    tracks_expect_todo(&fixture, "bob", "review a");
+    tracks_expect_todo(&assembly, "bob", "review a");
     review("bob", "approve");
     expect_step("conditions.0.have", "1");
 }
@@ -290,17 +268,17 @@ static void a_roll_has_at_most_1000_reviewers(void **state)
     for (unsigned i = 0; i < 993; i++) { /* with the chair and six others, 1000 can review */
         char id[16];
         (void)snprintf(id, sizeof id, "m%u", i);
-        machine_add(&fixture, "chair", "member.admit", "{'id':'%s','key':'%s'}", id,
+        machine_add(&assembly, "chair", "member.admit", "{'id':'%s','key':'%s'}", id,
                     machine_real_key(id));
     }
-    machine_apply_batch(&fixture, NULL);
+    machine_apply_batch(&assembly, NULL);
     adopt(TEAM, "{'name':'check','kind':'review','by':['members'],'within':86400000,"
                 "'conditions':['approve > 1/2 of roll']}");
-    submit("ann");
+    submit("ada");
     expect_step("conditions.0.of", "1000");
     review("bob", "approve");
 
-    machine_ok(&fixture, "chair", "member.admit", "{'id':'z','key':'%s'}", machine_real_key("z"));
+    machine_ok(&assembly, "chair", "member.admit", "{'id':'z','key':'%s'}", machine_real_key("z"));
     revise();
     expect(STUCK);
     expect_step("why",
@@ -314,22 +292,22 @@ static void silence_takes_its_whole_time(void **state)
 {
     (void)state;
     adopt("'team':{'initial':['bob','cy']}", LAZY(""));
-    submit("ann");
-    json_t *todo = machine_ask(&fixture, "todo", "{'member':'cy'}");
+    submit("ada");
+    json_t *todo = machine_ask(&assembly, "todo", "{'member':'cy'}");
     machine_expect_at(todo, "items.0.detail", "'passes unless somebody objects'");
     json_decref(todo);
     review("bob", "approve");
     review("cy", "approve");
     expect_vote_after(10 * HOUR, IN_CHECK);
-    tracks_expect_steps(&fixture, "a", "check done, vote");
+    tracks_expect_steps(&assembly, "a", "check done, vote");
 }
 
 static void an_objection_counts_until_the_last_moment(void **state)
 {
     (void)state;
     adopt(TEAM, LAZY(""));
-    submit("ann");
-    tracks_pass(&fixture, 10 * HOUR);
+    submit("ada");
+    tracks_pass(&assembly, 10 * HOUR);
     review("fay", "object");
     expect(RETURNED);
 }
@@ -338,9 +316,9 @@ static void approvals_can_come_after_the_least_time(void **state)
 {
     (void)state;
     adopt(TEAM, CHECK("'approvals':1,'at_least':36000000"));
-    submit("ann");
-    tracks_pass(&fixture, 10 * HOUR + 1);
-    tracks_pass(&fixture, 5 * HOUR);
+    submit("ada");
+    tracks_pass(&assembly, 10 * HOUR + 1);
+    tracks_pass(&assembly, 5 * HOUR);
     expect(IN_CHECK);
     review("bob", "approve");
     expect(IN_VOTE);
@@ -350,8 +328,8 @@ static void a_revision_restarts_the_silence(void **state)
 {
     (void)state;
     adopt(TEAM, LAZY(""));
-    submit("ann");
-    tracks_pass(&fixture, 9 * HOUR);
+    submit("ada");
+    tracks_pass(&assembly, 9 * HOUR);
     revise();
     expect_vote_after(10 * HOUR, IN_CHECK);
 }
@@ -359,13 +337,13 @@ static void a_revision_restarts_the_silence(void **state)
 static void silence_needs_a_reviewer(void **state)
 {
     (void)state;
-    adopt("'team':{'initial':['ann']}", LAZY(",'late':'escalate'"));
-    submit("ann");
+    adopt("'team':{'initial':['ada']}", LAZY(",'late':'escalate'"));
+    submit("ada");
     expect(STUCK);
-    tracks_pass(&fixture, 10 * HOUR + 1);
+    tracks_pass(&assembly, 10 * HOUR + 1);
     expect(IN_CHECK " late");
     change_team("group.add", "bob");
-    tracks_expect_steps(&fixture, "a", "check restarted, check");
+    tracks_expect_steps(&assembly, "a", "check restarted, check");
     expect_vote_after(10 * HOUR, IN_CHECK);
 }
 
@@ -373,10 +351,10 @@ static void silence_stops_when_the_last_reviewer_leaves(void **state)
 {
     (void)state;
     adopt("'team':{'initial':['bob']}", LAZY(""));
-    submit("ann");
-    tracks_pass(&fixture, HOUR);
+    submit("ada");
+    tracks_pass(&assembly, HOUR);
     change_team("group.remove", "bob");
-    tracks_pass(&fixture, 8 * HOUR);
+    tracks_pass(&assembly, 8 * HOUR);
     change_team("group.add", "cy");
     expect_vote_after(10 * HOUR, IN_CHECK);
 }
@@ -385,10 +363,10 @@ static void silence_starts_again_after_an_outage(void **state)
 {
     (void)state;
     adopt(TEAM, LAZY(",'attempts':1,'late':'next'"));
-    submit("ann");
-    tracks_pass(&fixture, 11 * HOUR + 1);
-    tracks_expect_steps(&fixture, "a", "check restarted, check");
-    tracks_pass(&fixture, 11 * HOUR); /* exactly an hour late is still in time */
+    submit("ada");
+    tracks_pass(&assembly, 11 * HOUR + 1);
+    tracks_expect_steps(&assembly, "a", "check restarted, check");
+    tracks_pass(&assembly, 11 * HOUR); /* exactly an hour late is still in time */
     expect(IN_VOTE);
 }
 
@@ -396,11 +374,11 @@ static void silence_starts_again_after_a_restore(void **state)
 {
     (void)state;
     adopt(TEAM, LAZY(""));
-    submit("ann");
-    tracks_pass(&fixture, 9 * HOUR);
-    machine_audit_restore(&fixture, "chair");
-    tracks_pass(&fixture, 1);
-    tracks_expect_steps(&fixture, "a", "check restarted, check");
+    submit("ada");
+    tracks_pass(&assembly, 9 * HOUR);
+    machine_audit_restore(&assembly, "chair");
+    tracks_pass(&assembly, 1);
+    tracks_expect_steps(&assembly, "a", "check restarted, check");
     expect_vote_after(10 * HOUR, IN_CHECK);
 }
 
@@ -408,24 +386,25 @@ static void silence_starts_again_after_a_restore(void **state)
 
 static void raise_concern(const char *member)
 {
-    machine_ok(&fixture, member, "comment.add", "{'on':'proposal/a','kind':'concern','body':'No'}");
+    machine_ok(&assembly, member, "comment.add",
+               "{'on':'proposal/a','kind':'concern','body':'No'}");
 }
 
 static void change_concern(const char *member, const char *kind, unsigned number)
 {
-    machine_ok(&fixture, member, kind, "{'comment':%u}", number);
+    machine_ok(&assembly, member, kind, "{'comment':%u}", number);
 }
 
 static void only_the_named_groups_block(void **state)
 {
     (void)state;
     adopt(TEAM ",'elders':{'initial':['bob']}", TALK("'concerns':['team','elders']"));
-    submit("ann");
+    submit("ada");
     raise_concern("gus");
     raise_concern("bob");
     raise_concern("cy");
     expect_step("concerns", "2");
-    tracks_pass(&fixture, 11 * HOUR);
+    tracks_pass(&assembly, 11 * HOUR);
     change_concern("bob", "comment.resolve", 2);
     expect(IN_TALK);
     change_concern("cy", "comment.resolve", 3);
@@ -436,7 +415,7 @@ static void a_concern_keeps_the_groups_it_was_raised_with(void **state)
 {
     (void)state;
     adopt(TEAM, TALK("'concerns':['team']"));
-    submit("ann");
+    submit("ada");
     raise_concern("bob");
     raise_concern("gus");
     change_team("group.remove", "bob");
@@ -447,7 +426,7 @@ static void a_concern_keeps_the_groups_it_was_raised_with(void **state)
     expect_step("concerns", "0");
     change_concern("gus", "comment.resolve", 2);
     change_concern("gus", "comment.reopen", 2);
-    tracks_pass(&fixture, 11 * HOUR);
+    tracks_pass(&assembly, 11 * HOUR);
     expect(IN_TALK);
 }
 
@@ -455,21 +434,21 @@ static void a_revision_keeps_a_discussion_open_for_its_quiet_time(void **state)
 {
     (void)state;
     adopt(TEAM, TALK("'quiet':14400000"));
-    submit("ann");
+    submit("ada");
     revise(); /* 4 hours from now is within the least time of 10 hours */
-    tracks_pass(&fixture, 9 * HOUR);
+    tracks_pass(&assembly, 9 * HOUR);
     revise();
     expect_vote_after(4 * HOUR, IN_TALK);
-    tracks_expect_steps(&fixture, "a", "talk done, vote");
+    tracks_expect_steps(&assembly, "a", "talk done, vote");
 }
 
 static void quiet_ends_at_the_deadline(void **state)
 {
     (void)state;
     adopt(TEAM, TALK("'quiet':14400000"));
-    submit("ann");
+    submit("ada");
     raise_concern("bob");
-    tracks_pass(&fixture, 19 * HOUR);
+    tracks_pass(&assembly, 19 * HOUR);
     change_concern("bob", "comment.resolve", 1);
     expect_vote_after(HOUR, IN_TALK);
 }
@@ -478,9 +457,9 @@ static void outsiders_do_not_prolong_a_discussion(void **state)
 {
     (void)state;
     adopt(TEAM, TALK("'quiet':14400000,'concerns':['team']"));
-    submit("ann");
+    submit("ada");
     raise_concern("gus");
-    tracks_pass(&fixture, 9 * HOUR);
+    tracks_pass(&assembly, 9 * HOUR);
     change_concern("gus", "comment.resolve", 1);
     expect_vote_after(HOUR, IN_TALK);
 }
@@ -490,13 +469,13 @@ static void outsiders_do_not_prolong_a_discussion(void **state)
 static void an_author_needs_the_least_weight(void **state)
 {
     (void)state;
-    machine_ok(&fixture, "chair", "member.update", "{'id':'ann','weight':9}");
-    machine_ok(&fixture, "chair", "member.update", "{'id':'bob','weight':10}");
-    constitution_put(&fixture, "chair",
+    machine_ok(&assembly, "chair", "member.update", "{'id':'ada','weight':9}");
+    machine_ok(&assembly, "chair", "member.update", "{'id':'bob','weight':10}");
+    constitution_put(&assembly, "chair",
                      constitution_file("{'tracks':{'motion':{'min_weight':10}}}"));
-    machine_refused(&fixture, "not_chair", "ann", "proposal.submit",
+    machine_refused(&assembly, "not_chair", "ada", "proposal.submit",
                     "{'id':'a','title':'A','body':''}");
-    tracks_expect_reason(&fixture, "author_weight");
+    tracks_expect_reason(&assembly, "author_weight");
     submit("bob");
 }
 

@@ -3,9 +3,11 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
+#include "unit/support/bound_votes.h"
 #include "unit/support/sittings.h"
 
 /* The beginning of the first meeting in most tests: noon on 21 January 1970. */
@@ -25,32 +27,16 @@ static void move(const char *id)
     machine_ok(&audited, "cy", "proposal.submit", "{'id':'%s','title':'T','body':'B'}", id);
 }
 
-static void expect(const char *method, const char *params, const char *path, const char *expected)
-{
-    json_t *answer = machine_ask(&audited, method, "%s", params);
-    machine_expect_at(answer, path, "%s", expected);
-    json_decref(answer);
-}
-
 static void expect_sitting(const char *path, const char *expected)
 {
-    expect("meeting.sitting", "{'id':'m'}", path, expected);
-}
-
-static json_t *step_of(const char *id, const char *path)
-{
-    json_t *proposal = machine_ask(&audited, "proposal.get", "{'id':'%s'}", id);
-    json_t *value = json_deep_copy(machine_at(json_object_get(proposal, "step"), path));
-    json_decref(proposal);
-    return value;
+    bound_expect(&audited, "meeting.sitting", "{'id':'m'}", path, expected);
 }
 
 static void expect_time(const char *id, const char *path, uint64_t time_ms)
 {
-    json_t *value = step_of(id, path);
-    assert_non_null(value);
-    assert_int_equal(json_integer_value(value), time_ms);
-    json_decref(value);
+    char expected[24];
+    (void)snprintf(expected, sizeof expected, "%llu", (unsigned long long)time_ms);
+    tracks_expect_field(&audited, id, path, expected);
 }
 
 static void expect_waits_until(const char *id, uint64_t at_ms)
@@ -104,13 +90,14 @@ static void a_motion_is_debated_and_decided_at_the_meeting(void **state)
     expect_sitting("waiting", "[]");
     sittings_run_until(FIRST + 20 * MINUTE + 5);
     tracks_expect(&audited, "a", "voting: vote 2 active");
-    sittings_vote("ann bob cy", "yes", "a");
+    tracks_cast(&audited, "a", "ann bob cy", "'a':'yes'");
     sittings_run_until(FIRST + HOUR);
     tracks_expect_steps(&audited, "a", "debate done, vote done, enact done");
-    expect("meeting.business", "{'id':'m'}", "items.0",
-           "{'id':'1','time':" FIRST_TEXT ",'proposal':'a','revision':1,'step':1,'poll':'',"
-           "'title':'T'}");
-    expect("meeting.business", "{'id':'m','after':'1'}", "items.0.poll", "'a-vote'");
+    bound_expect(&audited, "meeting.business", "{'id':'m'}", "items.0",
+                 "{'id':'1','time':" FIRST_TEXT ",'proposal':'a','revision':1,'step':1,'poll':'',"
+                 "'title':'T'}");
+    bound_expect(&audited, "meeting.business", "{'id':'m','after':'1'}", "items.0.poll",
+                 "'a-vote'");
 }
 
 static void a_step_begins_at_once_during_the_meeting(void **state)
@@ -144,7 +131,7 @@ static void a_motion_waits_until_somebody_calls_a_meeting(void **state)
     machine_ok(&audited, "cy", "proposal.withdraw", "{'id':'b'}");
     sittings_call("short", 410 * DAY - 1, "");
     sittings_call("m", 410 * DAY, "");
-    expect("meeting.sitting", "{'id':'short'}", "waiting.0.has_notice", "false");
+    bound_expect(&audited, "meeting.sitting", "{'id':'short'}", "waiting.0.has_notice", "false");
     expect_debate_begins("a", 410 * DAY);
     expect_sitting("business", "1");
 }
@@ -295,18 +282,18 @@ static void members_arrive_and_leave(void **state)
     machine_ok(&audited, "dee", "meeting.attend", "{'id':'m','leave':true}");
     expect_sitting("present", "2");
     expect_sitting("attended", "3");
-    expect("meeting.attendance", "{'id':'m','member':'bob'}", "items",
-           "[{'id':'bob','name':'bob','arrived':1769400000,'left':" FIRST_TEXT "}]");
-    expect("meeting.attendance", "{'id':'m','member':'dee'}", "items", "[]");
-    expect("meeting.attendance", "{'id':'m','after':'bob'}", "items.0.id", "'cy'");
+    bound_expect(&audited, "meeting.attendance", "{'id':'m','member':'bob'}", "items",
+                 "[{'id':'bob','name':'bob','arrived':1769400000,'left':" FIRST_TEXT "}]");
+    bound_expect(&audited, "meeting.attendance", "{'id':'m','member':'dee'}", "items", "[]");
+    bound_expect(&audited, "meeting.attendance", "{'id':'m','after':'bob'}", "items.0.id", "'cy'");
 
     sittings_run_until(FIRST + 7 * DAY); /* attendance is for one occurrence */
     expect_sitting("present", "0");
     sittings_arrive("dee", "m");
-    expect("meeting.sitting", "{'id':'m','at':" FIRST_TEXT "}", "attended", "3");
-    expect("meeting.sittings", "{'id':'m'}", "items.0.attended", "1");
-    expect("meeting.sittings", "{'id':'m','after':'2376000000'}", "items",
-           "[{'id':'" FIRST_TEXT "','at':" FIRST_TEXT ",'attended':3,'business':0}]");
+    bound_expect(&audited, "meeting.sitting", "{'id':'m','at':" FIRST_TEXT "}", "attended", "3");
+    bound_expect(&audited, "meeting.sittings", "{'id':'m'}", "items.0.attended", "1");
+    bound_expect(&audited, "meeting.sittings", "{'id':'m','after':'2376000000'}", "items",
+                 "[{'id':'" FIRST_TEXT "','at':" FIRST_TEXT ",'attended':3,'business':0}]");
 }
 
 static void nobody_arrives_without_end(void **state)
@@ -331,15 +318,17 @@ static void a_sitting_keeps_its_agenda(void **state)
     sittings_run_until(FIRST + HOUR);
     set_occurrence("1970-01-21", "cancelled", 0);
     machine_ok(&audited, "chair", "meeting.update", "{'id':'m','agenda':['Coffee']}");
-    expect("meeting.sitting", "{'id':'m','at':" FIRST_TEXT "}", "agenda", "['Tea']");
-    expect("meeting.sitting", "{'id':'m','at':" FIRST_TEXT "}", "until", "1774800000");
+    bound_expect(&audited, "meeting.sitting", "{'id':'m','at':" FIRST_TEXT "}", "agenda",
+                 "['Tea']");
+    bound_expect(&audited, "meeting.sitting", "{'id':'m','at':" FIRST_TEXT "}", "until",
+                 "1774800000");
 }
 
 /* --- The measure `present` --- */
 
 static void expect_present(const char *poll_params, const char *count)
 {
-    expect("poll.get", poll_params, "questions.0.conditions.0.have", count);
+    bound_expect(&audited, "poll.get", poll_params, "questions.0.conditions.0.have", count);
 }
 
 static void those_who_attend_or_vote_are_present(void **state)
@@ -354,9 +343,9 @@ static void those_who_attend_or_vote_are_present(void **state)
     machine_ok(&audited, "dee", "meeting.attend", "{'id':'m','leave':true}");
     sittings_run_until(FIRST + MINUTE);
     expect_present(poll, "2");
-    sittings_vote("ann", "yes", "a"); /* she counts once */
+    tracks_cast(&audited, "a", "ann", "'a':'yes'"); /* she counts once */
     expect_present(poll, "2");
-    sittings_vote("cy", "abstain", "a"); /* he has not said that he is there */
+    tracks_cast(&audited, "a", "cy", "'a':'abstain'"); /* he has not said that he is there */
     expect_present(poll, "3");
     machine_ok(&audited, "ann", "meeting.attend", "{'id':'m','leave':true}"); /* she has voted */
     expect_present(poll, "3");
@@ -367,7 +356,7 @@ static void those_who_attend_or_vote_are_present(void **state)
     sittings_run_until(FIRST + HOUR);
     sittings_arrive("bob", "m");
     expect_present(poll, "3");
-    expect("poll.get", poll, "questions.0.verdict.outcome", "'passed'");
+    bound_expect(&audited, "poll.get", poll, "questions.0.verdict.outcome", "'passed'");
 }
 
 static void members_who_leave_break_the_quorum(void **state)
@@ -381,7 +370,7 @@ static void members_who_leave_break_the_quorum(void **state)
     sittings_arrive("chair", "other");
     machine_ok(&audited, "dee", "meeting.attend", "{'id':'m','leave':true}");
     move("a");
-    sittings_vote("ann", "yes", "a");
+    tracks_cast(&audited, "a", "ann", "'a':'yes'");
     machine_ok(&audited, "bob", "meeting.attend", "{'id':'m','leave':true}");
     audited.time_ms += 5 * MINUTE + 1; /* the poll is past its deadline, but has not closed */
     sittings_arrive("dee", "m");

@@ -68,30 +68,12 @@ static const char *nomination(const char *election, const char *member)
 /* Lets members nominate themselves. The nomination of ada has the id n-ada. */
 static void stand(const char *election, const char *members)
 {
-    char names[256];
-    char *rest;
-    snprintf(names, sizeof names, "%s", members);
-    for (char *name = strtok_r(names, " ", &rest); name != NULL;
-         name = strtok_r(NULL, " ", &rest)) {
-        char id[32];
-        snprintf(id, sizeof id, "n-%s", name);
-        assembly_submit(name, id, nomination(election, name));
+    char member[32];
+    for (int size = 0; sscanf(members, "%31s%n", member, &size) == 1; members += size) {
+        char id[40];
+        snprintf(id, sizeof id, "n-%s", member);
+        assembly_submit(member, id, nomination(election, member));
     }
-}
-
-/* Casts the same answer, which is JSON, for each of the members. */
-static void choose(const char *id, const char *members, const char *answer)
-{
-    char names[256];
-    char *rest;
-    json_t *proposal = machine_ask(&assembly, "proposal.get", "{'id':'%s'}", id);
-    snprintf(names, sizeof names, "%s", members);
-    for (char *name = strtok_r(names, " ", &rest); name != NULL;
-         name = strtok_r(NULL, " ", &rest)) {
-        machine_ok(&assembly, name, "ballot.cast", "{'poll':'%s','answers':[{'q':'%s','a':%s}]}",
-                   json_string_value(machine_at(proposal, "poll")), id, answer);
-    }
-    json_decref(proposal);
 }
 
 /* Expects the ids of the options in the latest poll of a proposal: "a b". */
@@ -153,8 +135,8 @@ static void the_winning_rival_is_in_force_and_only_its_effects_run(void **state)
     assembly_expect_poll("a", "questions.0.options.1.effects",
                          "[{'group.add':{'group':'board','members':['cy']}}]");
     assembly_expect("b", "step.option", "{'member':null,'sponsors':0,'place':'fixed'}");
-    choose("a", "ada cy dee", "['b','a','none','c']");
-    choose("a", "bob chair", "['a','b','c','none']");
+    assembly_vote("a", "ada cy dee", "['b','a','none','c']");
+    assembly_vote("a", "bob chair", "['a','b','c','none']");
     next_day();
     assembly_expect_holders("board", "cy");
     assembly_expect_notices("effect", "cy b");
@@ -176,7 +158,7 @@ static void the_main_text_can_win_and_none_rejects_all(void **state)
     (void)state;
     adopt_motions("{'method':'score','min':0,'max':5,'pass':[1,2,'>']}", VOTE(""), "'steps':[]");
     open_three_texts();
-    choose("a", "ada bob", "{'a':5,'b':3,'c':0}");
+    assembly_vote("a", "ada bob", "{'a':5,'b':3,'c':0}");
     next_day();
     assembly_expect_holders("board", "bob");
     assembly_expect("a", "stage", "'accepted'");
@@ -185,7 +167,7 @@ static void the_main_text_can_win_and_none_rejects_all(void **state)
     assembly_submit("bob", "d", "'category':'motion'");
     assembly_submit("cy", "e", "'main':'d'," ADD("cy"));
     next_day();
-    choose("d", "ada bob", "{'d':2,'e':1}");
+    assembly_vote("d", "ada bob", "{'d':2,'e':1}");
     next_day();
     assembly_expect("d", "stage", "'rejected'");
     assembly_expect("e", "stage", "'rejected'");
@@ -197,14 +179,14 @@ static void a_rival_replaces_and_is_replaced_as_its_main_proposal_would(void **s
     (void)state;
     adopt_motions(APPROVAL, VOTE(""), "'steps':[]");
     open_three_texts();
-    choose("a", "ada", "['c']");
+    assembly_vote("a", "ada", "['c']");
     next_day();
     assembly_submit("bob", "d", "'category':'motion'");
     assembly_submit_refused("replaces_not_accepted", "cy", "'main':'d','replaces':['a']");
     assembly_submit("cy", "e", "'main':'d','replaces':['c']");
     next_day();
     assembly_expect_poll("d", "questions.0.options.1.replaces", "['c']");
-    choose("d", "ada", "['e']");
+    assembly_vote("d", "ada", "['e']");
     next_day();
     assembly_expect("c", "standing.superseded_by", "'e'");
     assembly_expect_answer("decision.get", "{'poll':'a-vote','question':'a'}", "in_force", "false");
@@ -263,7 +245,7 @@ static void a_winner_that_cannot_be_enacted_frees_all_options(void **state)
     assembly_submit("bob", "a", "'category':'motion'");
     assembly_submit("cy", "b", ON_A "," ADD("dee"));
     next_day();
-    choose("a", "ada", "['b']");
+    assembly_vote("a", "ada", "['b']");
     machine_ok(&assembly, "dee", "member.revoke", "{'id':'dee'}");
     next_day();
     assembly_expect("a", "stage", "'revision'");
@@ -276,8 +258,8 @@ static void an_option_must_meet_the_conditions_of_its_track(void **state)
     (void)state;
     adopt_motions(RANKED, VOTE(""), "'conditions':['yes >= 3/4 of yes + no'],'steps':[]");
     open_three_texts();
-    choose("a", "ada bob cy", "['b','a','none']"); /* b has only 3 of 5 */
-    choose("a", "chair dee", "['a','none','b']");
+    assembly_vote("a", "ada bob cy", "['b','a','none']"); /* b has only 3 of 5 */
+    assembly_vote("a", "chair dee", "['a','none','b']");
     next_day();
     assembly_expect_holders("board", "bob");
 }
@@ -287,13 +269,13 @@ static void a_casting_vote_has_only_the_tied_texts(void **state)
     (void)state;
     adopt_motions(APPROVAL, CASTING, "'conditions':['yes >= 2'],'steps':[]");
     open_three_texts();
-    choose("a", "bob cy", "['a','b']");
-    choose("a", "dee", "['c']");
+    assembly_vote("a", "bob cy", "['a','b']");
+    assembly_vote("a", "dee", "['c']");
     next_day();
     expect_ballot("a", "a b");
     assembly_expect_poll("a", "casting", "true");
     assembly_refused("options_closed", "cy", "proposal.withdraw", "{'id':'b'}");
-    choose("a", "ada", "['b']"); /* b has met its condition in the first vote */
+    assembly_vote("a", "ada", "['b']"); /* b has met its condition in the first vote */
     next_day();
     assembly_expect_holders("board", "cy");
     assembly_expect("b", "standing.decision", "'a-vote-2/a'");
@@ -314,12 +296,12 @@ static void a_further_call_of_an_amendment_keeps_its_rivals(void **state)
                constitution_body(&assembly, constitution_file("{'title':'Rival'}")));
     assembly_expect_notices("amendment", "bob a, cy b");
     next_day();
-    choose("a", "ada bob cy", "['b','none']"); /* 3 of 5 */
+    assembly_vote("a", "ada bob cy", "['b','none']"); /* 3 of 5 */
     next_day();
     assembly_expect("a", "step.stuck", "'absent'");
     machine_ok(&assembly, "bob", "proposal.repeat", "{'id':'a'}");
     assembly_pass(1);
-    choose("a", "ada bob cy", "['b','none']"); /* 3 of 4, because half of the absent count */
+    assembly_vote("a", "ada bob cy", "['b','none']"); /* 3 of 4, because half of the absent count */
     assembly_pass(90 * DAY + 1);
     assembly_expect_answer("constitution.get", "{}", "file.title", "'Rival'");
     assembly_expect("a", "stage", "'rejected'");
@@ -333,18 +315,18 @@ static void the_author_repeats_a_tie_as_long_as_attempts_are_left(void **state)
     assembly_submit("cy", "b", ON_A);
     assembly_submit("dee", "c", ON_A);
     next_day();
-    choose("a", "ada", "['a','b']");
+    assembly_vote("a", "ada", "['a','b']");
     next_day();
     assembly_expect("a", "step.stuck", "'tied'");
     machine_ok(&assembly, "bob", "proposal.repeat", "{'id':'a'}");
     assembly_pass(1);
     expect_ballot("a", "a b");
-    choose("a", "ada", "['a','b']");
+    assembly_vote("a", "ada", "['a','b']");
     next_day();
     assembly_refused("repeats_used", "bob", "proposal.repeat", "{'id':'a'}");
     machine_ok(&assembly, "ada", "proposal.repeat", "{'id':'a'}"); /* the manager */
     assembly_pass(1);
-    choose("a", "ada", "['b']");
+    assembly_vote("a", "ada", "['b']");
     next_day();
     assembly_expect("b", "stage", "'accepted'");
 }
@@ -380,7 +362,7 @@ static void those_with_the_most_sponsors_fill_the_ballot(void **state)
     expect_ballot("a", "a m1 m2 m3 m4 m5 m6 m7 m8 m9 m10 m11 m12 m13 m14 m15 m16 m17 m18 m19 m20 "
                        "m21 m22 m23 m24 m25 m26 m27 m28 m29 m30 m33");
     assembly_expect("m31", "step.option.place", "'left_out'");
-    choose("a", "ada", "['m33']");
+    assembly_vote("a", "ada", "['m33']");
     next_day();
     assembly_expect("m33", "stage", "'accepted'");
     assembly_expect("m30", "stage", "'rejected'");
@@ -422,13 +404,13 @@ static void a_casting_vote_fills_only_the_disputed_seats(void **state)
     const char *id = adopt_election(2, APPROVAL, CASTING);
     stand(id, "chair bob cy dee");
     next_day();
-    choose(id, "ada bob", "['bob','cy','dee']");
-    choose(id, "dee", "['dee','chair']"); /* dee 3, bob and cy 2, chair 1 */
+    assembly_vote(id, "ada bob", "['bob','cy','dee']");
+    assembly_vote(id, "dee", "['dee','chair']"); /* dee 3, bob and cy 2, chair 1 */
     next_day();
     expect_ballot(id, "bob cy");
     assembly_expect_poll(id, "questions.0.seats", "1");
     assembly_expect(id, "step.casting.won", "[{'proposal':'n-dee','member':'dee'}]");
-    choose(id, "ada", "['cy']");
+    assembly_vote(id, "ada", "['cy']");
     next_day();
     assembly_expect_holders("board", "cy, dee");
     assembly_expect("n-cy", "stage", "'accepted'");
@@ -441,9 +423,9 @@ static void a_winner_who_has_left_gives_way_to_the_next(void **state)
     const char *id = adopt_election(1, "{'method':'stv','tie':'listed'}", VOTE(""));
     stand(id, "bob cy dee");
     next_day();
-    choose(id, "ada dee chair", "['dee']");
-    choose(id, "cy", "['cy']");
-    choose(id, "bob", "['cy','bob']"); /* dee 3, cy 2, bob 0 */
+    assembly_vote(id, "ada dee chair", "['dee']");
+    assembly_vote(id, "cy", "['cy']");
+    assembly_vote(id, "bob", "['cy','bob']"); /* dee 3, cy 2, bob 0 */
     machine_ok(&assembly, "dee", "member.revoke", "{'id':'dee'}");
     next_day();
     assembly_expect_holders("board", "cy");
@@ -457,7 +439,7 @@ static void stv_can_have_as_many_seats_as_candidates(void **state)
     stand(id, "bob cy");
     next_day();
     assembly_expect_poll(id, "questions.0.seats", "2");
-    choose(id, "ada", "['cy','bob']");
+    assembly_vote(id, "ada", "['cy','bob']");
     next_day();
     assembly_expect_holders("board", "bob, cy");
 }
@@ -488,13 +470,13 @@ static void a_failed_ballot_is_repeated_with_the_same_candidates(void **state)
                                     VOTE(",'routes':{'failed':'vote'}"));
     stand(id, "bob cy dee");
     next_day();
-    choose(id, "ada bob", "['bob']");
-    choose(id, "cy chair", "['cy']");
-    choose(id, "dee", "['dee']");
+    assembly_vote(id, "ada bob", "['bob']");
+    assembly_vote(id, "cy chair", "['cy']");
+    assembly_vote(id, "dee", "['dee']");
     next_day();
     expect_ballot(id, "bob cy dee");
-    choose(id, "cy chair dee", "['cy']");
-    choose(id, "ada bob", "['bob']");
+    assembly_vote(id, "cy chair dee", "['cy']");
+    assembly_vote(id, "ada bob", "['bob']");
     next_day();
     assembly_expect_holders("board", "cy");
 }
@@ -507,7 +489,7 @@ static void a_candidate_may_have_the_name_of_an_answer(void **state)
     stand(id, "none bob");
     next_day();
     expect_ballot(id, "none-1 bob");
-    choose(id, "ada", "['none-1','none','bob']");
+    assembly_vote(id, "ada", "['none-1','none','bob']");
     next_day();
     assembly_expect_holders("board", "none");
 }

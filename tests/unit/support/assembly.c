@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "governance/state/timer.h"
+#include "unit/support/bound_votes.h"
 #include "unit/support/machine_audit.h"
 
 #define TEXT_BYTES 1000u
@@ -43,9 +44,7 @@ int assembly_open_audited(void **state)
     (void)state;
     machine_audit_open(&assembly, NULL, 5);
     for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
-        machine_sign_with(&assembly, members[i], members[i]);
-        machine_ok(&assembly, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
-                   machine_real_key(members[i]));
+        machine_audit_admit(&assembly, members[i]);
     }
     return 0;
 }
@@ -122,17 +121,10 @@ static const char *text_at(const json_t *value, const char *path)
 
 void assembly_vote(const char *id, const char *voters, const char *answer)
 {
-    char names[TEXT_BYTES];
-    char *rest;
-    json_t *proposal = ask_proposal(id);
-    snprintf(names, sizeof names, "%s", voters);
-    for (char *name = strtok_r(names, " ", &rest); name != NULL;
-         name = strtok_r(NULL, " ", &rest)) {
-        machine_ok(&assembly, name, "ballot.cast",
-                   "{'poll':'%s','answers':[{'q':'%s','a':'%s','why':'so'}]}",
-                   text_at(proposal, "poll"), id, answer);
-    }
-    json_decref(proposal);
+    char fields[TEXT_BYTES];
+    snprintf(fields, sizeof fields,
+             answer[0] == '[' || answer[0] == '{' ? "'a':%s" : "'a':'%s','why':'so'", answer);
+    tracks_cast(&assembly, id, voters, fields);
 }
 
 void assembly_carry(const char *id)
@@ -154,9 +146,7 @@ void assembly_review(const char *member, const char *id, const char *verdict)
 void assembly_expect_answer(const char *method, const char *params, const char *path,
                             const char *expected)
 {
-    json_t *answer = machine_ask(&assembly, method, "%s", params);
-    machine_expect_at(answer, path, "%s", expected);
-    json_decref(answer);
+    bound_expect(&assembly, method, params, path, expected);
 }
 
 void assembly_expect(const char *id, const char *path, const char *expected)

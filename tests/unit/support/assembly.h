@@ -52,7 +52,8 @@ void assembly_refused(const char *reason, const char *author, const char *kind, 
 /* Submits a file as an amendment on the track `amend`. Takes over `file`. */
 void assembly_propose(const char *author, const char *id, json_t *file);
 
-/* Casts ballots in the latest poll about a proposal. Spaces separate the voters. */
+/* Casts ballots in the latest poll about a proposal. Spaces separate the voters. `answer` is yes,
+ * no or abstain, or a JSON list or map of options. */
 void assembly_vote(const char *id, const char *voters, const char *answer);
 
 /* All members vote yes, and the poll runs to its end, which is at most 14 days away. */

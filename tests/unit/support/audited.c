@@ -35,9 +35,7 @@ int audited_set_up(void **state)
     (void)state;
     machine_audit_open_endorsing(&audited);
     for (size_t i = 1; i < 5; i++) {
-        machine_sign_with(&audited, members[i], members[i]);
-        machine_ok(&audited, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
-                   machine_real_key(members[i]));
+        machine_audit_admit(&audited, members[i]);
     }
     auditor = audited.auditor;
     return 0;

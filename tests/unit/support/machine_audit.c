@@ -19,6 +19,13 @@ void machine_audit_open_empty(struct machine_fixture *fixture, const char *direc
     assert_int_equal(audit_open(NULL, &fixture->auditor), CONCLAVE_OK);
 }
 
+void machine_audit_admit(struct machine_fixture *fixture, const char *id)
+{
+    machine_sign_with(fixture, id, id);
+    machine_ok(fixture, "chair", "member.admit", "{'id':'%s','key':'%s'}", id,
+               machine_real_key(id));
+}
+
 void machine_audit_open(struct machine_fixture *fixture, const char *directory, unsigned rules)
 {
     machine_audit_open_empty(fixture, directory);

@@ -13,8 +13,12 @@
 void machine_audit_open_empty(struct machine_fixture *fixture, const char *directory);
 void machine_audit_open(struct machine_fixture *fixture, const char *directory, unsigned rules);
 
-/* Likewise founds a cluster under state machine version 5, whose one node can endorse warrants. The
- * second function adds one to the next batch, which sets this part of it aside. */
+/* Lets "chair" admit a member who signs all commands. `id` must outlive the fixture. */
+void machine_audit_admit(struct machine_fixture *fixture, const char *id);
+
+/* Opens an audited fixture and founds a cluster under state machine version 5, whose one node can
+ * endorse warrants. The second function adds one to the next batch, which sets this part of it
+ * aside. */
 void machine_audit_open_endorsing(struct machine_fixture *fixture);
 void machine_audit_set_aside(struct machine_fixture *fixture, const char *author, const char *part);
 

@@ -1,12 +1,10 @@
-/* What the tests of steps with `meeting` share. They run in the cluster of audited.h, which has
- * five members and begins on day 1 of 1970. */
+/* Helpers for the tests of steps that need a meeting. These tests run in the cluster of audited.h,
+ * which has five members and begins on day 1 of 1970. */
 #ifndef TESTS_UNIT_SUPPORT_SITTINGS_H
 #define TESTS_UNIT_SUPPORT_SITTINGS_H
 
 #include "unit/support/audited.h"
 #include "unit/support/tracks.h"
-
-#define MINUTE (HOUR / 60)
 
 /* Steps that need a meeting with 10 days' notice. The debate lasts 20 minutes to 2 hours, and the
  * vote 5 minutes. It needs three members present, and more yes than no. */
@@ -26,12 +24,10 @@ void sittings_adopt(const char *changes);
 /* Lets `chair` call a meeting of three hours. `more` has further fields, each after a comma. */
 void sittings_call(const char *id, uint64_t at_ms, const char *more);
 
-/* Advances log time, and closes polls and runs timers at the moments at which they are due. */
+/* Like tracks_run_until, and also applies an entry at that time. */
 void sittings_run_until(uint64_t time_ms);
 
-/* Let each member of a list with spaces arrive at a meeting, or vote in a proposal's latest poll.
- */
+/* Lets members attend a meeting. Spaces separate their ids. */
 void sittings_arrive(const char *who, const char *meeting);
-void sittings_vote(const char *who, const char *choice, const char *proposal);
 
 #endif

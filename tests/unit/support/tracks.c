@@ -11,6 +11,8 @@
 
 #include "unit/support/machine_audit.h"
 
+#define ENTRIES_MOST 1000u /* in one wait; more mean that a timer never ends */
+
 /* Admits ann, eve and fay. `key` returns the public key that a member is admitted with. */
 static void admit(struct machine_fixture *fixture, const char *(*key)(const char *id))
 {
@@ -57,10 +59,44 @@ void tracks_pass(struct machine_fixture *fixture, uint64_t ms)
     (void)machine_close_due(fixture);
 }
 
+static uint64_t next_due(const struct machine_fixture *fixture)
+{
+    struct kv_transaction *transaction;
+    uint64_t due_ms = UINT64_MAX;
+    assert_int_equal(kv_begin(fixture->stores[0], false, &transaction), CONCLAVE_OK);
+    enum conclave_code code = machine_next_due(transaction, &due_ms);
+    kv_abort(transaction);
+    assert_true(code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND);
+    return code == CONCLAVE_OK ? due_ms : UINT64_MAX;
+}
+
+void tracks_run_until(struct machine_fixture *fixture, uint64_t time_ms)
+{
+    unsigned entries = 0;
+    assert_true(time_ms >= fixture->time_ms);
+    for (uint64_t due_ms = next_due(fixture); due_ms <= time_ms; due_ms = next_due(fixture)) {
+        assert_true(++entries <= ENTRIES_MOST);
+        tracks_pass(fixture, due_ms > fixture->time_ms ? due_ms - fixture->time_ms : 0);
+    }
+    fixture->time_ms = time_ms;
+}
+
 static const char *text_at(const json_t *object, const char *key)
 {
     const char *text = json_string_value(json_object_get(object, key));
     return text == NULL ? "" : text;
+}
+
+void tracks_cast(struct machine_fixture *fixture, const char *id, const char *members,
+                 const char *fields)
+{
+    char member[32];
+    json_t *proposal = machine_ask(fixture, "proposal.get", "{'id': '%s'}", id);
+    for (int size = 0; sscanf(members, "%31s%n", member, &size) == 1; members += size) {
+        machine_ok(fixture, member, "ballot.cast", "{'poll':'%s','answers':[{'q':'%s',%s}]}",
+                   text_at(proposal, "poll"), id, fields);
+    }
+    json_decref(proposal);
 }
 
 void tracks_expect(struct machine_fixture *fixture, const char *id, const char *expected)

@@ -4,8 +4,9 @@
 
 #include "unit/support/machine_fixture.h"
 
-#define HOUR MACHINE_HOUR_MS
-#define DAY  (24 * MACHINE_HOUR_MS)
+#define HOUR   MACHINE_HOUR_MS
+#define MINUTE (HOUR / 60)
+#define DAY    (24 * MACHINE_HOUR_MS)
 
 /* Opens a cluster with the chair, the author ann, and eve and fay, who are technical experts. */
 void tracks_open(struct machine_fixture *fixture);
@@ -25,6 +26,14 @@ void tracks_expect_notices(struct machine_fixture *fixture, const char *expected
 /* Lets time pass, and does what a leader does then: closes the polls and runs the timers that are
  * due. */
 void tracks_pass(struct machine_fixture *fixture, uint64_t ms);
+
+/* Advances log time. Polls close and timers run at the moments at which they are due. */
+void tracks_run_until(struct machine_fixture *fixture, uint64_t time_ms);
+
+/* Casts ballots in the latest poll of a proposal. `fields` are those of the answer, such as
+ * "'a':'yes'", and `members` are separated by spaces. */
+void tracks_cast(struct machine_fixture *fixture, const char *id, const char *members,
+                 const char *fields);
 
 /* Expects the stage and the step of a proposal: "submitted: review 1 active". */
 void tracks_expect(struct machine_fixture *fixture, const char *id, const char *expected);
