@@ -1,14 +1,15 @@
-/* Searches the ways through a track, and turns the gates on each (gates.h) into a demand for
- * cover.h. See coalition.h. */
+/* Follows the paths through a track, and turns their gates (gates.h) into demands for cover.h. See
+ * coalition.h. */
 #include "client/constitution/coalition.h"
 
 #include <string.h>
 
 #include "client/constitution/gates.h"
 
-#define WAYS_MAX 64u /* that are tried for one author */
+#define VISITS_MAX 1024u /* of one search for one author */
 
-/* How a proposal can leave a step, if its supporters need no help from others for it. */
+/* The ends of a step that the supporters can bring about: if the others do nothing, and if the
+ * others oppose. */
 static const struct exit {
     const char *kind, *end;
     bool if_unopposed, if_opposed;
@@ -17,22 +18,26 @@ static const struct exit {
     {"review", "objected", false, true}, {"vote", "passed", true, true},
     {"vote", "failed", false, true},     {"vote", "no_quorum", true, false},
     {"discussion", "done", true, true},  {"discussion", "late", false, true},
-    {"work", "done", true, true},
+    {"vote", "tied", false, true},       {"work", "done", true, true},
 };
 
 #define EXIT_COUNT (sizeof exits / sizeof exits[0])
 
-struct block {
-    uint32_t heads;
-    unsigned ways;
-};
-
-/* What the steps so far demand, and the fewest who can stop a proposal in one of them. */
-struct way {
+/* The steps that a proposal has taken so far, and their demands on its supporters. */
+struct path {
     uint32_t steps; /* a bitmap */
     bool if_unopposed, if_opposed;
     struct cover_demand unopposed, opposed;
-    struct block block;
+};
+
+/* A partial choice of the exits that the opponents close. */
+struct blockade {
+    uint32_t reached;                 /* a bitmap of the steps that the proposal can reach */
+    uint8_t decided[LIMIT_STEPS + 1]; /* for each step, how many of `exits` are decided */
+    struct cover_demand demand;       /* the opponents that the closed exits need */
+    uint32_t heads;                   /* the fewest members who meet `demand` */
+    unsigned ways;                    /* that stop the proposal */
+    unsigned diverting_ways; /* that send it to a later step, which may be impossible to pass */
 };
 
 struct counting {
@@ -40,9 +45,8 @@ struct counting {
     size_t next[LIMIT_STEPS + 1][EXIT_COUNT]; /* the step to which each exit leads */
     struct cover cover;
     uint32_t author; /* the author's kind; COVER_NONE: an applicant, or the cluster */
-    uint32_t visits; /* of steps, for this author */
-    bool has_way;
-    struct block hardest; /* of the ways that this author has */
+    uint32_t visits; /* in the current search */
+    bool can_pass;   /* a proposal of this author can pass */
     struct coalition result;
     uint64_t *alone;
 };
@@ -105,12 +109,19 @@ uint64_t coalition_least_ballots(struct answer vote, struct answer policy)
 
 /* --- Passing --- */
 
-static void add_gates(struct cover_demand *demand, const struct gate_list *list)
+static void raise_demand(struct cover_demand *demand, uint32_t set, uint32_t heads, uint64_t weight)
 {
-    for (const struct gate *gate = list->all; gate < list->all + list->count; gate++) {
-        uint32_t *heads = &demand->heads[gate->set];
-        *heads = gate->heads > *heads ? gate->heads : *heads;
-        demand->weight = gate->weight > demand->weight ? gate->weight : demand->weight;
+    demand->heads[set] = heads > demand->heads[set] ? heads : demand->heads[set];
+    demand->weight = weight > demand->weight ? weight : demand->weight;
+}
+
+static void add_gates(struct counting *counting, size_t index, const char *end,
+                      enum gates_mode mode, struct cover_demand *demand)
+{
+    struct gate_list list;
+    gates_of(&counting->gates, index, end, mode, &list);
+    for (const struct gate *gate = list.all; gate < list.all + list.count; gate++) {
+        raise_demand(demand, gate->set, gate->heads, gate->weight);
     }
 }
 
@@ -124,6 +135,7 @@ static bool is_possible(const struct counting *counting, const struct cover_dema
     return is_met;
 }
 
+/* Adds the members who meet the demand on their own to `alone`. */
 static void mark_alone(const struct counting *counting, const struct cover_demand *demand)
 {
     const struct cover *cover = &counting->cover;
@@ -137,7 +149,8 @@ static void mark_alone(const struct counting *counting, const struct cover_deman
         for (uint32_t k = 0;
              is_enough && k < kind->count && kind->sums[k + 1] - kind->sums[k] >= demand->weight;
              k++) {
-            /* If the absent member has an equal, either of them can be the one who stays. */
+            /* The recused member counts too, if another of equal weight could be recused instead.
+             */
             bool has_equal = k + 1 < kind->count && kind->sums[k + 2] - kind->sums[k + 1] ==
                                                         kind->sums[k + 1] - kind->sums[k];
             census_put(k != kind->absent || has_equal ? counting->alone : NULL, kind->ranks[k]);
@@ -145,133 +158,174 @@ static void mark_alone(const struct counting *counting, const struct cover_deman
     }
 }
 
-/* --- Blocking --- */
-
-static void prefer_block(struct block *best, struct block other)
-{
-    if (other.heads < best->heads) {
-        *best = other;
-    } else if (other.heads == best->heads && other.heads != COVER_NONE) {
-        best->ways |= other.ways;
-    }
-}
-
-/* Offers to leave too few supporters for a gate. The author always supports. */
-static void offer_block(struct counting *counting, const struct gate *gate, struct block *block)
-{
-    const struct gates *gates = &counting->gates;
-    struct block offer = {COVER_NONE, (unsigned)gate->way};
-    if (gate->weight > 0 && gate->weight <= gates->total.weight) {
-        offer.heads = cover_fewest_by_weight(
-            &counting->cover, gates->total.weight - gate->weight + 1, counting->author);
-    } else if (gate->heads > (gates->author_sets >> gate->set & 1u) &&
-               gate->heads <= gates->total.heads[gate->set]) {
-        offer.heads = gates->total.heads[gate->set] - gate->heads + 1;
-    }
-    prefer_block(block, offer);
-}
-
-/* --- The ways of one author --- */
-
-static void take_exit(struct counting *counting, size_t index, const struct exit *exit,
-                      struct way *way)
-{
-    struct gate_list list;
-    way->if_unopposed = way->if_unopposed && exit->if_unopposed;
-    way->if_opposed = way->if_opposed && exit->if_opposed;
-    gates_of(&counting->gates, index, exit->end, GATES_UNOPPOSED, &list);
-    add_gates(&way->unopposed, &list);
-    gates_of(&counting->gates, index, exit->end, GATES_OPPOSED, &list);
-    add_gates(&way->opposed, &list);
-    gates_of(&counting->gates, index, exit->end, GATES_BLOCKED, &list);
-    for (uint32_t i = 0; i < list.count; i++) {
-        offer_block(counting, &list.all[i], &way->block);
-    }
-}
-
-static void count_way(struct counting *counting, const struct way *way)
+static void count_path(struct counting *counting, const struct path *path)
 {
     struct coalition *result = &counting->result;
-    if (way->if_unopposed && is_possible(counting, &way->unopposed)) {
+    if (path->if_unopposed && is_possible(counting, &path->unopposed)) {
         result->unopposed =
-            cover_fewest(&counting->cover, &way->unopposed, counting->author, result->unopposed);
+            cover_fewest(&counting->cover, &path->unopposed, counting->author, result->unopposed);
     }
-    if (!way->if_opposed || !is_possible(counting, &way->opposed)) {
-        return;
+    if (path->if_opposed && is_possible(counting, &path->opposed)) {
+        counting->can_pass = true;
+        result->pass =
+            cover_fewest(&counting->cover, &path->opposed, counting->author, result->pass);
+        if (result->pass <= 1) {
+            mark_alone(counting, &path->opposed);
+        }
     }
-    result->pass = cover_fewest(&counting->cover, &way->opposed, counting->author, result->pass);
-    if (result->pass <= 1) {
-        mark_alone(counting, &way->opposed);
-    }
-    if (!counting->has_way || way->block.heads > counting->hardest.heads) {
-        counting->hardest = way->block;
-    } else if (way->block.heads == counting->hardest.heads) {
-        counting->hardest.ways |= way->block.ways;
-    }
-    counting->has_way = true;
 }
 
-/* Follows each way from a step to `enact` that has no step twice. */
-static void follow(struct counting *counting, size_t index, const struct way *so_far)
+/* Returns whether a search may go on. The budget stops it only if it has a result. */
+static bool may_visit(struct counting *counting, bool has_result)
 {
-    if (++counting->visits > WAYS_MAX * counting->gates.flow.count ||
-        (counting->has_way && !cover_spend(&counting->cover))) {
-        counting->gates.is_exact = false;
+    bool may = ++counting->visits <= VISITS_MAX && (!has_result || cover_spend(&counting->cover));
+    counting->gates.is_exact &= may;
+    return may;
+}
+
+/* Follows each path from a step to `enact` that visits no step twice. */
+static void follow(struct counting *counting, size_t index, const struct path *so_far)
+{
+    if (!may_visit(counting, counting->can_pass)) {
         return;
     }
     if (index == counting->gates.flow.enact) {
-        count_way(counting, so_far);
+        count_path(counting, so_far);
         return;
     }
     for (size_t i = 0; i < EXIT_COUNT; i++) {
         size_t next = counting->next[index][i];
         if (next != FLOW_NO_STEP && (so_far->steps >> next & 1u) == 0) {
-            struct way way = *so_far;
-            way.steps |= 1u << next;
-            take_exit(counting, index, &exits[i], &way);
-            follow(counting, next, &way);
+            struct path path = *so_far;
+            path.steps |= 1u << next;
+            path.if_unopposed &= exits[i].if_unopposed;
+            path.if_opposed &= exits[i].if_opposed;
+            add_gates(counting, index, exits[i].end, GATES_UNOPPOSED, &path.unopposed);
+            add_gates(counting, index, exits[i].end, GATES_OPPOSED, &path.opposed);
+            follow(counting, next, &path);
         }
     }
 }
+
+/* --- Blocking ---
+ *
+ * The opponents must cut all paths to `enact`. For each exit of a step that the proposal can reach,
+ * they either leave the exit open, or make the supporters miss one of its gates. The step then ends
+ * in another way, which may have a route too. The search is a branch and bound over these choices.
+ */
+
+/* Adds so many opponents that the supporters miss a gate. The author always supports. Returns false
+ * if that is impossible, or needs more members than the best blockade so far. */
+static bool close_gate(struct counting *counting, const struct gate *gate,
+                       struct blockade *blockade)
+{
+    const struct cover_demand *total = &counting->gates.total;
+    uint32_t best = counting->result.block;
+    uint32_t too_many = best == COVER_NONE ? COVER_NONE : best + 1;
+    raise_demand(&blockade->demand, gate->set,
+                 gate->heads == 0 ? 0 : total->heads[gate->set] - gate->heads + 1,
+                 gate->weight == 0 ? 0 : total->weight - gate->weight + 1);
+    blockade->heads =
+        cover_fewest_without(&counting->cover, &blockade->demand, counting->author, too_many);
+    return blockade->heads < too_many;
+}
+
+static void block(struct counting *counting, struct blockade blockade);
+
+/* Tries each way to close the exit `end` of a step, and tries leaving it open. */
+static void decide_exit(struct counting *counting, size_t index, const char *end,
+                        struct blockade blockade)
+{
+    const struct flow *flow = &counting->gates.flow;
+    const struct cover_demand *total = &counting->gates.total;
+    struct gate_list list;
+    gates_of(&counting->gates, index, end, GATES_BLOCKED, &list);
+    for (const struct gate *gate = list.all; gate < list.all + list.count; gate++) {
+        struct blockade closed = blockade;
+        size_t instead = flow_next(flow, index, gate->miss.end);
+        /* Missing approvals do not force the exit `late`, because an objection can come first. */
+        if (instead != FLOW_NO_STEP && strcmp(gate->miss.end, "late") != 0) {
+            closed.reached |= 1u << instead;
+        }
+        if (gate->heads > total->heads[gate->set] || gate->weight > total->weight) {
+            block(counting, closed); /* even all members together miss this gate */
+            return;
+        }
+        bool is_final = instead == FLOW_NO_STEP || instead <= index;
+        *(is_final ? &closed.ways : &closed.diverting_ways) |= (unsigned)gate->miss.way;
+        if (close_gate(counting, gate, &closed)) {
+            block(counting, closed);
+        }
+    }
+    blockade.reached |= 1u << flow_next(flow, index, end);
+    block(counting, blockade);
+}
+
+/* Completes a blockade in every way, and keeps the smallest in `result`. */
+static void block(struct counting *counting, struct blockade blockade)
+{
+    struct coalition *result = &counting->result;
+    size_t enact = counting->gates.flow.enact;
+    if (blockade.reached >> enact != 0 || blockade.heads > result->block) {
+        return;
+    }
+    for (size_t index = 0; index < enact; index++) {
+        while ((blockade.reached >> index & 1u) != 0 && blockade.decided[index] < EXIT_COUNT) {
+            size_t i = blockade.decided[index]++;
+            size_t next = counting->next[index][i];
+            if (exits[i].if_opposed && next != FLOW_NO_STEP &&
+                (blockade.reached >> next & 1u) == 0) {
+                if (may_visit(counting, result->block != COVER_NONE)) {
+                    decide_exit(counting, index, exits[i].end, blockade);
+                }
+                return;
+            }
+        }
+    }
+    result->ways = (blockade.ways != 0 ? blockade.ways : blockade.diverting_ways) |
+                   (blockade.heads == result->block ? result->ways : 0);
+    result->block = blockade.heads;
+}
+
+/* --- All authors, and all recused members --- */
 
 static void find_exits(struct counting *counting)
 {
     const struct flow *flow = &counting->gates.flow;
     for (size_t index = 0; index < flow->enact; index++) {
-        struct answer step = flow->steps[index];
         for (size_t i = 0; i < EXIT_COUNT; i++) {
             size_t next = flow_next(flow, index, exits[i].end);
-            bool is_repeated = answer_is(step, "kind", "discussion") &&
-                               strcmp(exits[i].end, "late") == 0 &&
-                               next == flow_next(flow, index, "done");
-            bool is_exit = answer_is(step, "kind", exits[i].kind) && !is_repeated;
-            counting->next[index][i] = is_exit && next <= flow->enact ? next : FLOW_NO_STEP;
+            bool is_exit = answer_is(flow->steps[index], "kind", exits[i].kind);
+            /* The two ends of a discussion have the same gates, so one path stands for both. */
+            bool is_double = strcmp(exits[i].kind, "discussion") == 0 && !exits[i].if_unopposed &&
+                             next == flow_next(flow, index, "done");
+            counting->next[index][i] = is_exit && !is_double && next <= flow->enact ? next
+                                                                                    : FLOW_NO_STEP;
         }
     }
 }
 
-/* --- All authors, and all recused members --- */
-
 static void count_for_author(struct counting *counting, uint32_t author)
 {
     struct gates *gates = &counting->gates;
-    const struct gate managers = {
-        .way = COALITION_MANAGER, .set = SET_MANAGERS, .heads = gates->total.heads[SET_MANAGERS]};
-    struct way way = {
-        .steps = 1, .if_unopposed = true, .if_opposed = true, .block.heads = COVER_NONE};
-    struct block best = {counting->result.block, counting->result.ways};
-    counting->author = author;
-    counting->visits = 0;
-    counting->has_way = false;
+    /* Any manager can reject a proposal, so the supporters need all of them. */
+    const struct gate managers = {.set = SET_MANAGERS, .heads = gates->total.heads[SET_MANAGERS]};
+    struct path path = {.steps = 1, .if_unopposed = true, .if_opposed = true};
+    struct blockade rejection = {.ways = COALITION_MANAGER};
+    path.opposed.heads[SET_MANAGERS] = managers.heads;
     gates->author_sets = author == COVER_NONE ? 0 : counting->cover.kinds[author].sets;
-    way.opposed.heads[SET_MANAGERS] = managers.heads;
-    offer_block(counting, &managers, &way.block);
-    follow(counting, 0, &way);
-    if (counting->has_way) {
-        prefer_block(&best, counting->hardest);
+    counting->author = author;
+    counting->can_pass = false;
+    counting->visits = 0;
+    follow(counting, 0, &path);
+    if (!counting->can_pass) {
+        return;
     }
-    counting->result.block = best.heads;
-    counting->result.ways = best.ways;
+    if (managers.heads > 0 && close_gate(counting, &managers, &rejection)) {
+        block(counting, rejection);
+    }
+    counting->visits = 0;
+    block(counting, (struct blockade){.reached = 1});
 }
 
 /* Returns false if the budget has run out and there is a result. */

@@ -10,9 +10,9 @@
  *   block      the fewest, without the author, who stop a proposal that all others support. They
  *              object before the others approve.
  *
- * If routes give a proposal several ways, `pass` is that of the easiest, and `block` that of the
- * one that is hardest to block. The figures describe the first call of a vote, without delegations
- * and attached proposals, and as if all members had different affiliations. */
+ * If routes give a proposal several paths to `enact`, `pass` is for the easiest path, and `block`
+ * closes all of them. The figures describe the first call of a vote, without delegations and
+ * attached proposals, and as if all members had different affiliations. */
 #ifndef CONSTITUTION_COALITION_H
 #define CONSTITUTION_COALITION_H
 
@@ -32,7 +32,7 @@ enum coalition_way {
 struct coalition_question {
     struct answer track;
     struct answer policy; /* of its first vote */
-    const char *category; /* chooses the policies of later votes; may be NULL */
+    const char *category; /* selects the policies of later votes; may be NULL */
     const char *group;    /* a group that the proposal's own effects name, or NULL */
     uint64_t budget;      /* as in struct cover */
 };

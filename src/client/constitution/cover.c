@@ -317,12 +317,14 @@ uint32_t cover_fewest(struct cover *cover, const struct cover_demand *demand, ui
     return known;
 }
 
-uint32_t cover_fewest_by_weight(struct cover *cover, uint64_t weight, uint32_t spared)
+uint32_t cover_fewest_without(struct cover *cover, const struct cover_demand *demand,
+                              uint32_t spared, uint32_t known)
 {
     take_nobody(cover);
     if (spared != COVER_NONE) {
         ASSERT(cover->limits[spared] > 0);
         cover->limits[spared]--;
     }
-    return complete(cover, &(const struct cover_demand){.weight = weight}, 0);
+    search(cover, demand, &known);
+    return known;
 }

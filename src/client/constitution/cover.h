@@ -61,9 +61,10 @@ struct cover_demand cover_total(const struct cover *cover);
 uint32_t cover_fewest(struct cover *cover, const struct cover_demand *demand, uint32_t first,
                       uint32_t known);
 
-/* Returns the fewest members of the first set who have this weight, or COVER_NONE. One member of
- * the kind `spared` is not available, unless that is COVER_NONE. */
-uint32_t cover_fewest_by_weight(struct cover *cover, uint64_t weight, uint32_t spared);
+/* Like cover_fewest, but one member of the kind `spared` is not available, unless that is
+ * COVER_NONE. */
+uint32_t cover_fewest_without(struct cover *cover, const struct cover_demand *demand,
+                              uint32_t spared, uint32_t known);
 
 /* Charges the budget for one look at all kinds. Returns false if it has run out. */
 bool cover_spend(struct cover *cover) MUST_USE;

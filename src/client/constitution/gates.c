@@ -5,7 +5,16 @@
 
 #include "client/constitution/planning.h"
 
-#define NOBODY_CAN (LIMIT_MEMBERS + 1) /* heads */
+#define NOBODY_CAN (LIMIT_MEMBERS + 1) /* more heads than any set has */
+
+static const struct gate_miss unapproved = {COALITION_REVIEW, "late"},
+                              objected = {COALITION_REVIEW, "objected"},
+                              held_up = {COALITION_CONCERN, "late"},
+                              outvoted = {COALITION_VOTE, "failed"},
+                              no_quorum = {COALITION_QUORUM, "no_quorum"},
+                              veto_revises = {COALITION_VETO, "to_revision"},
+                              veto_rejects = {COALITION_VETO, "rejected_by_veto"},
+                              no_experts = {COALITION_EXPERTS, "experts_missing"};
 
 static uint32_t least(uint64_t a, uint64_t b)
 {
@@ -25,7 +34,7 @@ static uint32_t surplus(uint32_t a, uint64_t b)
 
 /* --- The sets --- */
 
-/* Returns the number of a set. If no number is free, all members stand in for the set. */
+/* Returns the number of a set. If all numbers are taken, the set of all members replaces it. */
 static uint32_t number_of(struct gates *gates, const uint64_t *set)
 {
     const struct census *census = gates->census;
@@ -43,7 +52,7 @@ static uint32_t number_of(struct gates *gates, const uint64_t *set)
     return gates->set_count++;
 }
 
-/* Returns the number of the set of those in `whole` who hold a group. */
+/* Returns the number of the set that has the holders of a group within the set `whole`. */
 static uint32_t part_of(struct gates *gates, uint32_t whole, const char *group)
 {
     struct scope *scope = gates->track.scope;
@@ -54,8 +63,8 @@ static uint32_t part_of(struct gates *gates, uint32_t whole, const char *group)
     return number_of(gates, part);
 }
 
-/* Returns the managers of a track, without those whom its fixed effects name, by id or by group,
- * and without the holders of `group`. */
+/* Returns the managers of a track. Managers cannot act if an effect names them or their group, so
+ * this omits the members that the fixed effects name, and the holders of `group`. */
 static uint64_t *find_managers(const struct census *census, struct answer track, const char *group)
 {
     uint64_t *managers = census_groups(census, answer_at(track, "managers"), CENSUS_ACTING);
@@ -80,8 +89,17 @@ static uint64_t *find_managers(const struct census *census, struct answer track,
     return managers;
 }
 
-/* Returns the reviewers of a step. On the amending track, invitees who have not joined do not
- * count. If none of its voters has joined, all members review instead. */
+/* Returns the voters of a step. If the amending track has none, all members vote. */
+static uint64_t *find_voters(const struct census *census, struct answer track, struct answer step)
+{
+    uint64_t *voters = census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
+    return answer_contains(track, "may", "rules") && census_count(census, voters) == 0
+               ? census_group(census, track.scope, "members", CENSUS_ACTING)
+               : voters;
+}
+
+/* Returns the reviewers of a step. The amending track omits invitees who have not joined. If no
+ * reviewer is left there, all members who have joined review. */
 static uint64_t *find_reviewers(const struct census *census, struct answer track,
                                 struct answer step)
 {
@@ -89,24 +107,12 @@ static uint64_t *find_reviewers(const struct census *census, struct answer track
     if (!answer_contains(track, "may", "rules")) {
         return reviewers;
     }
-    uint64_t *voters =
-        census_groups(census, coalition_step_groups(coalition_vote_step(track)), CENSUS_VOTING);
-    census_remove_invitees(census, voters);
-    if (census_count(census, voters) == 0) {
-        reviewers = census_group(census, track.scope, "members", CENSUS_ACTING);
-    }
     census_remove_invitees(census, reviewers);
+    if (census_count(census, reviewers) == 0) {
+        reviewers = census_group(census, track.scope, "members", CENSUS_ACTING);
+        census_remove_invitees(census, reviewers);
+    }
     return reviewers;
-}
-
-/* Returns the voters of a step. On the amending track, all members replace those who cannot vote.
- */
-static uint64_t *find_voters(const struct census *census, struct answer track, struct answer step)
-{
-    uint64_t *voters = census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
-    return answer_contains(track, "may", "rules") && census_count(census, voters) == 0
-               ? census_group(census, track.scope, "members", CENSUS_ACTING)
-               : voters;
 }
 
 static uint64_t *find_authors(const struct census *census, struct answer track)
@@ -122,7 +128,7 @@ static uint64_t *find_authors(const struct census *census, struct answer track)
     return authors;
 }
 
-/* Returns the seats of the groups together, or 0 if one of them has none. */
+/* Returns the total seats of the groups, or 0 if any group has no `seats`. */
 static uint64_t seats_of(const struct census *census, struct answer groups)
 {
     uint64_t total = 0;
@@ -136,7 +142,7 @@ static uint64_t seats_of(const struct census *census, struct answer groups)
     return total;
 }
 
-/* Finds whose answers a condition counts: those of the group that it names, if any. */
+/* Finds the set of members that a condition counts. `in GROUP` narrows the set of the step. */
 static void place_condition(struct gates *gates, struct answer step, const struct gates_step *own,
                             struct gates_condition *condition)
 {
@@ -186,12 +192,11 @@ static void read_step(struct gates *gates, const struct coalition_question *ques
         own->set =
             number_of(gates, census_groups(census, answer_at(step, "concerns"), CENSUS_ACTING));
     } else if (answer_is(step, "kind", "vote")) {
+        const char *name =
+            routes_policy_for(step, question->category != NULL ? question->category : "");
         struct answer policy = step.json == coalition_vote_step(gates->track).json
                                    ? question->policy
-                                   : answer_field(answer_at(census->file, "policies"),
-                                                  routes_policy_for(step, question->category != NULL
-                                                                              ? question->category
-                                                                              : ""));
+                                   : answer_field(answer_at(census->file, "policies"), name);
         own->policy = answer_borrow(step.scope, policy.json);
         own->set = number_of(gates, find_voters(census, gates->track, step));
         own->veto_set = part_of(gates, own->set, answer_text(own->policy, "veto.class"));
@@ -217,9 +222,8 @@ void gates_init(struct gates *gates, const struct census *census,
     for (size_t i = 0; i < gates->flow.enact; i++) {
         read_step(gates, question, i);
     }
-    /* The census has the heaviest members first. */
     for (uint32_t set = 0; set < gates->set_count; set++) {
-        uint32_t first = 0;
+        uint32_t first = 0; /* the census has the heaviest members first */
         uint32_t end = census->count;
         while (first < end && !census_has(gates->sets[set], first)) {
             first++;
@@ -239,10 +243,13 @@ struct listing {
     struct gates *gates;
     struct answer step;
     const struct gates_step *own;
-    bool bars_author; /* the author is no reviewer */
+    const char *end;
+    enum gates_mode mode;
+    bool bars_author; /* the step is a review without `self_review` */
     struct gate_list *list;
 };
 
+/* Returns 1 if the set contains the author, and the step bars the author. */
 static uint32_t barred_in(const struct listing *listing, uint32_t set)
 {
     return listing->bars_author ? listing->gates->author_sets >> set & 1u : 0;
@@ -254,15 +261,20 @@ static uint32_t heads_of(const struct listing *listing, uint32_t set)
     return listing->gates->total.heads[set] - barred_in(listing, set);
 }
 
-static void need_heads(const struct listing *listing, enum coalition_way way, uint32_t set,
+/* Adds a gate, unless it demands nothing, or missing it leads to the wanted end. */
+static void add_gate(const struct listing *listing, struct gate gate)
+{
+    ASSERT(listing->list->count < GATES_MOST);
+    if ((gate.heads > 0 || gate.weight > 0) && strcmp(gate.miss.end, listing->end) != 0) {
+        listing->list->all[listing->list->count++] = gate;
+    }
+}
+
+static void need_heads(const struct listing *listing, struct gate_miss miss, uint32_t set,
                        uint64_t heads)
 {
-    struct gate_list *list = listing->list;
-    ASSERT(list->count < GATES_MOST);
-    if (heads > 0) {
-        list->all[list->count++] = (struct gate){
-            .way = way, .set = set, .heads = least(heads, NOBODY_CAN) + barred_in(listing, set)};
-    }
+    uint32_t with_author = heads == 0 ? 0 : least(heads, NOBODY_CAN) + barred_in(listing, set);
+    add_gate(listing, (struct gate){.miss = miss, .set = set, .heads = with_author});
 }
 
 static bool has_own_weights(const struct listing *listing, uint32_t set)
@@ -270,34 +282,35 @@ static bool has_own_weights(const struct listing *listing, uint32_t set)
     return set == SET_VOTERS && !listing->bars_author;
 }
 
-/* Only one set has weights in the search. In the others, each opponent is taken to be the heaviest
- * member, and each supporter the lightest. */
+/* Returns the total weight of a set. The search knows only the weights in SET_VOTERS. In other sets
+ * this assumes that all members are as heavy as the heaviest. */
 static uint64_t weight_of(const struct listing *listing, uint32_t set)
 {
     return has_own_weights(listing, set) ? listing->gates->total.weight
                                          : heads_of(listing, set) * listing->gates->heaviest[set];
 }
 
-static void need_weight(const struct listing *listing, enum coalition_way way, uint32_t set,
+/* Demands a weight. Outside SET_VOTERS this converts it to heads, so that the figures can only be
+ * too high: supporters count as light when they want to pass, and as heavy when others block. */
+static void need_weight(const struct listing *listing, struct gate_miss miss, uint32_t set,
                         uint64_t weight)
 {
     struct gates *gates = listing->gates;
-    struct gate_list *list = listing->list;
-    if (weight > 0 && has_own_weights(listing, set)) {
-        ASSERT(list->count < GATES_MOST);
-        list->all[list->count++] = (struct gate){.way = way, .set = set, .weight = weight};
+    uint64_t each = listing->mode == GATES_BLOCKED ? gates->heaviest[set] : gates->lightest[set];
+    if (has_own_weights(listing, set)) {
+        add_gate(listing, (struct gate){.miss = miss, .set = set, .weight = weight});
     } else if (weight > 0) {
-        uint64_t heads = (weight + gates->lightest[set] - 1) / gates->lightest[set];
         gates->is_exact &= gates->lightest[set] == gates->heaviest[set];
-        need_heads(listing, way, set,
-                   weight > weight_of(listing, set) ? NOBODY_CAN
-                                                    : least(heads, heads_of(listing, set)));
+        need_heads(listing, miss, set,
+                   weight > weight_of(listing, set)
+                       ? NOBODY_CAN
+                       : least((weight + each - 1) / each, heads_of(listing, set)));
     }
 }
 
 /* --- Conditions --- */
 
-/* A vote or review in which `support` of `total` are in favour, and all others do the same. */
+/* A vote or review in which `support` of `total` are in favour, and the rest answer `others`. */
 struct outcome {
     uint64_t support, total;
     uint64_t roll; /* of the whole step, for a measure without a group */
@@ -336,7 +349,7 @@ static uint64_t measure(const void *context, const struct condition_term *term,
     }
 }
 
-/* Returns the least support that meets a condition. It is above the total if none does. */
+/* Returns the least support that meets a condition, or more than the total if none does. */
 static uint64_t support_to_meet(const struct condition *condition, struct outcome outcome)
 {
     uint64_t low = 0;
@@ -350,9 +363,10 @@ static uint64_t support_to_meet(const struct condition *condition, struct outcom
     return low;
 }
 
-/* Demands the support that meets a condition, whichever of the `count` things the others do. */
+/* Demands enough support to meet a condition against each of the `count` answers in `others`. */
 static void need_condition(const struct listing *listing, const struct gates_condition *condition,
-                           const enum condition_measure *others, size_t count)
+                           struct gate_miss miss, const enum condition_measure *others,
+                           size_t count)
 {
     const struct condition *parsed = &condition->parsed;
     const bool weighs = parsed->unit == CONDITION_WEIGHT;
@@ -368,11 +382,7 @@ static void need_condition(const struct listing *listing, const struct gates_con
         outcome.others = others[i];
         needed = greatest(needed, support_to_meet(parsed, outcome));
     }
-    enum coalition_way way = answer_is(listing->step, "kind", "review") ? COALITION_REVIEW
-                             : condition_counts(parsed, MEASURE_VETO)   ? COALITION_VETO
-                             : parsed->outcome == TALLY_NO_QUORUM       ? COALITION_QUORUM
-                                                                        : COALITION_VOTE;
-    (weighs ? need_weight : need_heads)(listing, way, condition->set, needed);
+    (weighs ? need_weight : need_heads)(listing, miss, condition->set, needed);
 }
 
 /* --- Votes --- */
@@ -387,8 +397,8 @@ static uint64_t share_of(struct answer share, uint64_t total)
                             denominator);
 }
 
-/* Returns the least weight in favour that passes, of the weight `total`. The others vote against,
- * or not at all. The result is above `total` if nothing passes. */
+/* Returns the least weight in favour that meets `pass`, or more than `total` if none does. The rest
+ * of `total` votes against if `is_opposed`, and otherwise stays away. */
 static uint64_t support_needed(struct answer policy, uint64_t total, bool is_opposed)
 {
     bool is_score = answer_is(policy, "method", "score");
@@ -415,56 +425,68 @@ static uint64_t support_needed(struct answer policy, uint64_t total, bool is_opp
     return low;
 }
 
-/* Returns the heads or the weight that the quorum needs, or 0 if it does not count `what`. */
-static uint64_t quorum_needed(struct answer policy, const char *what, uint64_t total)
+/* Returns the quorum if the policy counts it in `unit` ("heads" or "weight"), and otherwise 0. */
+static uint64_t quorum_needed(struct answer policy, const char *unit, uint64_t total)
 {
-    return answer_is(policy, "quorum.2", what) ? share_of(answer_at(policy, "quorum"), total) : 0;
+    return answer_is(policy, "quorum.2", unit) ? share_of(answer_at(policy, "quorum"), total) : 0;
 }
 
-static void need_objectors(const struct listing *listing)
+/* Demands so many holders of the veto that the others stay below the share at `path`. */
+static void need_vetoers(const struct listing *listing, struct gate_miss miss, const char *path)
 {
-    const struct gates_step *own = listing->own;
-    uint32_t vetoers = heads_of(listing, own->veto_set);
-    uint64_t vetoes = share_of(answer_at(own->policy, "veto.revise"), vetoers);
-    need_heads(listing, COALITION_VETO, own->veto_set,
+    uint32_t vetoers = heads_of(listing, listing->own->veto_set);
+    uint64_t vetoes = share_of(answer_at(listing->own->policy, path), vetoers);
+    need_heads(listing, miss, listing->own->veto_set,
                vetoes == 0 ? 0 : surplus(vetoers + 1, vetoes));
-    need_heads(
-        listing, COALITION_EXPERTS, own->expert_set,
-        surplus(heads_of(listing, own->expert_set), answer_u64(own->policy, "experts.objections")));
 }
 
-static void list_vote(const struct listing *listing, bool is_opposed)
+static void need_vote_conditions(const struct listing *listing)
 {
     static const enum condition_measure others[] = {MEASURE_MISSING, MEASURE_NO, MEASURE_ABSTAIN,
                                                     MEASURE_VETO};
+    size_t count = listing->mode == GATES_UNOPPOSED ? 1 : sizeof others / sizeof others[0];
+    for (uint32_t i = 0; i < listing->own->condition_count; i++) {
+        const struct gates_condition *condition = &listing->own->conditions[i];
+        enum tally_outcome outcome = condition->parsed.outcome;
+        enum coalition_way way = condition_counts(&condition->parsed, MEASURE_VETO) ? COALITION_VETO
+                                 : outcome == TALLY_NO_QUORUM ? COALITION_QUORUM
+                                                              : COALITION_VOTE;
+        need_condition(listing, condition, (struct gate_miss){way, tally_outcome_name(outcome)},
+                       others, count);
+    }
+}
+
+static void list_vote(const struct listing *listing)
+{
     const struct gates_step *own = listing->own;
     struct answer policy = own->policy;
+    bool is_opposed = listing->mode != GATES_UNOPPOSED;
     uint32_t voters = heads_of(listing, own->set);
     uint64_t weight = weight_of(listing, own->set);
-    /* With too few voters for a secret vote, the figures are those of an open one, and the plan has
-     * a warning. */
+    /* A secret vote with too few voters is counted like an open one. trustees.c warns of it. */
     uint64_t ballots = coalition_least_ballots(listing->step, policy);
-    /* An option must also beat the one that all others support. */
-    bool has_rival = is_opposed && !answer_is(policy, "method", "yesno") &&
-                     !answer_is(policy, "method", "score");
+    need_heads(listing, no_quorum, own->set, ballots <= voters ? ballots : 0);
+    need_heads(listing, no_quorum, own->set,
+               answer_has(listing->gates->track, "recuse") && voters < 2
+                   ? NOBODY_CAN
+                   : quorum_needed(policy, "heads", voters));
+    need_weight(listing, no_quorum, own->set, quorum_needed(policy, "weight", weight));
+    need_weight(listing, outvoted, own->set, support_needed(policy, weight, is_opposed));
+    need_heads(listing, no_experts, own->expert_set, answer_u64(policy, "experts.approvals"));
+    need_vote_conditions(listing);
+    if (!is_opposed) {
+        return;
+    }
+    if (!answer_is(policy, "method", "yesno") && !answer_is(policy, "method", "score")) {
+        /* The option must beat a rival that all others support, or else tie with it. */
+        bool may_tie = strcmp(listing->end, "tied") == 0;
+        need_weight(listing, outvoted, own->set, may_tie ? (weight + 1) / 2 : weight / 2 + 1);
+    }
+    need_vetoers(listing, veto_revises, "veto.revise");
+    need_vetoers(listing, veto_rejects, "veto.reject");
     need_heads(
-        listing, COALITION_QUORUM, own->set,
-        answer_has(listing->gates->track, "recuse") && voters < 2
-            ? NOBODY_CAN
-            : greatest(quorum_needed(policy, "heads", voters), ballots <= voters ? ballots : 0));
-    need_weight(listing, COALITION_QUORUM, own->set, quorum_needed(policy, "weight", weight));
-    need_weight(
-        listing, COALITION_VOTE, own->set,
-        greatest(support_needed(policy, weight, is_opposed), has_rival ? weight / 2 + 1 : 0));
-    need_heads(listing, COALITION_EXPERTS, own->expert_set,
-               answer_u64(policy, "experts.approvals"));
-    if (is_opposed) {
-        need_objectors(listing);
-    }
-    for (uint32_t i = 0; i < own->condition_count; i++) {
-        need_condition(listing, &own->conditions[i], others,
-                       is_opposed ? sizeof others / sizeof others[0] : 1);
-    }
+        listing, no_experts, own->expert_set,
+        surplus(heads_of(listing, own->expert_set), answer_u64(policy, "experts.objections")));
 }
 
 /* --- Reviews and discussions --- */
@@ -498,9 +520,9 @@ static void need_approvals(const struct listing *listing)
     } else if (reviewers == 0) {
         approvals = NOBODY_CAN;
     }
-    need_heads(listing, COALITION_REVIEW, own->set, approvals);
+    need_heads(listing, unapproved, own->set, approvals);
     for (uint32_t i = 0; i < own->condition_count; i++) {
-        need_condition(listing, &own->conditions[i], &silent, 1);
+        need_condition(listing, &own->conditions[i], unapproved, &silent, 1);
     }
 }
 
@@ -513,53 +535,57 @@ static void need_to_outlast(const struct listing *listing)
         return;
     }
     if (own->condition_count == 0) {
-        need_heads(listing, COALITION_REVIEW, own->set,
+        need_heads(listing, objected, own->set,
                    surplus(heads_of(listing, own->set), answer_u64(listing->step, "objections")));
     }
     for (uint32_t i = 0; i < own->condition_count; i++) {
         if (condition_counts(&own->conditions[i].parsed, MEASURE_OBJECT)) {
-            need_condition(listing, &own->conditions[i], &objecting, 1);
+            need_condition(listing, &own->conditions[i], objected, &objecting, 1);
         }
     }
 }
 
-static void list_review(const struct listing *listing, size_t index, const char *end,
-                        enum gates_mode mode)
+/* Demands the reviewers who make the review end with objections. */
+static void need_objections(const struct listing *listing, bool has_late_route)
+{
+    const struct gates_step *own = listing->own;
+    uint64_t objections = answer_u64(listing->step, "objections") + 1;
+    if (listing->mode == GATES_BLOCKED || heads_of(listing, own->set) < objections) {
+        need_heads(listing, unapproved, own->set, objections);
+    } else if (!has_late_route && !gates_passes_by_silence(listing->step)) {
+        /* If the others stay silent, the supporters must approve, or object themselves. */
+        uint64_t approvals = own->condition_count > 0 ? 1 : answer_u64(listing->step, "approvals");
+        need_heads(listing, unapproved, own->set, least(approvals, objections));
+    }
+}
+
+static void list_review(const struct listing *listing, size_t index)
 {
     const struct flow *flow = &listing->gates->flow;
-    struct answer step = listing->step;
     size_t if_late = flow_next(flow, index, "late");
-    if (strcmp(end, "done") == 0) {
+    if (strcmp(listing->end, "objected") == 0) {
+        need_objections(listing, if_late != FLOW_NO_STEP);
+    } else if (strcmp(listing->end, "done") == 0) {
         need_approvals(listing);
-        if (mode == GATES_BLOCKED || (mode == GATES_OPPOSED && answer_has(step, "at_least"))) {
+        if (listing->mode == GATES_BLOCKED ||
+            (listing->mode == GATES_OPPOSED && answer_has(listing->step, "at_least"))) {
             need_to_outlast(listing);
         }
-    } else if (strcmp(end, "late") == 0) {
-        if (mode != GATES_UNOPPOSED && flow_next(flow, index, "objected") != if_late) {
-            need_to_outlast(listing);
-        }
-    } else if (heads_of(listing, listing->own->set) <= answer_u64(step, "objections")) {
-        need_heads(listing, COALITION_REVIEW, listing->own->set, NOBODY_CAN);
-    } else if (if_late == FLOW_NO_STEP && !gates_passes_by_silence(step)) {
-        /* If the others stay silent, the supporters must approve, or object themselves. */
-        need_heads(listing, COALITION_REVIEW, listing->own->set,
-                   listing->own->condition_count > 0
-                       ? 1
-                       : least(answer_u64(step, "approvals"), answer_u64(step, "objections") + 1));
+    } else if (listing->mode != GATES_UNOPPOSED && flow_next(flow, index, "objected") != if_late) {
+        need_to_outlast(listing);
     }
 }
 
 /* One concern holds up a discussion for ever, unless it ends by itself or has a manager. */
-static void list_discussion(const struct listing *listing, size_t index, enum gates_mode mode)
+static void list_discussion(const struct listing *listing, size_t index)
 {
     const struct gates *gates = listing->gates;
     if (flow_next(&gates->flow, index, "late") == FLOW_NO_STEP &&
         gates->total.heads[SET_MANAGERS] == 0 &&
         !answer_contains(gates->track, "managers", "author") &&
-        (mode == GATES_BLOCKED ||
-         (mode == GATES_OPPOSED && answer_u64(listing->step, "at_least") > 0))) {
-        need_heads(listing, COALITION_CONCERN, listing->own->set,
-                   heads_of(listing, listing->own->set));
+        (listing->mode == GATES_BLOCKED ||
+         (listing->mode == GATES_OPPOSED && answer_u64(listing->step, "at_least") > 0))) {
+        need_heads(listing, held_up, listing->own->set, heads_of(listing, listing->own->set));
     }
 }
 
@@ -571,14 +597,16 @@ void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mod
     const struct listing listing = {.gates = gates,
                                     .step = step,
                                     .own = &gates->steps[index],
+                                    .end = end,
+                                    .mode = mode,
                                     .bars_author = reviews && !answer_has(step, "self_review"),
                                     .list = list};
     list->count = 0;
     if (reviews) {
-        list_review(&listing, index, end, mode);
-    } else if (strcmp(end, "passed") == 0) {
-        list_vote(&listing, mode != GATES_UNOPPOSED);
+        list_review(&listing, index);
+    } else if (answer_is(step, "kind", "vote") && strcmp(end, "no_quorum") != 0) {
+        list_vote(&listing);
     } else if (answer_is(step, "kind", "discussion")) {
-        list_discussion(&listing, index, mode);
+        list_discussion(&listing, index);
     }
 }

@@ -1,6 +1,5 @@
-/* Works out what each step of a track demands of the members who want a proposal to pass. One such
- * demand, such as "three holders of pmc", is a gate. coalition.c, the only caller, collects the
- * gates along a way through the track, and cover.h finds the fewest members who meet them all.
+/* Works out what each step of a track demands of a proposal's supporters. One such demand, such as
+ * "three holders of pmc", is called a gate. coalition.c combines the gates of the steps.
  *
  * The rules are those of SEMANTICS.md, CONDITIONS.md and REVIEWS.md in docs/reference. */
 #ifndef CONSTITUTION_GATES_H
@@ -10,8 +9,8 @@
 #include "client/words/flow.h"
 #include "governance/tally/condition.h"
 
-/* The numbers of the sets of members that every track has. The sets of its steps get the next
- * numbers, and equal sets share one. */
+/* Sets of members are numbered. Every track has these sets. Those that its steps name get the
+ * following numbers, and equal sets share a number. */
 enum gates_set {
     SET_VOTERS = COVER_WEIGHTED, /* the voters of coalition_vote_step, whose weights count */
     SET_MANAGERS,
@@ -20,22 +19,28 @@ enum gates_set {
     SETS_FIXED
 };
 
-/* What the members do who do not support the proposal. */
+/* How all members other than the supporters behave. */
 enum gates_mode {
     GATES_UNOPPOSED, /* they do nothing */
     GATES_OPPOSED,   /* they oppose it, but in a review the approvals arrive first */
     GATES_BLOCKED    /* they oppose it, and their objections arrive first */
 };
 
-/* The supporters must have this many heads in a set, and this weight in SET_VOTERS. */
-struct gate {
+/* The result of missing a gate. */
+struct gate_miss {
     enum coalition_way way;
+    const char *end; /* how the step ends, as a key of `routes` */
+};
+
+/* The supporters must have this many heads in a set, or this weight in SET_VOTERS. */
+struct gate {
+    struct gate_miss miss;
     uint32_t set;
     uint32_t heads;
     uint64_t weight;
 };
 
-#define GATES_MOST (2 * CONDITIONS_MOST + 8)
+#define GATES_MOST (2 * CONDITIONS_MOST + 10)
 
 struct gate_list {
     uint32_t count;
@@ -44,13 +49,13 @@ struct gate_list {
 
 struct gates_condition {
     struct condition parsed;
-    uint32_t set;   /* of the members whose answers it counts */
+    uint32_t set;   /* the members whose answers the condition counts */
     uint64_t seats; /* 0: as many as the roll has members */
 };
 
 struct gates_step {
     struct answer policy;
-    uint32_t set; /* its voters, its reviewers, or those whose concerns count */
+    uint32_t set; /* the voters, the reviewers, or the members whose concerns count */
     uint32_t veto_set, expert_set;
     uint32_t condition_count;
     struct gates_condition conditions[CONDITIONS_MOST];
@@ -62,24 +67,23 @@ struct gates {
     struct flow flow;
     struct gates_step steps[LIMIT_STEPS + 1];
     const uint64_t *sets[COVER_SETS];
-    uint64_t lightest[COVER_SETS], heaviest[COVER_SETS]; /* the weights of each set's members */
+    uint64_t lightest[COVER_SETS], heaviest[COVER_SETS]; /* a member's weight, in each set */
     uint32_t set_count;
     bool is_exact; /* otherwise some gates are only estimates */
 
     /* The caller sets these for each author, and each recused member. */
     struct cover_demand total;
-    uint32_t author_sets; /* a bitmap; 0 if the author is no member */
+    uint32_t author_sets; /* a bitmap of the sets that contain the author */
 };
 
-/* Finds the sets of members that the track's steps name.
- * All memory belongs to the scope of `question->track`. */
+/* Finds the sets of members that the track's steps name, in the scope of `question->track`. */
 void gates_init(struct gates *gates, const struct census *census,
                 const struct coalition_question *question);
 
 /* Returns whether a step is a review that can end without any approval. */
 bool gates_passes_by_silence(struct answer step);
 
-/* Lists the gates that the supporters must meet, so that the step `index` has this end. */
+/* Lists the gates that the supporters must meet, so that the step `index` ends with `end`. */
 void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mode mode,
               struct gate_list *list);
 

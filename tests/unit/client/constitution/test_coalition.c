@@ -26,9 +26,9 @@ struct world {
         unsigned by, approvals, objections;
         bool sponsors, ends_late, self_review;
     } reviews[REVIEWS];
-    /* Lazy consensus of all members comes first. Only objections lead to the other steps. */
+    /* Lazy consensus comes first. Only objections lead to the other steps. */
     bool is_lazy;
-    unsigned lazy_objections;
+    unsigned lazy_by, lazy_objections;
     unsigned condition; /* of the policy: an index of `conditions` */
     struct tally_rule rule;
 };
@@ -123,6 +123,7 @@ static struct world random_world(void)
     }
     world.rule = small_rule();
     world.is_lazy = below(4) == 0;
+    world.lazy_by = below(2) == 0 ? all : below(all + 1);
     world.lazy_objections = below(2);
     world.condition = world.rule.method == TALLY_YESNO && below(2) == 0
                           ? below(sizeof conditions / sizeof conditions[0])
@@ -188,10 +189,10 @@ static json_t *track_of(const struct world *world)
     if (world->is_lazy) {
         json_t *next = json_object_get(json_array_get(steps, 0), "name");
         json_array_insert_new(steps, 0,
-                              json_pack("{s:s, s:s, s:i, s:i, s:i, s:{s:s, s:O}}", "name", "lazy",
-                                        "kind", "review", "approvals", 0, "objections",
-                                        world->lazy_objections, "at_least", 1, "routes", "done",
-                                        "enact", "objected", next));
+                              json_pack("{s:s, s:s, s:s, s:i, s:i, s:i, s:{s:s, s:O}}", "name",
+                                        "lazy", "by", "lazy", "kind", "review", "approvals", 0,
+                                        "objections", world->lazy_objections, "at_least", 1,
+                                        "routes", "done", "enact", "objected", next));
     }
     /* A step after the enactment changes no figure. */
     json_array_append_new(steps, json_pack("{s:s, s:s, s:s, s:i}", "name", "after", "kind",
@@ -212,10 +213,10 @@ static void add_member(struct census *census, unsigned number, uint64_t weight, 
 static void assemble(struct scope *scope, const struct world *world, struct census *census)
 {
     static const char *const names[] = {"voters",  "vetoers", "expert:x", "managers",
-                                        "authors", "first",   "second"};
-    const unsigned sets[] = {world->voters,       world->vetoers, world->experts,
-                             world->managers,     world->authors, world->reviews[0].by,
-                             world->reviews[1].by};
+                                        "authors", "first",   "second",   "lazy"};
+    const unsigned sets[] = {world->voters,        world->vetoers, world->experts,
+                             world->managers,      world->authors, world->reviews[0].by,
+                             world->reviews[1].by, world->lazy_by};
     json_t *groups = json_object();
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         json_object_set_new(groups, names[i], json_object());
@@ -317,10 +318,11 @@ static bool is_enacted(const struct play *play, unsigned friends, unsigned oppon
 {
     const struct world *world = play->world;
     bool has_manager = (world->managers & play->present) != 0;
-    if ((world->managers & opponents) != 0 || (world->is_lazy && play->present == play->author)) {
+    if ((world->managers & opponents) != 0 ||
+        (world->is_lazy && (world->lazy_by & play->present & ~play->author) == 0)) {
         return false;
     }
-    if (world->is_lazy && size_of(opponents) <= world->lazy_objections) {
+    if (world->is_lazy && size_of(opponents & world->lazy_by) <= world->lazy_objections) {
         return true;
     }
     if ((world->has_firm_discussion && !has_manager && opponents != 0) ||

@@ -353,6 +353,79 @@ static void the_figures_follow_routes_and_conditions(void **state)
         "5 4 2");
 }
 
+/* Two bodies, an officer, and a track `t` for applicants, so that no author is among them. */
+#define BODIES(policies_, steps_)                                                   \
+    "{'groups':{'a':{'initial':['m1','m2','m3']},'b':{'initial':['m4','m5','m6']}," \
+    "'ab':{'initial':['m3','m4','m5']},'four':{'initial':['m1','m2','m3','m4']},"   \
+    "'head':{'initial':['m7']}},'policies':{" MAJORITY policies_                    \
+    "},'tracks':{'t':{'from':['applicants'],'steps':[" steps_ "]}," AMEND "}}"
+#define STEP(name_, by_, rest_) "{'name':'" name_ "','by':['" by_ "']," rest_ "}"
+#define REVIEW_OF_A(rest_)      STEP("r", "a", "'kind':'review','within':1," rest_) ","
+#define FIRST_VOTE(by_, routes_)                                                              \
+    STEP("first", by_,                                                                        \
+         "'kind':'vote','policy':'own','open_for':1,'routes':{'passed':'enact'," routes_ "}") \
+    ","
+#define OWN(rest_) ",'own':{'method':'yesno','pass':[1,2,'>']" rest_ "}"
+
+static void expect_block(const char *file, const char *expected)
+{
+    assert_string_equal(
+        answer_format(answer_at(first_plan(file), "tracks.0"), "{words.block}: {words.blocked_by}"),
+        expected);
+}
+
+static void blockers_must_close_every_path(void **state)
+{
+    (void)state;
+#define ANY_TROUBLE "'approvals':2,'routes':{'done':'enact','objected':'vote','late':'vote'}"
+    /* One of a objects, and two of b win the vote that follows. */
+    expect_block(BODIES("", REVIEW_OF_A(ANY_TROUBLE) VOTE("b", DAY)), "3: voting no");
+    /* m3 objects, and also votes no. */
+    expect_block(BODIES("", REVIEW_OF_A(ANY_TROUBLE) VOTE("ab", DAY)), "2: voting no");
+    /* If two of a are silent, the third objects and so gets a vote. All three must be silent. */
+    expect_block(BODIES("", REVIEW_OF_A("'approvals':2,'routes':{'done':'enact','objected':'vote'}")
+                                VOTE("members", DAY)),
+                 "3: reviewing");
+    /* Three voters cannot give four yes, so one objection is final. */
+    expect_block(BODIES(OWN(",'conditions':['yes >= 4']"),
+                        REVIEW_OF_A(ANY_TROUBLE)
+                            STEP("vote", "b", "'kind':'vote','policy':'own','open_for':1")),
+                 "1: reviewing");
+    /* b can override a, so two of each must vote no. */
+    expect_block(BODIES(OWN(""), FIRST_VOTE("a", "'failed':'vote'") VOTE("b", DAY)),
+                 "4: voting no");
+    /* With a quorum of all, one of a stays away, and the vote never fails. */
+    expect_block(
+        BODIES(OWN(",'quorum':[1,1,'heads']"), FIRST_VOTE("a", "'failed':'vote'") VOTE("b", DAY)),
+        "1: staying away");
+}
+
+static void an_outcome_with_a_route_does_not_block(void **state)
+{
+    (void)state;
+    /* Staying away only moves the vote to all nine members. Two of a can still vote no. */
+    expect_block(BODIES(OWN(",'quorum':[1,1,'heads']"),
+                        FIRST_VOTE("a", "'no_quorum':'vote'") VOTE("members", DAY)),
+                 "2: voting no");
+    /* One veto only moves the vote to all members. Two vetoes reject, and so do five noes. */
+    expect_block(BODIES(OWN(",'veto':{'class':'a','revise':[1,3],'reject':[2,3]}"),
+                        FIRST_VOTE("members", "'to_revision':'vote'") VOTE("members", DAY)),
+                 "2: a veto");
+    /* Two of four tie with a rival, and then the head decides: three members either way. */
+#define CASTING \
+    BODIES(",'own':{'method':'ranked'}", FIRST_VOTE("four", "'tied':'vote'") VOTE("head", DAY))
+    expect_figures(CASTING, "3 1 3");
+}
+
+/* The second vote has the weights 5, 6 and 7, so any two win it, and no single member blocks. */
+static void unequal_weights_of_a_second_body_give_an_upper_bound(void **state)
+{
+    (void)state;
+    node.has_weights = true;
+    expect_block(BODIES(OWN(""), FIRST_VOTE("head", "'failed':'vote'") VOTE("b", DAY)),
+                 "at most 3: voting no");
+}
+
 static void a_silence_of_less_than_72_hours_is_a_warning(void **state)
 {
     (void)state;
@@ -584,6 +657,9 @@ int main(void)
         TEST(a_secret_vote_that_cannot_begin_is_a_warning),
         TEST(the_least_ballots_of_a_secret_vote_act_as_a_quorum),
         TEST(the_figures_follow_routes_and_conditions),
+        TEST(blockers_must_close_every_path),
+        TEST(an_outcome_with_a_route_does_not_block),
+        TEST(unequal_weights_of_a_second_body_give_an_upper_bound),
         TEST(a_silence_of_less_than_72_hours_is_a_warning),
         TEST(a_review_after_an_unwritten_enact_is_a_warning),
         TEST(an_override_of_objections_needs_no_reviewer),
