@@ -2,9 +2,10 @@
  *
  * The index TASK_DUE has one key for each decision or proposal with such a task, so a decision with
  * ten thousand tasks costs one step of the scan. A proposal is listed only if it was accepted, and
- * then as the decision that accepted it. */
+ * then as the decision that accepted it, or as itself if it was enacted without a vote. */
 #include "governance/poll/decision.h"
 #include "governance/poll/query_poll.h"
+#include "governance/proposal/proposal.h"
 #include "governance/proposal/standing.h"
 #include "governance/task/query_task.h"
 #include "governance/task/task_record.h"
@@ -13,74 +14,70 @@
 #define OVERDUE_PAIRS   12u
 #define DUE_PLACE_BYTES 12u
 
-/* Finds the decision that a subject stands for. Sets `question` to UINT32_MAX if the subject is a
- * meeting or a proposal that no decision has accepted. */
-static enum conclave_code find_decision(const struct query *query, const struct subject *subject,
-                                        struct poll *poll, uint32_t *question)
+/* Writes the pairs of the decision "poll/question". `poll` is space to load its poll into. */
+static enum conclave_code write_decision(const struct query *query, struct buffer *item,
+                                         struct slice id, struct poll *poll)
 {
-    struct slice id = subject->id;
     struct slice poll_id;
     struct slice question_id;
-    struct standing standing;
-    *question = UINT32_MAX;
-    if (subject->kind == SUBJECT_MEETING) {
-        return CONCLAVE_OK;
-    }
-    if (subject->kind == SUBJECT_PROPOSAL) {
-        enum conclave_code code = standing_load(query->transaction, id, &standing);
-        if (code != CONCLAVE_OK || !standing_has_decision(&standing)) {
-            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-        }
-        id = slice_of_text(standing.decision);
-    }
+    struct decision decision;
     if (!decision_id_split(id, &poll_id, &question_id)) {
         return CONCLAVE_CORRUPT;
     }
     enum conclave_code code = query_load_poll(query, poll_id, poll);
-    *question = code == CONCLAVE_OK ? poll_question_find(poll, question_id) : UINT32_MAX;
-    return code == CONCLAVE_OK && *question == UINT32_MAX ? CONCLAVE_CORRUPT : code;
-}
-
-static enum conclave_code write_decision(const struct query *query, struct buffer *item,
-                                         const struct poll *poll, uint32_t number)
-{
-    const struct poll_question *question = &poll->questions[number];
-    struct decision decision;
-    uint8_t id[2 * LIMIT_ID_BYTES + 1];
-    enum conclave_code code = decision_load(query->transaction, poll->id, question->id, &decision);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (code == CONCLAVE_OK) {
+        code = decision_load(query->transaction, poll_id, question_id, &decision);
     }
-    size_t size = poll->id.size + 1 + question->id.size;
-    ASSERT(size <= sizeof id);
-    memcpy(id, poll->id.data, poll->id.size);
-    id[poll->id.size] = '/';
-    memcpy(id + poll->id.size + 1, question->id.data, question->id.size);
-    pair_string(item, "id", slice_of(id, size));
-    pair_string(item, "poll", poll->id);
-    pair_string(item, "question", question->id);
-    pair_string(item, "title", question->title);
+    if (code != CONCLAVE_OK || decision.question >= poll->question_count) {
+        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    }
+    pair_string(item, "id", id);
+    pair_string(item, "poll", poll_id);
+    pair_string(item, "question", question_id);
+    pair_string(item, "title", poll->questions[decision.question].title);
     pair_text(item, "outcome", tally_outcome_name(decision.verdict.outcome));
     code = decision_write_text(item, &decision, poll);
     pair_u64(item, "time", decision.time_ms);
     return code;
 }
 
-/* Writes an item for the subject `on`, or nothing if it stands for no decision. */
+/* Writes the same pairs for a proposal that was enacted without a vote. */
+static enum conclave_code write_unvoted(const struct query *query, struct buffer *item,
+                                        struct slice id, const struct standing *standing)
+{
+    struct proposal proposal;
+    enum conclave_code code = proposal_load(query->transaction, id, &proposal);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    pair_string(item, "id", id);
+    pair_text(item, "poll", "");
+    pair_text(item, "question", "");
+    pair_string(item, "title", proposal.title);
+    pair_text(item, "outcome", tally_outcome_name(TALLY_PASSED));
+    pair_text(item, "text", "enacted without a vote");
+    pair_u64(item, "time", standing->enacted_ms);
+    return CONCLAVE_OK;
+}
+
+/* Writes an item for the subject `on`. Writes nothing for a meeting, or for a proposal that is not
+ * accepted. */
 static enum conclave_code write_subject(const struct query *query, struct slice place,
                                         struct slice on, struct poll *poll, struct buffer *item)
 {
     struct subject subject;
     struct task_subject tasks;
-    uint32_t question;
+    struct standing standing;
     if (!subject_parse(on, &subject)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = find_decision(query, &subject, poll, &question);
-    if (code != CONCLAVE_OK || question == UINT32_MAX) {
-        return code;
+    bool is_proposal = subject.kind == SUBJECT_PROPOSAL;
+    enum conclave_code code = is_proposal ? standing_load(query->transaction, subject.id, &standing)
+                                          : CONCLAVE_OK;
+    if (code == CONCLAVE_NOT_FOUND || subject.kind == SUBJECT_MEETING) {
+        return CONCLAVE_OK;
     }
-    code = task_subject_load(query->transaction, on, &tasks);
+    code = code == CONCLAVE_OK ? task_subject_load(query->transaction, on, &tasks) : code;
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -90,7 +87,12 @@ static enum conclave_code write_subject(const struct query *query, struct slice 
     pair_u64(item, "tasks", tasks.tasks);
     pair_u64(item, "unfinished", tasks.unfinished);
     pair_u64(item, "due", tasks.due_ms);
-    return write_decision(query, item, poll, question);
+    if (!is_proposal) {
+        return write_decision(query, item, subject.id, poll);
+    }
+    return standing_has_decision(&standing)
+               ? write_decision(query, item, slice_of_text(standing.decision), poll)
+               : write_unvoted(query, item, subject.id, &standing);
 }
 
 static enum conclave_code fill(const struct query *query, struct scan *scan, uint64_t before_ms,

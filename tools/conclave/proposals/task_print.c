@@ -163,6 +163,12 @@ const struct listing_column task_columns[] = {
 
 /* --- Decisions with overdue tasks --- */
 
+static const char *decision_cell(struct answer item, void *context)
+{
+    (void)context;
+    return answer_format(item, answer_is(item, "poll", "") ? "{id} (no vote)" : "{id}");
+}
+
 static const char *finished_cell(struct answer item, void *context)
 {
     (void)context;
@@ -178,7 +184,7 @@ static enum output_style overdue_style(struct answer item)
 }
 
 static const struct listing_column overdue_columns[] = {
-    {"DECISION", OUTPUT_LEFT, "{id}"},
+    {"DECISION", OUTPUT_LEFT, .text = decision_cell},
     {"TITLE", OUTPUT_SHRINK, "{title}"},
     {"FINISHED", OUTPUT_RIGHT, .text = finished_cell},
     {"DUE SINCE", OUTPUT_LEFT, "{due:time|-}", .style = overdue_style},
