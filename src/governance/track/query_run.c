@@ -12,7 +12,8 @@
 #define STEP_PAIRS       19u
 #define STEP_BOUND_PAIRS 6u /* only on the track of a constitution */
 
-/* Writes the sentence of the check that stopped the proposal, or nil. */
+/* Writes the sentence of the check that stopped the proposal, or nil. With a sentence go its reason
+ * and details, from which a client can word it in another language. */
 static enum conclave_code write_why(struct buffer *buffer, const struct refusal *why)
 {
     char text[REFUSAL_SENTENCE_BYTES] = "";
@@ -20,6 +21,9 @@ static enum conclave_code write_why(struct buffer *buffer, const struct refusal 
     struct refusal_details details;
     enum conclave_code code = CONCLAVE_OK;
     if (why->reason != REFUSAL_NONE) {
+        pair_text(buffer, "reason", refusal_name(why->reason));
+        codec_write_text(buffer, "details");
+        codec_write_raw(buffer, slice_of(why->details, why->size));
         code = codec_parse(&tree, slice_of(why->details, why->size));
         code = code == CONCLAVE_OK ? refusal_unpack(&tree.root, &details) : code;
         if (code == CONCLAVE_OK) {
@@ -123,6 +127,7 @@ static void write_step(struct buffer *buffer, const struct workflow_run *run,
 {
     const char *stuck = workflow_run_stuck_name(run->stuck);
     codec_write_map(buffer, STEP_PAIRS + more_pairs + (has_why(run) ? 1u : 0u) +
+                                (run->why.reason != REFUSAL_NONE ? 2u : 0u) +
                                 (run->open_ballots != 0 ? 1u : 0u) +
                                 (run->awaits_meeting != 0 ? 1u : 0u));
     pair_u64(buffer, "version", run->version);

@@ -52,6 +52,7 @@ const struct shape shapes_of_gateway[] = {
     GATEWAY("proposal_words", "",
         MAY("election", TEXT, "What an election is for, and whom it has seated"),
         MAY("conditions", LIST(TEXT), "How each condition of its review stands"),
+        MAY("why", TEXT, "Why the cluster has stopped it"),
         F("waits_for", TEXT, ""), F("effects", LIST(TEXT), "A line for each effect")),
     GATEWAY("past_step_words", "", F("route", TEXT, "Why it went where it went, or empty")),
     GATEWAY("constitution_words", "The parts of the file, by name.",

@@ -137,7 +137,9 @@ const struct shape shapes_of_proposals[] = {
         MAY("call", NUMBER, "From 2 on in a further call of an amendment, otherwise 0"),
         MAY("open_ballots", FLAG, "A hidden vote on this amendment failed, so the next is open"),
         MAY("repeats", NUMBER, "How often the author can still repeat a vote without a quorum"),
-        MAY("why", NULLABLE(TEXT), "The check that stopped it, or refused its poll")),
+        MAY("why", NULLABLE(TEXT), "The check that stopped it, or refused its poll"),
+        MAY("reason", TEXT, "The name of that check, as in a reply"),
+        MAY("details", BY_KEY(ONE_OF(OR(TEXT), OR(SIGNED))), "The values in the sentence `why`")),
 
     END_OF_SHAPES
 };
