@@ -20,6 +20,7 @@
 #include "governance/state/set_pack.h"
 #include "governance/state/set_reader.h"
 #include "governance/task/task_record.h"
+#include "governance/track/attached/option.h"
 #include "governance/track/attached/attached.h"
 #include "governance/track/concerns.h"
 #include "governance/track/election/election.h"
@@ -256,6 +257,15 @@ static enum conclave_code load_number(const struct record *record)
     return expect(record->value.size == sizeof(uint32_t));
 }
 
+/* A key without a member, which has only its part and a number, is that of a tied poll. */
+static enum conclave_code load_option(const struct record *record)
+{
+    struct option_tie tie;
+    return record->rest.size == 1 + sizeof(uint32_t)
+               ? option_load_tie(record->transaction, load_be32(record->rest.data + 1), &tie)
+               : load_number(record);
+}
+
 static enum conclave_code load_share(const struct record *record)
 {
     struct key key;
@@ -482,7 +492,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_ELECTION] = load_election,
         [KEY_ELECTION_PLAN] = load_election_plan,
         [KEY_DEBATE] = load_debate,
-        [KEY_OPTION] = load_number,
+        [KEY_OPTION] = load_option,
         [KEY_SLATE] = load_slate,
         [KEY_METER] = load_meter,
         [KEY_CEREMONY] = load_ceremony,

@@ -167,7 +167,14 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
     struct tally_roll roll = poll_question_roll(poll, question);
     bool is_uncounted = poll->state != POLL_STATE_OPEN && poll_hides_answers(poll);
     bool may_elect = poll_has_slate(asked) && poll->state == POLL_STATE_CLOSED && !is_chosen;
-    codec_write_map(buffer, TALLY_PAIRS + may_elect + query_count_binding(poll) +
+    struct option_tie tie;
+    bool was_tied = false;
+    if (code == CONCLAVE_OK && may_elect) {
+        code = option_load_tie(query->transaction, poll->number, &tie);
+        was_tied = code == CONCLAVE_OK;
+        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    codec_write_map(buffer, TALLY_PAIRS + may_elect + was_tied + query_count_binding(poll) +
                                 (poll->constitution > 0) + is_uncounted + is_chosen +
                                 poll_conditions_have_pair(poll, question) +
                                 (asked->option_count > 0 ? CONTEST_PAIRS : 0));
@@ -193,6 +200,12 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
     poll_conditions_write(buffer, poll, question);
     query_write_carried(buffer, poll, question);
     pair_string_or_nil(buffer, "supersedes", asked->supersedes);
+    if (was_tied) {
+        codec_write_text(buffer, "after_tie");
+        codec_write_map(buffer, 2);
+        pair_string(buffer, "next", tie.next);
+        pair_string(buffer, "step", tie.step);
+    }
     if (code == CONCLAVE_OK && may_elect) {
         code = write_election(query, buffer, asked->proposal);
     }

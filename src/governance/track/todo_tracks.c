@@ -8,6 +8,7 @@
 #include "governance/proposal/proposal.h"
 #include "governance/state/subject.h"
 #include "governance/state/todo.h"
+#include "governance/track/attached/slate.h"
 #include "governance/track/discussed.h"
 #include "governance/track/manager.h"
 #include "governance/track/review/review.h"
@@ -15,6 +16,8 @@
 #include "governance/track/step_counts.h"
 
 #define DETAIL_BYTES (LIMIT_NAME_BYTES + 64u) /* space for a step's name and a reason */
+/* How long a postponed proposal stays on its author's list. */
+#define POSTPONED_MS (UINT64_C(14) * 24 * 3600 * 1000)
 
 static enum conclave_code load_proposal(const struct todo *todo, const struct workflow_run *run,
                                         struct proposal *proposal)
@@ -242,6 +245,46 @@ static enum conclave_code add_plan(const struct todo *todo, const struct workflo
     return add(todo, "plan", run, proposal.title, detail);
 }
 
+/* Adds a nomination of the member by somebody else, until the ballot is fixed. The item's deadline
+ * is the earliest time at which the nominations can end. */
+static enum conclave_code add_nomination(const struct todo *todo, const struct workflow_run *run)
+{
+    struct kv_transaction *transaction = todo->query->transaction;
+    struct slate slate;
+    struct workflow_run election;
+    struct proposal proposal;
+    enum conclave_code code = slate_load(transaction, run->main, &slate);
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    code = workflow_run_load(transaction, run->main, NULL, &election);
+    if (code != CONCLAVE_OK || election.state != RUN_ACTIVE) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    code = load_proposal(todo, run, &proposal);
+    return code == CONCLAVE_OK
+               ? add_due(todo, "nominated", run, proposal.title, NULL, proposal.time_ms,
+                         election.kind == STEP_DISCUSSION ? election.timer_ms : 0)
+               : code;
+}
+
+/* Adds the member's postponed proposal. It may stay postponed for ever, so the item has no deadline
+ * and expires. */
+static enum conclave_code add_postponed(const struct todo *todo, const struct workflow_run *run)
+{
+    struct past_step last;
+    struct proposal proposal;
+    enum conclave_code code =
+        past_step_load(todo->query->transaction, run->number, run->steps, &last);
+    if (code != CONCLAVE_OK || todo->now_ms >= last.until_ms + POSTPONED_MS) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    code = load_proposal(todo, run, &proposal);
+    return code == CONCLAVE_OK
+               ? add_due(todo, "postponed", run, proposal.title, NULL, last.until_ms, 0)
+               : code;
+}
+
 /* Adds the member's own proposal if it was returned for revision, or is stuck, or needs a report or
  * tasks. Applicants cannot add tasks, so add_of_other lists their proposals for the managers. */
 static enum conclave_code add_own(const struct todo *todo, const struct workflow_run *run)
@@ -276,7 +319,9 @@ enum conclave_code todo_own_proposals(const struct todo *todo)
     }
     workflow_run_scan(&scan, LIST_AUTHOR, todo->member->number);
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
-        code = add_own(todo, &run);
+        code = run.author != todo->member->number ? add_nomination(todo, &run)
+               : run.state == RUN_POSTPONED       ? add_postponed(todo, &run)
+                                                  : add_own(todo, &run);
         if (code != CONCLAVE_OK) {
             return code;
         }
@@ -329,7 +374,8 @@ static enum conclave_code add_of_other(const struct todo *todo, const struct wor
 static bool may_be_listed(const struct todo *todo, const struct manager_tracks *tracks,
                           const struct workflow_run *run)
 {
-    return (!todo->has_constitution || manager_tracks_have(tracks, run->track)) &&
+    return run->state != RUN_POSTPONED &&
+           (!todo->has_constitution || manager_tracks_have(tracks, run->track)) &&
            todo_has_room(todo, run->author, run->due_ms, run->since_ms);
 }
 

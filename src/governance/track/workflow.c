@@ -4,6 +4,7 @@
 
 #include "common/base/mutant.h"
 #include "governance/poll/call.h"
+#include "governance/track/attached/option.h"
 #include "governance/track/workflow_step.h"
 
 static enum conclave_code withdrawn(struct workflow *workflow)
@@ -107,7 +108,11 @@ static enum conclave_code not_opened(struct workflow *workflow)
  * a constitution, only a tie gets here. */
 static enum conclave_code not_chosen(struct workflow *workflow)
 {
-    return undecided(workflow, workflow->run.constitution != 0 ? STUCK_TIED : STUCK_NO_POLL);
+    if (workflow->run.constitution == 0) {
+        return undecided(workflow, STUCK_NO_POLL);
+    }
+    enum conclave_code code = undecided(workflow, STUCK_TIED);
+    return code == CONCLAVE_OK ? option_record_tie(workflow) : code;
 }
 
 static enum conclave_code cancelled(struct workflow *workflow)
@@ -162,6 +167,9 @@ static enum conclave_code take_route(struct machine_context *context, uint32_t p
     enum conclave_code code = workflow_open(&workflow, context, proposal);
     workflow.poll_closes = true;
     code = code == CONCLAVE_OK ? workflow_leave(&workflow, (enum route_end)outcome) : code;
+    if (code == CONCLAVE_OK && outcome == TALLY_TIED) {
+        code = option_record_tie(&workflow);
+    }
     workflow_close(&workflow);
     return code;
 }

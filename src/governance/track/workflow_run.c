@@ -71,6 +71,9 @@ static void encode_5(struct buffer *buffer, const struct workflow_run *record)
 {
     bool has_why = record->why.reason != REFUSAL_NONE;
     RUN_FIELDS_5(RECORD_ENCODE)
+    if (record->attaches == ATTACHES_OPTION) {
+        encode_u32(buffer, record->nominee);
+    }
     encode_slice(buffer, slice_of_text(has_why ? refusal_name(record->why.reason) : ""));
     encode_slice(buffer, slice_of(record->why.details, has_why ? record->why.size : 0));
     if (record->open_ballots != 0) {
@@ -81,6 +84,9 @@ static void encode_5(struct buffer *buffer, const struct workflow_run *record)
 static void decode_5(struct decoder *decoder, struct workflow_run *record)
 {
     RUN_FIELDS_5(RECORD_DECODE)
+    if (record->attaches == ATTACHES_OPTION) {
+        record->nominee = decode_u32(decoder);
+    }
     struct slice reason = decode_slice(decoder);
     struct slice details = decode_slice(decoder);
     record->open_ballots = decoder->offset < decoder->bytes.size ? decode_u8(decoder) : 0;
@@ -165,7 +171,8 @@ enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_
 static uint8_t lists_of(const struct workflow_run *run, bool is_5)
 {
     bool open = run->state == RUN_ACTIVE || run->state == RUN_RETURNED;
-    unsigned lists = run->state == RUN_RETURNED ? 1u << LIST_AUTHOR : 0u;
+    unsigned lists = run->state == RUN_RETURNED || run->state == RUN_POSTPONED ? 1u << LIST_AUTHOR
+                                                                               : 0u;
     lists |= open ? 1u << LIST_OPEN : 0u;
     lists |= (open || run->state == RUN_POSTPONED) && run->admits != 0 ? 1u << LIST_APPLICATIONS
                                                                        : 0u;
@@ -177,6 +184,10 @@ static uint8_t lists_of(const struct workflow_run *run, bool is_5)
                      : 0u;
         lists |= run->stuck != STUCK_NOT ? 1u << LIST_STUCK : 0u;
         lists |= run->stuck != STUCK_NOT && run->constitution != 0 ? 1u << LIST_AUTHOR : 0u;
+        lists |= run->attaches == ATTACHES_OPTION && run->nominee != 0 &&
+                         run->nominee != run->author
+                     ? 1u << LIST_NOMINEE
+                     : 0u;
     }
     return (uint8_t)lists;
 }
@@ -201,7 +212,11 @@ static void entry_key(struct key *key, enum workflow_run_list list, const struct
         key_of_id(key, KEY_RUN_OPEN, run->id);
         return;
     }
-    list_key(key, list, run->author);
+    if (list == LIST_NOMINEE) {
+        list_key(key, LIST_AUTHOR, run->nominee);
+    } else {
+        list_key(key, list, run->author);
+    }
     key_u32(key, run->number);
 }
 
@@ -210,15 +225,12 @@ static enum conclave_code update_lists(struct machine_context *context, struct w
                                        uint8_t lists)
 {
     enum conclave_code code = CONCLAVE_OK;
-    for (int list = LIST_REVIEWS; code == CONCLAVE_OK && list <= LIST_DISCUSSIONS; list++) {
-        bool was = (run->lists & (1u << list)) != 0;
-        bool is = (lists & (1u << list)) != 0;
-        struct key key;
-        entry_key(&key, (enum workflow_run_list)list, run);
-        if (is && !was) {
-            code = store_put_empty(context->transaction, &key);
-        } else if (was && !is) {
-            code = store_remove(context->transaction, &key);
+    for (int list = LIST_REVIEWS; code == CONCLAVE_OK && list <= LIST_NOMINEE; list++) {
+        if (((run->lists ^ lists) & (1u << list)) != 0) {
+            struct key key;
+            entry_key(&key, (enum workflow_run_list)list, run);
+            code = (lists & (1u << list)) != 0 ? store_put_empty(context->transaction, &key)
+                                               : store_remove(context->transaction, &key);
         }
     }
     run->lists = lists;
@@ -251,6 +263,15 @@ enum conclave_code workflow_run_transfer(struct machine_context *context, struct
     enum conclave_code code = update_lists(context, run, 0);
     run->author = author;
     return code == CONCLAVE_OK ? workflow_run_save(context, run) : code;
+}
+
+enum conclave_code workflow_run_nominate(struct machine_context *context, struct workflow_run *run,
+                                         uint32_t nominee)
+{
+    enum conclave_code code =
+        update_lists(context, run, (uint8_t)(run->lists & ~(1u << LIST_NOMINEE)));
+    run->nominee = nominee;
+    return code;
 }
 
 uint32_t workflow_run_attempts_left(const struct workflow_run *run)
@@ -345,7 +366,7 @@ enum conclave_code past_step_load(struct kv_transaction *transaction, uint32_t p
 void workflow_run_scan(struct scan *scan, enum workflow_run_list list, uint32_t author)
 {
     struct key prefix;
-    ASSERT(list != LIST_OPEN);
+    ASSERT(list != LIST_OPEN && list != LIST_NOMINEE);
     list_key(&prefix, list, author);
     prefix.size = is_by_author(list) && author == 0 ? prefix.size - 4 : prefix.size;
     scan_begin(scan, &prefix);

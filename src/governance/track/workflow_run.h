@@ -120,6 +120,7 @@ struct workflow_run {
     uint32_t main;          /* the number of its main proposal; 0: it is not attached */
     uint32_t main_revision; /* the newest revision of that when this one was last placed */
     uint32_t sponsors;      /* of an option: the members who approve its newest revision */
+    uint32_t nominee;       /* of an option: the number of its candidate; 0: a rival text */
     uint8_t attaches;       /* enum track_attaches; ATTACHES_NONE once it is enacted */
     uint8_t has_turn;       /* 1: its vote may open */
     uint8_t attached_lists; /* bit i: it is in the list i (enum attached_list) */
@@ -167,6 +168,10 @@ enum conclave_code workflow_run_save(struct machine_context *context, struct wor
 enum conclave_code workflow_run_transfer(struct machine_context *context, struct workflow_run *run,
                                          uint32_t author) MUST_USE;
 
+/* Sets the candidate of an option. The caller saves the workflow run. */
+enum conclave_code workflow_run_nominate(struct machine_context *context, struct workflow_run *run,
+                                         uint32_t nominee) MUST_USE;
+
 /* Returns how often the present step can still begin for this revision. */
 uint32_t workflow_run_attempts_left(const struct workflow_run *run);
 
@@ -192,16 +197,19 @@ enum conclave_code past_step_load(struct kv_transaction *transaction, uint32_t p
 enum workflow_run_list {
     LIST_REVIEWS = 1, /* active workflow runs in a review */
     LIST_STUCK,       /* active workflow runs that wait for a chair */
-    LIST_AUTHOR, /* for each author: workflow runs that wait for a revision, are in a work step, or
-                    are stuck on the track of a constitution */
+    LIST_AUTHOR, /* for each author: workflow runs that wait for a revision, are postponed, are in a
+                    work step, or are stuck on the track of a constitution */
     LIST_APPLICATIONS, /* for each author: open applications */
     LIST_OPEN,         /* active and returned workflow runs, by id; read by proposal/underway.c */
-    LIST_DISCUSSIONS   /* active workflow runs in a discussion, if saved under STATE_VERSION_5 */
+    LIST_DISCUSSIONS,  /* active workflow runs in a discussion, if saved under STATE_VERSION_5 */
+    /* Active nominations of another member than their author. They are stored in the candidate's
+     * LIST_AUTHOR, so that a to-do list needs no further scan. */
+    LIST_NOMINEE
 };
 
-/* Start a scan of one of the lists except LIST_OPEN, and read its next workflow run.
- * workflow_run_next returns NOT_FOUND at the end. For LIST_AUTHOR and LIST_APPLICATIONS, `author`
- * is a member number, or 0 for all authors. For other lists it is 0. */
+/* Start a scan of one of the lists except LIST_OPEN and LIST_NOMINEE, and read its next workflow
+ * run. workflow_run_next returns NOT_FOUND at the end. For LIST_AUTHOR and LIST_APPLICATIONS,
+ * `author` is a member number, or 0 for all authors. For other lists it is 0. */
 void workflow_run_scan(struct scan *scan, enum workflow_run_list list, uint32_t author);
 enum conclave_code workflow_run_next(struct kv_transaction *transaction, struct scan *scan,
                                      struct workflow_run *run) MUST_USE;

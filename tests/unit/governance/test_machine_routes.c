@@ -211,7 +211,9 @@ static void a_review_enacts_without_a_vote(void **state)
                "{'on':'proposal/a','title':'Do','owner':'cy','due':%llu}",
                (unsigned long long)(assembly.time_ms + 1000));
     assembly_pass(DAY);
-    assembly_expect_answer("decision.overdue", "{}", "items", "[]");
+    assembly_expect_answer("decision.overdue", "{}", "items.0.id", "'a'");
+    assembly_expect_answer("decision.overdue", "{}", "items.0.poll", "''");
+    assembly_expect_answer("decision.overdue", "{}", "items.0.unfinished", "1");
 }
 
 static void proposals_with_and_without_a_vote_replace_each_other(void **state)
@@ -317,6 +319,12 @@ static void a_postponed_proposal_waits_for_its_author_or_a_manager(void **state)
     adopt(SHELF);
     assembly_pass(DAY + 1);
     tracks_expect(&assembly, "a", "submitted: check 1 postponed");
+    assembly_pass(13 * DAY);
+    tracks_expect_todo(&assembly, "cy", "postponed a");
+    assembly_expect_answer("todo", "{'member':'cy'}", "items.0.due", "0");
+    tracks_expect_todo(&assembly, "ada", ""); /* the manager */
+    assembly_pass(DAY);
+    tracks_expect_todo(&assembly, "cy", "");
     assembly_pass(400 * DAY);
     assembly_expect("a", "step.due", "0");
     tracks_expect_todo(&assembly, "bob", "");

@@ -144,8 +144,11 @@ static void the_winning_rival_is_in_force_and_only_its_effects_run(void **state)
     assembly_expect("b", "standing.decision", "'a-vote/a'");
     assembly_expect("a", "stage", "'rejected'");
     assembly_expect("a", "step.why", "'the vote chose \\\"b\\\" instead'");
+    assembly_expect("a", "step.reason", "'option_other_won'");
+    assembly_expect("a", "step.details", "{'proposal':'b'}");
     assembly_expect("a", "standing", "null");
     assembly_expect("c", "stage", "'rejected'");
+    assembly_expect("c", "step.reason", "'option_not_chosen'");
     const char *decision = "{'poll':'a-vote','question':'a'}";
     assembly_expect_answer("decision.get", decision, "in_force", "true");
     assembly_expect_answer("decision.get", decision, "tally.proposal", "'b'");
@@ -279,6 +282,19 @@ static void a_casting_vote_has_only_the_tied_texts(void **state)
     next_day();
     assembly_expect_holders("board", "cy");
     assembly_expect("b", "standing.decision", "'a-vote-2/a'");
+    assembly_expect_answer("decision.get", "{'poll':'a-vote','question':'a'}", "tally.after_tie",
+                           "{'next':'vote','step':'casting'}");
+}
+
+static void a_tally_says_that_its_tie_has_postponed_the_proposal(void **state)
+{
+    (void)state;
+    adopt_motions(APPROVAL, VOTE(",'routes':{'tied':'postpone'}"), "'steps':[]");
+    open_three_texts();
+    assembly_vote("a", "bob cy", "['a','b']");
+    next_day();
+    assembly_expect_answer("poll.get", "{'id':'a-vote'}", "questions.0.after_tie",
+                           "{'next':'postponed','step':'vote'}");
 }
 
 static void a_further_call_of_an_amendment_keeps_its_rivals(void **state)
@@ -318,6 +334,7 @@ static void the_author_repeats_a_tie_as_long_as_attempts_are_left(void **state)
     assembly_vote("a", "ada", "['a','b']");
     next_day();
     assembly_expect("a", "step.stuck", "'tied'");
+    assembly_expect_poll("a", "questions.0.after_tie", "{'next':'stuck','step':'vote'}");
     machine_ok(&assembly, "bob", "proposal.repeat", "{'id':'a'}");
     assembly_pass(1);
     expect_ballot("a", "a b");
@@ -370,6 +387,46 @@ static void those_with_the_most_sponsors_fill_the_ballot(void **state)
 }
 
 /* --- Candidates --- */
+
+/* Expects the ids of the nominations on a member's to-do list. */
+static void expect_nominated(const char *member, const char *expected)
+{
+    char ids[256] = "";
+    size_t i;
+    const json_t *item;
+    json_t *todo = machine_ask(&assembly, "todo", "{'member':'%s'}", member);
+    json_array_foreach(machine_at(todo, "items"), i, item)
+    {
+        if (strcmp(json_string_value(machine_at(item, "kind")), "nominated") == 0) {
+            snprintf(ids + strlen(ids), sizeof ids - strlen(ids), "%s",
+                     json_string_value(machine_at(item, "id")));
+        }
+    }
+    assert_string_equal(ids, expected);
+    json_decref(todo);
+}
+
+static void a_nomination_by_another_is_on_the_list_until_the_vote_opens(void **state)
+{
+    (void)state;
+    const char *id = adopt_election(2, APPROVAL, VOTE(""));
+    assembly_submit("ada", "n1", nomination(id, "bob"));
+    assembly_submit("ada", "n2", nomination(id, "cy"));
+    stand(id, "dee");
+    expect_nominated("ada", "");
+    expect_nominated("bob", "n1");
+    expect_nominated("cy", "n2");
+    expect_nominated("dee", "");
+    machine_ok(&assembly, "bob", "proposal.withdraw", "{'id':'n1'}");
+    expect_nominated("bob", "");
+
+    machine_ok(&assembly, "dee", "proposal.revise", "{'id':'n-dee','member':'ada'}");
+    expect_nominated("ada", "n-dee");
+    next_day();
+    expect_ballot(id, "cy ada");
+    expect_nominated("ada", "");
+    expect_nominated("cy", "");
+}
 
 static void a_candidate_stands_once_and_can_decline(void **state)
 {
@@ -532,9 +589,11 @@ int main(void)
         AUDITED_ASSEMBLY_TEST(a_winner_that_cannot_be_enacted_frees_all_options),
         AUDITED_ASSEMBLY_TEST(an_option_must_meet_the_conditions_of_its_track),
         AUDITED_ASSEMBLY_TEST(a_casting_vote_has_only_the_tied_texts),
+        AUDITED_ASSEMBLY_TEST(a_tally_says_that_its_tie_has_postponed_the_proposal),
         AUDITED_ASSEMBLY_TEST(a_further_call_of_an_amendment_keeps_its_rivals),
         AUDITED_ASSEMBLY_TEST(the_author_repeats_a_tie_as_long_as_attempts_are_left),
         AUDITED_ASSEMBLY_TEST(those_with_the_most_sponsors_fill_the_ballot),
+        AUDITED_ASSEMBLY_TEST(a_nomination_by_another_is_on_the_list_until_the_vote_opens),
         AUDITED_ASSEMBLY_TEST(a_candidate_stands_once_and_can_decline),
         AUDITED_ASSEMBLY_TEST(a_casting_vote_fills_only_the_disputed_seats),
         AUDITED_ASSEMBLY_TEST(a_winner_who_has_left_gives_way_to_the_next),

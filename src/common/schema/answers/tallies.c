@@ -39,6 +39,11 @@ const struct shape shapes_of_tallies[] = {
         MAY("effects", LIST(NAMED("effect")), "Under a constitution: those of its proposal"),
         MAY("chosen", FLAG, "`proposal`, `replaces` and `effects` are those of the text that won"),
         MAY("election", NULLABLE(NAMED("election")), "After a vote of a track on options"),
+        MAY("after_tie", OBJECT(
+            F("next", WORD("vote, step, stuck, returned, rejected or postponed"),
+              "`vote`, `step`: the proposal went on to a vote, or to another kind of step"),
+            F("step", ID, "The step that it reached, or in which it stayed")),
+          "What followed the tie in a vote of a track"),
         MAY("options", LIST(NAMED("option")), ""),
         MAY("seats", NUMBER, ""),
         MAY("none", NULLABLE(TEXT), ""),

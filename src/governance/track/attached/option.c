@@ -4,6 +4,7 @@
 #include "common/base/mutant.h"
 #include "governance/effect/effect_store.h"
 #include "governance/member/member.h"
+#include "governance/poll/poll.h"
 #include "governance/state/query.h"
 #include "governance/track/attached/attached.h"
 #include "governance/track/election/election.h"
@@ -14,14 +15,15 @@
 enum option_part {
     OPTION_SPONSOR = 1, /* option u32, revision u32, member u32: empty */
     OPTION_NOMINATION,  /* main proposal u32, member id: number of the latest nomination u32 */
-    OPTION_DECLINED     /* main proposal u32, member id: empty */
+    OPTION_DECLINED,    /* main proposal u32, member id: empty */
+    OPTION_TIE          /* poll u32: struct option_tie */
 };
 
-static void option_key(struct key *key, enum option_part part, uint32_t proposal)
+static void option_key(struct key *key, enum option_part part, uint32_t number)
 {
     key_begin(key, KEY_OPTION);
     key_u8(key, (uint8_t)part);
-    key_u32(key, proposal);
+    key_u32(key, number);
 }
 
 static void candidate_key(struct key *key, enum option_part part, uint32_t main_number,
@@ -236,18 +238,22 @@ enum conclave_code option_set_sponsors(struct workflow *workflow, uint32_t spons
 
 enum conclave_code option_record(struct workflow *workflow)
 {
-    const struct workflow_run *run = &workflow->run;
+    struct kv_transaction *transaction = workflow->context->transaction;
+    struct workflow_run *run = &workflow->run;
     char candidate[LIMIT_ID_BYTES + 1];
     struct key key;
+    uint32_t nominee = 0;
+    bool key_ended;
     if (run->attaches != ATTACHES_OPTION) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = option_candidate(workflow->context->transaction, run->id, candidate);
-    if (code != CONCLAVE_OK || candidate[0] == '\0') {
-        return code;
+    enum conclave_code code = option_candidate(transaction, run->id, candidate);
+    if (code == CONCLAVE_OK && candidate[0] != '\0') {
+        candidate_key(&key, OPTION_NOMINATION, run->main, candidate);
+        code = member_find(transaction, slice_of_text(candidate), &nominee, &key_ended);
+        code = code == CONCLAVE_OK ? store_put_u32(transaction, &key, run->number) : code;
     }
-    candidate_key(&key, OPTION_NOMINATION, run->main, candidate);
-    return store_put_u32(workflow->context->transaction, &key, run->number);
+    return code == CONCLAVE_OK ? workflow_run_nominate(workflow->context, run, nominee) : code;
 }
 
 /* --- Withdrawing --- */
@@ -356,4 +362,43 @@ enum conclave_code option_reviewed(struct workflow *workflow, uint32_t member, u
     return code == CONCLAVE_OK
                ? option_set_sponsors(workflow, approves ? run->sponsors + 1 : run->sponsors - 1)
                : code;
+}
+
+/* --- Ties --- */
+
+#define TIE_VERSION 1u
+#define TIE_FIELDS(FIELD) \
+    FIELD(SLICE, next)    \
+    FIELD(SLICE, step)
+RECORD_FUNCTIONS(option_tie, TIE_FIELDS)
+
+enum conclave_code option_record_tie(struct workflow *workflow)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    struct key key;
+    const char *next = run->state != RUN_ACTIVE   ? workflow_run_state_name(run->state)
+                       : run->stuck == STUCK_TIED ? "stuck"
+                       : run->kind == STEP_VOTE   ? "vote"
+                                                  : "step";
+    option_tie_encode(record_begin(context, TIE_VERSION),
+                      &(struct option_tie){slice_of_text(next), run->name});
+    option_key(&key, OPTION_TIE, context->poll->number);
+    return store_put(context->transaction, &key, &context->record);
+}
+
+enum conclave_code option_load_tie(struct kv_transaction *transaction, uint32_t poll,
+                                   struct option_tie *tie)
+{
+    struct key key;
+    struct slice value;
+    option_key(&key, OPTION_TIE, poll);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    option_tie_decode(&decoder, tie);
+    return decoder_done(&decoder) && version == TIE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }

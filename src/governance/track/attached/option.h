@@ -76,6 +76,19 @@ enum conclave_code option_reviewed(struct workflow *workflow, uint32_t member, u
 enum conclave_code option_effects(struct kv_transaction *transaction, struct slice proposal,
                                   uint32_t revision, bool is_main, struct buffer *effects) MUST_USE;
 
+/* What followed a tied vote. The fields are those of `after_tie` in a tally. */
+struct option_tie {
+    struct slice next;
+    struct slice step;
+};
+
+/* Records where the proposal is now, after the poll that is closing has ended in a tie. */
+enum conclave_code option_record_tie(struct workflow *workflow) MUST_USE;
+
+/* Loads that record. Returns NOT_FOUND if the poll with this number was not tied. */
+enum conclave_code option_load_tie(struct kv_transaction *transaction, uint32_t poll,
+                                   struct option_tie *tie) MUST_USE;
+
 /* --- slate_vote.c --- */
 
 /* Sets `places` to the most options that a proposal of this category can have on its slate. A
