@@ -61,3 +61,27 @@ ATTACK(keep_a_postponed_amendment_until_nobody_looks)
     expect_status("a", "voting at vote");
     expect_notices("amendment", "bob a, bob a");
 }
+
+/* The amendment changes only the track of the old decision, so the repeal does not start again. */
+ATTACK(store_up_a_repeal_that_needs_no_vote_before_its_track_loses_that_right)
+{
+    write_in("tracks", "strike",
+             "{'steps':[{'name':'sign','kind':'review','by':['secretary'],'approvals':1,"
+             "'within':8640000000}]}");
+    write_in("tracks.overrule", "repeal", "['strike']");
+    write_in("tracks.leader-resolution", "repeal", "['resolution','strike']");
+    write_in("powers", "rules", "['secretary']");
+    admit("bob");
+    seat("secretary", "ada");
+    seat("committee", "ada");
+    adopt("debian");
+    propose("bob", "old", CATEGORY("overrule"));
+    decide("old", "ada", "");
+    propose("bob", "repeal", TRACK("strike") REPLACES("old"));
+    act("ada", "constitution.apply", "%s", amended("tracks.overrule", "repeal", "['resolution']"));
+    wait_for(HOUR);
+    approve("ada", "repeal");
+    wait_for(HOUR);
+    expect_proposal("old", "standing.state", "'in_force'");
+    expect_proposal("repeal", "step.state", "'returned'");
+}

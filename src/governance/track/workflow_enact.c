@@ -12,6 +12,7 @@
 #include "governance/track/election/election.h"
 #include "governance/track/attached/option.h"
 #include "governance/track/attached/slate.h"
+#include "governance/track/placement.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/proposal.h"
 
@@ -85,12 +86,30 @@ static enum conclave_code carry_out(struct workflow *workflow, const struct prop
     return code;
 }
 
+/* Refuses a proposal whose track and category may not replace its targets under the file in force.
+ * An amendment can take that right away without changing this track. */
+static enum conclave_code check_may_replace(const struct workflow *workflow,
+                                            const struct proposal *proposal)
+{
+    struct machine_context *context = workflow->context;
+    struct replaces replaces;
+    enum conclave_code code =
+        replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
+    return code == CONCLAVE_OK ? placement_check_replaces(context, workflow->run.track,
+                                                          proposal->category, &replaces)
+                               : code;
+}
+
 enum conclave_code workflow_check_enact(struct workflow *workflow, const struct proposal *proposal)
 {
     uint64_t count;
-    return workflow->run.main != 0
-               ? attached_check_enact(workflow, proposal)
-               : carry_out(workflow, proposal, slice_of("", 0), effects_check, &count);
+    if (workflow->run.main != 0) {
+        return attached_check_enact(workflow, proposal);
+    }
+    enum conclave_code code = check_may_replace(workflow, proposal);
+    return code == CONCLAVE_OK
+               ? carry_out(workflow, proposal, slice_of("", 0), effects_check, &count)
+               : code;
 }
 
 /* Ends a proposal whose rival text was enacted in its place. */
@@ -118,9 +137,12 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
     /* An attached proposal is never in force, because it only changes an undecided one. */
     bool is_attached = workflow->run.main != 0;
     event.effects = 1;
-    enum conclave_code code =
-        is_attached ? attached_check_enact(workflow, proposal)
-                    : carry_out(workflow, proposal, decision, effects_run, &event.effects);
+    /* A proposal that has passed a vote had this check when the vote opened. */
+    enum conclave_code code = poll.size == 0 ? check_may_replace(workflow, proposal) : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        code = is_attached ? attached_check_enact(workflow, proposal)
+                           : carry_out(workflow, proposal, decision, effects_run, &event.effects);
+    }
     if (code == CONCLAVE_OK && workflow_run_is_election(&workflow->run)) {
         code = election_enact(context, &workflow->run);
     }

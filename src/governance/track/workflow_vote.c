@@ -5,7 +5,6 @@
 #include "governance/state/timer.h"
 #include "governance/track/manager.h"
 #include "governance/track/attached/option.h"
-#include "governance/track/placement.h"
 #include "governance/track/workflow_meeting.h"
 #include "governance/track/workflow_step.h"
 
@@ -174,21 +173,6 @@ enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
 
 /* --- Under a constitution --- */
 
-/* Refuses the vote if the proposal could not be enacted now. */
-static enum conclave_code check_enactable(struct workflow *workflow,
-                                          const struct proposal *proposal)
-{
-    struct replaces replaces;
-    struct machine_context *context = workflow->context;
-    enum conclave_code code =
-        replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
-    if (code == CONCLAVE_OK) {
-        code =
-            placement_check_replaces(context, workflow->run.track, proposal->category, &replaces);
-    }
-    return code == CONCLAVE_OK ? workflow_check_enact(workflow, proposal) : code;
-}
-
 /* Opens the poll, unless the vote must wait or is refused. Sets workflow->vote. */
 static enum conclave_code open_bound(struct workflow *workflow, const struct track_step *step)
 {
@@ -211,7 +195,7 @@ static enum conclave_code open_bound(struct workflow *workflow, const struct tra
         code = poll_request_waits(workflow->context, &request, &vote->waits);
     }
     if (code == CONCLAVE_OK && !vote->waits) {
-        code = check_enactable(workflow, &proposal);
+        code = workflow_check_enact(workflow, &proposal);
         vote->returns = code != CONCLAVE_OK;
         code = code == CONCLAVE_OK ? slate_open_vote(workflow, step, &request) : code;
     }

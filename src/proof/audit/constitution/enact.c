@@ -70,7 +70,8 @@ static enum conclave_code check(struct audit *audit, const struct audit_authorsh
         return audit_break(audit, AUDIT_INVARIANT_LEAST_TIME,
                            "proposal \"%s\" was enacted without a whole wait", proposal->id);
     }
-    return CONCLAVE_OK;
+    return run->passed == NULL ? audit_place_check_replaces(audit, proposal, run->track)
+                               : CONCLAVE_OK;
 }
 
 /* Enacts a rival text in the place of its main proposal, and within the rights of that one's track.

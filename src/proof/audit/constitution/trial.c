@@ -276,7 +276,7 @@ static enum conclave_code try_track(struct audit *trial, const struct audit_auth
                    : MAY_FAIL;
     }
     enum conclave_code code = require(replaces_are_in_force(&trial->links, proposal->id));
-    if (code == CONCLAVE_OK && kind == AUDIT_TRIAL_VOTE) {
+    if (code == CONCLAVE_OK && (kind == AUDIT_TRIAL_VOTE || proposal->run.passed == NULL)) {
         code = audit_place_check_replaces(trial, proposal, id);
     }
     return code == CONCLAVE_OK && proposal->effects != NULL
