@@ -52,6 +52,7 @@ static enum conclave_code take_placement(struct workflow *workflow,
     run->passed = slice_of("", 0);
     memset(run->begun, 0, sizeof run->begun);
     enum conclave_code code = attached_unindex(workflow->context, run);
+    run->has_turn = 0;
     run->main = placement->main;
     run->main_revision = placement->main_revision;
     run->attaches = (uint8_t)workflow->version.track.attaches;
