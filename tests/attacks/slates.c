@@ -151,3 +151,53 @@ ATTACK(ask_and_give_tasks_about_an_election)
     expect_status(FIRST, "rejected");
     expect_todo("m1", "stuck", "");
 }
+
+/* The first vote has only yes and no, so it could not open with the rival on its ballot. */
+ATTACK(add_a_rival_to_block_the_first_reading_after_a_revision)
+{
+    write_in("tracks", "bill",
+             "{'categories':['bill'],'steps':["
+             "{'name':'reading','kind':'vote','policy':'majority','open_for':86400000},"
+             "{'name':'debate','kind':'discussion','at_least':86400000,'at_most':172800000,"
+             "'takes':['rival']},"
+             "{'name':'vote','kind':'vote','policy':'schulze','open_for':86400000}]}");
+    found_project();
+    propose("m1", "idea", CATEGORY("bill"));
+    decide("idea", "m1..m8", "");
+    propose("m7", "rival", ",'main':'idea'" TRACK("rival"));
+    approve("m2..m6", "rival");
+    wait_for(3 * DAY);
+    expect_status("idea", "submitted at vote, stuck: no_quorum");
+    act("m1", "proposal.revise", "{'id':'idea','body':'Better'}");
+    expect_status("idea", "voting at reading");
+    decide("idea", "m1..m8", "");
+    wait_for(DAY + HOUR);
+    expect_status("idea", "voting at vote");
+    expect_proposal("rival", "step.option.place", "'fixed'");
+}
+
+/* An amendment keeps its turn between its two votes, but a revision gives the turn up. */
+ATTACK(revise_an_amendment_between_its_votes_to_hold_up_a_motion)
+{
+    write_in("tracks", "change",
+             "{'effects':[{'proposal.amend':{}}],'steps':["
+             "{'name':'talk','kind':'discussion','at_least':86400000,'at_most':172800000},"
+             "{'name':'first','kind':'vote','policy':'majority','open_for':3600000},"
+             "{'name':'pause','kind':'discussion','at_least':86400000,'at_most':172800000},"
+             "{'name':'second','kind':'vote','policy':'majority','open_for':3600000}]}");
+    write_in("tracks", "drop",
+             "{'effects':[{'proposal.move':{'to':'reject'}}],'steps':["
+             "{'name':'vote','kind':'vote','policy':'majority','open_for':86400000}]}");
+    write_in("tracks.resolution.steps.1", "takes", "['rival','change','drop']");
+    found_project();
+    open_resolution("idea");
+    propose("m7", "change", ",'main':'idea'" TRACK("change"));
+    wait_for(DAY + HOUR / 2);
+    decide("change", "m1..m8", "");
+    propose("m8", "drop", ",'main':'idea'" TRACK("drop"));
+    wait_for(HOUR);
+    expect_status("drop", "submitted at vote");
+    act("m7", "proposal.revise", "{'id':'change','body':'Better'}");
+    wait_for(HOUR);
+    expect_status("drop", "voting at vote");
+}

@@ -102,7 +102,8 @@ static enum conclave_code check_fit(const struct workflow *workflow, const struc
 }
 
 /* Draws up the slate from the proposal's own text and the options with the most sponsors. */
-static enum conclave_code draw_up(const struct workflow *workflow, struct slate *slate)
+static enum conclave_code draw_up(const struct workflow *workflow, const struct track_step *step,
+                                  struct slate *slate)
 {
     struct kv_transaction *transaction = workflow->context->transaction;
     const struct track *track = &workflow->version.track;
@@ -110,6 +111,7 @@ static enum conclave_code draw_up(const struct workflow *workflow, struct slate 
     uint32_t seats = 1;
     uint32_t places = 0;
     struct proposal proposal;
+    struct policy_version found;
     struct slate_option option = {.proposal = ""};
     struct workflow_run run;
     struct scan scan;
@@ -121,6 +123,14 @@ static enum conclave_code draw_up(const struct workflow *workflow, struct slate 
     code = code == CONCLAVE_OK ? workflow_proposal(workflow, &proposal) : code;
     code = code == CONCLAVE_OK ? slate_count_places(transaction, track, proposal.category, &places)
                                : code;
+    if (code == CONCLAVE_OK) {
+        code = policy_load(transaction, track_policy_for(step, proposal.category), 0, &found);
+    }
+    /* A track that starts again keeps its qualified options, but they wait for a vote that can
+     * choose among them. */
+    if (code == CONCLAVE_OK && found.policy.rule.method == TALLY_YESNO) {
+        places = 0;
+    }
     attached_scan(&scan, workflow->run.number, ATTACHED_OPTIONS);
     for (uint32_t place = slate->count; code == CONCLAVE_OK && place < places; place++) {
         bool fits = false;
@@ -140,11 +150,12 @@ static enum conclave_code draw_up(const struct workflow *workflow, struct slate 
 }
 
 /* Loads the slate, or draws it up for the first vote. Writes nothing. */
-static enum conclave_code prepare(const struct workflow *workflow, struct slate *slate)
+static enum conclave_code prepare(const struct workflow *workflow, const struct track_step *step,
+                                  struct slate *slate)
 {
     enum conclave_code code =
         slate_load(workflow->context->transaction, workflow->run.number, slate);
-    return code == CONCLAVE_NOT_FOUND ? draw_up(workflow, slate) : code;
+    return code == CONCLAVE_NOT_FOUND ? draw_up(workflow, step, slate) : code;
 }
 
 /* --- The poll --- */
@@ -277,7 +288,7 @@ enum conclave_code slate_open_vote(struct workflow *workflow, const struct track
     struct slate slate;
     struct ballot_paper paper;
     bool has_options = false;
-    enum conclave_code code = prepare(workflow, &slate);
+    enum conclave_code code = prepare(workflow, step, &slate);
     workflow->vote.is_skipped = code == CONCLAVE_OK && is_skipped(&slate, step);
     if (code != CONCLAVE_OK || workflow->vote.is_skipped) {
         return code;
@@ -297,7 +308,7 @@ enum conclave_code slate_skip_vote(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
     struct slate slate;
-    enum conclave_code code = prepare(workflow, &slate);
+    enum conclave_code code = prepare(workflow, &workflow->version.track.steps[run->step], &slate);
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -103,7 +103,9 @@ static struct audit_slate slate_of(const struct audit *audit, struct audit_autho
         return *proposal->slate;
     }
     struct audit_slate slate = {.options = {proposal}, .count = !is_election(proposal)};
-    uint32_t room = room_of(audit, proposal);
+    const struct audit_rule *rule = rule_of(audit, proposal, proposal->run.step.map);
+    bool takes_options = rule == NULL || rule->method != AUDIT_METHOD_YESNO;
+    uint32_t room = takes_options ? room_of(audit, proposal) : 0;
     struct audit_authorship *next;
     while (slate.count < room && (next = find_next(audit, proposal, &slate)) != NULL) {
         uint32_t place = slate.count++;
