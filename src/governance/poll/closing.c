@@ -6,13 +6,19 @@
 #include "governance/poll/carried_by.h"
 #include "governance/poll/closing_lines.h"
 #include "governance/poll/closing_voters.h"
+#include "governance/poll/meter_store.h"
 #include "governance/poll/poll_conditions.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_meter.h"
+#include "governance/state/timer.h"
+
+#define VOTERS_A_LOAD 16u /* voters that are read for one unit of TIMER_LOAD_MOST */
 
 struct counting {
+    struct kv_transaction *transaction;
     struct poll *poll;
     struct closing *closing;
+    bool counts_present; /* a condition of the poll has the measure `present` */
     struct ballot ballot;
 };
 
@@ -33,6 +39,30 @@ static void carry_ballot(struct poll *poll, const struct closing_line *line,
     }
 }
 
+/* Adds the same votes to the meters. Sums the absent voters first, so that each counter changes
+ * once for a ballot, however many votes the ballot carries. */
+static enum conclave_code carry_to_meters(const struct counting *counting,
+                                          const struct closing_line *delegate)
+{
+    const struct closing *closing = counting->closing;
+    struct poll_meter_absent absent = {0};
+    uint32_t at = delegate->next;
+    for (uint32_t i = 0; i < delegate->heads; i++, at = closing->lines[at].next) {
+        const struct closing_voter *voter = &closing->voters[at];
+        bool attends = false;
+        enum conclave_code code =
+            counting->counts_present
+                ? meter_attends(counting->transaction, counting->poll, voter->member, &attends)
+                : CONCLAVE_OK;
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        poll_meter_add_absent(&absent, voter->veto_mask, voter->weight, attends);
+    }
+    poll_meter_carry(counting->poll, &absent, &counting->ballot);
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code count_ballot(void *context, uint32_t at, struct slice record)
 {
     struct counting *counting = context;
@@ -43,6 +73,7 @@ static enum conclave_code count_ballot(void *context, uint32_t at, struct slice 
     enum conclave_code code = ballot_decode(record, &counting->ballot);
     if (code == CONCLAVE_OK && line != NULL && line->heads > 0) {
         carry_ballot(poll, line, &counting->ballot);
+        code = poll->metered ? carry_to_meters(counting, line) : CONCLAVE_OK;
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
@@ -55,33 +86,6 @@ static enum conclave_code count_ballot(void *context, uint32_t at, struct slice 
     return code;
 }
 
-/* Adds the carried votes to the meters one by one, because the absent voters of one delegate can be
- * in different groups. */
-static enum conclave_code carry_to_meters(struct kv_transaction *transaction,
-                                          struct counting *counting)
-{
-    const struct closing *closing = counting->closing;
-    uint32_t loaded = CARRY_TO_NOBODY;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < closing->voter_count; i++) {
-        const struct closing_voter *voter = &closing->voters[i];
-        const struct roll_voter absent = {
-            .member = voter->member, .weight = voter->weight, .veto_mask = voter->veto_mask};
-        if (closing->lines[i].result != CARRY_DONE) {
-            continue;
-        }
-        if (loaded != closing->lines[i].delegate) {
-            loaded = closing->lines[i].delegate;
-            code = ballot_load(transaction, counting->poll->number, closing->voters[loaded].member,
-                               &counting->ballot);
-        }
-        if (code == CONCLAVE_OK) {
-            code = poll_meter_carry(transaction, counting->poll, &absent, &counting->ballot);
-        }
-    }
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
 static enum conclave_code count_ballots(struct machine_context *context, struct poll *poll,
                                         struct closing *closing)
 {
@@ -89,13 +93,13 @@ static enum conclave_code count_ballots(struct machine_context *context, struct 
     if (counting == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
+    counting->transaction = context->transaction;
     counting->poll = poll;
     counting->closing = closing;
+    counting->counts_present = poll->metered && poll_meter_counts_present(poll);
     enum conclave_code code =
         closing_visit_ballots(context->transaction, poll, closing, count_ballot, counting);
-    if (code == CONCLAVE_OK && poll->metered && closing->lines != NULL) {
-        code = carry_to_meters(context->transaction, counting);
-    }
+    timer_add_load(context, closing->voter_count / VOTERS_A_LOAD);
     memory_free(counting);
     return code;
 }

@@ -21,8 +21,11 @@ struct closing_line {
     uint32_t heads;    /* number of absent voters for whom this member's ballot counts */
     uint64_t carries;  /* total weight of those absent voters */
     uint32_t delegate; /* index of the voter whose ballot counts for this one, or CARRY_TO_NOBODY */
-    uint8_t result;    /* enum carry_result */
-    bool revoked;      /* in a hidden poll: this member was a revoked delegate at the close */
+    /* Links a delegate's absent voters into a list of length `heads`. This is the index of the
+     * first in the line of the delegate, and of the next in the line of an absent voter. */
+    uint32_t next;
+    uint8_t result; /* enum carry_result */
+    bool revoked;   /* in a hidden poll: this member was a revoked delegate at the close */
 };
 
 struct closing {

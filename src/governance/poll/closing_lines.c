@@ -204,6 +204,8 @@ static enum conclave_code follow_lines(struct machine_context *context, struct p
         }
         carried->heads++;
         carried->weight += closing->voters[i].weight;
+        line->next = closing->lines[line->delegate].next;
+        closing->lines[line->delegate].next = i;
         closing->lines[line->delegate].heads++;
         uint32_t counted = MUTANT(carried_weight_of_delegate) ? line->delegate : i;
         closing->lines[line->delegate].carries += closing->voters[counted].weight;

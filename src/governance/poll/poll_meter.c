@@ -23,13 +23,13 @@ static void mark_answer(const struct poll *poll, uint32_t question, const struct
     }
 }
 
-static void change_cells(const struct meter *meter, struct meter_cell *cells,
-                         const struct roll_voter *voter, const struct voter_marks *marks, bool adds)
+static void change_cells(struct meter *meter, const struct roll_voter *voter,
+                         const struct voter_marks *marks, bool adds)
 {
     for (uint32_t circle = 0; circle < meter->circle_count; circle++) {
         for (uint32_t i = 0;
              meter_includes(meter, circle, voter->veto_mask) && i < meter->option_count; i++) {
-            meter_change(&cells[meter_cell_at(meter, circle, i)], &marks->options[i], 1,
+            meter_change(&meter->cast[meter_cell_at(meter, circle, i)], &marks->options[i], 1,
                          voter->weight, adds);
         }
     }
@@ -81,7 +81,7 @@ static enum conclave_code change_cast(struct machine_context *context, struct po
                                       const struct voter_marks *marks, bool adds)
 {
     struct meter *meter = &poll->meters[question];
-    change_cells(meter, meter->cast, voter, marks, adds);
+    change_cells(meter, voter, marks, adds);
     poll->dirty = true;
     return meter->counts_affiliations
                ? change_affiliation(context, poll, question, voter, marks, adds)
@@ -170,22 +170,49 @@ enum conclave_code poll_meter_attend(struct machine_context *context, struct pol
 
 /* --- Carried and secret votes --- */
 
-enum conclave_code poll_meter_carry(struct kv_transaction *transaction, struct poll *poll,
-                                    const struct roll_voter *absent, const struct ballot *ballot)
+static void add_to_sum(struct absent_sum *sum, uint32_t weight, bool attends)
+{
+    sum->heads++;
+    sum->weight += weight;
+    sum->away_heads += attends ? 0 : 1;
+    sum->away_weight += attends ? 0 : weight;
+}
+
+void poll_meter_add_absent(struct poll_meter_absent *absent, uint64_t veto_mask, uint32_t weight,
+                           bool attends)
+{
+    add_to_sum(&absent->whole, weight, attends);
+    for (; veto_mask != 0; veto_mask &= veto_mask - 1) {
+        add_to_sum(&absent->groups[__builtin_ctzll(veto_mask)], weight, attends);
+    }
+}
+
+static void carry_circle(struct meter *meter, uint32_t circle,
+                         const struct poll_meter_absent *absent, struct voter_marks *marks)
+{
+    const struct absent_sum *sum =
+        circle == 0 ? &absent->whole
+                    : &absent->groups[__builtin_ctzll(meter->circles[circle].mask)];
+    for (uint32_t i = 0; sum->heads > 0 && i < meter->option_count; i++) {
+        struct meter_cell *cell = &meter->carried[meter_cell_at(meter, circle, i)];
+        marks->options[i].of[MEASURE_VETO] = 0;
+        meter_change(cell, &marks->options[i], sum->heads, sum->weight, true);
+        /* A voter who attends the meeting is counted as present already. */
+        cell->of[MEASURE_PRESENT][CONDITION_HEADS] += sum->away_heads;
+        cell->of[MEASURE_PRESENT][CONDITION_WEIGHT] += sum->away_weight;
+    }
+}
+
+void poll_meter_carry(struct poll *poll, const struct poll_meter_absent *absent,
+                      const struct ballot *ballot)
 {
     struct voter_marks marks;
-    bool attends = false;
-    enum conclave_code code = meter_attends(transaction, poll, absent->member, &attends);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
-        struct meter *meter = &poll->meters[i];
+    for (uint32_t i = 0; i < poll->question_count; i++) {
         mark_answer(poll, i, ballot, &marks);
-        for (uint32_t j = 0; j < meter->option_count; j++) {
-            marks.options[j].of[MEASURE_VETO] = 0;
-            marks.options[j].of[MEASURE_PRESENT] = attends ? 0 : 1;
+        for (uint32_t circle = 0; circle < poll->meters[i].circle_count; circle++) {
+            carry_circle(&poll->meters[i], circle, absent, &marks);
         }
-        change_cells(meter, meter->carried, absent, &marks, true);
     }
-    return code;
 }
 
 void poll_meter_clear_carried(struct poll *poll)

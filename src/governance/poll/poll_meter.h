@@ -31,11 +31,21 @@ bool poll_meter_counts_present(const struct poll *poll);
 enum conclave_code poll_meter_attend(struct machine_context *context, struct poll *poll,
                                      uint32_t member, bool attends) MUST_USE;
 
-/* Counts a delegate's ballot for an absent voter. Carried votes have no vetoes, and no
+/* The absent voters of one delegate, summed for each bit of roll_voter.veto_mask and as a whole. */
+struct poll_meter_absent {
+    struct absent_sum {
+        uint64_t heads, weight;
+        uint64_t away_heads, away_weight; /* of the voters who do not attend the meeting */
+    } groups[64], whole;
+};
+
+void poll_meter_add_absent(struct poll_meter_absent *absent, uint64_t veto_mask, uint32_t weight,
+                           bool attends);
+
+/* Counts a delegate's ballot for the absent voters. Carried votes have no vetoes, and no
  * affiliations. */
-enum conclave_code poll_meter_carry(struct kv_transaction *transaction, struct poll *poll,
-                                    const struct roll_voter *absent, const struct ballot *ballot)
-    MUST_USE;
+void poll_meter_carry(struct poll *poll, const struct poll_meter_absent *absent,
+                      const struct ballot *ballot);
 void poll_meter_clear_carried(struct poll *poll);
 
 /* Add the answers to a question of a secret poll: all at once from its decrypted sums, or one

@@ -224,6 +224,25 @@ static void delegated_votes_count_except_for_the_quorum(void **state)
                         "{'outcome':'failed','tally.conditions.0.have':3}");
 }
 
+/* dee carries the votes of the chair (weight 1) and of bob (4), and cy carries that of ada (2). */
+static void each_delegate_carries_the_weights_of_their_own_absent_voters(void **state)
+{
+    (void)state;
+    adopt(YESNO("'yes > no by weight','no <= 3 by weight','yes in council > 0 by weight',"
+                "'no in council <= 2','present in council >= 3'"));
+    machine_ok(&scene, "chair", "member.update", "{'id':'ada','weight':2}");
+    machine_ok(&scene, "chair", "member.update", "{'id':'bob','weight':4}");
+    machine_ok(&scene, "chair", "delegation.set", "{'to':'dee'}");
+    machine_ok(&scene, "ada", "delegation.set", "{'to':'cy'}");
+    machine_ok(&scene, "bob", "delegation.set", "{'to':'dee'}");
+    scene_open("'delegation':{}", QUESTION);
+    cast("dee", YES);
+    cast("cy", NO);
+    close_as("passed");
+    expect_tally("{'conditions.0.have':6,'conditions.1.have':3,'conditions.2.have':4,"
+                 "'conditions.3.have':2,'conditions.4.have':3}");
+}
+
 /* --- Options --- */
 
 static void an_option_that_fails_is_dropped_before_the_count(void **state)
@@ -490,6 +509,7 @@ int main(void)
         SCENE_TEST(an_affiliation_counts_once),
         SCENE_TEST(scores_count_by_heads_or_by_weight),
         SCENE_TEST(delegated_votes_count_except_for_the_quorum),
+        SCENE_TEST(each_delegate_carries_the_weights_of_their_own_absent_voters),
         SCENE_TEST(an_option_that_fails_is_dropped_before_the_count),
         SCENE_TEST(in_a_ranking_yes_means_above_none),
         SCENE_TEST(an_stv_count_skips_dropped_options),
