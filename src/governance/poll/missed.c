@@ -9,6 +9,8 @@
 /* A poll that closes later than this suggests that the cluster was down, so nobody could vote. */
 #define CLOSED_LATE_MS (3600u * 1000u)
 
+#define HOLDERS_A_LOAD 4u /* holders that are counted for one unit of TIMER_LOAD_MOST */
+
 static bool ran_full_time(const struct poll *poll)
 {
     uint64_t closed_ms = poll_close_time(poll);
@@ -71,12 +73,15 @@ enum conclave_code missed_count(struct machine_context *context, const struct po
     for (uint32_t i = 0; i < poll->electorate.count; i++) {
         struct group group;
         uint32_t member = 0;
+        uint32_t holders = 0;
         enum conclave_code code =
             group_load(context->transaction, poll->electorate.items[i], &group);
         while (code == CONCLAVE_OK && group.inactive_after > 0 &&
                (code = group_next_member(context->transaction, &group, &member)) == CONCLAVE_OK) {
             code = count_holder(context, poll, &group, member);
+            holders++;
         }
+        timer_add_load(context, holders / HOLDERS_A_LOAD);
         if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
             return code;
         }

@@ -30,6 +30,7 @@
 #define NAME_BYTES    4u
 #define HOLDER_US     30u
 #define CEREMONY_US   2000u /* about 20 multiplications on the curve */
+#define MISSED_US     3u    /* time to record whether one holder of one group has missed a vote */
 
 enum work_kind work_kind(struct slice kind)
 {
@@ -51,7 +52,7 @@ enum work_kind work_kind(struct slice kind)
         {"member.sign-in", WORK_ENTERS},     {"member.confirm", WORK_MEMBER},
         {"member.dispute", WORK_MEMBER},     {"member.recover", WORK_ENTERS},
         {"member.ask", WORK_ENTERS},         {"member.stop", WORK_CALLS},
-        {"link.close", WORK_CLOSES},         {"trustee.result", WORK_CEREMONY},
+        {"link.close", WORK_CLOSES},         {"trustee.result", WORK_RESULT},
         {"trustee.share", WORK_CEREMONY},    {"trustee.join", WORK_CEREMONY},
         {"trustee.deal", WORK_CEREMONY},     {"trustee.confirm", WORK_CEREMONY},
         {"trustee.complain", WORK_CEREMONY}, {"meeting.attend", WORK_ATTENDS},
@@ -93,6 +94,14 @@ static uint32_t open_us(size_t bytes, const struct machine_times *times)
     return OPEN_US + times->members / MEMBERS_A_US + (uint32_t)bytes * POLICIES_BYTE_US;
 }
 
+/* Returns the time to count the missed votes of one poll. Each group of its electorate can have
+ * `inactive_after`, and then at most LIMIT_SEATS holders. */
+static uint32_t missed_us(const struct machine_times *times)
+{
+    uint32_t holders = times->members < LIMIT_SEATS ? times->members : LIMIT_SEATS;
+    return times->has_constitution ? LIMIT_CLASSES * holders * MISSED_US : 0;
+}
+
 uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *times)
 {
     switch (kind) {
@@ -104,6 +113,8 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
         return CALL_US;
     case WORK_CEREMONY:
         return CEREMONY_US;
+    case WORK_RESULT:
+        return CEREMONY_US + missed_us(times);
     case WORK_MOVES:
         return open_us(TRACK_POLL_BYTES, times) + (times->has_constitution ? EFFECTS_US : 0);
     case WORK_PROPOSES:
@@ -146,7 +157,9 @@ uint32_t work_timers_most(const struct machine_times *times)
 uint32_t work_close_us(const struct machine_times *times)
 {
     uint32_t read = times->members < LIMIT_READ_ROLL ? times->members : LIMIT_READ_ROLL;
-    return CLOSE_US + read / BALLOTS_A_US;
+    /* Under a constitution, a condition can need to know whether each absent voter attends. */
+    uint32_t passes = times->has_constitution ? 2 : 1;
+    return CLOSE_US + passes * read / BALLOTS_A_US + missed_us(times);
 }
 
 uint32_t work_closes_most(const struct machine_times *times)

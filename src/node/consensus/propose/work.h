@@ -28,7 +28,8 @@ enum work_kind {
     WORK_ATTENDS,  /* changes who is present in open polls */
     WORK_GROUP,    /* changes the members that it names */
     WORK_EMPTIES,  /* removes all holders of a group */
-    WORK_CEREMONY, /* verifies a trustee's step towards a poll's key, its share or its result */
+    WORK_CEREMONY, /* verifies a trustee's step towards a poll's key, or its share */
+    WORK_RESULT,   /* verifies the result of a secret poll, which may decide the poll */
     WORK_CALLS     /* reads up to some hundred meetings, delegations or groups */
 };
 
@@ -43,8 +44,8 @@ enum work_kind work_of(struct slice kind, struct slice command);
 uint32_t work_timer_us(const struct machine_times *times);
 uint32_t work_timers_most(const struct machine_times *times);
 
-/* Return the longest time that closing one poll takes (it may read all ballots), and the number of
- * polls that one entry may close. */
+/* Return the longest time that closing one poll takes (it may read all ballots, and count missed
+ * votes), and the number of polls that one entry may close. */
 uint32_t work_close_us(const struct machine_times *times);
 uint32_t work_closes_most(const struct machine_times *times);
 

@@ -97,6 +97,20 @@ static void closings_that_may_read_all_ballots_are_long(void **state)
     assert_int_equal(work_closes_most(&many), 1);
 }
 
+/* A vote of 16 groups with 1,000 holders each updates 16,000 counts of missed votes. */
+static void closings_that_may_count_missed_votes_are_long(void **state)
+{
+    const struct machine_times few = {.members = 10, .has_constitution = true};
+    const struct machine_times many = {.members = 1000, .has_constitution = true};
+    const struct machine_times most = {.members = 100000, .has_constitution = true};
+    (void)state;
+    assert_in_range(work_closes_most(&few), 20, WORK_CLOSES_MOST);
+    assert_int_equal(work_closes_most(&many), 1);
+    assert_true(work_us(work_kind(slice_of_text("trustee.result")), 300, &many) >
+                LIMIT_ENTRY_WORK_US);
+    assert_in_range(work_close_us(&most), 120000, 200000); /* with delegations and conditions */
+}
+
 static uint32_t removal_us(const char *packed_body, const struct machine_times *times)
 {
     static const uint8_t cluster[16] = {0};
@@ -137,6 +151,7 @@ int main(void)
         cmocka_unit_test(delegations_are_longer_than_ballots),
         cmocka_unit_test(pauses_and_affiliations_are_longer_than_ballots),
         cmocka_unit_test(closings_that_may_read_all_ballots_are_long),
+        cmocka_unit_test(closings_that_may_count_missed_votes_are_long),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
