@@ -52,6 +52,21 @@ enum conclave_code absences_clear(struct machine_context *context, const struct 
     return store_remove_prefix(context->transaction, &prefix);
 }
 
+enum conclave_code absences_reset_missed(struct machine_context *context, const struct group *group)
+{
+    uint32_t member = 0;
+    enum conclave_code code = CONCLAVE_OK;
+    while (code == CONCLAVE_OK &&
+           (code = group_next_member(context->transaction, group, &member)) == CONCLAVE_OK) {
+        struct absence absence;
+        code = absence_load(context->transaction, group, member, &absence);
+        if (code == CONCLAVE_OK && absence.missed > 0) {
+            code = absence_clear(context, group, member);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 enum conclave_code group_has_place(struct kv_transaction *transaction, const struct group *group,
                                    const struct member *member, bool *has_place)
 {

@@ -1,4 +1,4 @@
-/* Inactive holders, and the votes that active ones have missed.
+/* Records which holders are inactive, and how many votes each active holder has missed.
  *
  * An inactive holder keeps the seat, but loses the group's label. So rolls, reviews and powers need
  * no rule of their own for inactivity. Only this record, the group's bitmap of holders and its
@@ -10,9 +10,9 @@
 
 struct absence {
     uint8_t inactive;
-    uint32_t missed;   /* votes in a row */
-    uint64_t since_ms; /* when the first of them opened, or when the holder became inactive */
-    uint64_t until_ms; /* the deadline of the last of them */
+    uint32_t missed;   /* the number of votes that the holder has missed in a row */
+    uint64_t since_ms; /* when the first missed vote opened, or when the holder became inactive */
+    uint64_t until_ms; /* the deadline of the last missed vote */
 };
 
 /* Loads the record, which is all zeros if the holder is active and took part in the last vote. */
@@ -28,6 +28,10 @@ bool absence_is_too_long(const struct group *group, const struct absence *absenc
 enum conclave_code absence_clear(struct machine_context *context, const struct group *group,
                                  uint32_t member) MUST_USE;
 enum conclave_code absences_clear(struct machine_context *context, const struct group *group)
+    MUST_USE;
+
+/* Resets the counts of missed votes in a group. Inactive holders stay inactive. */
+enum conclave_code absences_reset_missed(struct machine_context *context, const struct group *group)
     MUST_USE;
 
 /* Sets `has_place` to whether the member is a holder, also a suspended or an inactive one. */

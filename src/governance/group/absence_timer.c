@@ -5,7 +5,8 @@
 #include "governance/notice/notice.h"
 #include "governance/state/timer.h"
 
-/* The holders that one timer changes, so that open polls note each change (ROLL_LOOKUPS_MOST). */
+/* One timer changes at most this many holders, so that every open poll can still record each change
+ * (ROLL_LOOKUPS_MOST). */
 #define HOLDERS_A_TIMER 8u
 
 bool absence_is_too_long(const struct group *group, const struct absence *absence)

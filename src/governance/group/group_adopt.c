@@ -345,6 +345,10 @@ static enum conclave_code define(struct adoption *adoption, const struct written
     if (code == CONCLAVE_OK) {
         code = group_save(context, &group);
     }
+    /* Without `inactive_after` ballots reset no count, so the counts would become wrong. */
+    if (code == CONCLAVE_OK && old.inactive_after > 0 && group.inactive_after == 0) {
+        code = absences_reset_missed(context, &group);
+    }
     if (code == CONCLAVE_OK &&
         (group.cap != old.cap || group.cap_of != old.cap_of || group.seats != old.seats)) {
         code = cap_recount(context, &group);

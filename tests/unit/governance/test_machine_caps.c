@@ -195,6 +195,26 @@ static void three_missed_votes_in_a_row_make_a_holder_inactive(void **state)
     offices_expect_holders("board", "ann, bob, cy");
 }
 
+/* bob's ballot in C ends his absence, although no rule counts missed votes at that time. */
+static void switching_inactive_after_off_resets_the_missed_votes(void **state)
+{
+    (void)state;
+    adopt("'inactive_after':3,'pause':true,'initial':['ann','bob','cy']");
+    machine_ok(&fixture, "cy", "group.pause", IN_BOARD);
+    hold_vote("A", NULL, 0);
+    hold_vote("B", NULL, 0);
+    adopt("'inactive_after':4");
+    offices_expect("group.holders", IN_BOARD, "items.1.missed", "2");
+    adopt("");
+    hold_vote("C", "bob", 0);
+    adopt("'inactive_after':3");
+    hold_vote("D", NULL, 0);
+    offices_expect_holders("board", "ann, bob, (cy)");
+    hold_vote("E", NULL, 0);
+    hold_vote("F", NULL, 0);
+    offices_expect_holders("board", "ann, (bob), (cy)");
+}
+
 static void straw_polls_make_nobody_inactive(void **state)
 {
     (void)state;
@@ -219,6 +239,7 @@ int main(void)
         OFFICES_TEST(inactive_holders_leave_like_others, &fixture),
         OFFICES_TEST(a_day_allows_eight_pauses, &fixture),
         OFFICES_TEST(three_missed_votes_in_a_row_make_a_holder_inactive, &fixture),
+        OFFICES_TEST(switching_inactive_after_off_resets_the_missed_votes, &fixture),
         OFFICES_TEST(straw_polls_make_nobody_inactive, &fixture),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

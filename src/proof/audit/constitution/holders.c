@@ -140,6 +140,10 @@ static enum conclave_code define(struct audit *audit, struct slice name, const m
     group->holdover_ms = value_u64(value_get(map, "holdover"), 0);
     group->pause = value_true(value_get(map, "pause"));
     group->inactive_after = value_u64(value_get(map, "inactive_after"), 0);
+    for (size_t i = 0; group->inactive_after == 0 && i < group->absence_count; i++) {
+        struct audit_holder_absence *absence = &group->absences[i];
+        absence->missed = absence->until_ms = 0;
+    }
     audit_cap_read(group, value_get(map, "cap"));
     return audit_cap_follow(audit, group);
 }
