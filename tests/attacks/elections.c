@@ -57,6 +57,22 @@ ATTACK(flood_the_members_with_repeated_elections)
                   "'" COUNCIL_ELECTION(7) "'");
 }
 
+/* The elections on the days 0, 2, 6, 14, 30 and 62 seat nobody, so the next is due on day 94. The
+ * amendment is enacted before that day, and must not have to wait for it. */
+ATTACK(delay_a_mended_election_by_earlier_failures)
+{
+    write_in("tracks.election.steps.0", "at_least", "60000");
+    write_in("tracks.election.steps.0", "at_most", "60000");
+    seat("core", "ada");
+    adopt("steering-council");
+    wait_for(63 * DAY);
+    propose("ada", "a", AMENDMENT, amended("tracks.election.steps.0", "at_most", "86400000"));
+    decide("a", "ada", "");
+    wait_for(1);
+    expect_answer("notice.list", "{'recent':true}", "items.0.proposal",
+                  "'" COUNCIL_ELECTION(7) "'");
+}
+
 /* The cap counts the affiliations that the voters saw. */
 ATTACK(change_ones_employer_to_keep_a_winner_out_or_to_get_in)
 {

@@ -10,7 +10,7 @@
 
 /* The holders of a group by affiliation. */
 struct shares {
-    bool broken; /* a notice has said so */
+    bool broken; /* the cap is broken, and a notice has announced this */
     uint32_t count;
     struct share_of_group {
         uint32_t affiliation;
@@ -20,7 +20,7 @@ struct shares {
 
 /* --- The rule --- */
 
-/* Takes the digits from the start of the text. Returns 0 if their number is too high. */
+/* Removes a decimal number from the start of the text. Returns it, or 0 if it is too large. */
 static uint32_t take_number(struct slice *text)
 {
     uint32_t number = 0;
@@ -85,8 +85,8 @@ static enum conclave_code shares_load(struct kv_transaction *transaction, const 
     return decoder_done(&decoder) && version == CAP_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-/* Stores the counts, and adds a notice if they break a cap that was kept. `by` is the member whose
- * change has caused that, or empty. */
+/* Stores the counts, and adds a notice if the cap has just become broken. `by` is the id of the
+ * member whose change caused this, or is empty. */
 static enum conclave_code shares_save(struct machine_context *context, const struct group *group,
                                       const struct shares *shares, struct slice by)
 {
@@ -122,7 +122,7 @@ static uint32_t place_of(const struct shares *shares, uint32_t affiliation)
     return place;
 }
 
-/* Moves one holder from one affiliation to another. The number 0 is not counted. */
+/* Moves one holder from one affiliation to another. The number 0 means no affiliation. */
 static enum conclave_code shares_move(struct shares *shares, uint32_t from, uint32_t to)
 {
     uint32_t place = place_of(shares, from);
@@ -225,7 +225,8 @@ enum conclave_code caps_follow_affiliation(struct machine_context *context,
 
 /* --- Checks --- */
 
-/* Counts the other members who share the affiliation `own`, and who keep or get a seat. */
+/* Counts the other members with the affiliation `own` who will hold a seat once the successors have
+ * taken over. Leaves out the seats at stake. */
 static enum conclave_code count_next(struct holders *holders, const struct member *member,
                                      uint32_t own, const struct stake *stake, uint64_t moment,
                                      uint32_t *count)
@@ -278,7 +279,8 @@ static bool has_successor(const struct seats *seats)
     return false;
 }
 
-/* `stake` is NULL for an addition. */
+/* Refuses a member who would break the cap now, or after the successors have taken over. `stake` is
+ * NULL unless the member is being elected. */
 static enum conclave_code check(struct holders *holders, const struct member *member,
                                 const struct stake *stake, uint64_t moment, uint32_t alike)
 {

@@ -10,13 +10,19 @@
 
 #define PLAN_VERSION 1u
 
-#define ELECTION_PLAN(FIELD)  \
-    FIELD(U64, before_ms)     \
-    FIELD(U32, count)         \
-    FIELD(U32, running)       \
-    FIELD(U8, refills)        \
-    FIELD(U8, fruitless)      \
-    FIELD(U64, not_before_ms) \
+/* From the start of one election to the start of the next, at least a day passes. Each election in
+ * a row that seats nobody doubles this time, up to 32 days. */
+#define PAUSE_MS       (UINT64_C(24) * 3600 * 1000)
+#define DOUBLINGS_MOST 5u
+
+#define ELECTION_PLAN(FIELD) \
+    FIELD(BYTES, track)      \
+    FIELD(U64, before_ms)    \
+    FIELD(U32, count)        \
+    FIELD(U32, running)      \
+    FIELD(U8, refills)       \
+    FIELD(U64, last_ms)      \
+    FIELD(U32, fruitless)    \
     FIELD(U64, timer_ms)
 RECORD_FUNCTIONS(election_plan, ELECTION_PLAN)
 
@@ -34,12 +40,9 @@ enum conclave_code election_plan_load(struct kv_transaction *transaction, uint32
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     election_plan_decode(&decoder, plan);
-    struct slice track = decode_slice(&decoder);
-    if (!decoder_done(&decoder) || version != PLAN_VERSION || track.size >= sizeof plan->track) {
-        return CONCLAVE_CORRUPT;
-    }
-    memcpy(plan->track, track.data, track.size);
-    return CONCLAVE_OK;
+    return decoder_done(&decoder) && version == PLAN_VERSION && plan->track[LIMIT_ID_BYTES] == '\0'
+               ? CONCLAVE_OK
+               : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code election_plan_save(struct machine_context *context, uint32_t group,
@@ -49,11 +52,17 @@ enum conclave_code election_plan_save(struct machine_context *context, uint32_t 
     key_of_u32(&key, KEY_ELECTION_PLAN, group);
     struct buffer *record = record_begin(context, PLAN_VERSION);
     election_plan_encode(record, plan);
-    encode_slice(record, slice_of_text(plan->track));
     return store_put(context->transaction, &key, record);
 }
 
 /* --- The next election --- */
+
+/* Returns the time before which no election may begin. */
+static uint64_t earliest_ms(const struct election_plan *plan)
+{
+    uint32_t doublings = plan->fruitless < DOUBLINGS_MOST ? plan->fruitless : DOUBLINGS_MOST;
+    return plan->last_ms == 0 ? 0 : plan->last_ms + (PAUSE_MS << doublings);
+}
 
 /* Returns the first end of a term that needs a successor. If an amendment has lowered `seats`, the
  * terms that end first need none. */
@@ -99,8 +108,8 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
                                     &vacant);
     }
     uint64_t end_ms = first_end_ms(group, seats);
-    if (vacant > 0 || end_ms <= plan->before_ms + plan->not_before_ms) {
-        due->time_ms = plan->not_before_ms;
+    if (vacant > 0 || end_ms <= plan->before_ms + earliest_ms(plan)) {
+        due->time_ms = earliest_ms(plan);
     } else if (end_ms != SEATS_NEVER) {
         due->time_ms = end_ms - plan->before_ms * (MUTANT(election_too_early) ? 2u : 1u);
     }
@@ -157,7 +166,8 @@ enum conclave_code election_plans_reset(struct machine_context *context)
     while ((code = group_next(context->transaction, &scan, &group)) == CONCLAVE_OK) {
         struct election_plan plan;
         code = election_plan_load(context->transaction, group.number, &plan);
-        plan.track[0] = '\0';
+        memset(plan.track, 0, sizeof plan.track);
+        plan.fruitless = 0;
         if (code == CONCLAVE_OK) {
             code = election_plan_save(context, group.number, &plan);
         }

@@ -1,24 +1,25 @@
 /* Schedules the elections of each group that a track `elects`. A group has one timer for its next
- * election, which is set again whenever its seats change. track/election/election.h has the
- * elections themselves, and `struct stake` (seats.h) says which seats one of them fills. */
+ * election, which is set again whenever its seats change. track/election/election.h runs the
+ * elections, and `struct stake` (seats.h) says which seats an election fills. */
 #ifndef GOVERNANCE_ELECTION_PLAN_H
 #define GOVERNANCE_ELECTION_PLAN_H
 
 #include "governance/group/seats.h"
 
 struct election_plan {
-    char track[LIMIT_ID_BYTES + 1]; /* empty: the file in force has none for the group */
-    uint64_t before_ms;
-    uint32_t count;    /* elections so far; the id of each has its number */
-    uint32_t running;  /* the proposal number of the undecided election; 0: there is none */
-    uint8_t refills;   /* the last election was for all vacant seats, and some are left */
-    uint8_t fruitless; /* elections in a row that have seated nobody */
-    uint64_t not_before_ms;
-    uint64_t timer_ms; /* SEATS_NEVER: no timer is set */
+    char track[LIMIT_ID_BYTES + 1]; /* empty if no track of the file in force elects the group */
+    uint64_t before_ms;             /* how long before the end of a term its election begins */
+    uint32_t count;                 /* the number of elections so far */
+    uint32_t running;               /* the proposal number of the undecided election, or 0 */
+    bool refills; /* the last election was for all vacant seats, and some are still vacant */
+    /* The wait before the next election follows from these two fields. */
+    uint64_t last_ms;   /* when the last election that was not withdrawn began, or 0 */
+    uint32_t fruitless; /* elections in a row that have seated nobody, since the last amendment */
+    uint64_t timer_ms;  /* when the timer is due, or SEATS_NEVER */
 };
 
-/* Loads the plan of the group with this number. Returns NOT_FOUND if no track has ever elected it,
- * and then makes an empty plan. */
+/* Loads the plan of the group with this number. If no track has ever elected the group, sets `plan`
+ * to an empty plan and returns NOT_FOUND. */
 enum conclave_code election_plan_load(struct kv_transaction *transaction, uint32_t group,
                                       struct election_plan *plan) MUST_USE;
 enum conclave_code election_plan_save(struct machine_context *context, uint32_t group,
@@ -31,9 +32,9 @@ enum conclave_code election_count_seats(struct kv_transaction *transaction,
 
 /* The next election of a group. */
 struct election_due {
-    uint64_t time_ms; /* it begins after this time; SEATS_NEVER: none is planned */
+    uint64_t time_ms; /* the election begins after this time; SEATS_NEVER if none is planned */
     struct stake stake;
-    uint32_t seats; /* how many it would fill if it began now */
+    uint32_t seats; /* the number of seats that the election would fill if it began now */
 };
 
 enum conclave_code election_plan_due(struct kv_transaction *transaction,
@@ -41,8 +42,8 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
                                      const struct seats *seats, uint64_t now_ms,
                                      struct election_due *due) MUST_USE;
 
-/* Moves the timer after a change of the group. `seats` are those that seats_save has sorted, or
- * NULL to load them. */
+/* Moves the timer after a change of the group. `seats` must be sorted, as seats_save leaves them.
+ * If `seats` is NULL, the function loads them. */
 enum conclave_code election_plan_follow(struct machine_context *context, const struct group *group,
                                         const struct seats *seats) MUST_USE;
 
@@ -52,10 +53,11 @@ enum conclave_code election_plan_follow(struct machine_context *context, const s
 /* Writes the id of the election with this number in a group, and returns it. */
 struct slice election_id(char id[LIMIT_ID_BYTES + 1], const char *group, uint32_t number);
 
-/* Before the tracks of a new file are adopted, forgets which tracks elect the groups. */
+/* Call this before the tracks of a new file are adopted. Forgets which tracks elect the groups, and
+ * the elections that seated nobody, because the amendment may have removed the cause. */
 enum conclave_code election_plans_reset(struct machine_context *context) MUST_USE;
 
-/* Records that a track of the new file elects the group, which exists. */
+/* Records that a track of the new file elects the group. */
 enum conclave_code election_plan_adopt(struct machine_context *context, struct slice group,
                                        struct slice track, uint64_t before_ms) MUST_USE;
 

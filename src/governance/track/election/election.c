@@ -13,17 +13,14 @@
 
 #define ELECTION_VERSION 1u
 
-/* From the start of one election to that of the next, at least a day passes. Each election in a row
- * that seats nobody doubles this, up to 32 days. */
-#define PAUSE_MS       (UINT64_C(24) * 3600 * 1000)
-#define DOUBLINGS_MOST 5u
-
-/* The ids of elections have room for six digits, which last for 2,700 years. */
+/* The id of an election has room for six digits. At one election a day, they last 2,700 years. */
 #define ELECTIONS_MOST 999999u
 
 #define ELECTION(FIELD)        \
+    FIELD(BYTES, group)        \
     FIELD(U32, group_number)   \
     FIELD(U32, seats)          \
+    FIELD(U8, stake.vacant)    \
     FIELD(U64, stake.until_ms) \
     FIELD(U32, skipped)        \
     FIELD(U32, seated)
@@ -43,17 +40,11 @@ enum conclave_code election_load(struct kv_transaction *transaction, uint32_t pr
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     election_decode(&decoder, election);
-    election->stake.vacant = decode_u8(&decoder) != 0;
     for (uint32_t bits = election->seated | election->skipped; bits != 0; bits &= bits - 1) {
         election->members[__builtin_ctz(bits)] = decode_u32(&decoder);
     }
-    struct slice group = decode_slice(&decoder);
-    if (!decoder_done(&decoder) || version != ELECTION_VERSION ||
-        group.size >= sizeof election->group) {
-        return CONCLAVE_CORRUPT;
-    }
-    memcpy(election->group, group.data, group.size);
-    return CONCLAVE_OK;
+    bool is_valid = version == ELECTION_VERSION && election->group[LIMIT_LABEL_BYTES] == '\0';
+    return decoder_done(&decoder) && is_valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code election_save(struct machine_context *context, uint32_t proposal,
@@ -63,11 +54,9 @@ enum conclave_code election_save(struct machine_context *context, uint32_t propo
     key_of_u32(&key, KEY_ELECTION, proposal);
     struct buffer *record = record_begin(context, ELECTION_VERSION);
     election_encode(record, election);
-    encode_u8(record, election->stake.vacant ? 1 : 0);
     for (uint32_t bits = election->seated | election->skipped; bits != 0; bits &= bits - 1) {
         encode_u32(record, election->members[__builtin_ctz(bits)]);
     }
-    encode_slice(record, slice_of_text(election->group));
     return store_put(context->transaction, &key, record);
 }
 
@@ -151,7 +140,7 @@ static enum conclave_code begin(struct machine_context *context, const struct gr
     struct election election = {.group_number = group->number,
                                 .seats = due->seats < LIMIT_OPTIONS ? due->seats : LIMIT_OPTIONS,
                                 .stake = due->stake};
-    memcpy(election.group, group->name, sizeof election.group);
+    memcpy(election.group, group->name, strlen(group->name));
     plan->running = context->head.proposals + 1;
     plan->refills = due->stake.vacant;
     plan->timer_ms = SEATS_NEVER;
@@ -203,7 +192,8 @@ enum conclave_code election_follow(struct machine_context *context, const struct
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-/* Rejects the running election if it has stalled. If it is over, lets the plan go on. */
+/* Rejects the running election if it has stalled. Once the election is over, records its end in the
+ * plan, so that the next election can be scheduled. */
 static enum conclave_code supervise(struct workflow *workflow, struct election_plan *plan)
 {
     struct machine_context *context = workflow->context;
@@ -222,11 +212,10 @@ static enum conclave_code supervise(struct workflow *workflow, struct election_p
         return CONCLAVE_OK;
     }
     plan->running = 0;
-    /* Only an amendment withdraws an election, which then starts again at once. */
+    /* Only an amendment withdraws an election. A new election then begins without a wait. */
     if (proposal.stage != PROPOSAL_WITHDRAWN) {
-        uint32_t fruitless = election.seated != 0 ? 0 : plan->fruitless + 1u;
-        plan->fruitless = (uint8_t)(fruitless < DOUBLINGS_MOST ? fruitless : DOUBLINGS_MOST);
-        plan->not_before_ms = proposal.time_ms + (PAUSE_MS << plan->fruitless);
+        plan->fruitless = election.seated != 0 ? 0 : plan->fruitless + 1;
+        plan->last_ms = proposal.time_ms;
     }
     code = election_plan_save(context, election.group_number, plan);
     if (code != CONCLAVE_OK || !is_undecided) {

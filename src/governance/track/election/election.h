@@ -1,11 +1,11 @@
 /* Elections: proposals that the cluster itself submits, on a track with `elects`. They have no
- * author, so their run.author is 0, and no text and no effects. Their candidates are options.
+ * text, no effects and no author (run.author is 0). Their candidates are options.
  *
- * No member can revise, repeat or reject an election. So if one is returned, postponed or stuck,
- * its timer rejects it, and begins another for the unfilled seats (group/election_plan.h).
+ * No member can revise, repeat or reject an election. So a timer rejects an election that is
+ * returned, postponed or stuck, and a new election follows (group/election_plan.h).
  *
  * election.c       the record, and the timer that begins and ends elections
- * election_seat.c  who can stand, and seating the winners */
+ * election_seat.c  checks candidates, and seats the winners */
 #ifndef GOVERNANCE_ELECTION_H
 #define GOVERNANCE_ELECTION_H
 
@@ -17,8 +17,8 @@ struct election {
     uint32_t group_number;
     uint32_t seats; /* 1 to LIMIT_OPTIONS; fixed at the submission, like `stake` */
     struct stake stake;
-    /* From the enactment on: the ranking as far as it was used, and a bit for each of its members
-     * who was seated, or was skipped for the next one. */
+    /* The enactment sets these fields. `members` has the candidates that it considered, best first.
+     * Bit i of `seated` or of `skipped` says what happened to members[i]. */
     uint32_t members[LIMIT_OPTIONS];
     uint32_t seated, skipped;
 };
@@ -28,7 +28,7 @@ static inline bool workflow_run_is_election(const struct workflow_run *run)
     return run->author == 0;
 }
 
-/* Returns NOT_FOUND if the proposal with this number is no election. */
+/* Returns NOT_FOUND if the proposal with this number is not an election. */
 enum conclave_code election_load(struct kv_transaction *transaction, uint32_t proposal,
                                  struct election *election) MUST_USE;
 enum conclave_code election_save(struct machine_context *context, uint32_t proposal,
@@ -38,15 +38,16 @@ enum conclave_code election_save(struct machine_context *context, uint32_t propo
 enum conclave_code election_seats(struct kv_transaction *transaction, uint32_t proposal,
                                   uint32_t *seats) MUST_USE;
 
-/* Refuses an id of the form that elections have, so that no member can imitate one. */
+/* Refuses an id of the form that elections have, so that no member can imitate an election. */
 enum conclave_code election_check_id(struct machine_context *context, struct slice id) MUST_USE;
 
-/* Call this after saving a workflow run, so that the timer of its election learns of a change. Does
- * nothing for other proposals. */
+/* Call this after saving a workflow run. If the run belongs to an election that has ended or
+ * stalled, sets the timer that handles this. */
 enum conclave_code election_follow(struct machine_context *context, const struct workflow_run *run)
     MUST_USE;
 
-/* Refuses a candidate who cannot get a seat in this election, for another reason than the cap. */
+/* Refuses a candidate who cannot get a seat in this election. Does not check the cap, which depends
+ * on the other winners. */
 enum conclave_code election_check_candidate(struct machine_context *context, uint32_t proposal,
                                             const struct member *member) MUST_USE;
 
@@ -55,7 +56,7 @@ enum conclave_code election_check_candidate(struct machine_context *context, uin
 enum conclave_code election_enact(struct machine_context *context, const struct workflow_run *run)
     MUST_USE;
 
-/* Writes the pair `election` of a proposal in an answer. It is nil for other proposals. */
+/* Writes the pair `election` of a proposal in an answer. Its value is nil for other proposals. */
 enum conclave_code election_write(struct kv_transaction *transaction, uint32_t proposal,
                                   struct buffer *buffer) MUST_USE;
 

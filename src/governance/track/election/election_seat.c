@@ -1,4 +1,4 @@
-/* Who can stand in an election, and seating its winners. See election.h. */
+/* Checks the candidates of an election, and seats its winners. See election.h. */
 #include "common/base/mutant.h"
 #include "common/codec/object.h"
 #include "governance/group/absence.h"
@@ -11,6 +11,8 @@
 #include "governance/state/trial.h"
 #include "governance/track/election/election.h"
 #include "governance/track/attached/slate.h"
+
+#define SEATS_A_LOAD 16u /* seats that are read for one unit of TIMER_LOAD_MOST */
 
 /* Refuses a member who has left, or who has a seat that is not at stake. */
 static enum conclave_code check_member(struct holders *holders, const struct election *election,
@@ -75,8 +77,8 @@ static enum conclave_code count_alike(struct seating *seating, const uint32_t *w
     return code;
 }
 
-/* Goes down the ranking, and sets the bits of those who get a seat, and of those who are skipped.
- * Writes nothing. */
+/* Goes down the ranking until the seats are filled, and marks each candidate as seated or skipped.
+ * Writes nothing to the store. */
 static enum conclave_code choose(struct seating *seating, uint32_t seats)
 {
     struct election *election = &seating->election;
@@ -96,6 +98,8 @@ static enum conclave_code choose(struct seating *seating, uint32_t seats)
             code = holder_check_labels(holders, &member);
         }
         if (code == CONCLAVE_OK && holders->group.cap > 0) {
+            /* The check of the cap reads the affiliations of all holders. */
+            timer_add_load(holders->context, holders->group.seats / SEATS_A_LOAD);
             code = count_alike(seating, winners, count, member.number, &alike);
         }
         if (code == CONCLAVE_OK && !MUTANT(election_ignores_cap)) {
@@ -114,7 +118,7 @@ static enum conclave_code choose(struct seating *seating, uint32_t seats)
     return CONCLAVE_OK;
 }
 
-/* Seats the chosen. Holders come first, so that newcomers do not take their seats. */
+/* Seats the chosen candidates. Holders come first, so that newcomers do not take their seats. */
 static enum conclave_code seat_chosen(struct seating *seating)
 {
     struct holders *holders = &seating->holders;
@@ -141,7 +145,7 @@ static enum conclave_code seat_chosen(struct seating *seating)
     return code;
 }
 
-/* Tells all members who is elected. */
+/* Adds a notice that names the winners. */
 static enum conclave_code add_notice(struct seating *seating, struct slice proposal)
 {
     msgpack_object ids[LIMIT_OPTIONS];

@@ -121,8 +121,11 @@ static enum conclave_code begin(struct audit *audit, const char *id, const msgpa
     if (code != CONCLAVE_OK) {
         return code;
     }
-    (*made)->election = (struct audit_election){
-        .group = group, .stake = stake, .seats = (uint32_t)seats, .since_ms = audit->times.now_ms};
+    (*made)->election = (struct audit_election){.group = group,
+                                                .stake = stake,
+                                                .seats = (uint32_t)seats,
+                                                .since_ms = audit->times.now_ms,
+                                                .file_version = audit->constitution.file->version};
     group->election = *made;
     audit_steps_turn(audit, *made, AUDIT_TURN_START);
     const struct audit_notice notice = {.kind = "election", .proposal = (*made)->id};
@@ -154,6 +157,14 @@ enum conclave_code audit_election_begin(struct audit *audit, const struct audit_
     return code;
 }
 
+/* Returns the latest time at which the wait after this election can end. An amendment resets the
+ * wait, which this election can then double only once. */
+static uint64_t pause_end_ms(const struct audit_election *last, const struct audit_file *file)
+{
+    return last->since_ms +
+           (last->file_version == file->version ? PAUSE_MOST_MS : 2 * PAUSE_LEAST_MS);
+}
+
 enum conclave_code audit_elections_check_timers(struct audit *audit)
 {
     struct audit_constitution *constitution = &audit->constitution;
@@ -176,10 +187,11 @@ enum conclave_code audit_elections_check_timers(struct audit *audit)
             is_missed = last->run.state != AUDIT_RUN_ACTIVE;
         } else {
             uint64_t until_ms = timer_ms < UINT64_MAX / 2 ? timer_ms : UINT64_MAX / 2;
-            is_missed = group != NULL &&
-                        (last == NULL || timer_ms > last->election.since_ms + PAUSE_MOST_MS) &&
-                        (term_ends(group, track, until_ms) ||
-                         (!can_vote(audit, group) && has_vacancy(group)));
+            is_missed =
+                group != NULL &&
+                (last == NULL || timer_ms > pause_end_ms(&last->election, constitution->file)) &&
+                (term_ends(group, track, until_ms) ||
+                 (!can_vote(audit, group) && has_vacancy(group)));
         }
         if (is_missed) {
             return audit_break(audit, AUDIT_INVARIANT_PROGRESS,

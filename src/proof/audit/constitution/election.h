@@ -18,6 +18,7 @@ struct audit_election {
     struct audit_stake stake;
     uint32_t seats;
     uint64_t since_ms;
+    uint32_t file_version; /* of the file that was in force when the election began */
 };
 
 /* Checks that an election is due, and adds it. `event` is the first about an unknown proposal. */
