@@ -101,8 +101,7 @@ static enum conclave_code adopt_policies(struct machine_context *context, struct
 static bool repeals_others(const struct file *file, struct slice id)
 {
     for (uint32_t i = 0; i < file_count(file->tracks); i++) {
-        const msgpack_object *names =
-            file_find(&file->tracks->via.map.ptr[i].val, slice_of_text("repeal"));
+        const msgpack_object *names = file_get(&file->tracks->via.map.ptr[i].val, "repeal");
         bool is_list = names != NULL && names->type == MSGPACK_OBJECT_ARRAY;
         for (uint32_t j = 0; is_list && j < names->via.array.size; j++) {
             struct slice name;

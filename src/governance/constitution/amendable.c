@@ -13,25 +13,12 @@
 /* A review that ends an amendment when it is late must leave the sponsors this much time. */
 #define SPONSOR_LEAST_MS (3600ull * 1000u)
 
-/* Returns the first of `groups` that is not in `list`, or an empty slice. `members` includes every
- * group, but not the applicants. */
-static struct slice first_missing(const struct labels *groups, const struct labels *list)
+/* Returns whether all groups of `other` also vote or review in `step`. */
+static bool includes(const struct track_step *step, const struct track_step *other)
 {
-    bool has_members = labels_have(list, slice_of_text(GROUP_MEMBERS));
-    for (uint32_t i = 0; i < groups->count; i++) {
-        struct slice name = groups->items[i];
-        if (!labels_have(list, name) && (!has_members || slice_is_text(name, GROUP_APPLICANTS))) {
-            return name;
-        }
-    }
-    return slice_of_text("");
-}
-
-/* Returns the groups of a step, with `members` in place of the empty list. */
-static struct labels groups_of(const struct track_step *step)
-{
-    const struct labels members = {.count = 1, .items = {slice_of_text(GROUP_MEMBERS)}};
-    return step->classes.count > 0 ? step->classes : members;
+    const struct labels own = file_step_groups(step);
+    const struct labels others = file_step_groups(other);
+    return file_first_missing(&others, &own).size == 0;
 }
 
 /* --- The track --- */
@@ -48,7 +35,7 @@ static enum conclave_code check_authors(struct machine_context *context, struct 
         place_text(&file->place, 2, "min_weight");
         return refuse(context, REFUSAL_AMENDING_KEY, .field = slice_of_text("min_weight"));
     }
-    struct slice missing = first_missing(voters, &track->from);
+    struct slice missing = file_first_missing(voters, &track->from);
     place_text(&file->place, 2, "from");
     if (missing.size > 0) {
         return refuse(context, REFUSAL_AMENDING_FROM, .group = missing, .track = id);
@@ -59,8 +46,8 @@ static enum conclave_code check_authors(struct machine_context *context, struct 
                : CONCLAVE_OK;
 }
 
-/* Returns whether an end leads to a later step. Ways of such routes have no loops, so they reach
- * `enact` without using up any attempts. */
+/* Returns whether an end leads to a later step. Such routes form no loops, so a proposal that
+ * follows them reaches `enact` without running out of attempts. */
 static bool leads_on(const struct track *track, uint32_t index, enum route_end end)
 {
     uint32_t target = track_route(track, index, end);
@@ -80,8 +67,9 @@ static enum conclave_code require_way_on(struct machine_context *context, struct
                   .state = slice_of_text(route_end_name(end)));
 }
 
-/* A review that only counts its sponsors also ends when all reviewers have approved. Any other
- * review must hand the amendment on, whatever its reviewers do. */
+/* Refuses a review that could block every amendment. A review that only collects sponsors cannot,
+ * because it also ends when all reviewers have approved. Any other review must lead to a later
+ * step, whatever its reviewers do. */
 static enum conclave_code check_review(struct machine_context *context, struct file *file,
                                        const struct track *track, uint32_t index)
 {
@@ -91,7 +79,7 @@ static enum conclave_code check_review(struct machine_context *context, struct f
         file_place_step(file, step, "objections");
         return refuse(context, REFUSAL_AMENDING_OBJECTIONS, .step = step->name);
     }
-    if (file_step_lacks(step, vote).size > 0 || file_step_lacks(vote, step).size > 0) {
+    if (!includes(step, vote) || !includes(vote, step)) {
         file_place_step(file, step, "by");
         return refuse(context, REFUSAL_AMENDING_SPONSORS, .step = step->name);
     }
@@ -127,14 +115,14 @@ static enum conclave_code check_vote(struct machine_context *context, struct fil
     static const enum route_end undecided[] = {ROUTE_NO_QUORUM, ROUTE_NOT_OPENED};
     const struct track_step *step = &track->steps[index];
     const struct track_step *first = &track->steps[track_find_vote(track)];
-    for (size_t i = 0; i < sizeof undecided / sizeof undecided[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(undecided); i++) {
         if (step_route_written(step, undecided[i]) != ROUTE_DEFAULT) {
             ways_place_end(file, step, undecided[i]);
             return refuse(context, REFUSAL_AMENDING_ROUTE_CALL, .step = step->name,
                           .state = slice_of_text(route_end_name(undecided[i])));
         }
     }
-    if (file_step_lacks(first, step).size + file_step_lacks(step, first).size > 0 &&
+    if ((!includes(first, step) || !includes(step, first)) &&
         file_seats(file, &step->classes) == 1 && !is_casting_vote(track, index)) {
         file_place_step(file, step, "by");
         return refuse(context, REFUSAL_AMENDING_VOTERS, .step = step->name, .other = first->name);
@@ -179,7 +167,8 @@ static enum conclave_code check_step(struct machine_context *context, struct fil
 
 /* --- Attached proposals --- */
 
-/* The measures of a large vote in which everybody takes part, and just under half say yes. */
+/* Returns the measures of a large vote in which everybody takes part, and just under half say
+ * yes. */
 static uint64_t measure_narrow_loss(const void *context, const struct condition_term *term,
                                     enum condition_unit unit)
 {
@@ -218,13 +207,14 @@ static bool needs_majority(const struct policy *policy)
     return needs && rule->method == TALLY_YESNO;
 }
 
-/* Sets `decides` to whether each proposal of `taken` needs a majority of the voters of `vote`. */
+/* Sets `decides` to whether every proposal on the track `taken` must win a majority in a vote that
+ * only voters of `vote` take part in. */
 static enum conclave_code majority_decides(struct machine_context *context,
                                            const struct track_step *vote, const struct track *taken,
                                            bool *decides)
 {
     uint32_t first = track_find_vote(taken);
-    *decides = first < taken->step_count && file_step_lacks(vote, &taken->steps[first]).size == 0;
+    *decides = first < taken->step_count && includes(vote, &taken->steps[first]);
     for (uint32_t i = 0; *decides && i <= first; i++) {
         for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
             *decides &= step_route_written(&taken->steps[i], end) == ROUTE_DEFAULT;
@@ -270,7 +260,7 @@ static enum conclave_code check_power(struct machine_context *context, struct fi
 {
     struct labels holders;
     enum conclave_code code = power_groups(context->transaction, power, group, &holders);
-    struct slice missing = code == CONCLAVE_OK ? first_missing(&holders, rulers)
+    struct slice missing = code == CONCLAVE_OK ? file_first_missing(&holders, rulers)
                                                : slice_of_text("");
     if (missing.size == 0) {
         return code;
@@ -311,7 +301,7 @@ static enum conclave_code check_policy(struct machine_context *context, struct f
     struct policy_version found;
     enum conclave_code code = policy_load(context->transaction, id, 0, &found);
     if (code == CONCLAVE_OK && found.policy.rule.has_experts) {
-        /* The place outlives the store into which `id` points, so it gets the file's own key. */
+        /* `id` points into the store, which the place outlives. So use the key in the file. */
         place_entry(&file->place, "policies",
                     file_name(file->policies, file_position(file->policies, id)));
         place_text(&file->place, 2, "experts");
@@ -348,11 +338,8 @@ static enum conclave_code check_powers(struct machine_context *context, struct f
     if (code == CONCLAVE_OK) {
         code = check_appointments(context, file, &rulers, &rulers);
     }
-    if (code == CONCLAVE_OK) {
-        code = check_policy(context, file, &rulers, vote->policy);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < vote->policy_count; i++) {
-        code = check_policy(context, file, &rulers, vote->policies[i].policy);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i <= vote->policy_count; i++) {
+        code = check_policy(context, file, &rulers, file_step_policy(vote, i));
     }
     return code;
 }
@@ -366,7 +353,7 @@ enum conclave_code amendable_check(struct machine_context *context, struct file 
         place_text(&file->place, 2, "steps");
         return refuse(context, REFUSAL_AMENDING_NO_VOTE, .track = id);
     }
-    const struct labels voters = groups_of(&track->steps[track_find_vote(track)]);
+    const struct labels voters = file_step_groups(&track->steps[track_find_vote(track)]);
     enum conclave_code code = check_authors(context, file, id, track, &voters);
     for (uint32_t i = 0; code == CONCLAVE_OK && track->steps[i].kind != STEP_ENACT; i++) {
         code = check_step(context, file, track, i);

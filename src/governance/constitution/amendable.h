@@ -10,8 +10,8 @@
 enum conclave_code amendable_check(struct machine_context *context, struct file *file,
                                    struct slice id, const struct track *track) MUST_USE;
 
-/* Refuses a track `taken` with whose proposals a few members could stop or rewrite every amendment.
- * The discussion `from` of the amending track takes it under the name `id`. */
+/* Checks the track `taken`, which has the name `id` and is in `takes` of the step `from` of the
+ * amending track. Refuses it if a few members could use it to stop or rewrite every amendment. */
 enum conclave_code amendable_check_taken(struct machine_context *context, const struct track *track,
                                          uint32_t from, struct slice id, const struct track *taken)
     MUST_USE;

@@ -3,7 +3,6 @@
 
 #include "common/codec/object.h"
 #include "common/schema/recovery.h"
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
 #define DEFAULT_SECOND_CALL_MS (90ull * 24u * 3600u * 1000u)
 
@@ -76,7 +75,7 @@ uint64_t file_seats(const struct file *file, const struct labels *groups)
     uint64_t total = 0;
     for (uint32_t i = 0; i < groups->count; i++) {
         const msgpack_object *group = file_find(file->groups, groups->items[i]);
-        const msgpack_object *value = file_find(group, slice_of_text("seats"));
+        const msgpack_object *value = file_get(group, "seats");
         uint64_t seats;
         if (value == NULL || codec_get_u64(value, &seats) != CONCLAVE_OK || seats > LIMIT_SEATS) {
             return UINT64_MAX;

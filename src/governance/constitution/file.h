@@ -4,6 +4,8 @@
 
 #include "governance/track/track.h"
 
+#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
+
 #define PLACE_DEPTH_MAX 8u
 
 /* A path of keys and indexes from the top of the file. A check enters a value before it looks at
@@ -53,8 +55,12 @@ struct slice file_name(const msgpack_object *section, uint32_t index);
 /* Returns the position of the first pair with this key, or the number of pairs. */
 uint32_t file_position(const msgpack_object *map, struct slice key);
 
-/* Returns the value of a key, or NULL if it is missing or `map` is NULL or no map. */
+/* Return the value of a key, or NULL if it is missing or `map` is NULL or no map. */
 const msgpack_object *file_find(const msgpack_object *map, struct slice key);
+static inline const msgpack_object *file_get(const msgpack_object *map, const char *key)
+{
+    return file_find(map, slice_of_text(key));
+}
 
 /* Returns how many holders the groups can have together, or UINT64_MAX if there is no limit. An
  * empty list stands for all members. */

@@ -1,10 +1,54 @@
 /* See file_conditions.h. */
 #include "governance/constitution/file_conditions.h"
 
+#include "governance/policy/condition_map.h"
 #include "governance/policy/policy_conditions.h"
 
-/* A vote in which all are in favour. Each voter has the highest weight and an affiliation of their
- * own, and is in each group that has a seat left. */
+/* --- Reviews and options --- */
+
+/* Refuses an unknown group. Also refuses `in GROUP` and `by affiliation` for an option, because the
+ * counters of an option are not split by group or affiliation. */
+static enum conclave_code check_terms(struct machine_context *context, const struct file *file,
+                                      const struct condition *condition, bool is_of_option)
+{
+    const struct condition_term *term;
+    bool narrows = condition->unit == CONDITION_AFFILIATIONS;
+    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
+        if (term->group.size > 0 && file_find(file->groups, term->group) == NULL) {
+            return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = term->group);
+        }
+        narrows |= term->group.size > 0;
+    }
+    return narrows && is_of_option
+               ? refuse(context, REFUSAL_CONDITION_OF_OPTION, .value = condition->text)
+               : CONCLAVE_OK;
+}
+
+enum conclave_code file_conditions_read(struct machine_context *context, struct file *file,
+                                        const msgpack_object *array, enum condition_scope scope,
+                                        struct slice texts[LIMIT_TRACK_CONDITIONS], uint32_t *count)
+{
+    const uint32_t depth = file->place.depth;
+    enum conclave_code code = CONCLAVE_OK;
+    ASSERT(array->via.array.size <= LIMIT_TRACK_CONDITIONS);
+    for (*count = 0; code == CONCLAVE_OK && *count < array->via.array.size; (*count)++) {
+        struct condition condition;
+        place_index(&file->place, depth, *count);
+        if (codec_get_string(&array->via.array.ptr[*count], &texts[*count]) != CONCLAVE_OK) {
+            return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("conditions"));
+        }
+        code = condition_read(context, "conditions", texts[*count], scope, &condition);
+        if (code == CONCLAVE_OK) {
+            code = check_terms(context, file, &condition, scope == CONDITION_OF_VOTE);
+        }
+    }
+    return code;
+}
+
+/* --- Policies --- */
+
+/* The best case for a proposal: every voter is in favour, has the highest weight, has a distinct
+ * affiliation, and belongs to every group as far as its seats allow. */
 struct best_case {
     const struct file *file;
     const struct tally_rule *rule;
@@ -38,7 +82,8 @@ static uint64_t measure(const void *context, const struct condition_term *term,
     }
 }
 
-/* Tries the largest electorate, and one as small as each group that the condition names. */
+/* Returns whether the best case meets the condition. Tries the largest electorate, and then an
+ * electorate of the size of each group that the condition names. */
 static bool can_be_met(struct best_case best, const struct condition *condition)
 {
     const uint64_t most = best.voters;
@@ -55,11 +100,11 @@ static bool can_be_met(struct best_case best, const struct condition *condition)
 
 enum conclave_code file_check_conditions_pass(struct machine_context *context,
                                               const struct file *file, struct slice id,
-                                              const struct tally_rule *rule,
-                                              const struct condition_list *conditions,
-                                              uint64_t seats)
+                                              const struct policy *policy, uint64_t seats)
 {
-    const struct best_case best = {file, rule, seats < LIMIT_MEMBERS ? seats : LIMIT_MEMBERS};
+    const struct condition_list *conditions = &policy->conditions;
+    const struct best_case best = {file, &policy->rule,
+                                   seats < LIMIT_MEMBERS ? seats : LIMIT_MEMBERS};
     for (uint32_t i = 0; i < conditions->count; i++) {
         const struct condition condition = condition_of(conditions->texts[i], CONDITION_OF_VOTE);
         if (!can_be_met(best, &condition)) {
@@ -78,6 +123,5 @@ enum conclave_code file_check_conditions(struct machine_context *context, const 
             return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = needs.groups[i]);
         }
     }
-    return file_check_conditions_pass(context, file, id, &policy->rule, &policy->conditions,
-                                      UINT64_MAX);
+    return file_check_conditions_pass(context, file, id, policy, UINT64_MAX);
 }

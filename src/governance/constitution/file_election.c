@@ -12,8 +12,8 @@ static enum conclave_code check_keys(struct machine_context *context, const stru
                                        "effects",    "admits",    "recuse",   "repeal",
                                        "max_open",   "min_weight"};
     const msgpack_object *map = file_find(file->tracks, id);
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        if (file_find(map, slice_of_text(keys[i])) != NULL) {
+    for (size_t i = 0; i < COUNT_OF(keys); i++) {
+        if (file_get(map, keys[i]) != NULL) {
             return refuse(context, REFUSAL_FILE_ELECTION_KEY, .track = id,
                           .field = slice_of_text(keys[i]));
         }
@@ -25,16 +25,15 @@ static enum conclave_code check_group(struct machine_context *context, struct fi
                                       struct slice id, const struct track *track)
 {
     const msgpack_object *group = file_find(file->groups, track->elects_group);
-    const msgpack_object *term = file_find(group, slice_of_text("term"));
+    const msgpack_object *term = file_get(group, "term");
     uint64_t term_ms;
     place_text(&file->place, 2, "elects");
-    if (file_find(group, slice_of_text("seats")) == NULL) {
+    if (file_get(group, "seats") == NULL) {
         return refuse(context, REFUSAL_FILE_ELECTION_SEATS, .group = track->elects_group);
     }
     for (uint32_t i = 0; !slice_equal(file_name(file->tracks, i), id); i++) {
-        const msgpack_object *elects =
-            file_find(&file->tracks->via.map.ptr[i].val, slice_of_text("elects"));
-        if (codec_is_text(file_find(elects, slice_of_text("group")), track->elects_group)) {
+        const msgpack_object *elects = file_get(&file->tracks->via.map.ptr[i].val, "elects");
+        if (codec_is_text(file_get(elects, "group"), track->elects_group)) {
             return refuse(context, REFUSAL_FILE_ELECTION_TWICE, .other = file_name(file->tracks, i),
                           .track = id, .group = track->elects_group);
         }
@@ -49,7 +48,7 @@ static enum conclave_code check_group(struct machine_context *context, struct fi
     return CONCLAVE_OK;
 }
 
-/* An election has no category, so its votes have only one policy. */
+/* Checks the policy of a vote. There is only one, because an election has no category. */
 static enum conclave_code check_vote(struct machine_context *context, struct file *file,
                                      const struct track *track, const struct track_step *step)
 {
@@ -59,8 +58,7 @@ static enum conclave_code check_vote(struct machine_context *context, struct fil
     const struct tally_rule *rule = &found.policy.rule;
     enum conclave_code code = policy_load(context->transaction, step->policy, 0, &found);
     file_place_step(file, step, "policy");
-    if (code == CONCLAVE_OK && rule->method == TALLY_STV &&
-        file_find(group, slice_of_text("cap")) != NULL) {
+    if (code == CONCLAVE_OK && rule->method == TALLY_STV && file_get(group, "cap") != NULL) {
         return refuse(context, REFUSAL_GROUP_CAP_WITH_STV, .group = track->elects_group);
     }
     return code == CONCLAVE_OK && (rule->has_veto || rule->has_experts) &&

@@ -3,6 +3,7 @@
 
 #include "governance/constitution/amendable.h"
 #include "governance/constitution/file_election.h"
+#include "governance/constitution/file_step.h"
 #include "governance/constitution/file_track.h"
 #include "governance/constitution/ways.h"
 #include "governance/group/group.h"
@@ -10,16 +11,15 @@
 #include "governance/policy/policy_store.h"
 #include "governance/track/track_store.h"
 
-/* What a discussion must know of a track that it takes. A file can have thousands of such links,
- * so each track is loaded only once. */
+/* A summary of a track that is named in `takes`. A file can name the same track thousands of times,
+ * so the track is loaded only once. */
 struct taken {
-    bool is_read; /* and so, a discussion takes it */
+    bool is_read; /* false: no discussion has named the track so far */
     enum track_attaches attaches;
     struct slice move_to;
     bool adds_candidates;
-    uint32_t measures;    /* those in its conditions, as a bitmap */
-    bool has_voters;      /* some vote of the track is not open to all members */
-    struct labels voters; /* the groups that all such votes have */
+    uint32_t measures;    /* a bitmap of the measures in its conditions */
+    struct labels voters; /* the groups that vote in all its votes, or `members` */
 };
 
 struct linking {
@@ -28,7 +28,7 @@ struct linking {
     struct taken taken[LIMIT_CONSTITUTION_ITEMS]; /* by the position of a track in the file */
     struct slice id;                              /* of the track that is being checked */
     struct ways ways;
-    uint32_t measures[LIMIT_STEPS]; /* those that the policies of each vote are known to have */
+    uint32_t measures[LIMIT_STEPS]; /* for each vote, the measures that were checked */
 };
 
 static enum conclave_code load(struct machine_context *context, struct slice id,
@@ -46,8 +46,8 @@ static enum conclave_code check_attached(struct linking *linking)
     struct machine_context *context = linking->context;
     struct file *file = linking->file;
     const struct track *track = linking->ways.track;
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        if (file_find(file_find(file->tracks, linking->id), slice_of_text(keys[i])) != NULL) {
+    for (size_t i = 0; i < COUNT_OF(keys); i++) {
+        if (file_get(file_find(file->tracks, linking->id), keys[i]) != NULL) {
             return refuse(context, REFUSAL_FILE_ATTACHED_KEY, .track = linking->id,
                           .field = slice_of_text(keys[i]));
         }
@@ -69,9 +69,10 @@ static enum conclave_code check_attached(struct linking *linking)
     return CONCLAVE_OK;
 }
 
-/* --- What a discussion takes --- */
+/* --- The key `takes` --- */
 
-/* Returns whether `enact` can be reached without these steps after a move, but not by routes. */
+/* Returns whether a move from the step `from` to `target` lets a proposal reach `enact` without any
+ * of `steps`, although the routes from `from` do not. */
 static bool avoids(const struct ways *ways, uint32_t from, uint32_t target, uint32_t steps)
 {
     uint32_t only_by_move = ways_reach(ways, WAYS_STEP(target), steps) &
@@ -79,8 +80,9 @@ static bool avoids(const struct ways *ways, uint32_t from, uint32_t target, uint
     return (only_by_move & WAYS_STEP(ways->enact)) != 0;
 }
 
-/* Refuses a move that avoids a review or vote which all routes from the discussion lead through, or
- * that avoids all of those among which the routes choose. */
+/* Adds a motion to the graph. Refuses a motion that avoids a review or vote through which all ways
+ * from the discussion lead. If the ways lead through different reviews or votes, refuses a motion
+ * that avoids all of them. */
 static enum conclave_code add_move(struct linking *linking, uint32_t from, struct slice id,
                                    struct slice to)
 {
@@ -121,14 +123,15 @@ static uint32_t next_vote(const struct track *track, uint32_t from)
     return vote < track->step_count ? vote : track_find_vote(track);
 }
 
-static void note_voters(struct taken *taken, const struct labels *voters)
+/* Reduces `common` to the groups that are also in `voters`. */
+static void intersect(struct labels *common, const struct labels *voters)
 {
-    const struct labels before = taken->has_voters ? taken->voters : *voters;
-    taken->has_voters = true;
-    taken->voters.count = 0;
+    const struct labels before = labels_have(common, slice_of_text(GROUP_MEMBERS)) ? *voters
+                                                                                   : *common;
+    common->count = 0;
     for (uint32_t i = 0; i < before.count; i++) {
         if (labels_have(voters, before.items[i])) {
-            taken->voters.items[taken->voters.count++] = before.items[i];
+            common->items[common->count++] = before.items[i];
         }
     }
 }
@@ -141,14 +144,14 @@ static enum conclave_code read_taken(struct linking *linking, struct slice id, s
     if (code != CONCLAVE_OK) {
         return code;
     }
-    *taken =
-        (struct taken){.is_read = true, .attaches = track->attaches, .move_to = track->move_to};
+    *taken = (struct taken){.is_read = true,
+                            .attaches = track->attaches,
+                            .move_to = track->move_to,
+                            .voters = {1, {slice_of_text(GROUP_MEMBERS)}}};
     if (track->attaches == ATTACHES_OPTION) {
-        const msgpack_object *effects =
-            file_find(file_find(linking->file->tracks, id), slice_of_text("effects"));
-        const msgpack_object *body =
-            file_find(&effects->via.array.ptr[0], slice_of_text("option.add"));
-        taken->adds_candidates = file_find(body, slice_of_text("member")) != NULL;
+        const msgpack_object *effects = file_get(file_find(linking->file->tracks, id), "effects");
+        const msgpack_object *body = file_get(&effects->via.array.ptr[0], "option.add");
+        taken->adds_candidates = file_get(body, "member") != NULL;
     }
     for (uint32_t i = 0; i < track->condition_count; i++) {
         const struct condition condition = condition_of(track->conditions[i], CONDITION_OF_VOTE);
@@ -158,37 +161,20 @@ static enum conclave_code read_taken(struct linking *linking, struct slice id, s
     }
     for (uint32_t i = 0; i < track->step_count; i++) {
         if (track->steps[i].kind == STEP_VOTE && track->steps[i].classes.count > 0) {
-            note_voters(taken, &track->steps[i].classes);
+            intersect(&taken->voters, &track->steps[i].classes);
         }
     }
     return CONCLAVE_OK;
 }
 
-/* Returns a group that votes in this step, but not in all votes of a taken track. Returns an empty
- * slice if there is none. */
-static struct slice left_out(const struct track_step *vote, const struct taken *taken)
-{
-    if (taken->has_voters && vote->classes.count == 0) {
-        return slice_of_text(GROUP_MEMBERS);
-    }
-    for (uint32_t i = 0; taken->has_voters && i < vote->classes.count; i++) {
-        if (!labels_have(&taken->voters, vote->classes.items[i])) {
-            return vote->classes.items[i];
-        }
-    }
-    return slice_of_text("");
-}
-
-/* Refuses conditions of options with a measure that a policy of this vote does not have. */
+/* Refuses a track of options whose conditions use a measure that a policy of this vote lacks. */
 static enum conclave_code check_measures(struct machine_context *context,
                                          const struct track_step *vote, const struct track *taken)
 {
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i <= vote->policy_count; i++) {
         struct policy_version found;
-        code = policy_load(context->transaction,
-                           i < vote->policy_count ? vote->policies[i].policy : vote->policy, 0,
-                           &found);
+        code = policy_load(context->transaction, file_step_policy(vote, i), 0, &found);
         bool has_options = code == CONCLAVE_OK && found.policy.rule.method != TALLY_YESNO;
         for (uint32_t j = 0; has_options && code == CONCLAVE_OK && j < taken->condition_count;
              j++) {
@@ -200,8 +186,7 @@ static enum conclave_code check_measures(struct machine_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-/* Checks a taken track against the first vote after the discussion, which is that of the main
- * proposal. */
+/* Checks a track in `takes` against the main proposal's next vote after the discussion `from`. */
 static enum conclave_code check_main_vote(struct linking *linking, uint32_t from, struct slice id,
                                           const struct taken *taken)
 {
@@ -211,7 +196,8 @@ static enum conclave_code check_main_vote(struct linking *linking, uint32_t from
     if (vote == track->step_count) {
         return CONCLAVE_OK;
     }
-    struct slice missing = left_out(&track->steps[vote], taken);
+    const struct labels voters = file_step_groups(&track->steps[vote]);
+    struct slice missing = file_first_missing(&voters, &taken->voters);
     if (missing.size > 0) {
         return refuse(context, REFUSAL_FILE_ATTACHED_VOTERS, .step = track->steps[from].name,
                       .value = id, .group = missing);
@@ -275,12 +261,12 @@ static enum conclave_code check_takes(struct linking *linking, uint32_t from)
 
 /* --- All tracks --- */
 
-/* Returns whether members submit the proposals of a track on their own. */
+/* Returns whether a track is for ordinary proposals, and not for attached ones or elections. */
 static bool stands_alone(const msgpack_object *track)
 {
     struct slice move_to;
     return file_track_attaches(track, &move_to) == ATTACHES_NONE &&
-           file_find(track, slice_of_text("elects")) == NULL;
+           file_get(track, "elects") == NULL;
 }
 
 static enum conclave_code check_own_keys(struct linking *linking)

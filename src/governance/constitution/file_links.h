@@ -1,5 +1,5 @@
-/* Checks the tracks of a constitution together: each track in `takes` must fit the track that takes
- * it, and the ways through each track (ways.h) depend on the motions and options that it takes. */
+/* Checks the tracks of a constitution against each other. Each track in `takes` must fit the main
+ * track, and the ways through a track (ways.h) depend on the motions and options that it takes. */
 #ifndef GOVERNANCE_FILE_LINKS_H
 #define GOVERNANCE_FILE_LINKS_H
 

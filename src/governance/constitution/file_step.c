@@ -1,14 +1,12 @@
 /* See file_step.h. */
 #include "governance/constitution/file_step.h"
 
+#include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_track.h"
 #include "governance/constitution/ways.h"
 #include "governance/group/group.h"
-#include "governance/policy/condition_map.h"
 
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
-
-/* track_parse_step has refused the keys that a kind of step does not have. */
+/* The keys of a step. track_parse_step has already refused a key that does not fit its kind. */
 struct step_keys {
     const msgpack_object *routes, *conditions, *concerns, *takes, *meeting;
     const msgpack_object *late, *approvals, *objections;
@@ -34,7 +32,7 @@ struct reading {
 static enum conclave_code read_end(struct reading *reading, struct slice name, enum route_end *end)
 {
     const struct track_step *step = reading->step;
-    const struct track_step of_kind = {.kind = step->kind};
+    const struct track_step of_kind = {.kind = step->kind}; /* ways_check_routes checks the rest */
     for (*end = 0; *end < ROUTE_ENDS; (*end)++) {
         if (slice_is_text(name, route_end_name(*end)) && ways_has_end(&of_kind, *end)) {
             return CONCLAVE_OK;
@@ -78,44 +76,6 @@ static enum conclave_code read_route(struct reading *reading, uint32_t index)
 }
 
 /* --- Reviews --- */
-
-/* An option is tested by its own counters, which know no groups and no affiliations. */
-static enum conclave_code check_terms(struct machine_context *context, const struct file *file,
-                                      const struct condition *condition, bool is_of_option)
-{
-    const struct condition_term *term;
-    bool narrows = condition->unit == CONDITION_AFFILIATIONS;
-    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
-        if (term->group.size > 0 && file_find(file->groups, term->group) == NULL) {
-            return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = term->group);
-        }
-        narrows |= term->group.size > 0;
-    }
-    return narrows && is_of_option
-               ? refuse(context, REFUSAL_CONDITION_OF_OPTION, .value = condition->text)
-               : CONCLAVE_OK;
-}
-
-enum conclave_code file_conditions_read(struct machine_context *context, struct file *file,
-                                        const msgpack_object *array, enum condition_scope scope,
-                                        struct slice texts[LIMIT_TRACK_CONDITIONS], uint32_t *count)
-{
-    const uint32_t depth = file->place.depth;
-    enum conclave_code code = CONCLAVE_OK;
-    ASSERT(array->via.array.size <= LIMIT_TRACK_CONDITIONS);
-    for (*count = 0; code == CONCLAVE_OK && *count < array->via.array.size; (*count)++) {
-        struct condition condition;
-        place_index(&file->place, depth, *count);
-        if (codec_get_string(&array->via.array.ptr[*count], &texts[*count]) != CONCLAVE_OK) {
-            return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("conditions"));
-        }
-        code = condition_read(context, "conditions", texts[*count], scope, &condition);
-        if (code == CONCLAVE_OK) {
-            code = check_terms(context, file, &condition, scope == CONDITION_OF_VOTE);
-        }
-    }
-    return code;
-}
 
 static enum conclave_code read_review_conditions(struct reading *reading)
 {
@@ -161,56 +121,28 @@ static enum conclave_code read_review(struct reading *reading)
 
 /* --- Discussions --- */
 
-static enum conclave_code read_concerns(struct reading *reading)
-{
-    struct labels *groups = &reading->step->concerns;
-    file_place_step(reading->file, reading->step, "concerns");
-    enum conclave_code code =
-        labels_parse(reading->context, "concerns", reading->keys.concerns, LABELS_MAX, groups);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
-        if (!slice_is_text(groups->items[i], GROUP_MEMBERS) &&
-            file_find(reading->file->groups, groups->items[i]) == NULL) {
-            return refuse(reading->context, REFUSAL_FILE_GROUP_UNKNOWN, .group = groups->items[i]);
-        }
-    }
-    return code;
-}
-
-static enum conclave_code read_takes(struct reading *reading)
-{
-    const msgpack_object *array = reading->keys.takes;
-    struct labels *takes = &reading->step->takes;
-    for (uint32_t i = 0; i < array->via.array.size; i++) {
-        struct slice id;
-        file_place_step(reading->file, reading->step, "takes");
-        place_index(&reading->file->place, reading->file->place.depth, i);
-        if (codec_get_string(&array->via.array.ptr[i], &id) != CONCLAVE_OK) {
-            return refuse(reading->context, REFUSAL_FIELD_NOT_TEXTS,
-                          .field = slice_of_text("takes"));
-        }
-        if (labels_have(takes, id)) {
-            return refuse(reading->context, REFUSAL_LABEL_TWICE, .field = slice_of_text("takes"),
-                          .label = id);
-        }
-        if (file_find(reading->file->tracks, id) == NULL || !envelope_id_valid(id)) {
-            return refuse(reading->context, REFUSAL_FILE_TRACK_UNKNOWN, .track = id);
-        }
-        takes->items[takes->count++] = id;
-    }
-    return CONCLAVE_OK;
-}
-
 static enum conclave_code read_discussion(struct reading *reading)
 {
+    struct machine_context *context = reading->context;
     struct track_step *step = reading->step;
-    step->quiet_ms = reading->keys.quiet_ms;
+    const struct step_keys *keys = &reading->keys;
+    step->quiet_ms = keys->quiet_ms;
     if (step->quiet_ms > step->within_ms) {
-        return refuse(reading->context, REFUSAL_FILE_STEP_LONGER, .step = step->name,
+        return refuse(context, REFUSAL_FILE_STEP_LONGER, .step = step->name,
                       .field = slice_of_text("quiet"), .got_ms = step->quiet_ms,
                       .limit_ms = step->within_ms);
     }
-    enum conclave_code code = reading->keys.concerns != NULL ? read_concerns(reading) : CONCLAVE_OK;
-    return code == CONCLAVE_OK && reading->keys.takes != NULL ? read_takes(reading) : code;
+    enum conclave_code code = CONCLAVE_OK;
+    if (keys->concerns != NULL) {
+        file_place_step(reading->file, step, "concerns");
+        code = file_read_groups(context, reading->file, "concerns", keys->concerns, NULL,
+                                &step->concerns);
+    }
+    if (code == CONCLAVE_OK && keys->takes != NULL) {
+        file_place_step(reading->file, step, "takes");
+        code = file_read_tracks(context, reading->file, "takes", keys->takes, &step->takes);
+    }
+    return code;
 }
 
 /* --- The step --- */
@@ -272,14 +204,19 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
     return code;
 }
 
-struct slice file_step_lacks(const struct track_step *step, const struct track_step *other)
+struct labels file_step_groups(const struct track_step *step)
 {
-    if (step->classes.count > 0 && other->classes.count == 0) {
-        return slice_of_text(GROUP_MEMBERS);
-    }
-    for (uint32_t i = 0; step->classes.count > 0 && i < other->classes.count; i++) {
-        if (!labels_have(&step->classes, other->classes.items[i])) {
-            return other->classes.items[i];
+    const struct labels members = {.count = 1, .items = {slice_of_text(GROUP_MEMBERS)}};
+    return step->classes.count > 0 ? step->classes : members;
+}
+
+struct slice file_first_missing(const struct labels *groups, const struct labels *list)
+{
+    bool has_members = labels_have(list, slice_of_text(GROUP_MEMBERS));
+    for (uint32_t i = 0; i < groups->count; i++) {
+        struct slice name = groups->items[i];
+        if (!labels_have(list, name) && (!has_members || slice_is_text(name, GROUP_APPLICANTS))) {
+            return name;
         }
     }
     return slice_of_text("");

@@ -3,22 +3,24 @@
 #define GOVERNANCE_FILE_STEP_H
 
 #include "governance/constitution/file.h"
-#include "governance/tally/condition.h"
 
-/* Reads these keys of the step `index` from its map, and checks each on its own. The track must
- * have all its steps, also `enact`, because routes name them. `file->place` must be
- * within the track. */
+/* Reads the step `index` from its map, which is NULL for an added step `enact`. The track must
+ * already have all its steps, because routes name them. `file->place` must be within the track. */
 enum conclave_code file_step_read(struct machine_context *context, struct file *file,
                                   const msgpack_object *map, struct track *track, uint32_t index)
     MUST_USE;
 
-/* Reads a list of conditions for a review or an option. `file->place` must be at the list. */
-enum conclave_code file_conditions_read(struct machine_context *context, struct file *file,
-                                        const msgpack_object *array, enum condition_scope scope,
-                                        struct slice texts[LIMIT_TRACK_CONDITIONS], uint32_t *count)
-    MUST_USE;
+/* Returns the groups that vote or review in a step, with `members` in place of the empty list. */
+struct labels file_step_groups(const struct track_step *step);
 
-/* Returns the first group that votes or reviews in `other` but not in `step`, or an empty slice. */
-struct slice file_step_lacks(const struct track_step *step, const struct track_step *other);
+/* Returns the first of `groups` that `list` does not include, or an empty slice. `members` includes
+ * every group, but not the applicants. */
+struct slice file_first_missing(const struct labels *groups, const struct labels *list);
+
+/* Returns one of the `policy_count + 1` policies of a vote. Index 0 is its default policy. */
+static inline struct slice file_step_policy(const struct track_step *step, uint32_t index)
+{
+    return index == 0 ? step->policy : step->policies[index - 1].policy;
+}
 
 #endif

@@ -2,14 +2,13 @@
 #include "governance/constitution/file_track.h"
 
 #include "common/codec/object.h"
+#include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_step.h"
 #include "governance/constitution/ways.h"
 #include "governance/effect/effect.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/meeting/meeting_adopt.h"
-
-#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
 #define DEFAULT_MAX_OPEN 8u
 #define ENACT_NAME       "enact"
@@ -39,14 +38,14 @@ static void enter(struct reading *reading, const char *key)
 void file_place_step(struct file *file, const struct track_step *step, const char *key)
 {
     const msgpack_object *track = file_find(file->tracks, file->place.parts[1].key);
-    const msgpack_object *steps = file_find(track, slice_of_text("steps"));
+    const msgpack_object *steps = file_get(track, "steps");
     place_text(&file->place, IN_TRACK, "steps");
     /* The positions in the file differ from those in the track, where `enact` may be added. */
     for (uint32_t i = 0; i < steps->via.array.size; i++) {
-        const msgpack_object *name = file_find(&steps->via.array.ptr[i], slice_of_text("name"));
+        const msgpack_object *name = file_get(&steps->via.array.ptr[i], "name");
         if (slice_equal(slice_of(name->via.str.ptr, name->via.str.size), step->name)) {
             place_index(&file->place, IN_TRACK + 1, i);
-            if (key != NULL && file_find(&steps->via.array.ptr[i], slice_of_text(key)) != NULL) {
+            if (key != NULL && file_get(&steps->via.array.ptr[i], key) != NULL) {
                 place_text(&file->place, IN_TRACK + 2, key);
             }
             return;
@@ -56,108 +55,135 @@ void file_place_step(struct file *file, const struct track_step *step, const cha
 
 /* --- Names --- */
 
+/* Returns the id of the track that is being read. */
+static struct slice track_id(const struct file *file)
+{
+    return file->place.parts[IN_TRACK - 1].key;
+}
+
 /* Refuses a name that is not a group, `members`, or `special` (may be NULL). */
-static enum conclave_code check_groups(struct reading *reading, const struct labels *groups,
-                                       const char *special)
+static enum conclave_code check_groups(struct machine_context *context, const struct file *file,
+                                       const struct labels *groups, const char *special)
 {
     for (uint32_t i = 0; i < groups->count; i++) {
         struct slice name = groups->items[i];
-        if (file_find(reading->file->groups, name) != NULL || slice_is_text(name, GROUP_MEMBERS) ||
-            (special != NULL && slice_is_text(name, special))) {
-            continue;
+        if (file_find(file->groups, name) == NULL && !slice_is_text(name, GROUP_MEMBERS) &&
+            (special == NULL || !slice_is_text(name, special))) {
+            return slice_is_text(name, GROUP_APPLICANTS)
+                       ? refuse(context, REFUSAL_FILE_APPLICANTS, .track = track_id(file))
+                       : refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = name);
         }
-        if (slice_is_text(name, GROUP_APPLICANTS)) {
-            return refuse(reading->context, REFUSAL_FILE_APPLICANTS, .track = reading->id);
-        }
-        return refuse(reading->context, REFUSAL_FILE_GROUP_UNKNOWN, .group = name);
     }
     return CONCLAVE_OK;
 }
 
-static enum conclave_code read_groups(struct reading *reading, const char *key,
-                                      const msgpack_object *array, const char *special,
-                                      struct labels *groups)
+enum conclave_code file_read_groups(struct machine_context *context, const struct file *file,
+                                    const char *key, const msgpack_object *array,
+                                    const char *special, struct labels *groups)
 {
-    if (array == NULL) {
-        return CONCLAVE_OK;
-    }
-    enter(reading, key);
-    enum conclave_code code = labels_parse(reading->context, key, array, LABELS_MAX, groups);
-    return code == CONCLAVE_OK ? check_groups(reading, groups, special) : code;
+    enum conclave_code code = labels_parse(context, key, array, LABELS_MAX, groups);
+    return code == CONCLAVE_OK ? check_groups(context, file, groups, special) : code;
 }
 
-static enum conclave_code read_from(struct reading *reading)
-{
-    struct labels *from = &reading->track->from;
-    from->items[0] = slice_of_text(reading->track->admits ? GROUP_APPLICANTS : GROUP_MEMBERS);
-    from->count = 1;
-    enum conclave_code code =
-        read_groups(reading, "from", reading->map.from, GROUP_APPLICANTS, from);
-    return code == CONCLAVE_OK && from->count == 0
-               ? refuse(reading->context, REFUSAL_FILE_NOBODY, .field = slice_of_text("from"))
-               : code;
-}
-
-typedef enum conclave_code check_name(struct reading *reading, struct slice name);
+typedef enum conclave_code check_name(struct machine_context *context, const struct file *file,
+                                      struct slice name);
 
 /* Reads a list of names that can be longer than labels, and checks each one. */
-static enum conclave_code read_names(struct reading *reading, const char *key,
-                                     const msgpack_object *array, check_name *check,
-                                     struct labels *names)
+static enum conclave_code read_names(struct machine_context *context, struct file *file,
+                                     const char *key, const msgpack_object *array,
+                                     check_name *check, struct labels *names)
 {
-    for (uint32_t i = 0; array != NULL && i < array->via.array.size; i++) {
+    const uint32_t depth = file->place.depth;
+    enum conclave_code code = CONCLAVE_OK;
+    ASSERT(names->count == 0 && array->via.array.size <= LABELS_MAX);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < array->via.array.size; i++) {
         struct slice name;
-        enter(reading, key);
-        place_index(&reading->file->place, IN_TRACK + 1, i);
+        place_index(&file->place, depth, i);
         if (codec_get_string(&array->via.array.ptr[i], &name) != CONCLAVE_OK) {
-            return refuse(reading->context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text(key));
+            return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text(key));
         }
         if (labels_have(names, name)) {
-            return refuse(reading->context, REFUSAL_LABEL_TWICE, .field = slice_of_text(key),
-                          .label = name);
+            return refuse(context, REFUSAL_LABEL_TWICE, .field = slice_of_text(key), .label = name);
         }
-        enum conclave_code code = check(reading, name);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-        ASSERT(names->count < LABELS_MAX);
         names->items[names->count++] = name;
+        code = check(context, file, name);
     }
-    return CONCLAVE_OK;
+    return code;
 }
 
-static enum conclave_code check_may(struct reading *reading, struct slice name)
+static enum conclave_code check_may(struct machine_context *context, const struct file *file,
+                                    struct slice name)
 {
     enum power power;
     struct slice group;
     if (power_parse(name, &power, &group)) {
-        return group.size == 0 || file_find(reading->file->groups, group) != NULL
+        return group.size == 0 || file_find(file->groups, group) != NULL
                    ? CONCLAVE_OK
-                   : refuse(reading->context, REFUSAL_FILE_GROUP_UNKNOWN, .group = group);
+                   : refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = group);
     }
     /* Allowing this command would make a second amending track that amendable.c never checks. */
     if (slice_is_text(name, "constitution.apply")) {
-        return refuse(reading->context, REFUSAL_FILE_MAY_APPLY, .track = reading->id);
+        return refuse(context, REFUSAL_FILE_MAY_APPLY, .track = track_id(file));
     }
-    return effect_may_be_written(name)
-               ? CONCLAVE_OK
-               : refuse(reading->context, REFUSAL_FILE_MAY_UNKNOWN, .value = name);
+    return effect_may_be_written(name) ? CONCLAVE_OK
+                                       : refuse(context, REFUSAL_FILE_MAY_UNKNOWN, .value = name);
 }
 
-static enum conclave_code check_repeal(struct reading *reading, struct slice name)
+static enum conclave_code check_track(struct machine_context *context, const struct file *file,
+                                      struct slice name)
 {
-    return file_find(reading->file->tracks, name) != NULL && envelope_id_valid(name)
+    return file_find(file->tracks, name) != NULL && envelope_id_valid(name)
                ? CONCLAVE_OK
-               : refuse(reading->context, REFUSAL_FILE_TRACK_UNKNOWN, .track = name);
+               : refuse(context, REFUSAL_FILE_TRACK_UNKNOWN, .track = name);
+}
+
+enum conclave_code file_read_tracks(struct machine_context *context, struct file *file,
+                                    const char *key, const msgpack_object *array,
+                                    struct labels *tracks)
+{
+    return read_names(context, file, key, array, check_track, tracks);
+}
+
+/* Reads the keys of the track that are lists of names. */
+static enum conclave_code read_lists(struct reading *reading)
+{
+    struct machine_context *context = reading->context;
+    struct file *file = reading->file;
+    struct track *track = reading->track;
+    const struct track_map *map = &reading->map;
+    enum conclave_code code = CONCLAVE_OK;
+    track->from =
+        (struct labels){1, {slice_of_text(track->admits ? GROUP_APPLICANTS : GROUP_MEMBERS)}};
+    if (map->from != NULL) {
+        enter(reading, "from");
+        code = map->from->via.array.size == 0
+                   ? refuse(context, REFUSAL_FILE_NOBODY, .field = slice_of_text("from"))
+                   : file_read_groups(context, file, "from", map->from, GROUP_APPLICANTS,
+                                      &track->from);
+    }
+    if (code == CONCLAVE_OK && map->managers != NULL) {
+        enter(reading, "managers");
+        code = file_read_groups(context, file, "managers", map->managers, GROUP_AUTHOR,
+                                &track->managers);
+    }
+    if (code == CONCLAVE_OK && map->may != NULL) {
+        enter(reading, "may");
+        code = read_names(context, file, "may", map->may, check_may, &track->may);
+    }
+    if (code == CONCLAVE_OK && map->repeal != NULL) {
+        enter(reading, "repeal");
+        code = file_read_tracks(context, file, "repeal", map->repeal, &track->repeal);
+    }
+    return code;
 }
 
 /* --- Fixed effects --- */
 
 static bool admits_author(const msgpack_object *effect)
 {
-    const msgpack_object *body = file_find(effect, slice_of_text("member.update"));
-    return codec_is_text(file_find(body, slice_of_text("id")), slice_of_text("$author")) &&
-           codec_is_text(file_find(body, slice_of_text("status")), slice_of_text("active"));
+    const msgpack_object *body = file_get(effect, "member.update");
+    return codec_is_text(file_get(body, "id"), slice_of_text("$author")) &&
+           codec_is_text(file_get(body, "status"), slice_of_text("active"));
 }
 
 /* Writes the effect for which `admits` is short. */
@@ -201,23 +227,23 @@ static enum conclave_code check_effects(struct reading *reading)
 
 enum track_attaches file_track_attaches(const msgpack_object *track, struct slice *move_to)
 {
-    const msgpack_object *effects = file_find(track, slice_of_text("effects"));
+    const msgpack_object *effects = file_get(track, "effects");
     bool is_list = effects != NULL && effects->type == MSGPACK_OBJECT_ARRAY;
     *move_to = slice_of_text("");
     for (uint32_t i = 0; is_list && i < effects->via.array.size; i++) {
         const msgpack_object *effect = &effects->via.array.ptr[i];
-        const msgpack_object *move = file_find(effect, slice_of_text("proposal.move"));
+        const msgpack_object *move = file_get(effect, "proposal.move");
         if (move != NULL) {
-            const msgpack_object *to = file_find(move, slice_of_text("to"));
+            const msgpack_object *to = file_get(move, "to");
             if (to != NULL && codec_get_string(to, move_to) != CONCLAVE_OK) {
                 *move_to = slice_of_text("");
             }
             return ATTACHES_MOVE;
         }
-        if (file_find(effect, slice_of_text("proposal.amend")) != NULL) {
+        if (file_get(effect, "proposal.amend") != NULL) {
             return ATTACHES_AMEND;
         }
-        if (file_find(effect, slice_of_text("option.add")) != NULL) {
+        if (file_get(effect, "option.add") != NULL) {
             return ATTACHES_OPTION;
         }
     }
@@ -241,7 +267,7 @@ static enum conclave_code pack_effects(struct reading *reading, struct buffer *p
         const msgpack_object *effect = &effects->via.array.ptr[i];
         codec_write_object(packed, effect);
         track->admits |= admits_author(effect);
-        track->elects |= file_find(effect, slice_of_text("group.elect")) != NULL;
+        track->elects |= file_get(effect, "group.elect") != NULL;
     }
     track->effects = buffer_slice(packed);
     return packed->status == CONCLAVE_OK ? CONCLAVE_OK : store_buffer_failure(packed);
@@ -285,7 +311,7 @@ static enum conclave_code check_policies(struct reading *reading, const struct t
 static enum conclave_code read_deciders(struct reading *reading, struct track_step *step)
 {
     file_place_step(reading->file, step, "by");
-    enum conclave_code code = check_groups(reading, &step->classes, NULL);
+    enum conclave_code code = check_groups(reading->context, reading->file, &step->classes, NULL);
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -346,7 +372,8 @@ static enum conclave_code check_enact(struct reading *reading)
     return refuse(reading->context, REFUSAL_FILE_ENACT_PLACE, .step = step->name);
 }
 
-/* Refuses a track on which nothing is decided, and adds the step `enact` if it is missing. */
+/* Refuses a track without a vote or review, and adds the step `enact` if it is missing. An option
+ * needs neither, because the vote on its main proposal decides it. */
 static enum conclave_code complete_steps(struct reading *reading)
 {
     struct track *track = reading->track;
@@ -375,21 +402,6 @@ static enum conclave_code complete_steps(struct reading *reading)
     return CONCLAVE_OK;
 }
 
-/* Refuses a step that would undo an enacted proposal. */
-static enum conclave_code check_after_enact(struct reading *reading)
-{
-    bool enacted = false;
-    for (uint32_t i = 0; i < reading->track->step_count; i++) {
-        const struct track_step *step = &reading->track->steps[i];
-        if (enacted && step->late == LATE_REJECT) {
-            file_place_step(reading->file, step, "late");
-            return refuse(reading->context, REFUSAL_FILE_REJECT_ENACTED, .step = step->name);
-        }
-        enacted |= step->kind == STEP_ENACT;
-    }
-    return CONCLAVE_OK;
-}
-
 static enum conclave_code read_steps(struct reading *reading, const msgpack_object *steps)
 {
     struct track *track = reading->track;
@@ -405,17 +417,14 @@ static enum conclave_code read_steps(struct reading *reading, const msgpack_obje
     if (code == CONCLAVE_OK) {
         code = complete_steps(reading);
     }
-    /* An added step `enact` has no map. */
+    /* If complete_steps has added the step `enact`, the file has no map for it. */
     bool is_added = track->step_count > steps->via.array.size;
     for (uint32_t i = 0, written = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
         bool has_map = !is_added || track->steps[i].kind != STEP_ENACT;
         code = file_step_read(reading->context, reading->file,
                               has_map ? &steps->via.array.ptr[written++] : NULL, track, i);
     }
-    if (code == CONCLAVE_OK) {
-        code = ways_check_routes(reading->context, reading->file, track);
-    }
-    return code == CONCLAVE_OK ? check_after_enact(reading) : code;
+    return code == CONCLAVE_OK ? ways_check_routes(reading->context, reading->file, track) : code;
 }
 
 /* --- The track --- */
@@ -490,17 +499,7 @@ enum conclave_code file_track_read(struct machine_context *context, struct file 
         code = track_parse_head(context, map, track, &steps);
     }
     if (code == CONCLAVE_OK) {
-        code = read_from(&reading);
-    }
-    if (code == CONCLAVE_OK) {
-        code =
-            read_groups(&reading, "managers", reading.map.managers, GROUP_AUTHOR, &track->managers);
-    }
-    if (code == CONCLAVE_OK) {
-        code = read_names(&reading, "may", reading.map.may, check_may, &track->may);
-    }
-    if (code == CONCLAVE_OK) {
-        code = read_names(&reading, "repeal", reading.map.repeal, check_repeal, &track->repeal);
+        code = read_lists(&reading);
     }
     if (code == CONCLAVE_OK) {
         code = check_effects(&reading);

@@ -2,6 +2,7 @@
 #include "governance/constitution/ways.h"
 
 #include "governance/constitution/file_conditions.h"
+#include "governance/constitution/file_step.h"
 #include "governance/constitution/file_track.h"
 #include "governance/policy/condition_map.h"
 #include "governance/policy/policy_store.h"
@@ -27,7 +28,7 @@ bool ways_has_end(const struct track_step *step, enum route_end end)
         return step->kind != STEP_VOTE && step->kind != STEP_ENACT;
     case ROUTE_OBJECTED:
         return step->kind == STEP_REVIEW && counts_objections(step);
-    case ROUTE_CANCELLED: /* whoever cancels the poll must not choose the next step */
+    case ROUTE_CANCELLED: /* a manager who cancels a poll must not choose the next step */
         return false;
     default:
         return step->kind == STEP_VOTE;
@@ -80,8 +81,13 @@ static enum conclave_code check_route(struct machine_context *context, const str
 {
     const struct track_step *step = &track->steps[index];
     uint32_t enact = track_find_enact(track);
-    uint32_t target = step_route_written(step, end);
+    uint32_t target = track_route(track, index, end);
     bool is_step = target < track->step_count;
+    if (step_route_written(step, end) == ROUTE_DEFAULT) {
+        return index > enact && end == ROUTE_LATE && target == ROUTE_REJECT
+                   ? refuse(context, REFUSAL_FILE_REJECT_ENACTED, .step = step->name)
+                   : CONCLAVE_OK;
+    }
     if (!ways_has_end(step, end)) {
         return refuse(context, REFUSAL_FILE_ROUTE_NEVER, .step = step->name,
                       .value = slice_of_text(route_end_name(end)),
@@ -103,9 +109,7 @@ enum conclave_code ways_check_routes(struct machine_context *context, struct fil
 {
     for (uint32_t i = 0; i < track->step_count; i++) {
         for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
-            enum conclave_code code = step_route_written(&track->steps[i], end) == ROUTE_DEFAULT
-                                          ? CONCLAVE_OK
-                                          : check_route(context, track, i, end);
+            enum conclave_code code = check_route(context, track, i, end);
             if (code != CONCLAVE_OK) {
                 ways_place_end(file, &track->steps[i], end);
                 return code;
@@ -117,12 +121,12 @@ enum conclave_code ways_check_routes(struct machine_context *context, struct fil
 
 /* --- Whole ways --- */
 
-/* What a proposal has gained on its way. */
+/* The strongest approval that a proposal has on its way so far. */
 enum support {
     SUPPORT_NONE,
     SUPPORT_REVIEW,
     SUPPORT_VOTE,
-    SUPPORT_UNCHOSEN, /* it may have options, and only a vote can choose among them */
+    SUPPORT_UNCHOSEN, /* it may have options, and no vote has chosen among them */
     SUPPORTS
 };
 
@@ -130,7 +134,8 @@ enum support {
 struct arrival {
     enum support support;
     bool has_options;
-    /* The step and the end that explain a lack of support. ROUTE_ENDS stands for a move. */
+    /* For the refusal: the step and the end at which the proposal was left without support. `cause`
+     * is step_count until one is known. The end ROUTE_ENDS stands for a motion. */
     uint32_t cause;
     enum route_end cause_end;
 };
@@ -159,12 +164,13 @@ static enum support support_after(const struct track *track, const struct track_
         return before;
     }
     switch (end) {
-    case ROUTE_DONE: /* kept reviews may be those of another text */
+    case ROUTE_DONE: /* a kept review may have approved an earlier text */
         return before != SUPPORT_NONE || step->keep_reviews ? before : SUPPORT_REVIEW;
     case ROUTE_LATE:
     case ROUTE_NO_QUORUM:
     case ROUTE_NOT_OPENED:
-        /* Silence does not undo a vote. But a sponsor does not stand in for a later step. */
+        /* A step that ends undecided does not undo a passed vote. But an earlier review is not
+         * enough, because it may only have collected sponsors. */
         return before == SUPPORT_VOTE ? SUPPORT_VOTE : SUPPORT_NONE;
     default:
         return SUPPORT_NONE;
@@ -245,8 +251,8 @@ static enum conclave_code refuse_way(struct machine_context *context, struct fil
                   .state = slice_of_text(route_end_name(fault->cause_end)));
 }
 
-/* Refuses a policy that cannot count what the vote puts to the voters, or that needs more voters
- * than their groups have seats. Scores can count one proposal as well as several options. */
+/* Refuses a policy whose method does not fit the ballot, or that needs more voters than their
+ * groups have seats. The method `score` fits a ballot with or without options. */
 static enum conclave_code check_policy(struct machine_context *context, const struct file *file,
                                        const struct track_step *step, struct slice id,
                                        bool has_options)
@@ -263,17 +269,14 @@ static enum conclave_code check_policy(struct machine_context *context, const st
     if (!has_options && policy->rule.method > TALLY_SCORE) {
         return refuse(context, REFUSAL_FILE_POLICY_OPTIONS, .step = step->name, .policy = id);
     }
-    uint64_t seats = policy->conditions.count > 0 ? file_seats(file, &step->classes) : UINT64_MAX;
-    return seats == UINT64_MAX ? CONCLAVE_OK
-                               : file_check_conditions_pass(context, file, id, &policy->rule,
-                                                            &policy->conditions, seats);
+    return file_check_conditions_pass(context, file, id, policy, file_seats(file, &step->classes));
 }
 
 static enum conclave_code check_vote(struct machine_context *context, struct file *file,
                                      const struct track_step *step, bool has_options)
 {
     static const enum route_end ends[] = {ROUTE_TIED, ROUTE_UNOPPOSED};
-    for (size_t i = 0; !has_options && i < sizeof ends / sizeof ends[0]; i++) {
+    for (size_t i = 0; !has_options && i < COUNT_OF(ends); i++) {
         if (step_route_written(step, ends[i]) != ROUTE_DEFAULT) {
             ways_place_end(file, step, ends[i]);
             return refuse(context, REFUSAL_FILE_ROUTE_NEVER, .step = step->name,
@@ -282,9 +285,9 @@ static enum conclave_code check_vote(struct machine_context *context, struct fil
         }
     }
     file_place_step(file, step, NULL);
-    enum conclave_code code = check_policy(context, file, step, step->policy, has_options);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < step->policy_count; i++) {
-        code = check_policy(context, file, step, step->policies[i].policy, has_options);
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i <= step->policy_count; i++) {
+        code = check_policy(context, file, step, file_step_policy(step, i), has_options);
     }
     return code;
 }

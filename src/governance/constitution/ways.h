@@ -15,23 +15,23 @@ struct ways {
     uint32_t optioned;            /* the set of discussions that take options */
 };
 
-/* Finds the routes. The caller adds `moved` and `optioned`. */
+/* Builds the graph of the routes. The caller adds `moved` and `optioned`. */
 void ways_init(struct ways *ways, const struct track *track);
 
 /* Returns whether a step can end in this way, judged by its kind and its own keys. */
 bool ways_has_end(const struct track_step *step, enum route_end end);
 
-/* Returns the steps that routes reach from the set `from`, including these. No way enters the set
- * `avoided`. */
+/* Returns the set `from`, and all steps that routes reach from there without entering a step of the
+ * set `avoided`. */
 uint32_t ways_reach(const struct ways *ways, uint32_t from, uint32_t avoided);
 
-/* Refuses a route that crosses the step `enact`, or that leads back after it. The other functions
- * rely on this. `file->place` must be within the track. */
+/* Refuses a route that skips the step `enact`, or that leads back or rejects after that step. The
+ * other functions assume that this check has passed. `file->place` must be within the track. */
 enum conclave_code ways_check_routes(struct machine_context *context, struct file *file,
                                      const struct track *track) MUST_USE;
 
-/* Refuses a way to `enact` on which nobody agrees to the proposal, a step that no way reaches, and
- * a vote whose policies or routes do not fit the options that it can have. */
+/* Refuses a way to `enact` without a passed vote or an approved review, a step that no way reaches,
+ * and a vote whose policies or routes do not fit the options that it can have. */
 enum conclave_code ways_check(struct machine_context *context, struct file *file,
                               const struct ways *ways) MUST_USE;
 
