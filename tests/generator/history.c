@@ -14,6 +14,7 @@
 #include "generator/hidden.h"
 #include "generator/marked.h"
 #include "generator/milestones.h"
+#include "generator/progress.h"
 #include "generator/queries.h"
 #include "generator/records.h"
 #include "generator/upgraded.h"
@@ -25,10 +26,11 @@
 #include "support/actors.h"
 #include "support/hidden_play.h"
 
-#define START_MS    UINT64_C(1767225600000)
-#define DAY_MS      UINT64_C(86400000)
-#define CLOSES_MOST 8u
-#define SHOWN_BYTES 1500
+#define START_MS        UINT64_C(1767225600000)
+#define PROGRESS_ROUNDS 16u /* between two checks of progress.h */
+#define DAY_MS          UINT64_C(86400000)
+#define CLOSES_MOST     8u
+#define SHOWN_BYTES     1500
 
 /* The sorts of histories, by their seed. */
 static const struct sort {
@@ -413,6 +415,9 @@ static void play(struct history *history, struct pending *pending)
         }
         if (history->hides && chance(&history->random, 50)) {
             hidden_work(history);
+        }
+        if (history->times.has_constitution && round % PROGRESS_ROUNDS == 0) {
+            progress_check(history);
         }
         queries_play(history);
         queries_play(history);

@@ -13,8 +13,8 @@
  * cluster.set-aside is never accepted, because no history halts.
  *
  * Some histories adopt a constitution (files.h). In them, campaign.h carries proposals through
- * their tracks, and at the end an amendment. Entries under version 4 are also tried under the
- * latest version (upgraded.h).
+ * their tracks, and at the end an amendment. progress.h checks that no proposal is forgotten.
+ * Entries under version 4 are also tried under the latest version (upgraded.h).
  *
  * Half of the histories that reach version 5 name trustees, and have hidden polls (hidden.h).
  *
