@@ -310,6 +310,7 @@ set(GENERATOR_MUTANTS
     "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category|--seed=8"
     "straw_without_constitution|governance/poll/straw.c|an upgrade changes|every poll is a straw poll from version 5 on|--seed=2"
     "amendment_needs_voters|governance/track/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote|--bound|--seed=55"
+    "absent_vote_forgotten|governance/track/workflow.c|is on no to-do list|an amendment that lacked voters is on no to-do list|--bound"
 )
 foreach(MUTANT IN LISTS GENERATOR_MUTANTS)
     string(REPLACE "|" ";" MUTANT "${MUTANT}")
