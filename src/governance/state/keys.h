@@ -56,7 +56,7 @@
  *   BALLOT          poll u32, member u32        answers, place in the log        ballot.c
  *   CONTEST         poll u32, question u8,      sums of the options (part 0:     poll_contest.c
  *                   part u8                     ballots, 1: carried votes)
- *   METER           poll u32, see meter_store.c what conditions count            meter_store.c
+ *   METER           poll u32, see meter_store.c the counters for conditions      meter_store.c
  *   POLL_NOTE       poll u32, kind u8, item u32 a description, statement, etc.   poll_note.c
  *   HIDDEN          poll id                     mode, trustees, phase, keys      poll_hidden.c
  *   CEREMONY        poll u32, round u8, part u8 its attempt, terms or one seat   ceremony.c
@@ -107,7 +107,7 @@
  *                                               maximum if the meeting repeats
  *   MEETING_MISSED  time u64, id                empty; it does not begin then    meeting.c
  *   SITTING         see sitting.h               attendance, business             sitting.c
- *   MEETING_QUEUE   see workflow_meeting.c      steps that wait for a meeting    workflow_meeting.c
+ *   MEETING_QUEUE   see meeting_queue.h         steps that wait for a meeting    meeting_queue.c
  *   TASK_ABANDONED  member u32                  empty; an inactive member with   task_abandoned.c
  *                                               unfinished tasks
  *   COMMENT         comment u64                 a comment, place of its text     comment.c
