@@ -27,8 +27,8 @@ struct audit_sitting {
 struct audit_sittings {
     struct audit_index all;
     struct audit_sitting *first;
-    bool has_waited;  /* some discussion has had to wait for a meeting */
-    int64_t check_ms; /* when to check again that none waits during its meeting */
+    bool are_needed;  /* a step with `meeting` has begun */
+    int64_t check_ms; /* when to check again that no step waits during its meeting */
 };
 
 void audit_sittings_close(struct audit_sittings *sittings, struct paged *heap);

@@ -2,6 +2,8 @@
  * and the rest is cut at its comparison. */
 #include "proof/audit/condition.h"
 
+#include "common/codec/writer.h"
+
 #define WORDS_MOST  48u /* more than the longest condition has */
 #define NUMBER_MOST UINT64_C(1000000000000000000)
 
@@ -131,7 +133,8 @@ bool audit_condition_parse(struct slice text, bool of_review, struct audit_condi
     struct words words = {all, text.size <= AUDIT_CONDITION_BYTES ? split(text, all) : 0};
     const char *outcome = of_review ? NULL : take_ending(&words, "else", outcomes);
     const char *unit = take_ending(&words, "by", units);
-    *condition = (struct audit_condition){.outcome = outcome != NULL ? outcome : outcomes[0],
+    *condition = (struct audit_condition){.text = text,
+                                          .outcome = outcome != NULL ? outcome : outcomes[0],
                                           .unit = unit == NULL       ? AUDIT_BY_HEADS
                                                   : unit == units[0] ? AUDIT_BY_WEIGHT
                                                                      : AUDIT_BY_AFFILIATION};
@@ -188,4 +191,35 @@ bool audit_condition_met(const struct audit_condition *condition, audit_measure 
         bound *= condition->numerator;
     }
     return have == bound ? condition->or_equal : (have < bound) == condition->less;
+}
+
+/* Returns the least left sum that meets the condition, or for < and <= the greatest. */
+static uint64_t needs_of(const struct audit_condition *condition, uint64_t right)
+{
+    const bool has_fraction = condition->denominator > 0;
+    const uint64_t denominator = has_fraction ? condition->denominator : 1;
+    const unsigned __int128 bound = (unsigned __int128)right *
+                                    (has_fraction ? condition->numerator : 1);
+    const uint64_t whole = (uint64_t)(bound / denominator);
+    const bool is_exact = bound % denominator == 0;
+    return condition->less ? whole - (is_exact && !condition->or_equal && whole > 0)
+                           : whole + !(is_exact && condition->or_equal);
+}
+
+void audit_condition_write(struct buffer *buffer, const struct audit_condition *condition,
+                           const uint64_t sums[2], bool met)
+{
+    codec_write_map(buffer, sums == NULL ? 1 : 5);
+    codec_write_text(buffer, "text");
+    codec_write_string(buffer, condition->text);
+    if (sums != NULL) {
+        codec_write_text(buffer, "have");
+        codec_write_u64(buffer, sums[0]);
+        codec_write_text(buffer, "of");
+        codec_write_u64(buffer, sums[1]);
+        codec_write_text(buffer, "needs");
+        codec_write_u64(buffer, needs_of(condition, sums[1]));
+        codec_write_text(buffer, "met");
+        codec_write_bool(buffer, met);
+    }
 }

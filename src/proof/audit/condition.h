@@ -3,6 +3,7 @@
 #ifndef AUDIT_CONDITION_H
 #define AUDIT_CONDITION_H
 
+#include "common/base/buffer.h"
 #include "proof/audit/value.h"
 
 #define AUDIT_CONDITIONS      8u
@@ -27,6 +28,7 @@ struct audit_sum {
 };
 
 struct audit_condition {
+    struct slice text;
     struct audit_sum left, right; /* without terms on the right, `numerator` is the number */
     bool less, or_equal;
     uint64_t numerator, denominator; /* the denominator is 0 unless there is a fraction */
@@ -49,5 +51,10 @@ typedef uint64_t audit_measure(const void *context, const struct audit_term *ter
  * right sum or the number. */
 bool audit_condition_met(const struct audit_condition *condition, audit_measure *measure,
                          const void *context, uint64_t sums[2]);
+
+/* Writes a map with the text of a condition and the figures that answers show for it. `sums` are
+ * those of audit_condition_met. If `sums` is NULL, the map has only the text. */
+void audit_condition_write(struct buffer *buffer, const struct audit_condition *condition,
+                           const uint64_t sums[2], bool met);
 
 #endif

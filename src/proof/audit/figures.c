@@ -66,7 +66,10 @@ static bool same(const msgpack_object *said, const msgpack_object *is,
                  struct audit_mismatch *mismatch)
 {
     bool alike = said != NULL && said->type == is->type;
-    if (alike && is->type == MSGPACK_OBJECT_MAP && said->via.map.size == is->via.map.size) {
+    /* The auditor writes a condition without the fields that only repeat its text. */
+    bool is_condition = value_bytes(value_get(is, "text")).size > 0;
+    if (alike && is->type == MSGPACK_OBJECT_MAP &&
+        (is_condition || said->via.map.size == is->via.map.size)) {
         return same_map(said, is, mismatch);
     }
     if (alike && is->type == MSGPACK_OBJECT_ARRAY && said->via.array.size == is->via.array.size) {
@@ -110,6 +113,12 @@ enum conclave_code audit_figures_compare(struct slice written, const msgpack_obj
                                          struct audit_mismatch *mismatch)
 {
     return compare(written, decision, value_get(decision, "tally"), mismatch);
+}
+
+enum conclave_code audit_figures_compare_map(struct slice written, const msgpack_object *shown,
+                                             struct audit_mismatch *mismatch)
+{
+    return compare(written, NULL, shown, mismatch);
 }
 
 static void read_pair(const msgpack_object *map, const char *key, uint64_t pair[2])

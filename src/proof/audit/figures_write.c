@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "common/codec/writer.h"
+#include "proof/audit/measures.h"
 
 #define CARRIERS_MAX 100u
 
@@ -333,14 +334,21 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
 /* --- The decision --- */
 
 enum conclave_code audit_figures_write(struct buffer *buffer, const struct audit_people *people,
-                                       const struct audit_poll *poll, const struct audit_roll *roll,
-                                       unsigned question, const struct audit_result *result)
+                                       const struct audit_poll *poll,
+                                       const struct audit_sheet *sheet, unsigned question,
+                                       const struct audit_result *result)
 {
     const struct writing writing = {
         .buffer = buffer, .question = &poll->questions[question], .result = result};
     bool options = writing.question->contest.options > 0;
     bool carries = poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED;
-    codec_write_map(buffer, (options ? 1u : 0u) + (carries ? 2u : 0u));
+    bool measures = sheet->standings != NULL &&
+                    (options || writing.question->rule.conditions != NULL);
+    const struct audit_roll *roll = &sheet->roll;
+    codec_write_map(buffer, (options ? 1u : 0u) + (measures ? 1u : 0u) + (carries ? 2u : 0u));
+    if (measures) {
+        audit_measures_write(buffer, sheet, poll, question);
+    }
     if (options) {
         codec_write_text(buffer, "result");
         write_result(&writing);

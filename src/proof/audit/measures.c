@@ -3,19 +3,24 @@
 
 #include <stdlib.h>
 
+#include "common/codec/writer.h"
 #include "proof/audit/attendance.h"
 #include "proof/audit/condition.h"
 #include "proof/audit/constitution/affiliations.h"
 
-/* Parses a condition of a rule. `close_when` comes after the others. Returns false at the end. The
- * rules of a file have only valid conditions. */
+/* Returns false if `text` is NULL. The conditions of a file are all valid. */
+static bool parse(const msgpack_object *text, struct audit_condition *condition)
+{
+    return text != NULL && audit_condition_parse(value_bytes(text), false, condition);
+}
+
+/* Parses a condition of a rule. `close_when` comes after the others. Returns false at the end. */
 static bool condition_at(const struct audit_rule *rule, uint32_t index,
                          struct audit_condition *condition)
 {
-    const msgpack_object *text = index == value_count(rule->conditions)
-                                     ? rule->close_when
-                                     : value_item(rule->conditions, index);
-    return text != NULL && audit_condition_parse(value_bytes(text), false, condition);
+    return parse(index == value_count(rule->conditions) ? rule->close_when
+                                                        : value_item(rule->conditions, index),
+                 condition);
 }
 
 static const struct audit_term *term_at(const struct audit_condition *condition, unsigned index)
@@ -323,35 +328,35 @@ static bool counts_answers(const struct audit_condition *condition)
     return counts;
 }
 
-/* Returns the outcome of the first condition in the list that is not met, or NULL. Tests either
- * those of the quorum, or the others. */
-static const char *first_unmet(struct count count, const msgpack_object *list, bool of_quorum)
+static bool is_of_quorum(const struct audit_condition *condition)
 {
-    struct audit_condition condition;
-    count.with_carried = !of_quorum || count.sheet->roll.carried_in_quorum;
-    for (uint32_t i = 0; condition_at(&(struct audit_rule){.conditions = list}, i, &condition);
-         i++) {
-        if ((strcmp(condition.outcome, "no_quorum") == 0) == of_quorum &&
-            !(count.only_turnout && counts_answers(&condition)) &&
-            !audit_condition_met(&condition, measure, &count, NULL) &&
-            !is_waived(count, &condition)) {
-            return condition.outcome;
-        }
-    }
-    return NULL;
+    return strcmp(condition->outcome, "no_quorum") == 0;
 }
 
-/* Returns the outcome that the conditions give to one option, or NULL if it meets them all. */
-static const char *judge(const struct count *count)
+static bool is_met(struct count count, const struct audit_condition *condition, uint64_t sums[2])
+{
+    count.with_carried = !is_of_quorum(condition) || count.sheet->roll.carried_in_quorum;
+    return audit_condition_met(condition, measure, &count, sums) || is_waived(count, condition);
+}
+
+/* Finds the first condition that the option fails. Conditions of the quorum come first, and those
+ * of the policy come before those of the option's track. Returns false if all are met. */
+static bool find_unmet(const struct count *count, struct audit_condition *condition)
 {
     const struct audit_question *question = &count->poll->questions[count->question];
-    const msgpack_object *own =
-        question->options != NULL ? question->options[count->option].conditions : NULL;
-    const char *outcome = NULL;
-    for (unsigned i = 0; outcome == NULL && i < 4; i++) {
-        outcome = first_unmet(*count, i % 2 == 0 ? question->rule.conditions : own, i < 2);
+    const msgpack_object *const lists[] = {
+        question->rule.conditions,
+        question->options != NULL ? question->options[count->option].conditions : NULL};
+    for (unsigned pass = 0; pass < 4; pass++) {
+        for (uint32_t i = 0; parse(value_item(lists[pass % 2], i), condition); i++) {
+            if (is_of_quorum(condition) == (pass < 2) &&
+                !(count->only_turnout && counts_answers(condition)) &&
+                !is_met(*count, condition, NULL)) {
+                return true;
+            }
+        }
     }
-    return outcome;
+    return false;
 }
 
 /* Returns the outcome that the conditions give to the question, or NULL if some option meets them,
@@ -359,30 +364,35 @@ static const char *judge(const struct count *count)
 static const char *judge_all(struct count count)
 {
     const struct audit_contest *contest = &count.poll->questions[count.question].contest;
+    struct audit_condition unmet;
     const char *common = NULL;
     for (count.option = 0; count.option == 0 || count.option < contest->options; count.option++) {
         if (audit_set_has(contest->withdrawn, count.option)) {
             continue;
         }
-        const char *outcome = judge(&count);
-        if (outcome == NULL) {
+        if (!find_unmet(&count, &unmet)) {
             return NULL;
         }
-        common = common == NULL || strcmp(common, outcome) == 0 ? outcome : "failed";
+        common = common == NULL || strcmp(common, unmet.outcome) == 0 ? unmet.outcome : "failed";
     }
     return common;
+}
+
+static uint32_t find_dropped(struct count count)
+{
+    struct audit_condition unmet;
+    uint32_t dropped = 0;
+    for (; count.option < count.poll->questions[count.question].contest.options; count.option++) {
+        dropped |= find_unmet(&count, &unmet) ? 1u << count.option : 0;
+    }
+    return dropped;
 }
 
 uint32_t audit_measures_drop(const struct audit_sheet *sheet, const struct audit_poll *poll,
                              unsigned question)
 {
-    struct count count = {.sheet = sheet, .poll = poll, .question = question};
-    uint32_t dropped = 0;
-    for (; sheet->standings != NULL && count.option < poll->questions[question].contest.options;
-         count.option++) {
-        dropped |= judge(&count) != NULL ? 1u << count.option : 0;
-    }
-    return dropped;
+    const struct count count = {.sheet = sheet, .poll = poll, .question = question};
+    return sheet->standings == NULL ? 0 : find_dropped(count);
 }
 
 static const char *correct(const struct count *count, const char *outcome)
@@ -415,8 +425,7 @@ bool audit_measures_close(const struct audit_sheet *sheet, const struct audit_po
     struct count count = {.sheet = sheet, .poll = poll, .question = question};
     struct audit_condition condition;
     struct audit_figures figures;
-    if (poll->questions[question].contest.options > 0 ||
-        !condition_at(&(struct audit_rule){.close_when = rule->close_when}, 0, &condition) ||
+    if (poll->questions[question].contest.options > 0 || !parse(rule->close_when, &condition) ||
         !audit_condition_met(&condition, measure, &count, NULL)) {
         return false;
     }
@@ -429,4 +438,42 @@ bool audit_measures_close(const struct audit_sheet *sheet, const struct audit_po
     count.missing_say_no = true;
     const char *outcome = audit_count_against(&sheet->roll, rule, &figures);
     return strcmp(correct(&count, outcome), "passed") == 0;
+}
+
+/* --- Writing --- */
+
+static void write_condition(struct buffer *buffer, const struct count *count,
+                            const struct audit_condition *condition)
+{
+    uint64_t sums[2];
+    bool met = is_met(*count, condition, sums);
+    bool is_hidden = count->only_turnout && counts_answers(condition);
+    audit_condition_write(buffer, condition, is_hidden ? NULL : sums, met);
+}
+
+void audit_measures_write(struct buffer *buffer, const struct audit_sheet *sheet,
+                          const struct audit_poll *poll, unsigned question)
+{
+    const struct audit_question *asked = &poll->questions[question];
+    struct count count = {.sheet = sheet,
+                          .poll = poll,
+                          .question = question,
+                          .only_turnout = poll->uncounted != NULL};
+    struct audit_condition condition;
+    if (asked->contest.options == 0) {
+        codec_write_text(buffer, "conditions");
+        codec_write_array(buffer, value_count(asked->rule.conditions));
+        for (uint32_t i = 0; parse(value_item(asked->rule.conditions, i), &condition); i++) {
+            write_condition(buffer, &count, &condition);
+        }
+        return;
+    }
+    codec_write_text(buffer, "dropped");
+    codec_write_map(buffer, audit_set_count(find_dropped(count)));
+    for (; count.option < asked->contest.options; count.option++) {
+        if (find_unmet(&count, &condition)) {
+            codec_write_text(buffer, asked->options[count.option].id);
+            write_condition(buffer, &count, &condition);
+        }
+    }
 }

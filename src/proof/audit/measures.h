@@ -63,4 +63,9 @@ bool audit_measures_close(const struct audit_sheet *sheet, const struct audit_po
  * cannot do. */
 bool audit_measures_name_voters(const struct audit_rule *rule);
 
+/* Writes the pair `conditions` of a tally, or for a question with options the pair `dropped`. The
+ * sheet must have standings. */
+void audit_measures_write(struct buffer *buffer, const struct audit_sheet *sheet,
+                          const struct audit_poll *poll, unsigned question);
+
 #endif

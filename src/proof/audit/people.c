@@ -206,6 +206,7 @@ static enum conclave_code insert(struct audit_people *people, struct audit_perso
 enum conclave_code audit_people_copy(struct audit_people *people, const struct audit_people *from)
 {
     ASSERT(people->count == 0);
+    people->original = from;
     for (size_t i = 0; i < from->count; i++) {
         const struct audit_person *person = from->all[i];
         struct audit_person *made = paged_allocate(people->heap, 1, sizeof *made);

@@ -113,11 +113,13 @@ struct audit_people {
     /* The members that existed when the chair with this number, alone, turned it off. */
     size_t still_confirmed;
     uint32_t turned_off_by;
-    /* constitution/affiliations.h. A copy of the register reads the records of the original. */
-    uint64_t declarations;
+    struct audit_trustees trustees; /* those that are named for later polls */
+
+    /* The affiliations of the members (constitution/affiliations.h): */
+    uint64_t declarations;                       /* their number so far */
     struct audit_declaration *first_declaration; /* owned */
-    struct audit_index affiliations;             /* the first declaration of each */
-    struct audit_trustees trustees;              /* those that are named for later polls */
+    struct audit_index affiliations;             /* the first declaration of each affiliation */
+    const struct audit_people *original;         /* of a copy; it owns the earlier declarations */
 };
 
 void audit_people_close(struct audit_people *people);

@@ -300,8 +300,7 @@ static enum conclave_code decide(const struct audit_polls *polls, const struct a
     }
     buffer_init(&note, KV_VALUE_BYTES);
     buffer_append(&note, &result.figures, sizeof result.figures);
-    enum conclave_code code =
-        audit_figures_write(&note, polls->people, poll, &sheet->roll, q, &result);
+    enum conclave_code code = audit_figures_write(&note, polls->people, poll, sheet, q, &result);
     if (code == CONCLAVE_OK) {
         code = audit_note_write(polls->store, audit_note_key(space, poll->number, q),
                                 buffer_slice(&note));

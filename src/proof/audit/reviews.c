@@ -264,6 +264,7 @@ enum conclave_code audit_reviews_apply(struct audit_case *command)
     enum conclave_code code =
         set_review(audit, proposal, member, approves ? VERDICT_APPROVE : VERDICT_OBJECT);
     if (code == CONCLAVE_OK && audit_review_has_conditions(&proposal->run)) {
+        audit_touch_proposal(audit, proposal);
         code = audit_review_roll_mark(audit, &proposal->run, command->author, approves);
         code = code == CONCLAVE_OK ? audit_review_roll_test(audit, &proposal->run) : code;
     }

@@ -525,6 +525,8 @@ int main(void)
         AUDITED_ASSEMBLY_TEST(an_amendment_can_name_the_revision_that_its_author_read),
         AUDITED_ASSEMBLY_TEST(a_withheld_amendment_stays_withheld_as_the_main_text),
         ASSEMBLY_TEST(ten_thousand_are_withdrawn_in_bounded_work),
+        PROOF_ONLY_ASSEMBLY_TEST(an_amendment_becomes_the_next_revision),
+        PROOF_ONLY_ASSEMBLY_TEST(motions_postpone_reject_and_close_the_debate),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -604,6 +604,9 @@ int main(void)
         AUDITED_ASSEMBLY_TEST(a_candidate_may_have_the_name_of_an_answer),
         AUDITED_ASSEMBLY_TEST(a_manager_rejects_an_option_that_waits_for_the_ballot),
         AUDITED_ASSEMBLY_TEST(a_rival_amendment_that_starts_again_is_a_notice),
+        PROOF_ONLY_ASSEMBLY_TEST(the_winning_rival_is_in_force_and_only_its_effects_run),
+        PROOF_ONLY_ASSEMBLY_TEST(a_casting_vote_fills_only_the_disputed_seats),
+        PROOF_ONLY_ASSEMBLY_TEST(unopposed_candidates_need_no_poll),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

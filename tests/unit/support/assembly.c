@@ -6,6 +6,7 @@
 
 #include "governance/state/timer.h"
 #include "unit/support/bound_votes.h"
+#include "proof/audit/core.h"
 #include "unit/support/machine_audit.h"
 
 #define TEXT_BYTES 1000u
@@ -47,6 +48,13 @@ int assembly_open_audited(void **state)
         machine_audit_admit(&assembly, members[i]);
     }
     return 0;
+}
+
+int assembly_open_proof_only(void **state)
+{
+    int result = assembly_open_audited(state);
+    assembly.auditor->proof_only = true;
+    return result;
 }
 
 int assembly_close_audited(void **state)

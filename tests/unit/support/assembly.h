@@ -37,6 +37,14 @@ int assembly_close_audited(void **state);
 #define AUDITED_ASSEMBLY_TEST(name_) \
     cmocka_unit_test_setup_teardown(name_, assembly_open_audited, assembly_close_audited)
 
+/* The same with an auditor that only replays the log, as trustees and disputes do. */
+int assembly_open_proof_only(void **state);
+#define PROOF_ONLY_ASSEMBLY_TEST(name_)                                                            \
+    {                                                                                              \
+#name_ "_without_second_opinion", name_, assembly_open_proof_only, assembly_close_audited, \
+            NULL                                                                                   \
+    }
+
 /* Lets time pass, and then a few milliseconds more, until no timer is due or about to be. */
 void assembly_pass(uint64_t ms);
 

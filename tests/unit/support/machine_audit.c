@@ -189,7 +189,7 @@ static void read_pair(const json_t *decision, const char *name, uint64_t pair[2]
     }
 }
 
-void machine_audit_decision(struct machine_fixture *fixture, const json_t *decision)
+enum conclave_code machine_audit_publish(struct audit *auditor, const json_t *decision)
 {
     struct audit_published published = {
         .poll = slice_of_text(json_string_value(machine_at(decision, "poll"))),
@@ -213,8 +213,14 @@ void machine_audit_decision(struct machine_fixture *fixture, const json_t *decis
     read_pair(decision, "verdict.support", published.figures.support);
     read_pair(decision, "verdict.quorum", published.figures.quorum);
     read_pair(decision, "verdict.veto", published.figures.veto);
-    expect_no_fault(fixture, audit_decision(fixture->auditor, &published));
-    const struct audit_poll *poll = audit_poll(fixture->auditor, published.poll);
+    return audit_decision(auditor, &published);
+}
+
+void machine_audit_decision(struct machine_fixture *fixture, const json_t *decision)
+{
+    expect_no_fault(fixture, machine_audit_publish(fixture->auditor, decision));
+    const struct audit_poll *poll = audit_poll(
+        fixture->auditor, slice_of_text(json_string_value(machine_at(decision, "poll"))));
     if (poll != NULL && poll->hidden != NULL) { /* `verify` takes this field from the auditor */
         machine_expect_at(decision, "closed_early",
                           poll->ended_by[0] == '\0' ? "null" : "{'by':'%s','before_end':%llu}",

@@ -42,7 +42,9 @@ void machine_audit_add_restore(struct machine_fixture *fixture, const struct aud
                                const char *id);
 void machine_audit_restore(struct machine_fixture *fixture, const char *id);
 
-/* Gives a decision to the auditor, with all figures that the auditor compares. */
+/* Give a decision to the auditor, with all figures that the auditor compares. The first function
+ * returns the auditor's answer, and the second expects no fault. */
+enum conclave_code machine_audit_publish(struct audit *auditor, const json_t *decision);
 void machine_audit_decision(struct machine_fixture *fixture, const json_t *decision);
 
 /* Gives all decisions to the auditor, and expects it to find no fault in the whole log. Call it

@@ -22,38 +22,29 @@ enum conclave_code audit_absences_apply(struct audit_case *command, struct audit
                   : audit_group_join(&audit->constitution.groups, group, person);
 }
 
-/* Reads the member's ballot, also an encrypted one. Returns NOT_FOUND without one. */
-static enum conclave_code find_ballot(const struct audit *audit, const struct audit_poll *poll,
-                                      uint32_t member)
+static bool is_too_long(const struct audit_group *group, const struct audit_holder_absence *absence)
 {
-    struct audit_ballot ballot;
-    enum conclave_code code = audit_roll_ballot(&audit->polls, poll, member, &ballot);
-    if (code == CONCLAVE_NOT_FOUND && poll->hidden != NULL) {
-        struct audit_hidden_ballot hidden;
-        struct buffer note;
-        struct slice bytes;
-        buffer_init(&note, KV_VALUE_BYTES);
-        code = audit_hidden_read(audit, poll, member, &hidden, &note, &bytes);
-        buffer_close(&note);
-    }
-    return code;
+    return !absence->inactive && group->inactive_after > 0 &&
+           absence->missed >= group->inactive_after &&
+           absence->until_ms >= absence->from_ms + LIMIT_ABSENCE_LEAST_MS;
 }
 
 static enum conclave_code count_holder(struct audit *audit, const struct audit_poll *poll,
                                        struct audit_group *group, uint32_t member)
 {
     struct audit_voter voter;
+    struct audit_ballot ballot;
     enum conclave_code code = audit_roll_voter(&audit->polls, poll, member, &voter);
     if (code != CONCLAVE_OK || !audit_group_has(group, audit->people.all[member])) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = find_ballot(audit, poll, member);
+    code = poll->hidden != NULL ? audit_hidden_find(audit, poll, member)
+                                : audit_roll_ballot(&audit->polls, poll, member, &ballot);
     if (code == CONCLAVE_OK) {
         audit_absence_clear(group, member);
     }
-    /* A hidden poll has no early end, and is decided some time after its deadline. */
-    bool ran_full_time = poll->hidden != NULL || (poll->closed_ms > poll->closes_ms &&
-                                                  poll->closed_ms <= poll->closes_ms + LATE_MS);
+    uint64_t closed_ms = poll->hidden != NULL ? poll->hidden->closed_ms : poll->closed_ms;
+    bool ran_full_time = closed_ms > poll->closes_ms && closed_ms <= poll->closes_ms + LATE_MS;
     if (code != CONCLAVE_NOT_FOUND || !ran_full_time) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
@@ -65,7 +56,10 @@ static enum conclave_code count_holder(struct audit *audit, const struct audit_p
     if (absence->missed++ == 0 || poll->opened_ms < absence->from_ms) {
         absence->from_ms = poll->opened_ms;
     }
-    absence->until_ms = poll->closed_ms > absence->until_ms ? poll->closed_ms : absence->until_ms;
+    absence->until_ms = poll->closes_ms > absence->until_ms ? poll->closes_ms : absence->until_ms;
+    if (is_too_long(group, absence)) {
+        group->absences_due = audit->constitution.file;
+    }
     return CONCLAVE_OK;
 }
 
@@ -97,9 +91,7 @@ enum conclave_code audit_absences_follow(struct audit *audit, const struct audit
     struct audit_person *person = audit_people_find(&audit->people, slice_of_text(event->member));
     const struct audit_holder_absence *absence =
         group == NULL ? NULL : audit_absence_find(group, person->number);
-    if (absence == NULL || absence->inactive || group->inactive_after == 0 ||
-        absence->missed < group->inactive_after ||
-        absence->until_ms < absence->from_ms + LIMIT_ABSENCE_LEAST_MS) {
+    if (absence == NULL || !is_too_long(group, absence)) {
         return audit_break(audit, AUDIT_INVARIANT_CAUSE,
                            "\"%s\" was made inactive in the group \"%s\" without having missed "
                            "enough votes for long enough",
@@ -108,4 +100,23 @@ enum conclave_code audit_absences_follow(struct audit *audit, const struct audit
     enum conclave_code code = audit_group_pause(groups, group, person);
     const struct audit_notice notice = {.kind = "absence", .by = person->id};
     return code == CONCLAVE_OK ? audit_expect_notice(audit, notice) : code;
+}
+
+enum conclave_code audit_absences_check(struct audit *audit)
+{
+    for (struct audit_group *group = audit->constitution.groups.first;
+         group != NULL && audit_is_at_rest(audit); group = group->next) {
+        /* An amendment in between can have changed `inactive_after`. */
+        bool is_due = group->absences_due == audit->constitution.file;
+        group->absences_due = NULL;
+        for (size_t i = 0; is_due && i < group->absence_count; i++) {
+            if (is_too_long(group, &group->absences[i])) {
+                return audit_break(
+                    audit, AUDIT_INVARIANT_CAUSE,
+                    "\"%s\" has missed too many votes, and is still active in the group \"%s\"",
+                    audit->people.all[group->absences[i].member]->id, group->name);
+            }
+        }
+    }
+    return CONCLAVE_OK;
 }

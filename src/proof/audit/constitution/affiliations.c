@@ -50,6 +50,7 @@ enum conclave_code audit_affiliation_declare(struct audit_people *people,
                                        .earlier = person->declared,
                                        .next = people->first_declaration};
     person->declared = people->first_declaration = made;
+    memcpy(made->text, text.data, text.size);
     size_t count = 0;
     uint32_t letter;
     size_t size;
@@ -64,8 +65,12 @@ enum conclave_code audit_affiliation_declare(struct audit_people *people,
     }
     const struct slice key = slice_of(made->letters, count * sizeof letter);
     const struct audit_declaration *first = audit_index_find(&people->affiliations, key);
-    made->affiliation = first != NULL ? first->affiliation
-                                      : (uint32_t)people->affiliations.count + 1;
+    size_t known = people->affiliations.count;
+    if (people->original != NULL) {
+        first = first != NULL ? first : audit_index_find(&people->original->affiliations, key);
+        known += people->original->affiliations.count;
+    }
+    made->affiliation = first != NULL ? first->affiliation : (uint32_t)known + 1;
     return first != NULL ? CONCLAVE_OK
                          : audit_index_put(&people->affiliations, people->heap, made, key);
 }

@@ -10,6 +10,7 @@ struct audit_declaration {
     uint64_t moment;      /* the first at which it holds */
     uint32_t affiliation; /* the same number for all spellings of one; 0: none */
     uint64_t locked_until_ms;
+    char text[LIMIT_AFFILIATION_BYTES + 1];
     uint32_t letters[LIMIT_AFFILIATION_BYTES]; /* in small letters and without spaces */
     const struct audit_declaration *earlier;   /* of the same member */
     struct audit_declaration *next;            /* in audit_people.first_declaration */

@@ -366,9 +366,7 @@ enum conclave_code audit_attached_check_progress(struct audit *audit,
 {
     struct audit_authorship *debated = proposal->attachment.main != NULL ? proposal->attachment.main
                                                                          : proposal;
-    bool has_timer = audit->replay.next_due_ms <= audit->times.now_ms + 1;
-    if (debated->debate.newest == NULL || has_timer || audit->times.timers_lost ||
-        audit->times.was_set) {
+    if (debated->debate.newest == NULL || !audit_is_at_rest(audit)) {
         return CONCLAVE_OK;
     }
     const struct audit_authorship *left = find(audit, debated, must_move);

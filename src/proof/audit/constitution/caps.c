@@ -110,6 +110,7 @@ enum conclave_code audit_caps_affiliate(struct audit_case *command)
                            "\"%s\" changed the affiliation of \"%s\", which needed a vote",
                            command->author->id, person->id);
     }
+    audit_touch(audit, person);
     enum conclave_code code = audit_affiliation_declare(
         &audit->people, person, value_bytes(value_get(body, "affiliation")),
         corrects ? now_ms + LIMIT_CORRECTION_MS : 0);

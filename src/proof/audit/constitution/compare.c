@@ -1,7 +1,9 @@
 /* Compares the auditor's members, groups and proposals with the replayed state. See
  * constitution.h. */
+#include "proof/audit/constitution/affiliations.h"
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/convening.h"
+#include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/core.h"
 
 void audit_touch(struct audit *audit, struct audit_person *person)
@@ -20,6 +22,13 @@ void audit_touch_proposal(struct audit *audit, struct audit_authorship *proposal
         proposal->next_touched = audit->constitution.first_touched_proposal;
         audit->constitution.first_touched_proposal = proposal;
     }
+}
+
+bool audit_is_at_rest(const struct audit *audit)
+{
+    /* A timer is due one millisecond after its time. */
+    return audit->replay.next_due_ms > audit->times.now_ms + 1 && !audit->times.timers_lost &&
+           !audit->times.was_set;
 }
 
 /* --- Members --- */
@@ -67,6 +76,14 @@ enum conclave_code audit_compare_member(struct audit *audit, const struct audit_
             person->id, SHOWN(value_bytes(status)), weight, audit_people_status(person),
             (unsigned long long)person->weight);
     }
+    const msgpack_object *affiliation = value_get(member, "affiliation"); /* lists leave it out */
+    const char *declared = person->declared == NULL ? "" : person->declared->text;
+    if (affiliation != NULL && !slice_is_text(value_bytes(affiliation), declared)) {
+        return audit_break(
+            audit, invariant,
+            "member \"%s\" has another affiliation than the last declaration or vote gave",
+            person->id);
+    }
     struct slice group = find_other_group(&audit->constitution.groups, person, member);
     return group.size == 0
                ? CONCLAVE_OK
@@ -103,8 +120,7 @@ static bool makes_progress(const struct audit *audit, const struct audit_authors
         return true;
     }
     if (value_get(step, "meeting") != NULL && value_get(run->step.map, "meeting") != NULL) {
-        return audit_convening_lacks(audit, proposal) || audit->replay.next_due_ms != UINT64_MAX ||
-               audit->times.timers_lost;
+        return true; /* audit_convening_compare checks it */
     }
     /* A vote waits for a timer, or for a poll to end. Both are due at some time. */
     bool waits = run->poll != NULL || value_true(value_get(step, "waits"));
@@ -136,13 +152,20 @@ static enum conclave_code compare_shown(struct audit *audit,
                            "proposal \"%s\" left the step \"%s\" without an event", proposal->id,
                            run->step.name);
     }
-    return makes_progress(audit, proposal, step) ||
-                   value_true(value_get(value_get(shown, "attachment"), "queued"))
-               ? CONCLAVE_OK
-               : audit_break(audit, AUDIT_INVARIANT_PROGRESS,
-                             "the vote on proposal \"%s\" has no poll, waits for none, and is on "
-                             "nobody's list",
-                             proposal->id);
+    if (!makes_progress(audit, proposal, step) &&
+        !value_true(value_get(value_get(shown, "attachment"), "queued"))) {
+        return audit_break(audit, AUDIT_INVARIANT_PROGRESS,
+                           "the vote on proposal \"%s\" has no poll, waits for none, and is on "
+                           "nobody's list",
+                           proposal->id);
+    }
+    if (run->state != AUDIT_RUN_ACTIVE) {
+        return CONCLAVE_OK;
+    }
+    /* A timer counts the reviews again after a revocation. */
+    return audit_review_has_conditions(run) && audit_is_at_rest(audit)
+               ? audit_review_roll_compare(audit, proposal, step)
+               : audit_convening_compare(audit, proposal, value_get(step, "meeting") != NULL);
 }
 
 static enum conclave_code compare_proposal(struct audit *audit,
@@ -213,6 +236,7 @@ enum conclave_code audit_compare_touched(struct audit *audit)
         person->touched = false;
         code = compare_person(audit, person);
     }
+    audit_convening_touch(audit);
     while (code == CONCLAVE_OK && constitution->first_touched_proposal != NULL) {
         struct audit_authorship *proposal = constitution->first_touched_proposal;
         constitution->first_touched_proposal = proposal->next_touched;
@@ -220,7 +244,7 @@ enum conclave_code audit_compare_touched(struct audit *audit)
         code = compare_proposal(audit, proposal);
         code = code == CONCLAVE_OK ? audit_attached_check_progress(audit, proposal) : code;
     }
-    code = code == CONCLAVE_OK ? audit_convening_check(audit) : code;
+    code = code == CONCLAVE_OK ? audit_absences_check(audit) : code;
     code = code == CONCLAVE_OK ? check_terms(audit) : code;
     return code == CONCLAVE_OK ? audit_elections_check_timers(audit) : code;
 }

@@ -203,6 +203,9 @@ enum conclave_code audit_absences_count(struct audit *audit, const struct audit_
 enum conclave_code audit_absences_follow(struct audit *audit, const struct audit_event *event)
     MUST_USE;
 
+/* Checks after an entry that the holders who have missed too many votes have become inactive. */
+enum conclave_code audit_absences_check(struct audit *audit) MUST_USE;
+
 /* --- placement.c --- */
 
 /* Checks the track and the effects of an accepted proposal.submit or proposal.revise. */
@@ -360,6 +363,10 @@ enum conclave_code audit_trial(const struct audit *audit, const struct audit_aut
 /* Have a member or a proposal compared after the current entry. */
 void audit_touch(struct audit *audit, struct audit_person *person);
 void audit_touch_proposal(struct audit *audit, struct audit_authorship *proposal);
+
+/* Returns true if the replayed state has no timer left to run now, so that all that was due must
+ * have happened. Returns false once a timer has been set aside, or log time has been set back. */
+bool audit_is_at_rest(const struct audit *audit);
 
 /* Compares an item of member.list with the auditor's record of the person. */
 enum conclave_code audit_compare_member(struct audit *audit, const struct audit_person *person,

@@ -141,7 +141,8 @@ static const struct audit_meeting *find(const struct audit *audit,
     return found;
 }
 
-bool audit_convening_lacks(const struct audit *audit, const struct audit_authorship *proposal)
+/* Returns true if the present step needs a meeting, and no suitable one is running. */
+static bool lacks_meeting(const struct audit *audit, const struct audit_authorship *proposal)
 {
     int64_t at_ms = 0;
     return value_get(proposal->run.step.map, "meeting") != NULL &&
@@ -151,21 +152,25 @@ bool audit_convening_lacks(const struct audit *audit, const struct audit_authors
 void audit_convening_begin(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_workflow_run *run = &proposal->run;
-    run->awaits_meeting = run->step.kind == AUDIT_STEP_DISCUSSION &&
-                          audit_convening_lacks(audit, proposal);
-    if (run->awaits_meeting) {
-        audit->rights.sittings.has_waited = true;
+    run->awaits_meeting = run->step.kind == AUDIT_STEP_DISCUSSION && lacks_meeting(audit, proposal);
+    if (value_get(run->step.map, "meeting") != NULL) {
+        audit->rights.sittings.are_needed = true;
     }
+}
+
+static enum conclave_code began_without_meeting(struct audit *audit,
+                                                const struct audit_authorship *proposal)
+{
+    return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                       "step \"%s\" of proposal \"%s\" began without a meeting that had notice",
+                       proposal->run.step.name, proposal->id);
 }
 
 enum conclave_code audit_convening_follow(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_workflow_run *run = &proposal->run;
-    if (run->state != AUDIT_RUN_ACTIVE || !run->awaits_meeting ||
-        audit_convening_lacks(audit, proposal)) {
-        return audit_break(audit, AUDIT_INVARIANT_STEPS,
-                           "step \"%s\" of proposal \"%s\" began without a meeting that had notice",
-                           run->step.name, proposal->id);
+    if (run->state != AUDIT_RUN_ACTIVE || !run->awaits_meeting || lacks_meeting(audit, proposal)) {
+        return began_without_meeting(audit, proposal);
     }
     /* An amendment restarts only proposals that are still to be decided. */
     if (!run->voted && audit_is_undecided(&audit->rights, proposal) &&
@@ -220,25 +225,35 @@ static int64_t next_change(const struct audit_rights *rights, int64_t now_ms)
     return soonest_ms;
 }
 
-enum conclave_code audit_convening_check(struct audit *audit)
+void audit_convening_touch(struct audit *audit)
 {
     struct audit_sittings *sittings = &audit->rights.sittings;
-    uint64_t now_ms = audit->times.now_ms;
-    bool has_timer = audit->replay.next_due_ms <= now_ms + 1;
-    if (!sittings->has_waited || (int64_t)now_ms < sittings->check_ms || has_timer ||
-        audit->times.timers_lost || audit->times.was_set) {
-        return CONCLAVE_OK;
+    int64_t now_ms = (int64_t)audit->times.now_ms;
+    if (!sittings->are_needed || now_ms < sittings->check_ms || !audit_is_at_rest(audit)) {
+        return;
     }
-    sittings->check_ms = next_change(&audit->rights, (int64_t)now_ms);
-    for (const struct audit_authorship *proposal = audit->rights.first_proposal; proposal != NULL;
+    sittings->check_ms = next_change(&audit->rights, now_ms);
+    for (struct audit_authorship *proposal = audit->rights.first_proposal; proposal != NULL;
          proposal = proposal->next) {
         paged_enforce_limit(audit->rights.heap);
-        if (proposal->run.state == AUDIT_RUN_ACTIVE && proposal->run.awaits_meeting &&
-            !audit_convening_lacks(audit, proposal)) {
-            return audit_break(audit, AUDIT_INVARIANT_PROGRESS,
-                               "step \"%s\" of proposal \"%s\" did not begin at its meeting",
-                               proposal->run.step.name, proposal->id);
+        if (proposal->run.state == AUDIT_RUN_ACTIVE &&
+            value_get(proposal->run.step.map, "meeting") != NULL) {
+            audit_touch_proposal(audit, proposal);
         }
     }
-    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_convening_compare(struct audit *audit,
+                                           const struct audit_authorship *proposal, bool waits)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    if (!waits && !run->awaits_meeting) {
+        return CONCLAVE_OK;
+    }
+    if (!lacks_meeting(audit, proposal) && audit_is_at_rest(audit)) {
+        return audit_break(audit, AUDIT_INVARIANT_PROGRESS,
+                           "step \"%s\" of proposal \"%s\" did not begin at its meeting",
+                           run->step.name, proposal->id);
+    }
+    return waits || run->stuck ? CONCLAVE_OK : began_without_meeting(audit, proposal);
 }

@@ -21,10 +21,6 @@ enum conclave_code audit_convening_move(const struct audit_action *action,
 enum conclave_code audit_convening_attend(const struct audit_action *action,
                                           const struct audit_meeting *meeting) MUST_USE;
 
-/* Returns true if the proposal's present step needs a meeting, and none that it can use is running.
- */
-bool audit_convening_lacks(const struct audit *audit, const struct audit_authorship *proposal);
-
 /* Lets a step that is beginning wait, if it is a discussion that lacks its meeting. */
 void audit_convening_begin(struct audit *audit, struct audit_authorship *proposal);
 
@@ -36,7 +32,13 @@ enum conclave_code audit_convening_follow(struct audit *audit, struct audit_auth
 enum conclave_code audit_convening_vote(struct audit *audit, struct audit_authorship *proposal)
     MUST_USE;
 
-/* Checks after an entry that no discussion goes on waiting during its meeting. */
-enum conclave_code audit_convening_check(struct audit *audit) MUST_USE;
+/* Marks all proposals at steps with `meeting` for comparison, if a meeting may have begun. */
+void audit_convening_touch(struct audit *audit);
+
+/* Checks that an active step waits exactly as long as it lacks its meeting. `waits` tells whether
+ * it waits in the replayed state. */
+enum conclave_code audit_convening_compare(struct audit *audit,
+                                           const struct audit_authorship *proposal, bool waits)
+    MUST_USE;
 
 #endif

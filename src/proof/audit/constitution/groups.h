@@ -42,6 +42,8 @@ struct audit_group {
     uint64_t inactive_after;
     struct audit_holder_absence *absences; /* owned; by member number */
     size_t absence_count;
+    /* The file under which a missed vote has just made a holder due to become inactive, or NULL. */
+    const struct audit_file *absences_due;
     const struct audit_authorship *election; /* the latest, or NULL */
     uint64_t taken, active;                  /* number of its holders, and of those who count */
     /* Owned; the member numbers of all who have joined since audit_group_tidy. */

@@ -1,9 +1,11 @@
 /* See review_roll.h. */
 #include "proof/audit/constitution/review_roll.h"
 
+#include "common/codec/writer.h"
 #include "proof/audit/condition.h"
 #include "proof/audit/constitution/affiliations.h"
 #include "proof/audit/core.h"
+#include "proof/audit/figures.h"
 #include "proof/audit/notes.h"
 
 #define ROLL_MOST    1000u
@@ -279,20 +281,30 @@ static uint64_t value_of(const void *context, const struct audit_term *term, enu
     return values->of[place];
 }
 
+/* Sets the value of each term. `values` then points to `demands`. */
+static enum conclave_code measure_all(const struct audit *audit,
+                                      const struct audit_workflow_run *run, struct demands *demands,
+                                      struct values *values)
+{
+    enum conclave_code code = read_demands(&run->step, demands) ? CONCLAVE_OK
+                                                                : CONCLAVE_BAD_REQUEST;
+    *values = (struct values){.demands = demands};
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < demands->places; i++) {
+        bool approves = slice_is_text(demands->terms[i].term->measure, "approve");
+        values->of[i] = approves ? run->reviews.approvals : run->reviews.objections;
+        if (!demands->only_heads) {
+            code = measure_roll(audit, run, demands, i, &values->of[i]);
+        }
+    }
+    return code;
+}
+
 enum conclave_code audit_review_roll_test(const struct audit *audit, struct audit_workflow_run *run)
 {
     struct audit_reviews *reviews = &run->reviews;
     struct demands demands;
-    struct values values = {.demands = &demands};
-    enum conclave_code code = read_demands(&run->step, &demands) ? CONCLAVE_OK
-                                                                 : CONCLAVE_BAD_REQUEST;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < demands.places; i++) {
-        bool approves = slice_is_text(demands.terms[i].term->measure, "approve");
-        values.of[i] = approves ? reviews->approvals : reviews->objections;
-        if (!demands.only_heads) {
-            code = measure_roll(audit, run, &demands, i, &values.of[i]);
-        }
-    }
+    struct values values;
+    enum conclave_code code = measure_all(audit, run, &demands, &values);
     reviews->met = reviews->approvals > 0 || run->step.at_least_ms > 0;
     reviews->objected = false;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < demands.count; i++) {
@@ -303,4 +315,38 @@ enum conclave_code audit_review_roll_test(const struct audit *audit, struct audi
         }
     }
     return code;
+}
+
+enum conclave_code audit_review_roll_compare(struct audit *audit,
+                                             const struct audit_authorship *proposal,
+                                             const msgpack_object *step)
+{
+    struct audit_workflow_run run = proposal->run;
+    struct audit_mismatch mismatch;
+    struct demands demands;
+    struct values values;
+    struct buffer written;
+    enum conclave_code code = audit_reviews_refresh(audit, &run);
+    code = code == CONCLAVE_OK ? measure_all(audit, &run, &demands, &values) : code;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    buffer_init(&written, KV_VALUE_BYTES);
+    codec_write_map(&written, 1);
+    codec_write_text(&written, "conditions");
+    codec_write_array(&written, demands.count);
+    for (uint32_t i = 0; i < demands.count; i++) {
+        uint64_t sums[2];
+        bool met = audit_condition_met(&demands.conditions[i], value_of, &values, sums);
+        audit_condition_write(&written, &demands.conditions[i], sums, met);
+    }
+    code = written.status;
+    code = code == CONCLAVE_OK ? audit_figures_compare_map(buffer_slice(&written), step, &mismatch)
+                               : code;
+    buffer_close(&written);
+    return code != CONCLAVE_OK || mismatch.path[0] == '\0'
+               ? code
+               : audit_break(audit, AUDIT_INVARIANT_STEPS,
+                             "the review of proposal \"%s\" has %s = %s; its verdicts say %s",
+                             proposal->id, mismatch.path, mismatch.said, mismatch.is);
 }

@@ -26,4 +26,10 @@ enum conclave_code audit_review_roll_mark(struct audit *audit, const struct audi
 enum conclave_code audit_review_roll_test(const struct audit *audit, struct audit_workflow_run *run)
     MUST_USE;
 
+/* Compares the figures of the conditions in `step`, from the answer to proposal.get, with the
+ * auditor's count. Returns NOT_PROVEN after it has recorded a difference. */
+enum conclave_code audit_review_roll_compare(struct audit *audit,
+                                             const struct audit_authorship *proposal,
+                                             const msgpack_object *step) MUST_USE;
+
 #endif

@@ -106,6 +106,12 @@ static enum conclave_code try_remove_key(const struct audit_case *effect)
                : CONCLAVE_OK;
 }
 
+static enum conclave_code try_affiliate(struct audit_case *effect)
+{
+    return audit_track_allows(effect, "membership", slice_of("", 0)) ? audit_caps_affiliate(effect)
+                                                                     : MAY_FAIL;
+}
+
 /* Returns true if member.admit, member.update or member.revoke fits the member as it is now. */
 static bool fits_member(const struct audit_case *effect, const struct audit_person *person)
 {
@@ -206,6 +212,7 @@ static enum conclave_code try_effects(struct audit *trial, const struct audit_au
         code = audit_kind_begins(envelope.kind, "group.") ? try_group(&effect, &members)
                : audit_changes_member(envelope.kind)      ? try_member(&effect)
                : is(&effect, "member.remove-key")         ? try_remove_key(&effect)
+               : is(&effect, "member.affiliate")          ? try_affiliate(&effect)
                : is(&effect, "constitution.apply")        ? try_amendment(&effect, next)
                                                           : MAY_FAIL;
         for (const struct audit_person *person = trial->constitution.first_touched;

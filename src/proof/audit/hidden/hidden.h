@@ -56,6 +56,7 @@ struct audit_hidden {
     enum audit_phase phase;
     uint32_t round;
     uint64_t since_ms;    /* when the phase began */
+    uint64_t closed_ms;   /* when the latest round closed */
     uint32_t voters;      /* members with an encrypted ballot in this round */
     uint64_t weight;      /* of each voter in a secret poll */
     uint32_t revocations; /* audit_people.revocations at the last close */
@@ -147,6 +148,10 @@ enum conclave_code audit_hidden_voters(const struct audit *audit, const struct a
 
 /* Returns the key of the note with a member's encrypted ballot in the present round. */
 struct audit_note_key audit_hidden_key(const struct audit_poll *poll, uint32_t member);
+
+/* Returns OK if the member has cast an encrypted ballot in any round, and otherwise NOT_FOUND. */
+enum conclave_code audit_hidden_find(const struct audit *audit, const struct audit_poll *poll,
+                                     uint32_t member) MUST_USE;
 
 /* Reads a member's encrypted ballot. `bytes` points into `note`. Returns NOT_FOUND without one. */
 enum conclave_code audit_hidden_read(const struct audit *audit, const struct audit_poll *poll,

@@ -130,6 +130,18 @@ enum conclave_code audit_hidden_voters(const struct audit *audit, const struct a
     return code == CONCLAVE_OK ? members->status : code;
 }
 
+enum conclave_code audit_hidden_find(const struct audit *audit, const struct audit_poll *poll,
+                                     uint32_t member)
+{
+    enum conclave_code code = CONCLAVE_NOT_FOUND;
+    for (uint32_t back = 0; code == CONCLAVE_NOT_FOUND && back < poll->hidden->round; back++) {
+        code = audit_note_read(audit->polls.store,
+                               audit_note_key(AUDIT_SPACE_HIDDEN, box_of(poll) - back, member),
+                               NULL);
+    }
+    return code;
+}
+
 enum conclave_code audit_hidden_read(const struct audit *audit, const struct audit_poll *poll,
                                      uint32_t member, struct audit_hidden_ballot *ballot,
                                      struct buffer *note, struct slice *bytes)
@@ -309,6 +321,7 @@ static enum conclave_code close_round(struct audit *audit, struct audit_poll *po
         hidden->revocations = closing.revocations;
     }
     enter(audit, hidden, AUDIT_PHASE_OPENING);
+    hidden->closed_ms = audit->times.now_ms;
     if (code != CONCLAVE_OK) {
         return code;
     }

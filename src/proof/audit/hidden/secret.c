@@ -42,19 +42,13 @@ enum conclave_code audit_secret_check(const struct audit *audit, const struct au
 static enum conclave_code load_turnout(struct audit *audit, const struct audit_poll *poll,
                                        unsigned question, struct audit_sheet *sheet)
 {
-    struct audit_hidden_ballot cast;
-    struct buffer note;
-    struct slice ballot;
-    buffer_init(&note, KV_VALUE_BYTES);
     enum conclave_code code = audit_sheet_load(sheet, &audit->polls, poll, question);
     for (size_t i = 0; code == CONCLAVE_OK && i < sheet->roll.count; i++) {
         struct audit_standing *standing = &sheet->standings[i];
-        uint32_t member = audit_roll_at(&sheet->roll, standing->place)->member;
-        code = audit_hidden_read(audit, poll, member, &cast, &note, &ballot);
+        code = audit_hidden_find(audit, poll, audit_roll_at(&sheet->roll, standing->place)->member);
         standing->attends = standing->attends || code == CONCLAVE_OK;
         code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    buffer_close(&note);
     return code;
 }
 

@@ -57,6 +57,43 @@ static void a_debate_that_misses_its_meeting_is_disputed(void **state)
     audited_expect_broken(NULL, "progress", "did not begin at its meeting");
 }
 
+static void a_debate_that_waits_for_no_meeting_is_disputed_at_once(void **state)
+{
+    (void)state;
+    sittings_adopt(MOTION(DEBATE("") "," MEETING_VOTE("")));
+    audited_amend_secretly(FILE_WITH("{'name':'debate','kind':'discussion','at_least':1200000,"
+                                     "'at_most':7200000,'late':'next'}," MEETING_VOTE("")));
+    audited_hold_back();
+    machine_ok(&audited, "cy", "proposal.submit", SUBMIT("a", ""));
+    audited_expect_broken(NULL, "steps", "began without a meeting that had notice");
+}
+
+static void a_debate_at_the_meeting_of_another_group_is_disputed(void **state)
+{
+    (void)state;
+    sittings_adopt(MOTION(DEBATE("") "," MEETING_VOTE("")));
+    audited_amend_secretly(FILE_WITH(DEBATE("") "," MEETING_VOTE(",'by':['board']")));
+    sittings_call("m", FIRST, ",'group':'board'");
+    tracks_run_until(&audited, FIRST);
+    audited_hold_back();
+    machine_ok(&audited, "cy", "proposal.submit", SUBMIT("a", ""));
+    audited_expect_broken(NULL, "steps", "began without a meeting that had notice");
+}
+
+static void a_vote_that_misses_its_meeting_is_disputed(void **state)
+{
+    (void)state;
+    sittings_adopt(MOTION(MEETING_VOTE("")));
+    audited_amend_secretly(FILE_WITH("{'name':'vote','kind':'vote','policy':'floor',"
+                                     "'open_for':300000,'meeting':{'notice':8640000000}}"));
+    sittings_call("m", FIRST, "");
+    machine_ok(&audited, "cy", "proposal.submit", SUBMIT("a", ""));
+    tracks_run_until(&audited, FIRST - 1);
+    audited_hold_back();
+    tracks_pass(&audited, 1);
+    audited_expect_broken(NULL, "progress", "did not begin at its meeting");
+}
+
 static void attendance_that_was_impossible_is_disputed(void **state)
 {
     (void)state;
@@ -77,6 +114,9 @@ int main(void)
         AUDITED_TEST(a_vote_at_a_sudden_meeting_is_disputed),
         AUDITED_TEST(a_debate_at_a_sudden_meeting_is_disputed),
         AUDITED_TEST(a_debate_that_misses_its_meeting_is_disputed),
+        AUDITED_TEST(a_debate_that_waits_for_no_meeting_is_disputed_at_once),
+        AUDITED_TEST(a_debate_at_the_meeting_of_another_group_is_disputed),
+        AUDITED_TEST(a_vote_that_misses_its_meeting_is_disputed),
         AUDITED_TEST(attendance_that_was_impossible_is_disputed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -211,8 +211,7 @@ static json_t *count_question(void)
     assert_int_equal(audit_sheet_load(&sheet, &polls, poll, 0), CONCLAVE_OK);
     audit_sheet_count(&sheet, poll, 0, &result);
     buffer_init(&packed, LIMIT_ANSWER_BYTES);
-    assert_int_equal(audit_figures_write(&packed, &people, poll, &sheet.roll, 0, &result),
-                     CONCLAVE_OK);
+    assert_int_equal(audit_figures_write(&packed, &people, poll, &sheet, 0, &result), CONCLAVE_OK);
     audit_sheet_close(&sheet);
     json_t *written = machine_unpack(buffer_slice(&packed));
     json_t *counted = json_incref(json_object_get(written, "result"));

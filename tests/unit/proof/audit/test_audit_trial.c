@@ -13,14 +13,16 @@
 #include "unit/support/audited.h"
 #include "unit/support/tracks.h"
 
-#define FILE_WITH(more_)                                                                         \
-    "'powers':{'membership':['clerk']},'tracks':{'office':{'may':['group:board','membership']}," \
-    "'elect':{'effects':[{'group.elect':{'group':'board','members':['$member']}}],'steps':"      \
+#define FILE_WITH(more_)                                                                    \
+    "'groups':{'board':{'cap':1}},'powers':{'membership':['clerk']},"                       \
+    "'tracks':{'office':{'may':['group:board','membership']},"                              \
+    "'elect':{'effects':[{'group.elect':{'group':'board','members':['$member']}}],'steps':" \
     "[" CONSTITUTION_VOTE "]}" more_ "}"
 #define EFFECTS(list_)      ",'effects':[" list_ "]"
 #define BOARD(kind_, who_)  "{'group." kind_ "':{'group':'board','members':[" who_ "]}}"
 #define UPDATE_DEE(fields_) "{'member.update':{'id':'dee'," fields_ "}}"
 #define RECALL              EFFECTS("{'group.remove':{'group':'board','all':true}}")
+#define DEE_JOINS_ACME      "{'member.affiliate':{'id':'dee','affiliation':'Acme'}}"
 #define SEAT_CY             "chair", "group.add", "{'group':'board','members':['cy']}"
 #define RETIRE_DEE          "chair", "member.update", "{'id':'dee','status':'retired'}"
 
@@ -38,6 +40,9 @@ static const struct spoiling spoilings[] = {
     {EFFECTS(BOARD("remove", "'ann'") "," BOARD("add", "'dee','chair'")), SEAT_CY},
     {EFFECTS(UPDATE_DEE("'add_classes':['board']")), SEAT_CY},
     {EFFECTS(UPDATE_DEE("'status':'active'")), "dee", "member.revoke", "{'id':'dee'}"},
+    {EFFECTS(DEE_JOINS_ACME), NULL, NULL, ""},
+    {EFFECTS(DEE_JOINS_ACME "," BOARD("add", "'dee'")), "ann", "member.affiliate",
+     "{'affiliation':'ACME'}"},
     {",'track':'elect','member':'dee'", SEAT_CY},
     {NULL, NULL, NULL, "'title':'Rival'"},
 };
