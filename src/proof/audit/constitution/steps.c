@@ -427,6 +427,16 @@ static enum conclave_code skip_vote(struct change *change)
                                            : leave(change, "unopposed");
 }
 
+/* Returns true if the step must run its least time again, after an outage, a restore or a lack of
+ * reviewers. */
+static bool waits_again(const struct change *change)
+{
+    const struct audit_workflow_run *run = change->run;
+    bool is_timed = run->step.kind == AUDIT_STEP_REVIEW && run->step.at_least_ms > 0;
+    return (is_timed || run->step.kind == AUDIT_STEP_ENACT) &&
+           (audit_enact_is_void(change->audit, run) || (is_timed && run->stuck));
+}
+
 /* Follows a step that has ended by its own conditions or deadline. */
 static enum conclave_code end_by_itself(struct change *change)
 {
@@ -449,9 +459,7 @@ static enum conclave_code end_by_itself(struct change *change)
     if (ends_as(change, "returned") && undecided && is_tried(change)) {
         return fail_trial(change);
     }
-    bool is_timed = run->step.kind == AUDIT_STEP_REVIEW && run->step.at_least_ms > 0;
-    if (ends_as(change, "restarted") && (is_timed || run->step.kind == AUDIT_STEP_ENACT) &&
-        (audit_enact_is_void(change->audit, run) || (is_timed && run->stuck))) {
+    if (ends_as(change, "restarted") && waits_again(change)) {
         return go_to(change, run->place);
     }
     uint32_t onward =
@@ -481,7 +489,8 @@ static enum audit_workflow_run_state end_of_election(const struct change *change
 
 static enum conclave_code follow_step(struct change *change)
 {
-    if (change->proposal->election.group != NULL && end_of_election(change) != AUDIT_RUN_NONE) {
+    const bool is_election = change->proposal->election.group != NULL;
+    if (is_election && end_of_election(change) != AUDIT_RUN_NONE) {
         return stop(change, end_of_election(change));
     }
     if (ends_as(change, "withdrawn") && audit_attached_is_over(change->audit, change->proposal)) {
@@ -494,15 +503,16 @@ static enum conclave_code follow_step(struct change *change)
     bool is_revised = change->turn == AUDIT_TURN_START || change->turn == AUDIT_TURN_GO_BACK;
     bool is_exposed_now = is_exposed(change) && change->turn != AUDIT_TURN_WITHDRAW &&
                           change->turn != AUDIT_TURN_REJECT;
-    /* A wait that starts again has the same word, but keeps its step. */
+    /* The event of a wait that starts again also says `restarted`, but keeps the step. */
+    bool keeps_step = strcmp(change->event->name, change->run->step.name) == 0 &&
+                      (change->run->place > 0 || waits_again(change));
     bool may_restart = is_exposed_now && change->run->state != AUDIT_RUN_POSTPONED &&
-                       (change->run->place == 0 ||
-                        strcmp(change->event->name, change->run->step.name) != 0 ||
-                        audit_place_is_outdated(constitution, change->proposal));
+                       (!keeps_step || audit_place_is_outdated(constitution, change->proposal));
     if ((is_revised || may_restart) && ends_as(change, "restarted")) {
         return start(change);
     }
-    if (is_exposed_now && !is_revised && ends_as(change, "returned")) {
+    /* An amendment can withdraw an election, but never returns one. */
+    if (is_exposed_now && !is_revised && !is_election && ends_as(change, "returned")) {
         bool may_fail;
         enum conclave_code code =
             audit_trial(change->audit, change->proposal, AUDIT_TRIAL_RESTART, &may_fail);
