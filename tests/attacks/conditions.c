@@ -30,7 +30,7 @@ ATTACK(meet_the_closing_condition_for_a_moment)
     expect_status("a", "voting at vote");
 }
 
-/* Affiliations are frozen with the roll, and having none is one affiliation. */
+/* Affiliations are frozen with the roll, and all members without an affiliation count as one. */
 ATTACK(invent_employers_during_the_vote)
 {
     bring_to_vote_under("{'method':'yesno','conditions':['yes >= 2 by affiliation']}");
@@ -49,7 +49,7 @@ ATTACK(fill_a_group_that_amendments_need_by_hand)
                                          amended("powers", "group:operators", "['guardian']")));
 }
 
-/* The second call counts none of the one absent head, but half of her weight. */
+/* ada is absent. The second call counts her as no head, but still counts half of her weight. */
 ATTACK(amend_while_the_largest_holder_is_away)
 {
     weigh("ada", 1000);

@@ -115,7 +115,7 @@ ATTACK(undo_a_corrected_affiliation_or_change_it_without_end)
     affiliate("dee", "");
 }
 
-/* Has the core team vote for a day, without m10. */
+/* Holds a vote of one day, in which all of the core team except m10 take part. */
 static void vote_without_m10(const char *id)
 {
     propose("m1", id,
@@ -154,7 +154,7 @@ ATTACK(pause_to_reject_the_recall_of_ones_group)
     REFUSED("group_not_inactive", act("ada", "group.return", "{'group':'council'}"));
 }
 
-/* All active members then amend the file. */
+/* If the amending group cannot vote, all active members vote instead. */
 ATTACK(pause_together_so_that_nobody_can_amend)
 {
     admit("bob");

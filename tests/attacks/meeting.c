@@ -131,8 +131,8 @@ ATTACK(inflate_the_quorum_of_a_secret_vote)
     inflate_the_quorum("secret");
 }
 
-/* Each vote reads all who attend. The first builds the roll, and so is alone in its log entry. Each
- * further one takes 400 / 8 of the load of 1,000 that the timers of an entry may have. */
+/* Opening a vote reads all attendees. The first vote builds the roll, and so is alone in its log
+ * entry. Each further vote costs 400 / 8 of the 1,000 units of work of an entry's timers. */
 ATTACK(open_many_votes_at_a_crowded_meeting)
 {
     await_votes("m1..m400", "m1..m30", NULL);

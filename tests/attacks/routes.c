@@ -12,7 +12,7 @@ static void found_committee(void)
     adopt("nodejs");
 }
 
-/* The objector cannot be worn out: every text has its own review, and a vote cannot be revised. */
+/* The author can neither revise the text nor repeat the review once the vote has opened. */
 ATTACK(escape_a_vote_that_an_objection_has_caused)
 {
     found_committee();
@@ -42,7 +42,7 @@ ATTACK(swap_the_text_between_two_votes)
     REFUSED("member_not_on_roll", vote("c1", "yes", "a"));
 }
 
-/* It begins at its first step, under the rules of that day, and all members get a notice. */
+/* A postponed amendment starts again at its first step, and all members get a new notice. */
 ATTACK(keep_a_postponed_amendment_until_nobody_looks)
 {
     write_in("tracks.amend", "steps",

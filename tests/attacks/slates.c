@@ -21,7 +21,7 @@ static void add_rival(const char *fields)
     wait_for(14 * DAY + 1);
 }
 
-/* The leader could stop the winner, and stays silent. */
+/* The leader could stop the winning rival in a second vote, but does not vote. */
 ATTACK(stay_away_from_a_second_vote_so_that_the_beaten_text_is_enacted)
 {
     write_in("tracks.resolution", "managers", "['secretary']");
@@ -92,7 +92,7 @@ ATTACK(carry_a_rival_to_a_track_that_takes_none)
     expect_status("rival", "withdrawn");
 }
 
-/* Nobody else can nominate m2 meanwhile, not even m2. */
+/* While this nomination exists, nobody else can nominate m2, not even m2. */
 ATTACK(nominate_an_opponent_and_withdraw_that_at_the_last_moment)
 {
     found_council();
@@ -138,7 +138,7 @@ ATTACK(declare_the_employer_of_unopposed_winners_to_keep_one_out)
     expect_election(FIRST, "seated", "['m1','m2','m3']");
 }
 
-/* An election has no author, to whom questions and tasks would go. */
+/* Questions and tasks usually go to a proposal's author, but an election has none. */
 ATTACK(ask_and_give_tasks_about_an_election)
 {
     found_council();

@@ -106,8 +106,8 @@ static void declare_employers(const char *pairs)
     }
 }
 
-/* The ballots are anonymous, so m1 casts the first. One with a single opinion compares nothing, and
- * Conclave takes it only as an abstention. */
+/* Casts a ballot for each row, from m1 on, because the rows are anonymous. A row that ranks fewer
+ * than two candidates compares nothing, and so becomes an abstention. */
 static unsigned cast_rows(char *rows, struct answer candidates)
 {
     unsigned cast = 0;
@@ -224,7 +224,8 @@ static const struct {
      "jbicha"},
     {"g", "guillem",
      "sjr gregoa js guilhem mones mbehrle steve agi paddatrapper kilobyte kitterman"},
-    /* iwj proposed this too. But a member has only one option, so its first second stands in. */
+    /* iwj proposed this too. But a member can have only one option, so its first seconder submits
+     * it. */
     {"h", "js", "holger mtecknology guilhem matthew paddatrapper gregoa spwhitton"},
 };
 

@@ -185,7 +185,7 @@ static bool work_on(struct campaign *campaign, const msgpack_object *step)
         put_text(&campaign->body, "reason", "I have read it.");
         bool waits = !send_as_members(campaign, "proposal.review", UINT32_MAX) ||
                      value_u64(value_get(step, "approvals"), 0) > 0;
-        /* A timer ends a review that needs no approval, or more than it has got. */
+        /* A review that needs no approval, or lacks approvals, ends only by a timer. */
         wait_until(campaign, value_u64(value_get(step, "earliest"), now_ms) + 1);
         wait_until(campaign, waits ? over_ms : 0);
     } else if (value_is(kind, "discussion")) { /* it is often over long before it is due */
@@ -309,7 +309,8 @@ static void debate(struct campaign *campaign, const char *main_id)
     carry_through(campaign, main_id);
 }
 
-/* Sets `id` to the election that is running. Otherwise waits for the next, and returns false. */
+/* Sets `id` to the running election. If there is none, waits for the next election, and returns
+ * false. */
 static bool find_election(struct campaign *campaign, char id[LIMIT_ID_BYTES + 1])
 {
     struct query_answer answer;

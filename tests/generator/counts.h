@@ -39,7 +39,7 @@ enum milestone {
     MILESTONE_LAZY_AMENDMENT,
     MILESTONE_CHOSEN_AMENDMENT,
     MILESTONE_SECOND_BODY,
-    MILESTONE_FIRST_RARE, /* a short run may miss those from here on */
+    MILESTONE_FIRST_RARE, /* a short run may miss the milestones from here on */
     MILESTONE_CASTING_VOTE = MILESTONE_FIRST_RARE,
     MILESTONE_MOTION,
     MILESTONE_SKIPPED_WINNER,
@@ -69,10 +69,10 @@ uint32_t counts_field(const struct schema_field *field);
 void counts_add(struct counts *sum, const struct counts *counts);
 void counts_print(const struct counts *counts);
 
-/* Print what the histories never reached, and return true if there is nothing. The first expects
- * each kind of command to be accepted, each query to be answered and the usual milestones. The
- * second expects every field to have had its values at the limits (edges.h), each kind of effect to
- * have run, and the rare milestones. */
+/* These functions print what the histories never reached, and return true if they reached
+ * everything. The first expects each kind of command to be accepted, each query to be answered, and
+ * the usual milestones. The second expects every field to have had its values at the limits
+ * (edges.h), each kind of effect to have run, and the rare milestones. */
 bool counts_have_all_kinds(const struct counts *counts);
 bool counts_have_all_limits(const struct counts *counts);
 

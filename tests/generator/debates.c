@@ -25,9 +25,9 @@
     "{'name':'assent','kind':'vote','by':['guests'],'policy':'simple','open_for':2592000000}"
 #define VARIANTS 4u
 
-/* An entry of a file has one of its variants. */
+/* The groups, policies and tracks that are added to a file. Each file has one variant of each. */
 static const struct entry {
-    const char *owner; /* the part of its section */
+    const char *owner; /* the schema's name for its section of the file */
     const char *key;
     const char *variants[VARIANTS];
 } entries[] = {
@@ -167,7 +167,8 @@ static const char *pick_member(struct history *history)
     return people_pick(&history->people, ROLES_MEMBERS, &history->random)->id;
 }
 
-/* Begins a body that will get `more` further pairs. With `has_effect`, it adds a guest. */
+/* Begins the body of a proposal.submit, to which the caller adds `more` pairs. If `has_effect` is
+ * true, the proposal adds a member to the group `guests`. */
 static void begin_body(struct history *history, const char *id, bool has_effect, uint32_t more,
                        struct buffer *body)
 {

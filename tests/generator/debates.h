@@ -1,7 +1,7 @@
-/* Tracks that refer to each other: a discussion that takes rival texts, amendments and motions, and
- * an election with its nominations. A file that is drawn entry by entry would hardly ever have them
- * in a valid form. So half of the histories add a fixed set to each of their files, with a method
- * and a number of seats that depend on the file's seeds. */
+/* Adds tracks that refer to each other: a discussion that takes rival texts, amendments and
+ * motions, and an election with its nominations. A file of independent random entries would hardly
+ * ever have such tracks in a valid form. So half of the histories add a fixed set of tracks to each
+ * file. The voting method and the number of seats depend on the file's seeds. */
 #ifndef TESTS_GENERATOR_DEBATES_H
 #define TESTS_GENERATOR_DEBATES_H
 
@@ -10,7 +10,7 @@
 /* Returns whether the files of this history have these tracks. */
 bool debates_are_held(const struct history *history);
 
-/* If the draft is at a section of such a file, appends the further pairs of that section to
+/* If the draft is at the groups, policies or tracks of such a file, appends the added entries to
  * `pairs`. Returns their number. */
 uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs);
 
@@ -18,8 +18,9 @@ uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs);
  * track with routes, conditions, options or two votes. Returns false if it has appended nothing. */
 bool debates_write_amending(const struct draft *draft, struct buffer *pairs);
 
-/* Replace `body` with that of a proposal.submit. The first writes a main proposal. The second
- * attaches a proposal to `main_id`, on one of the tracks in `takes` (the list in its `debate`). */
+/* These functions replace `body` with that of a proposal.submit. The first writes a main proposal.
+ * The second attaches a proposal to `main_id`, on one of the tracks in `takes`, which is the main
+ * proposal's `debate.takes`. */
 void debates_write_main(struct history *history, const char *id, struct buffer *body);
 void debates_write_attached(struct history *history, const char *id, const char *main_id,
                             const msgpack_object *takes, struct buffer *body);

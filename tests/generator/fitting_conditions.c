@@ -39,7 +39,7 @@ bool conditions_presence(struct draft *draft, const struct schema_field *field, 
     static const struct {
         const char *owner, *field;
         uint32_t form;
-        unsigned with, without; /* the percent with and without that form */
+        unsigned with, without; /* the field's chance in percent, with and without that bit */
     } table[] = {{"policy", "conditions", HAS_CONDITIONS, 100, 0},
                  {"policy", "close_when", CLOSES_EARLY, 100, 0},
                  {"policy", "min_open_ms", CLOSES_EARLY, 50, 0},

@@ -12,7 +12,7 @@ enum review_form {
     REVIEW_FORMS
 };
 
-/* The first track of a file amends it, and mostly collects sponsors. */
+/* The first track of a file is its amending track, whose reviews mostly collect sponsors. */
 static enum review_form choose_form(struct draft *draft)
 {
     return draft->plain || chance(&draft->random, draft->place.entry == 0 ? 95 : 40) ? BY_NUMBERS

@@ -257,7 +257,7 @@ static enum conclave_code load_number(const struct record *record)
     return expect(record->value.size == sizeof(uint32_t));
 }
 
-/* A key without a member, which has only its part and a number, is that of a tied poll. */
+/* A key that has only its prefix and a number, and no member, belongs to a tied poll. */
 static enum conclave_code load_option(const struct record *record)
 {
     struct option_tie tie;

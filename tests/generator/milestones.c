@@ -4,7 +4,8 @@
 #include "governance/meeting/sitting.h"
 #include "governance/state/keys.h"
 
-/* The milestones that are the end of a step. The names are those of debates.c, and NULL is any. */
+/* The milestones that are reached when a step ends. debates.c defines these tracks and steps. NULL
+ * matches any name. */
 static const struct {
     enum milestone milestone;
     const char *track, *step, *end;
@@ -86,7 +87,7 @@ void milestones_note_event(struct history *history, const struct batch_parts *pa
                                                   has(event, "from", step_ends[i].step) &&
                                                   has(event, "end", step_ends[i].end);
         }
-        if (milestones[MILESTONE_MOTION] > motions) { /* it has no notice */
+        if (milestones[MILESTONE_MOTION] > motions) { /* proposal.move causes no notice */
             count_effect(history->counts, slice_of_text("proposal.move"));
         }
         note_election(history, value_bytes(value_get(event, "proposal")));

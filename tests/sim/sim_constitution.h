@@ -31,7 +31,7 @@ struct sim_motion {
     unsigned author;
     char step[SIM_NAME], kind[SIM_NAME]; /* of its active step; empty: there is none */
     uint64_t due_ms;
-    bool undecided, returned, stuck; /* a postponed one counts as stuck */
+    bool undecided, returned, stuck; /* a postponed proposal counts as stuck */
     bool takes;                      /* members can attach proposals to it */
     uint64_t enacted_index;          /* 0: it was not enacted */
 };
@@ -42,7 +42,7 @@ struct sim_constitution {
     uint64_t adopt_ms;                 /* not before this time */
     uint64_t file_seed;                /* the files of a run are variations of one */
     uint64_t meeting_ms;               /* when the weekly meeting of the files first begins */
-    uint64_t affiliated, attending;    /* bit m is set if member m has tried to say so */
+    uint64_t affiliated, attending;    /* bit m is set once member m has drafted that command */
     uint64_t version;                  /* of the file in force; 0: none */
     uint8_t sha256[32];                /* its hash */
     unsigned names;                    /* ids that were made up */

@@ -211,8 +211,8 @@ static void set_text(struct act act, const char *key, const char *text)
     ASSERT(json_object_set_new(act.body, key, json_string(text)) == 0);
 }
 
-/* Submits a text with a category, or attaches one to `debated` on a track. Rival texts and texts
- * for the category `routine` have marked effects. */
+/* Submits a text of the category `where`. If `debated` is not NULL, attaches the text to it on the
+ * track `where` instead. Rival texts and texts of the category `routine` have marked effects. */
 static struct act submit_text(struct sim *sim, const struct sim_motion *debated, const char *where)
 {
     bool writes = strcmp(where, "rival") == 0 || strcmp(where, "routine") == 0;
@@ -282,7 +282,8 @@ static bool is_first(uint64_t *set, unsigned member)
     return first;
 }
 
-/* Candidates first declare their employer, and other speakers first come to the meeting. */
+/* Returns a command that attaches a proposal to `debated`. Before that, a candidate declares an
+ * employer, and another member may attend the meeting. */
 static struct act attach(struct sim *sim, const struct sim_motion *debated, unsigned member)
 {
     static const char *const tracks[] = {"rival", "rival", "rival", "change", "change", "move"};

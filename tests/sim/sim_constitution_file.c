@@ -173,7 +173,8 @@ static void write_offices(struct draft *draft)
     fputs("]}", draft->out);
 }
 
-/* Silence or a sign-off enacts these proposals. An objection leads to the votes of two bodies. */
+/* Writes a track on which silence or a sign-off enacts, and an objection leads to the votes of two
+ * bodies. */
 static void write_consent(struct draft *draft)
 {
     ONE_OF(draft,
@@ -204,7 +205,7 @@ static void write_choice(struct draft *draft)
           draft->out);
 }
 
-/* A debate at a meeting, with all that it takes, and the election of the board. */
+/* Writes a debate at a meeting, the tracks that it takes, and the election of the board. */
 static void write_debates(struct draft *draft)
 {
     ONE_OF(draft,

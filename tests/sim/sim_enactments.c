@@ -40,8 +40,8 @@ static uint32_t check(struct sim *sim, unsigned node, const struct sim_motion *m
         unpack_get(unpack_get(&answer.unpacked.data, "attachment"), "kind");
     if (unpack_size(unpack_get(unpack_get(&answer.unpacked.data, "election"), "seated")) > 0) {
         effects = enacted; /* seating the winners counts as one */
-    } else if (kind !=
-               NULL) { /* its first effect only attaches it, and only a rival text runs others */
+    } else if (kind != NULL) {
+        /* The first effect only attaches the proposal. Only a rival text runs further effects. */
         effects = unpack_is(kind, "option") ? effects - 1 : 0;
     }
     sim_query_close(&answer);

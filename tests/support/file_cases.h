@@ -1,5 +1,5 @@
-/* Tables of files that can or cannot be a constitution. Each refusal must name its place in the
- * file, and be the same from constitution.check and constitution.apply. */
+/* Helpers for tables of valid and invalid constitutions. Each refusal must name its place in the
+ * file. constitution.check and constitution.apply must give the same refusal. */
 #ifndef TESTS_SUPPORT_FILE_CASES_H
 #define TESTS_SUPPORT_FILE_CASES_H
 
@@ -7,13 +7,14 @@
 
 /* A change of the small file (constitution_file), and its refusal. */
 struct file_case {
-    const char *reason; /* NULL: the file is valid. After a "!", the auditor objects to it too */
-    const char *place;  /* joined with dots */
+    /* NULL if the file is valid; a leading "!" means that the auditor also rejects it. */
+    const char *reason;
+    const char *place; /* the path of the refused key, with dots */
     const char *patch;
 };
 
-/* Takes over `file`. Returns false, and prints why, if its refusal is not the expected one, or if
- * the auditor objects to a valid file. */
+/* Returns false, and prints why, if the refusal of `file` differs from the expected refusal, or if
+ * the auditor objects to a valid file. Takes ownership of `file`. */
 bool file_is_refused_as(struct machine_fixture *fixture, json_t *file, const char *reason,
                         const char *place);
 

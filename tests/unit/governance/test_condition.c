@@ -101,7 +101,7 @@ static void a_fault_has_a_position_and_a_cause(void **state)
     assert_false(parse(text, CONDITION_OF_VOTE, &condition, &fault));
 }
 
-/* The context is the number of yes and the number of no. */
+/* `context` points to the counts of yes and of no. */
 static uint64_t measure(const void *context, const struct condition_term *term,
                         enum condition_unit unit)
 {

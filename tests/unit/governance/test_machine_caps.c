@@ -6,7 +6,8 @@ static struct machine_fixture fixture;
 #define BOARD(members_) "{'group':'board','members':[" members_ "]}"
 #define IN_BOARD        "{'group':'board'}"
 
-/* root appoints the board, which has the power `nodes`, and votes on the category c for 10 days. */
+/* The group `root` appoints the board. The board has the power `nodes`, and votes for 10 days on
+ * proposals of the category `c`. */
 static json_t *file_with(const char *pairs)
 {
     return constitution_file(
@@ -81,10 +82,11 @@ static void spellings_in_another_case_are_one_affiliation(void **state)
     }
     affiliate("bob", "οδός");
     add("bob");
-    machine_ok(&fixture, "chair", "group.add", BOARD("'cy','dee'")); /* they have none */
+    /* Neither has an affiliation. */
+    machine_ok(&fixture, "chair", "group.add", BOARD("'cy','dee'"));
 }
 
-/* Two of one affiliation need four holders at a half. */
+/* With a cap of one half, two holders can share an affiliation only in a group of four. */
 static void a_fraction_without_seats_is_of_the_holders(void **state)
 {
     (void)state;
@@ -165,8 +167,8 @@ static void a_day_allows_eight_pauses(void **state)
     offices_refused("pauses_day_full", "ann", "group.pause", IN_BOARD);
 }
 
-/* Holds a vote of 10 days, in which ann votes, and perhaps another member. It is closed `late_ms`
- * after its time. */
+/* Holds a vote of 10 days, in which ann and `other` vote. `other` may be NULL. The poll is closed
+ * `late_ms` after its deadline. */
 static void hold_vote(const char *id, const char *other, uint64_t late_ms)
 {
     offices_propose(id, "'category':'c'");

@@ -1,5 +1,6 @@
-/* Compares random polls under random conditions with a calculation of this file. It makes each
- * condition from its parts, and so needs no parser. The auditor counts every poll too. */
+/* Compares the outcomes of random polls under random conditions with an independent calculation.
+ * The test builds each condition from its parts, and so needs no parser. The auditor counts every
+ * poll too. */
 #include <stdio.h>
 
 #include "support/tier.h"
@@ -46,7 +47,8 @@ struct term {
 
 struct rule {
     struct term terms[2][2];
-    unsigned counts[2]; /* of the terms on each side. The right side may be a number */
+    /* The number of terms on each side; the right side may be a number instead. */
+    unsigned counts[2];
     bool is_less, or_equal;
     unsigned numerator, denominator; /* without a denominator there is no fraction */
     enum unit unit;

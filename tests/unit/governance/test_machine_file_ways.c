@@ -1,5 +1,5 @@
 /* Tests which routes, attached tracks and elections a constitution can have. The auditor must
- * accept each valid file, and object to those whose reason begins with "!". */
+ * accept each valid file, and must object to each file whose reason begins with "!". */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -110,16 +110,16 @@ static void every_way_to_enact_has_support(void **state)
          MOTION(TALK(ROUTE("done", "enact")) "," VOTE("v", ""))},
         {"!file_way_undecided", M "0.routes.no_quorum",
          MOTION(VOTE("v", ROUTE("no_quorum", "enact")))},
-        /* A sponsor makes up neither for a lost vote nor for a missing one. */
+        /* A sponsor's approval cannot replace a vote that failed or had no quorum. */
         {"!file_way_undecided", M "1.routes.failed",
          MOTION(SECOND("") "," VOTE("v", ROUTE("failed", "enact")))},
         {"file_way_undecided", M "1.routes.no_quorum",
          MOTION(SECOND("") "," VOTE("v", ROUTE("no_quorum", "enact")))},
         {"file_way_undecided", M "1.late", MOTION(SECOND("") "," REVIEW("r", ",'late':'next'"))},
-        /* A decision stands if nobody comes to the referendum, or uses the time for a veto. */
+        /* A passed vote stands if a later vote has no quorum, or if a later review is late. */
         {NULL, NULL, MOTION(VOTE("v", "") "," VOTE("w", ROUTE("no_quorum", "enact")))},
         {NULL, NULL, MOTION(VOTE("v", "") "," REVIEW("r", ",'late':'next'") "," ENACT)},
-        /* The end that lost the support is blamed, and not the last step. */
+        /* The refusal names the route of the failed vote, and not the last step. */
         {"!file_way_undecided", M "0.routes.failed",
          MOTION(VOTE("v", ROUTE("failed", "talk")) "," TALK("") "," ENACT)},
         {"!file_way_kept", M "0.keep_reviews", MOTION(REVIEW("r", ",'keep_reviews':true"))},
@@ -201,7 +201,7 @@ static void a_move_skips_no_review_or_vote(void **state)
         {"!file_move_skips", M "0.takes.0",
          MOVED("r", TALK(TAKES) "," VOTE("v", ROUTE("passed", "enact")) "," REVIEW("r", "") ","
                ENACT)},
-        /* Each of two steps can be avoided, but not both. */
+        /* Each way to `enact` has the review or the vote, and the move would skip both. */
         {"!file_move_skips", M "0.takes.0",
          MOVED("enact", TALK(TAKES ROUTE("done", "v")) "," REVIEW("r", ROUTE("done", "enact")) ","
                VOTE("v", ""))},

@@ -2,11 +2,11 @@
 #include "unit/support/assembly.h"
 #include "unit/support/machine_audit.h"
 
-#define VOTE(name_) \
-    "{'name':'" name_ "','kind':'vote','policy':'majority','open_for':86400000" /* no brace */
-#define TALK  "{'name':'talk','kind':'discussion','at_least':86400000,'at_most':172800000"
-#define ENACT "{'name':'enact','kind':'enact'}"
-#define AGAIN "{'id':'a'}"
+/* VOTE and TALK lack their closing braces. */
+#define VOTE(name_) "{'name':'" name_ "','kind':'vote','policy':'majority','open_for':86400000"
+#define TALK        "{'name':'talk','kind':'discussion','at_least':86400000,'at_most':172800000"
+#define ENACT       "{'name':'enact','kind':'enact'}"
+#define AGAIN       "{'id':'a'}"
 
 /* ada is the clerk, who manages `motion`. A vote needs three of the five members. */
 static json_t *file_with(const char *steps)
@@ -87,7 +87,7 @@ static void a_vote_that_was_overruled_is_not_the_decision(void **state)
                                             "," ASSEMBLY_REVIEW("appeal") "}," ENACT);
     assembly_carry("a");
     vote_down("a");
-    assembly_refused("proposal_stage", "cy", "proposal.withdraw", AGAIN); /* no vote is left */
+    assembly_refused("proposal_stage", "cy", "proposal.withdraw", AGAIN); /* all votes are over */
     assembly_review("bob", "a", "approve");
     assembly_pass(1);
     tracks_expect_steps(&assembly, "a", "first done, second failed, appeal done, enact done");

@@ -165,7 +165,8 @@ static void many_motions_begin_in_several_entries(void **state)
     }
     expect_sitting("more_waiting", "true");
     sittings_run_until(FIRST);
-    expect_sitting("business", "63"); /* each takes 16 of a timer's load of 1,000 */
+    /* Each step costs 16 of the 1,000 units of work of an entry's timers. */
+    expect_sitting("business", "63");
     sittings_run_until(FIRST + 1);
     expect_sitting("business", "101");
 }

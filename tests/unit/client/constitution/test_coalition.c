@@ -246,7 +246,8 @@ static uint64_t weight_of(const struct world *world, unsigned set)
     return weight;
 }
 
-/* The sets are within `roll`. */
+/* Returns true if the vote meets the policy's condition. Each set of voters is a subset of
+ * `roll`. */
 static bool meets_condition(const struct world *world, unsigned roll, unsigned yes, unsigned no,
                             unsigned abstaining)
 {

@@ -1,6 +1,6 @@
-/* The auditor accepts whatever the state machine does with elections, caps and inactive holders.
+/* Tests that the auditor agrees with the state machine about elections, caps and inactive holders.
  * Members stand, vote, pause, resign and change employers at random, while the file is amended and
- * the cluster has outages. At the end, members who work together must fill all seats. */
+ * the cluster has outages. At the end, members who work together must be able to fill all seats. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -161,7 +161,7 @@ static void vote(const char *member, size_t count)
     json_decref(list);
 }
 
-/* Lets a day pass as in a cluster that runs, so that nothing happens late. */
+/* Lets a day pass without an outage, so that every timer runs on time. */
 static void pass_a_day(void)
 {
     tracks_pass(&fixture, DAY + 1);
@@ -263,7 +263,8 @@ static size_t count_holders(void)
     return count;
 }
 
-/* With an empty group and no cap, as many candidates as are needed get the group seated. */
+/* Empties the group and removes its cap, and then expects an election with enough candidates to
+ * fill all seats. */
 static void fill_the_seats(void)
 {
     json_t *file = random_file(true);
