@@ -3,12 +3,11 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
-#include "governance/poll/missed.h"
 #include "governance/hidden/hidden.h"
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
 #include "governance/poll/in_force.h"
-#include "governance/poll/poll_conditions.h"
+#include "governance/poll/missed.h"
 #include "governance/poll/poll_pool.h"
 #include "governance/poll/poll_recent.h"
 #include "governance/poll/poll_subjects.h"
@@ -105,25 +104,13 @@ enum conclave_code decision_write_text(struct buffer *buffer, const struct decis
     char text[CONTEST_TEXT_BYTES];
     enum conclave_code code = decision_result(decision, poll, &result);
     if (code == CONCLAVE_OK) {
-        poll_explain(poll, decision->question, &result, POLL_TEXT_SHOWN, text);
+        poll_explain(poll, decision->question, &result.verdict, &result, POLL_TEXT_SHOWN, text);
         pair_text(buffer, "text", text);
     }
     return code;
 }
 
 /* --- Closing --- */
-
-/* Writes the calculation that led to the outcome. */
-static void explain(const struct poll *poll, uint32_t i, const struct closing *closing,
-                    const struct tally_verdict *verdict, char text[CONTEST_TEXT_BYTES])
-{
-    const struct poll_question *question = &poll->questions[i];
-    if (question->option_count > 0) {
-        poll_explain(poll, i, closing->result, POLL_TEXT_STORED, text);
-    } else if (!poll_conditions_explain(poll, i, verdict, text)) {
-        tally_explain(verdict, &question->policy.rule, text);
-    }
-}
 
 static enum conclave_code write_decision(struct machine_context *context, const struct poll *poll,
                                          uint32_t i, const struct closing *closing,
@@ -133,7 +120,7 @@ static enum conclave_code write_decision(struct machine_context *context, const 
     const struct contest_result *result = closing->result;
     bool has_options = question->option_count > 0;
     char text[CONTEST_TEXT_BYTES];
-    explain(poll, i, closing, verdict, text);
+    poll_explain(poll, i, verdict, result, POLL_TEXT_STORED, text);
     struct buffer *record = record_begin(context, has_options ? DECISION_VERSION : 1);
     encode_u32(record, poll->number);
     encode_u8(record, (uint8_t)i);

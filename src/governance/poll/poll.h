@@ -50,7 +50,7 @@ struct poll_option {
     struct slice title;
     struct slice proposal; /* empty: none */
     uint32_t proposal_revision;
-    struct condition_list conditions; /* those of the option's track, beside the policy's */
+    struct condition_list conditions; /* from the option's track; the policy's apply too */
 };
 
 /* A question as it was fixed when the poll opened. All slices point into poll.bytes. */
@@ -177,7 +177,7 @@ struct poll {
     /* Only in memory, not stored. */
     bool metered; /* a policy or an option has conditions */
     uint32_t meter_capacity;
-    const struct meter *first_meter; /* in a copy that shows a first round: used for its question */
+    const struct meter *first_meter; /* replaces `meters` in a copy that shows a first round */
     uint32_t sums_capacity;
     uint64_t sums_dirty; /* bit i: sums[i] must be written */
     bool held;           /* the struct holds a loaded poll; false: it is empty */
@@ -305,7 +305,8 @@ struct tally_parts poll_question_parts(const struct poll *poll, uint32_t questio
 void poll_judge_quorum(const struct poll *poll, uint32_t question, struct tally_verdict *verdict);
 
 /* Returns how many answers are missing for the quorum of a question, or how much weight if its
- * policy counts weight. Returns 0 if the quorum is met or there is none. */
+ * policy counts weight. Returns 0 if the quorum is met or there is none. A condition such as
+ * "present >= 5 else no_quorum" counts as a quorum, unless the policy counts weight. */
 uint64_t poll_quorum_missing(const struct poll *poll, uint32_t question);
 
 /* Computes the verdict that the question would get if the poll closed now. `result` is the outcome
@@ -313,18 +314,20 @@ uint64_t poll_quorum_missing(const struct poll *poll, uint32_t question);
 void poll_verdict_now(const struct poll *poll, uint32_t question, struct tally_verdict *verdict,
                       struct contest_result *result);
 
-/* Likewise, as if the absent voters were halved this often (struct tally_roll). */
+/* Like poll_verdict_now, but halves the absent voters this many times (struct tally_roll). */
 void poll_verdict_if(const struct poll *poll, uint32_t question, uint32_t absent_halvings,
                      struct tally_verdict *verdict, struct contest_result *result);
 
-/* Writes the calculation behind the result of a question with options: as its decision stores it
- * (contest_explain), or as answers show it (contest_summarize). */
+/* Writes the calculation behind a verdict. Only a question with options needs `result`. Its text
+ * has two forms: one for the stored decision (contest_explain), and one for answers
+ * (contest_summarize). */
 enum poll_text {
     POLL_TEXT_STORED,
     POLL_TEXT_SHOWN
 };
-void poll_explain(const struct poll *poll, uint32_t question, const struct contest_result *result,
-                  enum poll_text kind, char text[CONTEST_TEXT_BYTES]);
+void poll_explain(const struct poll *poll, uint32_t question, const struct tally_verdict *verdict,
+                  const struct contest_result *result, enum poll_text kind,
+                  char text[CONTEST_TEXT_BYTES]);
 
 /* Returns the rule, the number of options and the seats of a question with options, as the counting
  * code needs them. The result points into `poll`. */

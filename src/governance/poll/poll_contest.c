@@ -67,17 +67,22 @@ void poll_verdict_if(const struct poll *poll, uint32_t question, uint32_t absent
     *verdict = result->verdict;
 }
 
-void poll_explain(const struct poll *poll, uint32_t question, const struct contest_result *result,
-                  enum poll_text kind, char text[CONTEST_TEXT_BYTES])
+void poll_explain(const struct poll *poll, uint32_t question, const struct tally_verdict *verdict,
+                  const struct contest_result *result, enum poll_text kind,
+                  char text[CONTEST_TEXT_BYTES])
 {
     const struct poll_question *asked = &poll->questions[question];
+    if (poll_conditions_explain(poll, question, verdict, text)) {
+        return;
+    }
+    if (asked->option_count == 0) {
+        tally_explain(verdict, &asked->policy.rule, text);
+        return;
+    }
     struct contest contest =
         poll_conditions_contest(poll, question, poll_question_roll(poll, question).absent_halvings);
     struct contest_sums sums = poll->sums[asked->contest].cast;
     struct slice ids[LIMIT_OPTIONS];
-    if (poll_conditions_explain(poll, question, &result->verdict, text)) {
-        return;
-    }
     contest_sum(&sums, &poll->sums[asked->contest].carried);
     for (uint32_t i = 0; i < asked->option_count; i++) {
         ids[i] = poll_options(poll, asked)[i].id;
@@ -197,21 +202,6 @@ enum conclave_code poll_clear_sums(struct poll *poll)
     return CONCLAVE_OK;
 }
 
-/* A record of sums that is being written or read. Exactly one of the two pointers is set. */
-struct figure_record {
-    struct buffer *written;
-    struct decoder *read;
-};
-
-static void copy_figure(const struct figure_record *record, uint64_t *figure)
-{
-    if (record->written != NULL) {
-        encode_u64(record->written, *figure);
-    } else {
-        *figure = decode_u64(record->read);
-    }
-}
-
 /* Writes or reads each figure that the question's policy needs, in the order of the record. */
 static void copy_figures(const struct contest *contest, struct contest_sums *sums,
                          const struct figure_record *record)
@@ -219,19 +209,19 @@ static void copy_figures(const struct contest *contest, struct contest_sums *sum
     const struct tally_rule *rule = contest->rule;
     uint32_t places = rule->method == TALLY_RANKED ? contest->options + rule->has_none : 0;
     for (uint32_t i = 0; i < contest->options; i++) {
-        copy_figure(record, &sums->votes[i]);
+        figures_copy(record, &sums->votes[i], 1);
         if (rule->has_veto) {
-            copy_figure(record, &sums->vetoes[i]);
+            figures_copy(record, &sums->vetoes[i], 1);
         }
         if (rule->has_experts) {
-            copy_figure(record, &sums->approvals[i]);
-            copy_figure(record, &sums->objections[i]);
+            figures_copy(record, &sums->approvals[i], 1);
+            figures_copy(record, &sums->objections[i], 1);
         }
     }
     for (uint32_t x = 0; x < places; x++) {
         for (uint32_t y = 0; y < places; y++) {
             if (x != y) {
-                copy_figure(record, &sums->pairs[x][y]);
+                figures_copy(record, &sums->pairs[x][y], 1);
             }
         }
     }

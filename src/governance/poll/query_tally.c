@@ -64,13 +64,8 @@ static enum conclave_code write_result(const struct query *query, struct buffer 
     struct slice shown = stored;
     if (result->verdict.outcome == 0) {
         shown = slice_of_text("hidden until the trustees open the poll");
-    } else if (asked->option_count > 0) {
-        poll_explain(poll, question, result, POLL_TEXT_SHOWN, text);
-        shown = slice_of_text(text);
-    } else if (stored.size == 0) {
-        if (!poll_conditions_explain(poll, question, &result->verdict, text)) {
-            tally_explain(&result->verdict, &asked->policy.rule, text);
-        }
+    } else if (asked->option_count > 0 || stored.size == 0) {
+        poll_explain(poll, question, &result->verdict, result, POLL_TEXT_SHOWN, text);
         shown = slice_of_text(text);
     }
     write_verdict(buffer, &result->verdict, shown);
@@ -118,8 +113,8 @@ static void write_figures(struct buffer *buffer, const struct poll *poll, uint32
     pair_u64(buffer, "left_out", poll_hides_answers(poll) ? 0 : poll->cast_heads - answers);
 }
 
-/* Writes what the question replaces. Under a constitution, also writes what it is, and the effects
- * that a yes is for. The options of a slate have their own, until one of them is chosen. */
+/* Writes the proposals that the question replaces. Under a constitution, also writes its binding
+ * force and its effects. A slate has neither proposals nor effects until a text is chosen. */
 static enum conclave_code write_effects(const struct query *query, struct buffer *buffer,
                                         const struct poll *poll, const struct poll_question *asked,
                                         bool is_chosen)
@@ -146,7 +141,7 @@ static enum conclave_code write_effects(const struct query *query, struct buffer
     return code;
 }
 
-/* Writes whom an election has seated. They differ from the winners if it has skipped one. */
+/* Writes the members that an election has seated. It may have skipped some of the winners. */
 static enum conclave_code write_election(const struct query *query, struct buffer *buffer,
                                          struct slice id)
 {
@@ -155,18 +150,21 @@ static enum conclave_code write_election(const struct query *query, struct buffe
     return code == CONCLAVE_OK ? election_write(query->transaction, proposal.number, buffer) : code;
 }
 
-/* Begins the map "tally", and writes all pairs but those of write_result. */
+/* Begins the map "tally", and writes all pairs but those of write_result. `is_final` is false for
+ * the first of two rounds, which chooses no text and seats nobody. */
 static enum conclave_code begin_tally(const struct query *query, struct buffer *buffer,
-                                      const struct poll *poll, uint32_t question)
+                                      const struct poll *poll, uint32_t question, bool is_final)
 {
-    struct poll_question subject;
+    struct poll_question subject = poll->questions[question];
     const struct poll_question *asked = &subject;
-    bool is_chosen;
+    bool is_decided = is_final && poll->state == POLL_STATE_CLOSED;
+    bool is_chosen = false;
     enum conclave_code code =
-        poll_find_chosen(query->transaction, poll, question, &subject, &is_chosen);
+        is_decided ? poll_find_chosen(query->transaction, poll, question, &subject, &is_chosen)
+                   : CONCLAVE_OK;
     struct tally_roll roll = poll_question_roll(poll, question);
     bool is_uncounted = poll->state != POLL_STATE_OPEN && poll_hides_answers(poll);
-    bool may_elect = poll_has_slate(asked) && poll->state == POLL_STATE_CLOSED && !is_chosen;
+    bool may_elect = is_decided && poll_has_slate(asked) && !is_chosen;
     struct option_tie tie;
     bool was_tied = false;
     if (code == CONCLAVE_OK && may_elect) {
@@ -241,7 +239,7 @@ static enum conclave_code write_masked(const struct query *query, struct buffer 
     }
     fill_view(view, poll, question);
     poll_judge_quorum(poll, question, &view->count.result.verdict);
-    enum conclave_code code = begin_tally(query, buffer, &view->poll, question);
+    enum conclave_code code = begin_tally(query, buffer, &view->poll, question, false);
     if (code == CONCLAVE_OK) {
         code = write_result(query, buffer, &view->poll, question, &view->count.result,
                             slice_of("", 0));
@@ -263,7 +261,7 @@ enum conclave_code query_write_first_tally(const struct query *query, struct buf
         view->poll.first_meter = &view->count.meter;
         view->poll.state = POLL_STATE_CLOSED; /* so that the carried votes are shown */
         view->poll.questions[question].withdrawn = view->count.withdrawn;
-        code = begin_tally(query, buffer, &view->poll, question);
+        code = begin_tally(query, buffer, &view->poll, question, false);
     }
     if (code == CONCLAVE_OK) {
         code = write_result(query, buffer, &view->poll, question, &view->count.result,
@@ -280,7 +278,7 @@ enum conclave_code query_write_tally(const struct query *query, struct buffer *b
         return (poll->hidden.round > 1 ? query_write_first_tally : write_masked)(query, buffer,
                                                                                  poll, question);
     }
-    enum conclave_code code = begin_tally(query, buffer, poll, question);
+    enum conclave_code code = begin_tally(query, buffer, poll, question, true);
     return code == CONCLAVE_OK ? write_verdict_of(query, buffer, poll, question) : code;
 }
 

@@ -83,3 +83,14 @@ void verdict_decode(struct decoder *decoder, struct tally_verdict *verdict)
         decoder->failed = true;
     }
 }
+
+void figures_copy(const struct figure_record *record, uint64_t *figures, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (record->written != NULL) {
+            encode_u64(record->written, figures[i]);
+        } else {
+            figures[i] = decode_u64(record->read);
+        }
+    }
+}
