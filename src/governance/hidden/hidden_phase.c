@@ -143,8 +143,8 @@ static bool is_worth_counting(const struct poll *poll)
 {
     bool has_quorum = false;
     for (uint32_t i = 0; i < poll->question_count; i++) {
-        has_quorum = has_quorum ||
-                     (poll_quorum_missing(poll, i) == 0 && poll_conditions_may_be_quorate(poll, i));
+        has_quorum = has_quorum || (poll_quorum_missing(poll, i) == 0 &&
+                                    !poll_conditions_lack_quorum(poll, i, NULL));
     }
     return has_quorum && poll->voters >= poll->hidden.hiding.least;
 }

@@ -465,21 +465,29 @@ void poll_judge_quorum(const struct poll *poll, uint32_t question, struct tally_
     const struct tally_parts parts = {
         .cast = poll_hides_answers(poll) ? &turnout : &poll->counts[question].tally};
     struct tally_verdict gates;
-    tally_decide_gates(&parts, &poll->questions[question].policy.rule, &roll, &gates);
+    const struct tally_rule *rule = &poll->questions[question].policy.rule;
+    tally_decide_gates(&parts, rule, &roll, &gates);
     verdict->quorum_have = gates.quorum_have;
     verdict->quorum_of = gates.quorum_of;
-    verdict->quorum_met = gates.quorum_met;
+    verdict->quorum_met = rule->quorum != TALLY_QUORUM_NONE
+                              ? gates.quorum_met
+                              : !poll_conditions_lack_quorum(poll, question, NULL);
 }
 
 uint64_t poll_quorum_missing(const struct poll *poll, uint32_t question)
 {
     const struct tally_rule *rule = &poll->questions[question].policy.rule;
     struct tally_verdict verdict = {0};
+    uint64_t absent = 0;
+    if (rule->quorum != TALLY_QUORUM_WEIGHT) {
+        (void)poll_conditions_lack_quorum(poll, question, &absent);
+    }
     if (rule->quorum == TALLY_QUORUM_NONE) {
-        return poll->metered ? poll_conditions_quorum_missing(poll, question) : 0;
+        return absent;
     }
     poll_judge_quorum(poll, question, &verdict);
-    return tally_quorum_missing(&verdict, rule);
+    uint64_t missing = tally_quorum_missing(&verdict, rule);
+    return missing > absent ? missing : absent;
 }
 
 struct tally_outstanding poll_question_outstanding(const struct poll *poll, uint32_t question)

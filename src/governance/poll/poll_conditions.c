@@ -29,17 +29,11 @@ static struct meter_reading reading_of(const struct poll *poll, uint32_t questio
                                   .carried_in_quorum = poll->delegation_quorum};
 }
 
-/* Returns whether the condition depends only on who takes part, which even a hidden poll shows. */
+/* Returns whether the condition depends only on the turnout, which even a hidden poll shows. */
 static bool is_on_turnout(const struct condition *condition)
 {
-    const struct condition_term *term;
-    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
-        if (term->measure != MEASURE_PRESENT && term->measure != MEASURE_ROLL &&
-            term->measure != MEASURE_SEATS) {
-            return false;
-        }
-    }
-    return true;
+    const uint32_t turnout = 1u << MEASURE_PRESENT | 1u << MEASURE_ROLL | 1u << MEASURE_SEATS;
+    return (condition_measures(condition) & ~turnout) == 0;
 }
 
 /* Returns whether the counters cannot be used for the condition, because the answers are hidden. */
@@ -49,7 +43,7 @@ static bool is_hidden(const struct poll *poll, const struct condition *condition
 }
 
 /* Finds the condition that decides against the option of `reading`: the first unmet one with `else
- * no_quorum`, or else the first unmet one. Those of the policy come before those of the option. */
+ * no_quorum`, or else the first unmet one. The policy's conditions come before the option's. */
 static bool find_unmet(const struct poll *poll, uint32_t question,
                        const struct meter_reading *reading, struct unmet *unmet)
 {
@@ -77,10 +71,11 @@ static bool find_unmet(const struct poll *poll, uint32_t question,
     return found;
 }
 
-/* Finds the first unmet condition of a question that has none left to pass: it has no options, or
- * all that stand are dropped. Sets `outcome` to the one on which they agree, or to `failed`. */
+/* Returns true if every option that is not withdrawn fails a condition. A question without options
+ * counts as one option. Sets `first` to the condition that the first option fails, but changes its
+ * outcome to `failed` if the options fail with different outcomes. */
 static bool find_all_unmet(const struct poll *poll, uint32_t question, struct meter_reading reading,
-                           struct unmet *first, enum tally_outcome *outcome)
+                           struct unmet *first)
 {
     bool found = false;
     for (reading.option = 0; reading.option < reading.meter->option_count; reading.option++) {
@@ -91,9 +86,11 @@ static bool find_all_unmet(const struct poll *poll, uint32_t question, struct me
         if (!find_unmet(poll, question, &reading, &unmet)) {
             return false;
         }
-        *outcome = !found || *outcome == unmet.condition.outcome ? unmet.condition.outcome
-                                                                 : TALLY_FAILED;
-        *first = found ? *first : unmet;
+        if (!found) {
+            *first = unmet;
+        } else if (unmet.condition.outcome != first->condition.outcome) {
+            first->condition.outcome = TALLY_FAILED;
+        }
         found = true;
     }
     return found;
@@ -126,15 +123,16 @@ struct contest poll_conditions_contest(const struct poll *poll, uint32_t questio
     return contest;
 }
 
+/* Overrides the verdict of the policy's other keys if the conditions fail the question. */
 static void correct(const struct poll *poll, uint32_t question, const struct meter_reading *reading,
                     struct tally_verdict *verdict)
 {
     const struct policy *policy = &poll->questions[question].policy;
     struct unmet unmet;
-    enum tally_outcome outcome = TALLY_FAILED;
-    if (!find_all_unmet(poll, question, *reading, &unmet, &outcome)) {
+    if (!find_all_unmet(poll, question, *reading, &unmet)) {
         return;
     }
+    const enum tally_outcome outcome = unmet.condition.outcome;
     bool is_vetoed = verdict->veto_rejects || verdict->veto_revises;
     if (outcome == TALLY_NO_QUORUM || (verdict->quorum_met && !is_vetoed)) {
         verdict->outcome = outcome;
@@ -156,35 +154,23 @@ void poll_conditions_decide(const struct poll *poll, uint32_t question, uint32_t
     }
 }
 
-/* Finds a condition of the quorum that leaves the question no chance. In a further call there is
- * none, because the answers can make up for the turnout (meter_test). */
-static bool lacks_quorum(const struct poll *poll, uint32_t question, struct unmet *unmet)
-{
-    enum tally_outcome outcome = TALLY_FAILED;
-    return poll->metered && poll->call <= 1 &&
-           find_all_unmet(poll, question, reading_of(poll, question, 0), unmet, &outcome) &&
-           outcome == TALLY_NO_QUORUM;
-}
-
-bool poll_conditions_may_be_quorate(const struct poll *poll, uint32_t question)
+bool poll_conditions_lack_quorum(const struct poll *poll, uint32_t question, uint64_t *absent)
 {
     struct unmet unmet;
-    return !lacks_quorum(poll, question, &unmet);
-}
-
-uint64_t poll_conditions_quorum_missing(const struct poll *poll, uint32_t question)
-{
-    struct unmet unmet;
-    if (!lacks_quorum(poll, question, &unmet)) {
-        return 0;
+    /* In a further call, unanimous answers make up for any turnout (meter_test). */
+    if (!poll->metered || poll->call > 1 ||
+        !find_all_unmet(poll, question, reading_of(poll, question, 0), &unmet) ||
+        unmet.condition.outcome != TALLY_NO_QUORUM) {
+        return false;
     }
     const struct condition *condition = &unmet.condition;
     bool counts_heads = is_on_turnout(condition) && condition->unit == CONDITION_HEADS &&
                         condition->left.count == 1 &&
                         condition->left.terms[0].measure == MEASURE_PRESENT;
-    return counts_heads && unmet.figures.needs > unmet.figures.have
-               ? unmet.figures.needs - unmet.figures.have
-               : 0;
+    if (absent != NULL && counts_heads && unmet.figures.needs > unmet.figures.have) {
+        *absent = unmet.figures.needs - unmet.figures.have;
+    }
+    return true;
 }
 
 /* Returns whether the question would pass if all missing voters said no, without a veto. */
@@ -226,7 +212,7 @@ bool poll_conditions_close(const struct poll *poll, uint32_t question)
     }
     poll_verdict_now(poll, question, &verdict, NULL);
     if (verdict.outcome == TALLY_NO_QUORUM || verdict.outcome == TALLY_EXPERTS_MISSING) {
-        return false; /* otherwise a quick yes could defeat the question */
+        return false; /* or else early yes votes could make the question fail */
     }
     /* Delegated votes are counted only at the close, where they could make the question pass. */
     return verdict.outcome == TALLY_PASSED
@@ -256,13 +242,12 @@ bool poll_conditions_explain(const struct poll *poll, uint32_t question,
 {
     const struct poll_question *asked = &poll->questions[question];
     struct unmet unmet;
-    enum tally_outcome outcome = TALLY_FAILED;
     if (!poll->metered) {
         return false;
     }
     if (find_all_unmet(poll, question, reading_of(poll, question, halvings_of(poll, question)),
-                       &unmet, &outcome) &&
-        outcome == verdict->outcome) {
+                       &unmet) &&
+        unmet.condition.outcome == verdict->outcome) {
         explain_unmet(&unmet, asked->option_count > 0 ? "all options fail, the first by " : "",
                       text);
         return true;

@@ -1,12 +1,12 @@
 /* Decides the questions of a poll by their conditions (docs/reference/CONDITIONS.md), and explains
- * that. Every function also takes a question without conditions, and then changes nothing. */
+ * the outcome. All functions also accept a question without conditions. */
 #ifndef GOVERNANCE_POLL_CONDITIONS_H
 #define GOVERNANCE_POLL_CONDITIONS_H
 
 #include "governance/poll/poll.h"
 
-/* Returns the contest of a question with options, in which those that fail a condition count as
- * withdrawn. `absent_halvings` is that of struct tally_roll. */
+/* Returns the contest of a question with options, in which an option that fails a condition
+ * counts as withdrawn. See struct tally_roll for `absent_halvings`. */
 struct contest poll_conditions_contest(const struct poll *poll, uint32_t question,
                                        uint32_t absent_halvings);
 
@@ -15,21 +15,20 @@ struct contest poll_conditions_contest(const struct poll *poll, uint32_t questio
 void poll_conditions_decide(const struct poll *poll, uint32_t question, uint32_t absent_halvings,
                             struct tally_verdict *verdict);
 
-/* Returns false if the turnout alone shows that the question has no quorum. */
-bool poll_conditions_may_be_quorate(const struct poll *poll, uint32_t question);
-
-/* Returns how many more voters must be present for the quorum, if it is a number of heads.
- * Otherwise returns 0. */
-uint64_t poll_conditions_quorum_missing(const struct poll *poll, uint32_t question);
+/* Returns whether a condition with `else no_quorum` is not met. While the answers are hidden, only
+ * conditions on the turnout are tested. If the condition needs a number of heads to be present,
+ * sets `absent` to the number that it lacks. `absent` may be NULL. */
+bool poll_conditions_lack_quorum(const struct poll *poll, uint32_t question, uint64_t *absent);
 
 /* Returns whether the `close_when` of the question's policy lets the poll end now. */
 bool poll_conditions_close(const struct poll *poll, uint32_t question);
 
-/* Writes the calculation for people, if the conditions have decided. Otherwise returns false. */
+/* Writes the calculation behind the verdict. Returns false if the conditions did not decide it. */
 bool poll_conditions_explain(const struct poll *poll, uint32_t question,
                              const struct tally_verdict *verdict, char text[CONTEST_TEXT_BYTES]);
 
-/* Returns whether the map "tally" has the pair `conditions` or `dropped`, and writes it. */
+/* The map "tally" of a question with conditions has one more pair: `dropped` if the question has
+ * options, and otherwise `conditions`. poll_conditions_write writes that pair if it exists. */
 bool poll_conditions_have_pair(const struct poll *poll, uint32_t question);
 void poll_conditions_write(struct buffer *buffer, const struct poll *poll, uint32_t question);
 

@@ -1,4 +1,4 @@
-/* Tests conditions. condition_parse.c reads them. */
+/* Tests conditions. condition_parse.c parses their texts. */
 #include "governance/tally/condition.h"
 
 static uint64_t sum_of(const struct condition_sum *sum, enum condition_unit unit,
@@ -14,7 +14,7 @@ static uint64_t sum_of(const struct condition_sum *sum, enum condition_unit unit
     return total;
 }
 
-static uint64_t needs_of(enum condition_comparison comparison, struct tally_fraction fraction,
+uint64_t condition_needs(enum condition_comparison comparison, struct tally_fraction fraction,
                          uint64_t of)
 {
     unsigned __int128 scaled = (unsigned __int128)of * fraction.numerator;
@@ -44,22 +44,52 @@ void condition_test(const struct condition *condition, condition_measure_of *mea
     figures->of = condition->right.count > 0
                       ? sum_of(&condition->right, condition->unit, measure, context)
                       : condition->number;
-    figures->needs = needs_of(condition->comparison, fraction, figures->of);
+    figures->needs = condition_needs(condition->comparison, fraction, figures->of);
     bool needs_nothing = !has_fraction && condition->comparison == CONDITION_AT_LEAST &&
                          figures->of == 0;
     figures->met = needs_nothing ||
                    condition_compare(figures->have, condition->comparison, fraction, figures->of);
 }
 
-bool condition_counts(const struct condition *condition, enum condition_measure measure)
+uint32_t condition_measures(const struct condition *condition)
+{
+    const struct condition_term *term;
+    uint32_t measures = 0;
+    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
+        measures |= 1u << term->measure;
+    }
+    return measures;
+}
+
+bool condition_names_group(const struct condition *condition)
+{
+    uint32_t count = 0;
+    return !condition_add_groups(condition, NULL, &count, 0);
+}
+
+uint32_t condition_find_group(const struct slice *groups, uint32_t count, struct slice group)
+{
+    uint32_t index = 0;
+    while (index < count && !slice_equal(groups[index], group)) {
+        index++;
+    }
+    return index;
+}
+
+bool condition_add_groups(const struct condition *condition, struct slice *groups, uint32_t *count,
+                          uint32_t most)
 {
     const struct condition_term *term;
     for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
-        if (term->measure == measure) {
-            return true;
+        if (term->group.size == 0 || condition_find_group(groups, *count, term->group) < *count) {
+            continue;
         }
+        if (*count == most) {
+            return false;
+        }
+        groups[(*count)++] = term->group;
     }
-    return false;
+    return true;
 }
 
 const char *condition_measure_name(enum condition_measure measure)

@@ -4,8 +4,8 @@
  *     SUM = MEASURE [in GROUP] {+ MEASURE [in GROUP]}
  *
  * docs/reference/CONDITIONS.md is the contract. The functions are pure, and the caller supplies the
- * value of each measure. Records keep the text of a condition, so the parser must accept for ever
- * what it has accepted once. */
+ * value of each measure. Records keep the text of a condition, so the parser must never reject a
+ * text that an earlier release accepted. */
 #ifndef TALLY_CONDITION_H
 #define TALLY_CONDITION_H
 
@@ -81,7 +81,7 @@ struct condition {
 
 struct condition_fault {
     uint32_t position; /* of the first wrong byte, from 1 */
-    const char *cause; /* a static English phrase of at most 64 bytes, so that refusals hold it */
+    const char *cause; /* a static English phrase; at most 64 bytes, to fit into a refusal */
 };
 
 /* Parses a text from outside. Returns false and sets `fault` if it is not a condition. Does not
@@ -96,8 +96,8 @@ typedef uint64_t condition_measure_of(const void *context, const struct conditio
 struct condition_figures {
     uint64_t have; /* the left sum */
     uint64_t of;   /* the right sum before the fraction is taken, or the number */
-    /* The least value of `have` that meets > or >=, or the greatest that meets < or <=. It means
-     * nothing if `of` is 0 and the comparison is <, or >= with a fraction: these are never met. */
+    /* See condition_needs. If `of` is 0, then < and >= with a fraction are never met, and this
+     * value is meaningless. */
     uint64_t needs;
     bool met;
 };
@@ -106,8 +106,8 @@ struct condition_figures {
 void condition_test(const struct condition *condition, condition_measure_of *measure,
                     const void *context, struct condition_figures *figures);
 
-/* Compares `have` with a fraction of `of`. At least a fraction of 0 is never reached. The keys
- * `pass`, `quorum` and `veto` of a policy use this comparison too. */
+/* Compares `have` with a fraction of `of`. The comparison >= is false if `of` is 0. The keys
+ * `pass`, `quorum` and `veto` of a policy use this function too. */
 static inline bool condition_compare(uint64_t have, enum condition_comparison comparison,
                                      struct tally_fraction fraction, uint64_t of)
 {
@@ -119,7 +119,11 @@ static inline bool condition_compare(uint64_t have, enum condition_comparison co
                                               : left <= right;
 }
 
-/* Returns the terms of both sides, the left ones first. Returns NULL after the last one. */
+/* Returns the least value that meets > or >= a fraction of `of`, or the greatest for < and <=. */
+uint64_t condition_needs(enum condition_comparison comparison, struct tally_fraction fraction,
+                         uint64_t of);
+
+/* Returns the term with this index, counting the left side first, or NULL after the last term. */
 static inline const struct condition_term *condition_term_at(const struct condition *condition,
                                                              uint32_t index)
 {
@@ -129,10 +133,28 @@ static inline const struct condition_term *condition_term_at(const struct condit
                                                    : NULL;
 }
 
-/* Returns whether either side has this measure. */
-bool condition_counts(const struct condition *condition, enum condition_measure measure);
+/* Returns the set of measures on both sides, with the bit `1 << measure` for each. */
+uint32_t condition_measures(const struct condition *condition);
 
-/* Return the words of the language. The units are "heads", "weight" and "affiliation". */
+static inline bool condition_counts(const struct condition *condition,
+                                    enum condition_measure measure)
+{
+    return (condition_measures(condition) >> measure & 1u) != 0;
+}
+
+/* Returns whether a term has `in GROUP`. */
+bool condition_names_group(const struct condition *condition);
+
+/* Returns the index of a group in a list, or `count` if the list does not have it. */
+uint32_t condition_find_group(const struct slice *groups, uint32_t count, struct slice group);
+
+/* Appends the condition's groups to a list, except those that it has already. Returns false if the
+ * list would have more than `most`. */
+bool condition_add_groups(const struct condition *condition, struct slice *groups, uint32_t *count,
+                          uint32_t most);
+
+/* Each returns the word that a condition uses. The units are "heads", "weight" and "affiliation".
+ */
 const char *condition_measure_name(enum condition_measure measure);
 const char *condition_unit_name(enum condition_unit unit);
 const char *condition_comparison_name(enum condition_comparison comparison);

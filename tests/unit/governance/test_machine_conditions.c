@@ -128,6 +128,18 @@ static void quorum_comes_first_and_zero_support_never_passes(void **state)
     close_as("passed");
 }
 
+static void missing_voters_are_counted_for_the_stricter_quorum(void **state)
+{
+    (void)state;
+    adopt("{'method':'yesno','pass':[1,2,'>'],'quorum':[2,5,'heads'],"
+          "'conditions':['present >= 4 else no_quorum']}");
+    scene_open("", QUESTION);
+    cast("ada", YES);
+    scene_expect_poll("{'quorum_missing':3}");
+    cast("bob", YES);
+    scene_expect_poll("{'quorum_missing':2}");
+}
+
 static void the_short_forms_are_tested_too(void **state)
 {
     (void)state;
@@ -381,8 +393,9 @@ static void a_secret_poll_without_its_quorum_is_not_decrypted(void **state)
     scene_vote("ada", SCENE_YES);
     scene_vote("bob", SCENE_YES);
     scene_vote("cy", SCENE_YES);
+    expect_tally("{'verdict.quorum_met':false}");
     close_as("no_quorum");
-    expect_tally("{'uncounted':true,'yes':[0,0],'conditions.0.have':3}");
+    expect_tally("{'uncounted':true,'yes':[0,0],'conditions.0.have':3,'verdict.quorum_met':false}");
 }
 
 static void hidden_polls_refuse_what_would_betray_voters(void **state)
@@ -503,6 +516,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         SCENE_TEST(all_conditions_must_be_met),
         SCENE_TEST(quorum_comes_first_and_zero_support_never_passes),
+        SCENE_TEST(missing_voters_are_counted_for_the_stricter_quorum),
         SCENE_TEST(the_short_forms_are_tested_too),
         SCENE_TEST(groups_and_seats_are_frozen_with_the_roll),
         SCENE_TEST(vacant_seats_count),
