@@ -147,6 +147,22 @@ enum conclave_code group_size(struct kv_transaction *transaction, struct slice n
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+enum conclave_code groups_sum_seats(struct kv_transaction *transaction, const struct slice *names,
+                                    uint32_t count, uint64_t now_ms, uint32_t *seats)
+{
+    *seats = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        struct group_size size;
+        enum conclave_code code = group_size(transaction, names[i], now_ms, &size);
+        if (code != CONCLAVE_OK || size.seats == 0) {
+            *seats = 0;
+            return code;
+        }
+        *seats += size.seats;
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code groups_voting(struct kv_transaction *transaction, const struct labels *groups,
                                  uint64_t now_ms, struct labels *voting)
 {

@@ -55,6 +55,10 @@ struct group_size {
 enum conclave_code group_size(struct kv_transaction *transaction, struct slice name,
                               uint64_t now_ms, struct group_size *size) MUST_USE;
 
+/* Sums the seats of these groups. The sum is 0 unless all of them have seats. */
+enum conclave_code groups_sum_seats(struct kv_transaction *transaction, const struct slice *names,
+                                    uint32_t count, uint64_t now_ms, uint32_t *seats) MUST_USE;
+
 /* Copies to `voting` those groups that can vote and review: they exist, and have holders, in more
  * than half of their seats if they have seats. The slices are those of `groups`. */
 enum conclave_code groups_voting(struct kv_transaction *transaction, const struct labels *groups,

@@ -22,10 +22,11 @@ enum conclave_code condition_list_read(struct machine_context *context, const ms
                                        enum condition_scope scope, struct condition_list *list)
     MUST_USE;
 
-/* Returns the parsed form of a text that has been read or decoded by one of these functions. */
+/* Parses a text that is known to be valid, because one of these functions has read or decoded it.
+ */
 struct condition condition_of(struct slice text, enum condition_scope scope);
 
-/* Encode and decode a list in a record. Decoding fails if a text is no condition. */
+/* Encode and decode a list in a record. Decoding fails if a text is not a valid condition. */
 void condition_list_encode(struct buffer *buffer, const struct condition_list *list);
 void condition_list_decode(struct decoder *decoder, enum condition_scope scope,
                            struct condition_list *list);
@@ -34,7 +35,7 @@ void condition_list_decode(struct decoder *decoder, enum condition_scope scope,
 void condition_write(struct buffer *buffer, const struct condition *condition,
                      const struct condition_figures *figures);
 
-/* Writes an array of such maps, without figures. */
+/* Writes an array of maps "condition", without figures. */
 void condition_list_write(struct buffer *buffer, const struct condition_list *list,
                           enum condition_scope scope);
 

@@ -14,26 +14,12 @@ static bool condition_at(const struct policy *policy, uint32_t index, struct con
     return true;
 }
 
-/* Returns false if the condition names one group too many. */
+/* Returns false if the conditions then name more than METER_GROUPS groups. */
 static bool add_needs(struct policy_needs *needs, const struct condition *condition)
 {
-    const struct condition_term *term;
     needs->affiliations = needs->affiliations || condition->unit == CONDITION_AFFILIATIONS;
     needs->present = needs->present || condition_counts(condition, MEASURE_PRESENT);
-    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
-        uint32_t known = 0;
-        while (known < needs->group_count && !slice_equal(needs->groups[known], term->group)) {
-            known++;
-        }
-        if (term->group.size == 0 || known < needs->group_count) {
-            continue;
-        }
-        if (needs->group_count == METER_GROUPS) {
-            return false;
-        }
-        needs->groups[needs->group_count++] = term->group;
-    }
-    return true;
+    return condition_add_groups(condition, needs->groups, &needs->group_count, METER_GROUPS);
 }
 
 struct policy_needs policy_needs_of(const struct policy *policy)
@@ -126,7 +112,8 @@ static enum conclave_code check_each(struct machine_context *context, const stru
                           .limit = METER_GROUPS);
         }
     }
-    /* The counters cannot tell which affiliations a no from the missing voters would add. */
+    /* `close_when` counts all missing voters as a no, but the meter does not know their
+     * affiliations. */
     return needs.affiliations && policy->close_when.size > 0
                ? refuse_pair(context, REFUSAL_POLICY_KEY_EXCLUDES, "close_when",
                              "\"by affiliation\"")

@@ -24,7 +24,7 @@ enum conclave_code policy_check_measures(struct machine_context *context,
                                          const struct tally_rule *rule,
                                          const struct condition *condition) MUST_USE;
 
-/* What the conditions of a policy count, together with its `close_when`. */
+/* The counters that a policy's conditions and its `close_when` need. */
 struct policy_needs {
     uint32_t group_count;
     struct slice groups[METER_GROUPS];

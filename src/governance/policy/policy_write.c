@@ -206,8 +206,8 @@ static struct tally_fraction decode_fraction(struct decoder *decoder)
  * state machine versions 2 and 3 never set it. */
 #define EXTENDED 0x80u
 
-/* The last byte of the extension has `by_required` in bit 0, `hidden` in the next two, and this
- * flag: conditions follow. */
+/* The last byte of the extension has `by_required` in bit 0, and `hidden` in bits 1 and 2. This bit
+ * is set if conditions follow. */
 #define WITH_CONDITIONS 0x08u
 
 static bool is_extended(const struct policy *policy)

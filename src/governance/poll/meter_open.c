@@ -14,8 +14,8 @@ struct enrolled {
     uint64_t mask;
 };
 
-/* The totals of all groups in poll->veto_classes. So the roll is read only once, however many
- * questions the poll has. */
+/* The totals of each group in poll->veto_classes. All questions share them, so that the roll is
+ * read only once. */
 struct totals {
     uint64_t weights[LIMIT_QUESTIONS];
     uint64_t affiliations[LIMIT_QUESTIONS];
@@ -101,26 +101,16 @@ static enum conclave_code read_roll(struct machine_context *context, const struc
     return code;
 }
 
-/* Sets the seats of a circle to those of its groups, if each of them has seats. Otherwise, and if
- * that is more, they are the heads of its roll. */
+/* Sets the seats of a circle to the seats of its groups, but to at least the heads of its roll. */
 static enum conclave_code count_seats(struct machine_context *context, const struct slice *groups,
                                       uint32_t group_count, struct meter_circle *circle)
 {
-    uint64_t seats = 0;
-    bool all_have_seats = true;
-    for (uint32_t i = 0; i < group_count; i++) {
-        struct group_size size;
-        enum conclave_code code =
-            group_size(context->transaction, groups[i], context->head.time_ms, &size);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-        seats += size.seats;
-        all_have_seats = all_have_seats && size.seats > 0;
-    }
+    uint32_t seats;
     uint64_t heads = circle->roll[CONDITION_HEADS];
-    circle->seats = all_have_seats && seats > heads ? seats : heads;
-    return CONCLAVE_OK;
+    enum conclave_code code =
+        groups_sum_seats(context->transaction, groups, group_count, context->head.time_ms, &seats);
+    circle->seats = seats > heads ? seats : heads;
+    return code;
 }
 
 static enum conclave_code freeze(struct machine_context *context, const struct poll *poll,

@@ -3,6 +3,7 @@
 
 #include "common/base/memory.h"
 #include "governance/policy/policy_conditions.h"
+#include "governance/poll/tally_record.h"
 
 #define METER_VERSION 1u
 
@@ -24,16 +25,6 @@ static void meter_key(struct key *key, const struct poll *poll, enum part_of_met
 
 /* --- Meters --- */
 
-static uint64_t mask_of(const struct poll *poll, struct slice group)
-{
-    for (uint32_t i = 0; i < poll->veto_class_count; i++) {
-        if (slice_equal(poll->veto_classes[i], group)) {
-            return UINT64_C(1) << i;
-        }
-    }
-    return 0;
-}
-
 static void clear_meter(const struct poll *poll, uint32_t question, struct meter *meter)
 {
     const struct poll_question *asked = &poll->questions[question];
@@ -43,8 +34,10 @@ static void clear_meter(const struct poll *poll, uint32_t question, struct meter
     meter->option_count = asked->option_count > 0 ? asked->option_count : 1;
     meter->counts_affiliations = needs.affiliations;
     for (uint32_t i = 0; i < needs.group_count; i++) {
+        uint32_t label =
+            condition_find_group(poll->veto_classes, poll->veto_class_count, needs.groups[i]);
         meter->circles[1 + i].group = needs.groups[i];
-        meter->circles[1 + i].mask = mask_of(poll, needs.groups[i]);
+        meter->circles[1 + i].mask = label < poll->veto_class_count ? UINT64_C(1) << label : 0;
     }
     memset(meter->cast, 0, meter_cell_count(meter) * sizeof meter->cast[0]);
     memset(meter->carried, 0, meter_cell_count(meter) * sizeof meter->carried[0]);
@@ -66,20 +59,20 @@ enum conclave_code meters_clear(struct poll *poll)
     return CONCLAVE_OK;
 }
 
-static void encode_cells(struct buffer *record, const struct meter_cell *cells, uint32_t count)
+/* Writes or reads the totals and the counters of a meter whose circles are set. */
+static void copy_meter(const struct figure_record *record, const struct poll *poll,
+                       struct meter *meter)
 {
-    for (uint32_t i = 0; i < count * METER_COUNTERS; i++) {
-        for (uint32_t unit = 0; unit < METER_UNITS; unit++) {
-            encode_u64(record, cells[i / METER_COUNTERS].of[i % METER_COUNTERS][unit]);
-        }
+    figures_copy(record, &meter->affiliation_moment, 1);
+    for (uint32_t i = 0; i < meter->circle_count; i++) {
+        figures_copy(record, meter->circles[i].roll, METER_UNITS);
+        figures_copy(record, &meter->circles[i].seats, 1);
     }
-}
-
-static void decode_cells(struct decoder *decoder, struct meter_cell *cells, uint32_t count)
-{
-    for (uint32_t i = 0; i < count * METER_COUNTERS; i++) {
-        for (uint32_t unit = 0; unit < METER_UNITS; unit++) {
-            cells[i / METER_COUNTERS].of[i % METER_COUNTERS][unit] = decode_u64(decoder);
+    for (uint32_t cell = 0; cell < meter_cell_count(meter); cell++) {
+        for (uint32_t i = 0; i < METER_COUNTERS; i++) {
+            figures_copy(record, meter->cast[cell].of[i], METER_UNITS);
+            figures_copy(record, meter->carried[cell].of[i],
+                         poll->delegation_steps > 0 ? METER_UNITS : 0);
         }
     }
 }
@@ -87,23 +80,13 @@ static void decode_cells(struct decoder *decoder, struct meter_cell *cells, uint
 static enum conclave_code save_meter(struct machine_context *context, const struct poll *poll,
                                      enum part_of_meter part, uint32_t question)
 {
-    const struct meter *meter = &poll->meters[question];
-    struct buffer *record = record_begin(context, METER_VERSION);
-    encode_u64(record, meter->affiliation_moment);
-    for (uint32_t i = 0; i < meter->circle_count; i++) {
-        for (uint32_t unit = 0; unit < METER_UNITS; unit++) {
-            encode_u64(record, meter->circles[i].roll[unit]);
-        }
-        encode_u64(record, meter->circles[i].seats);
-    }
-    encode_cells(record, meter->cast, meter_cell_count(meter));
-    encode_cells(record, meter->carried, poll->delegation_steps > 0 ? meter_cell_count(meter) : 0);
     struct key key;
+    const struct figure_record record = {.written = record_begin(context, METER_VERSION)};
+    copy_meter(&record, poll, &poll->meters[question]);
     meter_key(&key, poll, part, question, 0);
-    return store_put(context->transaction, &key, record);
+    return store_put(context->transaction, &key, record.written);
 }
 
-/* Reads the totals and the counters into a meter that has its circles. */
 static enum conclave_code load_meter(struct kv_transaction *transaction, const struct poll *poll,
                                      enum part_of_meter part, uint32_t question,
                                      struct meter *meter)
@@ -117,16 +100,7 @@ static enum conclave_code load_meter(struct kv_transaction *transaction, const s
     }
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
-    meter->affiliation_moment = decode_u64(&decoder);
-    for (uint32_t i = 0; i < meter->circle_count; i++) {
-        for (uint32_t unit = 0; unit < METER_UNITS; unit++) {
-            meter->circles[i].roll[unit] = decode_u64(&decoder);
-        }
-        meter->circles[i].seats = decode_u64(&decoder);
-    }
-    decode_cells(&decoder, meter->cast, meter_cell_count(meter));
-    decode_cells(&decoder, meter->carried,
-                 poll->delegation_steps > 0 ? meter_cell_count(meter) : 0);
+    copy_meter(&(struct figure_record){.read = &decoder}, poll, meter);
     return decoder_done(&decoder) && version == METER_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -178,19 +152,19 @@ enum conclave_code meter_share_load(struct kv_transaction *transaction, const st
     }
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
-    for (uint32_t i = 0; i < cells * METER_COUNTERS; i++) {
-        share->heads[i / METER_COUNTERS][i % METER_COUNTERS] = decode_u32(&decoder);
+    for (uint32_t i = 0; i < cells; i++) {
+        figures_copy(&(struct figure_record){.read = &decoder}, share->heads[i], METER_COUNTERS);
     }
     return decoder_done(&decoder) && version == METER_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code meter_share_save(struct machine_context *context, const struct poll *poll,
                                     uint32_t question, uint32_t affiliation,
-                                    const struct meter_share *share)
+                                    struct meter_share *share)
 {
     struct buffer *record = record_begin(context, METER_VERSION);
-    for (uint32_t i = 0; i < meter_cell_count(&poll->meters[question]) * METER_COUNTERS; i++) {
-        encode_u32(record, share->heads[i / METER_COUNTERS][i % METER_COUNTERS]);
+    for (uint32_t i = 0; i < meter_cell_count(&poll->meters[question]); i++) {
+        figures_copy(&(struct figure_record){.written = record}, share->heads[i], METER_COUNTERS);
     }
     struct key key;
     meter_key(&key, poll, METER_SHARE, question, affiliation);

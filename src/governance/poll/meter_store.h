@@ -18,18 +18,19 @@ enum conclave_code meter_save_first(struct machine_context *context, const struc
 enum conclave_code meter_load_first(struct kv_transaction *transaction, const struct poll *poll,
                                     uint32_t question, struct meter *meter) MUST_USE;
 
-/* The voters of one affiliation in each counter of a meter. An affiliation counts in a counter as
- * long as this number is above 0. */
+/* How many voters of one affiliation are in each counter of a meter. The affiliation counts once in
+ * each counter where this number is above 0. */
 struct meter_share {
-    uint32_t heads[METER_CELLS][METER_COUNTERS];
+    uint64_t heads[METER_CELLS][METER_COUNTERS];
 };
 
+/* Load and save the share of an affiliation. It is all zeros until it is first saved. */
 enum conclave_code meter_share_load(struct kv_transaction *transaction, const struct poll *poll,
                                     uint32_t question, uint32_t affiliation,
                                     struct meter_share *share) MUST_USE;
 enum conclave_code meter_share_save(struct machine_context *context, const struct poll *poll,
                                     uint32_t question, uint32_t affiliation,
-                                    const struct meter_share *share) MUST_USE;
+                                    struct meter_share *share) MUST_USE;
 
 /* Read and change whether a voter is present by attending the poll's meeting. */
 enum conclave_code meter_attends(struct kv_transaction *transaction, const struct poll *poll,

@@ -23,20 +23,9 @@ static void mark_answer(const struct poll *poll, uint32_t question, const struct
     }
 }
 
-static void change_cells(struct meter *meter, const struct roll_voter *voter,
-                         const struct voter_marks *marks, bool adds)
-{
-    for (uint32_t circle = 0; circle < meter->circle_count; circle++) {
-        for (uint32_t i = 0;
-             meter_includes(meter, circle, voter->veto_mask) && i < meter->option_count; i++) {
-            meter_change(&meter->cast[meter_cell_at(meter, circle, i)], &marks->options[i], 1,
-                         voter->weight, adds);
-        }
-    }
-}
-
-/* Changes the heads of an affiliation in one cell. The affiliation counts while it has any. */
-static void change_share(struct meter_cell *cell, uint32_t heads[METER_COUNTERS],
+/* Adds a voter to an affiliation's share of one cell, or removes the voter. The cell counts the
+ * affiliation as long as it has at least one voter there. */
+static void change_share(struct meter_cell *cell, uint64_t heads[METER_COUNTERS],
                          const struct meter_marks *marks, bool adds)
 {
     for (uint32_t i = 0; i < METER_COUNTERS; i++) {
@@ -51,13 +40,34 @@ static void change_share(struct meter_cell *cell, uint32_t heads[METER_COUNTERS]
     }
 }
 
-static enum conclave_code change_affiliation(struct machine_context *context, struct poll *poll,
-                                             uint32_t question, const struct roll_voter *voter,
-                                             const struct voter_marks *marks, bool adds)
+/* `share` is that of the voter's affiliation, or NULL if the meter counts no affiliations. */
+static void change_cells(struct meter *meter, struct meter_share *share,
+                         const struct roll_voter *voter, const struct voter_marks *marks, bool adds)
+{
+    for (uint32_t circle = 0; circle < meter->circle_count; circle++) {
+        for (uint32_t i = 0;
+             meter_includes(meter, circle, voter->veto_mask) && i < meter->option_count; i++) {
+            uint32_t cell = meter_cell_at(meter, circle, i);
+            meter_change(&meter->cast[cell], &marks->options[i], 1, voter->weight, adds);
+            if (share != NULL) {
+                change_share(&meter->cast[cell], share->heads[cell], &marks->options[i], adds);
+            }
+        }
+    }
+}
+
+static enum conclave_code change_cast(struct machine_context *context, struct poll *poll,
+                                      uint32_t question, const struct roll_voter *voter,
+                                      const struct voter_marks *marks, bool adds)
 {
     struct meter *meter = &poll->meters[question];
     struct affiliation affiliation;
     struct meter_share share;
+    poll->dirty = true;
+    if (!meter->counts_affiliations) {
+        change_cells(meter, NULL, voter, marks, adds);
+        return CONCLAVE_OK;
+    }
     enum conclave_code code = affiliation_load(context->transaction, voter->member,
                                                meter->affiliation_moment, &affiliation);
     if (code == CONCLAVE_OK) {
@@ -66,26 +76,8 @@ static enum conclave_code change_affiliation(struct machine_context *context, st
     if (code != CONCLAVE_OK) {
         return code;
     }
-    for (uint32_t circle = 0; circle < meter->circle_count; circle++) {
-        for (uint32_t i = 0;
-             meter_includes(meter, circle, voter->veto_mask) && i < meter->option_count; i++) {
-            uint32_t cell = meter_cell_at(meter, circle, i);
-            change_share(&meter->cast[cell], share.heads[cell], &marks->options[i], adds);
-        }
-    }
+    change_cells(meter, &share, voter, marks, adds);
     return meter_share_save(context, poll, question, affiliation.number, &share);
-}
-
-static enum conclave_code change_cast(struct machine_context *context, struct poll *poll,
-                                      uint32_t question, const struct roll_voter *voter,
-                                      const struct voter_marks *marks, bool adds)
-{
-    struct meter *meter = &poll->meters[question];
-    change_cells(meter, voter, marks, adds);
-    poll->dirty = true;
-    return meter->counts_affiliations
-               ? change_affiliation(context, poll, question, voter, marks, adds)
-               : CONCLAVE_OK;
 }
 
 enum conclave_code poll_meter_answers(struct machine_context *context, struct poll *poll,

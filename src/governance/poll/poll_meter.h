@@ -1,10 +1,10 @@
-/* Keeps a poll's meters, which are the counters for its conditions (governance/tally/meter.h), in
- * step with its ballots. If one question has conditions, poll->metered is set and every question
- * has a meter. The functions here need such a poll, except for poll_meter_attend and
- * poll_meter_clear_carried.
+/* Updates a poll's meters, which are the counters for its conditions (governance/tally/meter.h), at
+ * each ballot. If one question has conditions, poll->metered is set and every question
+ * has a meter. All functions except poll_meter_counts_present and poll_meter_clear_carried need
+ * such a poll.
  *
- * The roll marks the voters of a group that a condition names just as it marks those of a veto
- * class: the group is in poll->veto_classes. */
+ * Each group that a condition names is added to poll->veto_classes. So the roll marks its voters
+ * with a bit in roll_voter.veto_mask. */
 #ifndef GOVERNANCE_POLL_METER_H
 #define GOVERNANCE_POLL_METER_H
 
@@ -19,7 +19,7 @@ enum conclave_code poll_meter_answers(struct machine_context *context, struct po
                                       const struct roll_voter *voter, const struct ballot *ballot,
                                       bool adds) MUST_USE;
 
-/* Counts a voter as present at their first ballot, or takes that back if it is void. */
+/* Counts a voter as present at their first ballot, or undoes that if the ballot is void. */
 enum conclave_code poll_meter_voter(struct machine_context *context, struct poll *poll,
                                     const struct roll_voter *voter, bool adds) MUST_USE;
 

@@ -1,7 +1,7 @@
 /* Parses the text of a condition (condition.h) by recursive descent.
  *
- * A token is a word of the bytes that a group's name can have, a comparison, or any other single
- * byte. Spaces between tokens are skipped. */
+ * A token is a word, a comparison, or any other single byte. A word consists of the bytes that are
+ * allowed in the name of a group. Spaces between tokens are skipped. */
 #include <conclave/limits.h>
 
 #include "governance/tally/condition.h"
@@ -26,7 +26,6 @@ static bool is_in_word(uint8_t byte)
            byte == '.' || byte == ':';
 }
 
-/* Moves on to the next token. */
 static void advance(struct parser *parser)
 {
     const uint8_t *bytes = parser->text.data;

@@ -5,7 +5,7 @@
 
 /* --- Counting --- */
 
-/* Returns whether a ranking prefers the place `one` to the place `other`. */
+/* Returns whether a ballot prefers the rank `one` to the rank `other`. Rank 0 means unranked. */
 static bool prefers(const struct tally_rule *rule, uint16_t one, uint16_t other)
 {
     return one > 0 && (other > 0 ? one < other : rule->unranked == TALLY_UNRANKED_LAST);
@@ -120,8 +120,9 @@ static uint64_t total_of(const struct meter_reading *reading, enum condition_mea
     return measure(&lookup, &(const struct condition_term){.measure = name}, unit);
 }
 
-/* Returns whether all voters who count have said yes or given the highest score, without a veto. By
- * weight, an absent voter can still count although no absent head does. */
+/* Returns whether all voters who count have said yes or given the highest score, without a veto.
+ * The unit matters, because halving can reduce the absent heads to 0 while some of their weight
+ * stays. */
 static bool is_unanimous(const struct meter_reading *reading, bool by_weight)
 {
     const enum condition_unit unit = by_weight ? CONDITION_WEIGHT : CONDITION_HEADS;

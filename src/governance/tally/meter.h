@@ -15,8 +15,8 @@
 #define METER_UNITS   (CONDITION_AFFILIATIONS + 1u)
 #define METER_CELLS   (METER_CIRCLES * CONTEST_OPTIONS_MAX)
 
-/* The index of a counter is its measure, from MEASURE_YES to MEASURE_MISSING. That last counter has
- * those who have answered, because the missing voters are the rest of the roll. */
+/* The index of a counter is its measure, from MEASURE_YES to MEASURE_MISSING. The last counter
+ * holds the voters who have answered, and `missing` is computed as the rest of the roll. */
 #define METER_ANSWERED MEASURE_MISSING
 #define METER_COUNTERS (METER_ANSWERED + 1u)
 
@@ -66,8 +66,8 @@ static inline bool meter_includes(const struct meter *meter, uint32_t circle, ui
     return circle == 0 || (meter->circles[circle].mask & mask) != 0;
 }
 
-/* Returns the marks of an answer, without `present`. `options` is NULL for a question without
- * options, and `contest` is then only the rule. */
+/* Returns the marks of an answer, without `present`. For a question without options,
+ * `options` is NULL and only contest->rule is read. */
 struct meter_marks meter_marks_of(const struct contest *contest, uint32_t option,
                                   const struct tally_answer *answer,
                                   const struct contest_answer *options);
@@ -76,7 +76,7 @@ struct meter_marks meter_marks_of(const struct contest *contest, uint32_t option
 void meter_change(struct meter_cell *cell, const struct meter_marks *marks, uint64_t heads,
                   uint64_t weight, bool adds);
 
-/* How a meter is read. */
+/* The meter and the option for which conditions are tested, and which votes count. */
 struct meter_reading {
     const struct meter *meter;
     const struct tally_rule *rule;
@@ -87,8 +87,8 @@ struct meter_reading {
 };
 
 /* Tests a condition whose groups are circles of the meter. In a further call, every condition is
- * met if all voters who still count are in favour, so that no condition blocks amendments for
- * ever. */
+ * met if all voters who still count are in favour, because otherwise a condition could block
+ * amendments permanently. */
 void meter_test(const struct meter_reading *reading, const struct condition *condition,
                 struct condition_figures *figures);
 

@@ -221,9 +221,7 @@ uint64_t tally_quorum_missing(const struct tally_verdict *verdict, const struct 
         return 0;
     }
     ASSERT(rule->quorum != TALLY_QUORUM_NONE && rule->quorum_share.denominator > 0);
-    unsigned __int128 scaled = (unsigned __int128)verdict->quorum_of * rule->quorum_share.numerator;
-    uint64_t needed =
-        (uint64_t)((scaled + rule->quorum_share.denominator - 1) / rule->quorum_share.denominator);
+    uint64_t needed = condition_needs(CONDITION_AT_LEAST, rule->quorum_share, verdict->quorum_of);
     ASSERT(needed > verdict->quorum_have || verdict->quorum_of == 0);
     return needed - verdict->quorum_have;
 }

@@ -249,7 +249,7 @@ struct tally_outstanding {
 bool tally_settled(const struct tally *tally, const struct tally_rule *rule,
                    const struct tally_roll *roll, const struct tally_outstanding *outstanding);
 
-/* Returns how much of a roll's `total` counts, if `present` of it has taken part. */
+/* Returns `present` plus the absent rest of `total`, which is halved `absent_halvings` times. */
 uint64_t tally_counted_of(uint64_t total, uint64_t present, uint32_t absent_halvings);
 
 /* Returns true if share/of >= fraction, or > for TALLY_GREATER. Cross-multiplies with 128 bits.
