@@ -91,10 +91,7 @@ RECORD_FUNCTIONS(delegation, DELEGATION)
 
 static enum conclave_code decode(struct slice value, struct delegation *delegation)
 {
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    delegation_decode(&decoder, delegation);
-    return decoder_done(&decoder) && version == DELEGATION_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return delegation_unpack(value, DELEGATION_VERSION, delegation);
 }
 
 enum conclave_code delegation_load(struct kv_transaction *transaction,

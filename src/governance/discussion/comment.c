@@ -211,10 +211,7 @@ enum conclave_code discussion_count(struct kv_transaction *transaction,
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    discussion_counts_decode(&decoder, counts);
-    return decoder_done(&decoder) && version == THREAD_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return discussion_counts_unpack(value, THREAD_VERSION, counts);
 }
 
 enum conclave_code thread_save(struct machine_context *context, const struct subject *subject,

@@ -66,14 +66,11 @@ static enum conclave_code query_numbered(const struct query *query, answer_numbe
 {
     struct poll_steps_params params; /* poll.rankings has the same fields */
     struct page page;
-    uint32_t after = 0;
+    uint64_t after = 0;
     enum conclave_code code = query_decode(query, &params);
+    code = code == CONCLAVE_OK ? query_read_after(query, params.after, UINT32_MAX, &after) : code;
     if (code != CONCLAVE_OK) {
         return code;
-    }
-    if (params.after.size > 0 && query_read_number(params.after, &after) != params.after.size) {
-        return query_refuse(query, CONCLAVE_BAD_REQUEST, "after \"%.*s\" is not a number",
-                            TEXT_ARGUMENTS(params.after));
     }
     struct poll *poll = poll_new();
     if (poll == NULL) {
@@ -82,7 +79,7 @@ static enum conclave_code query_numbered(const struct query *query, answer_numbe
     page_open(&page, params.limit);
     code = query_load_poll(query, params.id, poll);
     if (code == CONCLAVE_OK) {
-        code = answer(query, poll, after, &page);
+        code = answer(query, poll, (uint32_t)after, &page);
     }
     page_close(&page);
     poll_free(poll);

@@ -6,6 +6,7 @@
 #include "common/schema/sitting.h"
 #include "governance/group/group.h"
 #include "governance/meeting/meeting_notice.h"
+#include "governance/member/query_member.h"
 #include "governance/proposal/proposal.h"
 #include "governance/track/query_meeting_steps.h"
 
@@ -42,8 +43,8 @@ static enum conclave_code find_before(struct kv_transaction *transaction, struct
     return sitting_read(value, sitting);
 }
 
-/* Loads the occurrence that begins at `at_ms`. Without that time it takes the current occurrence,
- * or else the last one that has a record, or else the first. */
+/* Loads the occurrence that begins at `at_ms`. If `at_ms` is 0, loads the current occurrence, or
+ * else the last one that has a record, or else the first. */
 static enum conclave_code load_occurrence(const struct query *query, uint64_t at_ms,
                                           struct named *named)
 {
@@ -160,21 +161,6 @@ static enum conclave_code write_member(const struct query *query, void *context,
     return code;
 }
 
-/* Sets `number` to that of the member with this id, or to 0 if the id is empty. */
-static enum conclave_code find_member(const struct query *query, struct slice id, uint32_t *number)
-{
-    bool key_ended;
-    *number = 0;
-    enum conclave_code code = id.size == 0 ? CONCLAVE_OK
-                              : envelope_id_valid(id)
-                                  ? member_find(query->transaction, id, number, &key_ended)
-                                  : CONCLAVE_NOT_FOUND;
-    return code == CONCLAVE_NOT_FOUND
-               ? query_refuse(query, CONCLAVE_UNKNOWN_MEMBER, "there is no member \"%.*s\"",
-                              TEXT_ARGUMENTS(id))
-               : code;
-}
-
 enum conclave_code query_meeting_attendance(const struct query *query)
 {
     struct meeting_attendance_params params;
@@ -187,11 +173,11 @@ enum conclave_code query_meeting_attendance(const struct query *query)
     if (code == CONCLAVE_OK) {
         code = load_named(query, params.id, params.at, &named);
     }
-    if (code == CONCLAVE_OK) {
-        code = find_member(query, params.member, &only);
+    if (code == CONCLAVE_OK && params.member.size > 0) {
+        code = query_member_number(query, params.member, &only);
     }
-    if (code == CONCLAVE_OK) {
-        code = find_member(query, params.after, &after);
+    if (code == CONCLAVE_OK && params.after.size > 0) {
+        code = query_member_number(query, params.after, &after);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -238,22 +224,6 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     return code;
 }
 
-/* Reads the parameter `after`, which is a number of at most 19 digits. Leaves `number` alone if the
- * parameter is missing. */
-static enum conclave_code read_after(const struct query *query, struct slice after,
-                                     uint64_t *number)
-{
-    *number = after.size == 0 ? *number : 0;
-    for (size_t i = 0; i < after.size; i++) {
-        if (after.data[i] < '0' || after.data[i] > '9' || i + 2 >= DIGITS_BYTES) {
-            return query_refuse(query, CONCLAVE_BAD_REQUEST, "after \"%.*s\" is not a number",
-                                TEXT_ARGUMENTS(after));
-        }
-        *number = *number * 10 + (uint64_t)(after.data[i] - '0');
-    }
-    return CONCLAVE_OK;
-}
-
 enum conclave_code query_meeting_business(const struct query *query)
 {
     struct meeting_business_params params;
@@ -263,7 +233,7 @@ enum conclave_code query_meeting_business(const struct query *query)
     uint64_t after = 0;
     enum conclave_code code = query_decode(query, &params);
     if (code == CONCLAVE_OK) {
-        code = read_after(query, params.after, &after);
+        code = query_read_after(query, params.after, UINT32_MAX, &after);
     }
     if (code == CONCLAVE_OK) {
         code = load_named(query, params.id, params.at, &named);
@@ -273,7 +243,7 @@ enum conclave_code query_meeting_business(const struct query *query)
     }
     sitting_key(&key, SITTING_ITEM, &named.id);
     scan_begin(&scan, &key);
-    key_u32(&key, after < UINT32_MAX ? (uint32_t)after : UINT32_MAX);
+    key_u32(&key, (uint32_t)after);
     scan_after(&scan, &key);
     return query_list(query, params.limit, &scan, write_item, NULL);
 }
@@ -310,7 +280,7 @@ enum conclave_code query_meeting_sittings(const struct query *query)
     uint64_t before_ms = UINT64_MAX;
     enum conclave_code code = query_decode(query, &params);
     if (code == CONCLAVE_OK) {
-        code = read_after(query, params.after, &before_ms);
+        code = query_read_after(query, params.after, UINT64_MAX, &before_ms);
     }
     if (code == CONCLAVE_OK) {
         code = meeting_load_named(query, params.id, &meeting);

@@ -54,33 +54,19 @@ void sitting_key(struct key *key, enum sitting_part part, const struct sitting_i
 
 /* --- Reading --- */
 
-static enum conclave_code check_whole(const struct decoder *decoder, uint8_t version)
-{
-    return decoder_done(decoder) && version == SITTING_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
-}
-
 enum conclave_code sitting_read(struct slice value, struct sitting *sitting)
 {
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    sitting_decode(&decoder, sitting);
-    return check_whole(&decoder, version);
+    return sitting_unpack(value, SITTING_VERSION, sitting);
 }
 
 enum conclave_code sitting_read_member(struct slice value, struct sitting_member *member)
 {
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    sitting_member_decode(&decoder, member);
-    return check_whole(&decoder, version);
+    return sitting_member_unpack(value, SITTING_VERSION, member);
 }
 
 enum conclave_code sitting_read_item(struct slice value, struct sitting_item *item)
 {
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    sitting_item_decode(&decoder, item);
-    return check_whole(&decoder, version);
+    return sitting_item_unpack(value, SITTING_VERSION, item);
 }
 
 enum conclave_code sitting_load(struct kv_transaction *transaction, const struct sitting_id *id,

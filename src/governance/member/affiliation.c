@@ -26,11 +26,7 @@ enum conclave_code affiliation_load(struct kv_transaction *transaction, uint32_t
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    affiliation_decode(&decoder, affiliation);
-    return decoder_done(&decoder) && version == AFFILIATION_VERSION ? CONCLAVE_OK
-                                                                    : CONCLAVE_CORRUPT;
+    return affiliation_unpack(value, AFFILIATION_VERSION, affiliation);
 }
 
 enum conclave_code affiliation_save(struct machine_context *context, uint32_t member,
@@ -44,9 +40,9 @@ enum conclave_code affiliation_save(struct machine_context *context, uint32_t me
     return store_put(context->transaction, &key, record);
 }
 
-/* Returns the small letter of a capital one. A Unicode library is no choice here, because nodes
- * with different versions of it would get different states. */
-static uint32_t small_letter(uint32_t code)
+/* Converts a code point to lower case. This cannot use a Unicode library, because nodes with
+ * different versions of the library would compute different states. */
+static uint32_t lower_case(uint32_t code)
 {
     static const struct {
         uint16_t first, last, step, distance;
@@ -65,7 +61,7 @@ static uint32_t small_letter(uint32_t code)
     return code;
 }
 
-/* Appends the characters of a text to a key, in small letters and without spaces. */
+/* Appends the characters of a text to a key, in lower case and without spaces. */
 static void key_folded(struct key *key, struct slice text)
 {
     for (size_t at = 0; at < text.size;) {
@@ -73,7 +69,7 @@ static void key_folded(struct key *key, struct slice text)
         size_t size = codec_utf8_decode(slice_of(text.data + at, text.size - at), &code);
         at += size > 0 ? size : 1;
         if (code != ' ') {
-            key_u32(key, small_letter(code));
+            key_u32(key, lower_case(code));
         }
     }
 }

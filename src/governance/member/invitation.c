@@ -38,10 +38,7 @@ enum conclave_code joining_load(struct kv_transaction *transaction, struct joini
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    joining_decode(&decoder, joining);
-    return decoder_done(&decoder) && version == JOINING_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return joining_unpack(value, JOINING_VERSION, joining);
 }
 
 static enum conclave_code joining_save(struct machine_context *context,

@@ -36,10 +36,7 @@ enum conclave_code trustee_load(struct kv_transaction *transaction, uint32_t mem
     if (code != CONCLAVE_OK) {
         return code;
     }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    trustee_decode(&decoder, trustee);
-    return decoder_done(&decoder) && version == TRUSTEE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return trustee_unpack(value, TRUSTEE_VERSION, trustee);
 }
 
 static enum conclave_code trustee_save(struct machine_context *context, uint32_t member,

@@ -43,10 +43,7 @@ enum conclave_code poll_note_load(struct kv_transaction *transaction, uint32_t p
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    poll_note_decode(&decoder, note);
-    return decoder_done(&decoder) && version == NOTE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return poll_note_unpack(value, NOTE_VERSION, note);
 }
 
 enum conclave_code poll_statement_count(struct kv_transaction *transaction, uint32_t poll,
@@ -160,11 +157,11 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
         bool withdrawn = contest_set_has(&question->withdrawn, i);
         struct poll_note note;
         code = poll_note_load(query->transaction, poll->number, NOTE_OPTION, item, &note);
-        /* Many decisions must fit into a page, so only an open poll has all effects. */
-        bool acts = poll_has_slate(question) && poll->state == POLL_STATE_OPEN &&
-                    note.member.size == 0;
+        /* Only an open poll shows these, because many decisions must fit into one page. */
+        bool has_effects = poll_has_slate(question) && poll->state == POLL_STATE_OPEN &&
+                           note.member.size == 0;
         bool has_conditions = option->conditions.count > 0 && poll->state == POLL_STATE_OPEN;
-        codec_write_map(buffer, (acts ? 2u : 0u) + 4u + (note.text.size > 0) +
+        codec_write_map(buffer, (has_effects ? 2u : 0u) + 4u + (note.text.size > 0) +
                                     (note.member.size > 0) + withdrawn + has_conditions);
         pair_string(buffer, "id", option->id);
         pair_string(buffer, "title", option->title);
@@ -180,7 +177,7 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
             codec_write_text(buffer, "conditions");
             condition_list_write(buffer, &option->conditions, CONDITION_OF_VOTE);
         }
-        if (code == CONCLAVE_OK && acts) {
+        if (code == CONCLAVE_OK && has_effects) {
             code = option_write_effects(query, option, question->proposal, buffer);
         }
         if (code == CONCLAVE_OK && withdrawn) {

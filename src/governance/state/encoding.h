@@ -86,7 +86,9 @@ enum conclave_code decode_code(struct decoder *decoder); /* INTERNAL if the name
  *         FIELD(SLICE, address)
  *     RECORD_FUNCTIONS(lost_log, LOST_LOG)
  *
- * The types are those of the functions above; BYTES is an array of bytes in the struct. */
+ * The types are those of the functions above; BYTES is an array of bytes in the struct.
+ *
+ * Also defines NAME_unpack, which reads a whole stored value that must have this version. */
 #define RECORD_FUNCTIONS(name_, fields_)                                                 \
     static inline void name_##_encode(struct buffer *buffer, const struct name_ *record) \
     {                                                                                    \
@@ -95,6 +97,14 @@ enum conclave_code decode_code(struct decoder *decoder); /* INTERNAL if the name
     static inline void name_##_decode(struct decoder *decoder, struct name_ *record)     \
     {                                                                                    \
         fields_(RECORD_DECODE)                                                           \
+    }                                                                                    \
+    __attribute__((unused)) static inline enum conclave_code name_##_unpack(             \
+        struct slice value, uint8_t version, struct name_ *record)                       \
+    {                                                                                    \
+        struct decoder decoder = decoder_of(value);                                      \
+        bool is_known = decode_u8(&decoder) == version;                                  \
+        name_##_decode(&decoder, record);                                                \
+        return is_known && decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;      \
     }
 #define RECORD_ENCODE(type_, field_) RECORD_ENCODE_##type_(field_)
 #define RECORD_DECODE(type_, field_) RECORD_DECODE_##type_(field_)

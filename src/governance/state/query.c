@@ -284,3 +284,18 @@ size_t query_read_number(struct slice text, uint32_t *number)
     *number = found > UINT32_MAX ? UINT32_MAX : (uint32_t)found;
     return size;
 }
+
+enum conclave_code query_read_after(const struct query *query, struct slice after, uint64_t most,
+                                    uint64_t *number)
+{
+    uint64_t found = 0;
+    for (size_t i = 0; i < after.size; i++) {
+        if (after.data[i] < '0' || after.data[i] > '9' || i == 19) {
+            return query_refuse(query, CONCLAVE_BAD_REQUEST, "after \"%.*s\" is not a number",
+                                TEXT_ARGUMENTS(after));
+        }
+        found = 10 * found + (uint64_t)(after.data[i] - '0');
+        *number = found < most ? found : most;
+    }
+    return CONCLAVE_OK;
+}

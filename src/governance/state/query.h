@@ -48,6 +48,11 @@ enum conclave_code query_scan_after(const struct query *query, struct scan *scan
 /* Reads a number at the start of a text. Returns the number of digits. */
 size_t query_read_number(struct slice text, uint32_t *number);
 
+/* Reads the parameter `after` as a number of at most 19 digits, and lowers it to `most`. Leaves
+ * `number` unchanged if the parameter is empty. */
+enum conclave_code query_read_after(const struct query *query, struct slice after, uint64_t most,
+                                    uint64_t *number) MUST_USE;
+
 /* One page of a list. Items are packed and counted here until `limit` or LIMIT_PAGE_BYTES is
  * reached. */
 struct page {
