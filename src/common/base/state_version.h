@@ -34,8 +34,7 @@
  *    - proposals have effects (governance/effect/), and members get notices (governance/notice/)
  *    - conditions decide votes and reviews (governance/tally/condition.h)
  *    - steps have routes, so a track has any number of votes (governance/track/workflow_route.c)
- *    - amendments, motions and options are attached to proposals
- * (governance/track/attached/attached.h)
+ *    - amendments, motions and options are attached to proposals (governance/track/attached/)
  *    - the cluster holds elections (governance/track/election/election.h)
  *    - affiliations, caps and inactive holders (governance/group/cap.h, absence.h)
  *    - steps can wait for a meeting, and members attend it (governance/meeting/sitting.h)

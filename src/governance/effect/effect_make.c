@@ -370,8 +370,8 @@ static enum conclave_code check_written(struct machine_context *context, struct 
     return code;
 }
 
-/* Returns whether authors name themselves on a track for self-nominations. That is not needed, but
- * lets clients nominate in the same way on every track. */
+/* Returns whether the author is named as `member` on a track for self-nominations. The field is
+ * optional there, and is allowed so that clients can nominate in the same way on every track. */
 static bool names_self(const msgpack_object *fixed, struct slice author, struct slice member)
 {
     struct effect first;

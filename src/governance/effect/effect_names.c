@@ -65,8 +65,8 @@ static void add_groups(const struct effect *effect, const struct labels *labels,
     }
 }
 
-/* Sets `named` if the effect names a group in which the member is inactive. Otherwise managers
- * could pause in their group to reject its recall. */
+/* Sets `named` if the effect names a group in which the member is inactive. Without this
+ * test, a manager could pause in a group and then reject the recall of that group. */
 static enum conclave_code names_paused(struct kv_transaction *transaction,
                                        const struct effect *effect, const struct member *member,
                                        bool *named)

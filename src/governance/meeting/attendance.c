@@ -1,4 +1,4 @@
-/* The command meeting.attend, and what it does to open polls. See attendance.h. */
+/* The command meeting.attend, which also updates the open polls. See attendance.h. */
 #include "governance/meeting/attendance.h"
 
 #include "common/base/mutant.h"
@@ -12,7 +12,7 @@
 #include "governance/state/query.h"
 #include "governance/state/timer.h"
 
-#define ATTENDEES_A_LOAD 8u /* counted in a new poll, for one unit of TIMER_LOAD_MOST */
+#define ATTENDEES_A_LOAD 8u /* attendees that a new poll reads per unit of TIMER_LOAD_MOST */
 
 /* --- Polls --- */
 
@@ -50,15 +50,14 @@ enum conclave_code attendance_count(struct machine_context *context, const struc
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* A second round has only the voters of the first. */
+/* Returns whether the poll is in its first round, because a second round gains no voters. */
 static bool takes_attendance(const struct poll *poll, uint64_t now_ms)
 {
     return poll->state == POLL_STATE_OPEN && now_ms <= poll->closes_at_ms &&
            poll->hidden.round <= 1 && !poll_awaits_trustees(poll);
 }
 
-/* Counts an arrival or a departure in the polls of the sitting, and forgets those that have closed.
- */
+/* Counts an arrival or a departure in the sitting's polls. Removes closed polls from its list. */
 static enum conclave_code count_in_polls(struct machine_context *context,
                                          const struct sitting_id *id, uint32_t member, bool arrives)
 {
@@ -102,8 +101,8 @@ static enum conclave_code find_sitting(struct machine_context *context,
                : CONCLAVE_OK;
 }
 
-/* The last check of an arrival, and its first write. A departure needs neither, because it follows
- * an arrival. */
+/* Refuses the arrival of a member who is not invited, and counts it against the daily limit. That
+ * count is a write, so all other checks must come first. */
 static enum conclave_code admit(struct machine_context *context, const struct command *command,
                                 const struct meeting *meeting)
 {

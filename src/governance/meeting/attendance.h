@@ -5,8 +5,8 @@
 
 #include "governance/meeting/sitting.h"
 
-/* Counts the members who are present in a poll that has just opened, and lets later arrivals and
- * departures reach it. `poll` is the current poll. */
+/* Counts the sitting's attendees as present in the current poll, which has just opened. Registers
+ * the poll with the sitting, so that later arrivals and departures count too. */
 enum conclave_code attendance_count(struct machine_context *context, const struct sitting_id *id,
                                     struct poll *poll) MUST_USE;
 

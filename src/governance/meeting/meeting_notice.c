@@ -4,11 +4,11 @@
 #include "common/base/mutant.h"
 #include "common/base/slice_order.h"
 
-/* How many occurrences of one meeting a query tries, to tell members for which one a step waits. */
+/* The most occurrences of one meeting that a query searches for the one that a step waits for. */
 #define OCCURRENCES_TRIED 8u
 
-/* A shorter meeting keeps its notice. A longer one does not, because an officer could otherwise
- * stretch a meeting into the night. */
+/* Returns whether a changed meeting keeps its notice. Shortening it does, but lengthening it does
+ * not, because an officer could otherwise stretch a meeting into the night. */
 static bool keeps_times(const struct meeting *was, const struct meeting *meeting)
 {
     const struct meeting_times *before = &was->times;

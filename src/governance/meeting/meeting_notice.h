@@ -9,7 +9,7 @@
 
 #include "governance/meeting/sitting.h"
 
-/* What a step asks of a meeting. */
+/* The group and the notice that a step requires of a meeting. */
 struct meeting_need {
     struct slice group; /* empty: all members */
     uint64_t notice_ms;
@@ -31,14 +31,14 @@ enum conclave_code meeting_notice_of(struct kv_transaction *transaction,
 /* A scan of the occurrences that are running, and whose time was set before they began. */
 struct meeting_running {
     struct meeting_scan scan;
-    uint32_t read;      /* meetings so far */
-    uint64_t change_ms; /* when the first of them next begins or ends; UINT64_MAX: never */
+    uint32_t read;      /* number of meetings that the scan has read */
+    uint64_t change_ms; /* the next time that one of them begins or ends; UINT64_MAX: never */
     /* The current occurrence, with its group and its notice. The group points into the store. */
     struct sitting_id id;
     struct meeting_need given;
 };
 
-/* meeting_running_next returns NOT_FOUND at the end. */
+/* Begin the scan, and advance it. meeting_running_next returns NOT_FOUND at the end. */
 void meeting_running_begin(struct meeting_running *running, struct kv_transaction *transaction,
                            uint64_t now_ms);
 enum conclave_code meeting_running_next(struct meeting_running *running) MUST_USE;

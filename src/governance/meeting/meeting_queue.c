@@ -84,6 +84,6 @@ enum conclave_code meeting_queue_look_at(struct machine_context *context, uint64
     if (code != CONCLAVE_OK || at_ms == UINT64_MAX) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    /* A timer runs after its time. */
+    /* A timer runs in the first entry after its deadline, so the deadline is 1 ms earlier. */
     return timer_set(context, at_ms > now_ms ? at_ms - 1 : now_ms, TIMER_MEETINGS, 0);
 }

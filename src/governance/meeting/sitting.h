@@ -16,7 +16,7 @@ enum sitting_part {
     SITTING_MEMBER,   /* member u32: a struct sitting_member */
     SITTING_ITEM,     /* number u32, from 1: a struct sitting_item */
     SITTING_POLL,     /* poll u32: empty; the poll may still count attendance */
-    SITTING_SET       /* the time u64 at which the occurrence alone was moved or restored */
+    SITTING_SET       /* a u64: when this single occurrence was moved or restored */
 };
 
 struct sitting_id {
@@ -34,7 +34,7 @@ struct sitting {
     uint64_t until_ms;
     uint32_t invited;  /* holders of the group at the sitting's latest change */
     uint32_t attended; /* members who have arrived */
-    uint32_t present;  /* those of them who have not left */
+    uint32_t present;  /* members who have arrived and not left */
     uint32_t items;
 };
 
@@ -59,7 +59,7 @@ static inline struct slice sitting_meeting(const struct sitting_id *id)
     return slice_of(id->meeting, id->meeting_size);
 }
 
-/* Begin a key with the part and the meeting, and with the part and the whole id. */
+/* Begin a key. sitting_prefix stops after the meeting's id, and sitting_key after the time. */
 void sitting_prefix(struct key *key, enum sitting_part part, struct slice meeting);
 void sitting_key(struct key *key, enum sitting_part part, const struct sitting_id *id);
 
@@ -72,8 +72,8 @@ enum conclave_code sitting_read_item(struct slice value, struct sitting_item *it
 enum conclave_code sitting_load(struct kv_transaction *transaction, const struct sitting_id *id,
                                 struct sitting *sitting) MUST_USE;
 
-/* Loads the sitting of an occurrence that has not ended, with what the meeting has now. Its counts
- * are 0 if nothing is stored yet. The slices are those of `meeting`. */
+/* Loads the sitting of an occurrence that has not ended, and copies the meeting's current texts
+ * into it. Its counts are 0 if nothing is stored yet. The texts point into `meeting`. */
 enum conclave_code sitting_load_current(struct kv_transaction *transaction,
                                         const struct meeting *meeting, uint64_t at_ms,
                                         uint64_t now_ms, struct sitting *sitting) MUST_USE;
@@ -83,8 +83,8 @@ enum conclave_code sitting_load_member(struct kv_transaction *transaction,
                                        const struct sitting_id *id, uint32_t number,
                                        struct sitting_member *member) MUST_USE;
 
-/* Records that an absent member arrives, or that a present one leaves. Sets `present` to the number
- * of members who are present then. */
+/* Records that an absent member arrives, or that a present member leaves. Sets `present` to the
+ * number of members who are present afterwards. */
 enum conclave_code sitting_note_member(struct machine_context *context, const struct sitting_id *id,
                                        uint32_t number, bool arrives, uint32_t *present) MUST_USE;
 
@@ -92,8 +92,8 @@ enum conclave_code sitting_note_member(struct machine_context *context, const st
 enum conclave_code sitting_add_item(struct machine_context *context, const struct sitting_id *id,
                                     const struct sitting_item *item) MUST_USE;
 
-/* Keeps the current sitting in step with a meeting that changes. No slice may point into the
- * store. */
+/* Updates the current sitting after a change of its meeting, or ends it if the occurrence was moved
+ * or cancelled. No slice may point into the store. */
 enum conclave_code sitting_follow(struct machine_context *context, const struct meeting *was,
                                   const struct meeting *meeting) MUST_USE;
 

@@ -1,5 +1,6 @@
 /* The command member.affiliate, by which members declare their affiliation, and effects correct it.
- * A correction would be useless if the member could undo it at once, so it holds for some time. */
+ * A correction would be useless if the member could undo it at once, so it locks the
+ * affiliation for LIMIT_CORRECTION_MS. */
 #include "common/schema/member.h"
 #include "governance/group/cap.h"
 #include "governance/group/power.h"

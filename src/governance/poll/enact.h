@@ -16,9 +16,9 @@ struct slice decision_id_of(struct slice poll, struct slice question,
 enum conclave_code decision_check_enact(struct machine_context *context, struct slice proposal,
                                         uint32_t revision) MUST_USE;
 
-/* Puts a proposal in force, and replaces what it replaces. `poll` is the last poll that this
- * revision has passed. If that is empty, the proposal is in force without a decision. The proposal
- * has passed decision_check_enact, and has been accepted. Returns only failures. */
+/* Puts an accepted proposal in force, and repeals the proposals that it replaces. It must have
+ * passed decision_check_enact. `poll` is the last poll that this revision has passed, or empty if
+ * the proposal needed no vote. Never refuses, but can fail. */
 enum conclave_code decision_enact(struct machine_context *context, struct slice poll,
                                   struct slice proposal, uint32_t revision) MUST_USE;
 

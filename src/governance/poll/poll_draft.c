@@ -170,7 +170,8 @@ static enum conclave_code check_unique(struct machine_context *context, const st
     return CONCLAVE_OK;
 }
 
-/* No count can prove an outcome settled if an option has conditions. */
+/* Returns whether a question can end before the deadline. It cannot if an option has conditions,
+ * because contest_settled does not test them. */
 static bool may_close_early(const struct poll *poll, const struct poll_question *question)
 {
     bool may = question->policy.early_close || question->policy.close_when.size > 0;

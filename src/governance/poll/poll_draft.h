@@ -24,7 +24,7 @@ struct poll_draft_question {
     uint64_t winners;              /* number of seats; UINT64_MAX: not given */
     struct slice none;
     struct slice order;
-    const struct poll_choice *choice; /* in place of these four, for the vote of a track */
+    const struct poll_choice *choice; /* replaces the four fields above in a track's vote */
 };
 
 /* Refuses the poll if too many are open, or if its id is taken. */

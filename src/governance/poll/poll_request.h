@@ -13,7 +13,7 @@ struct poll_choice {
     uint32_t count; /* from 1 to LIMIT_OPTIONS */
     uint32_t seats; /* from 1 to `count` */
     struct poll_option options[LIMIT_OPTIONS];
-    struct slice candidates[LIMIT_OPTIONS]; /* member ids outside the store; empty for a text */
+    struct slice candidates[LIMIT_OPTIONS]; /* copied member ids; empty for a text */
 };
 
 struct sitting_id;
@@ -31,7 +31,7 @@ struct poll_request {
     enum poll_pool pool;
     uint32_t recused;   /* number of a member who may not vote; 0: none */
     uint64_t extend_ms; /* how much later a manager may set the deadline; 0: not at all */
-    const struct sitting_id *sitting; /* whose attendance counts in the poll, or NULL */
+    const struct sitting_id *sitting; /* its attendees count as present; NULL: none */
     uint32_t call;                    /* 2 or more for a further call (call.h) */
     bool open_ballots;                /* the poll is not hidden, whatever its policy says */
     struct hiding hiding;             /* the policy can make it stricter */

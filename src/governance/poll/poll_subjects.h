@@ -1,7 +1,7 @@
 /* The proposals that a poll asks about: those of its questions, and of their options.
  *
  * In the vote of a track, a question can have both a proposal and options. Only that proposal is
- * then a subject, and its track looks after the options (track/attached/slate.h). */
+ * then a subject, and the workflow handles the options' proposals (track/attached/slate.h). */
 #ifndef GOVERNANCE_POLL_SUBJECTS_H
 #define GOVERNANCE_POLL_SUBJECTS_H
 

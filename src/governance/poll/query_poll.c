@@ -129,7 +129,7 @@ enum conclave_code query_write_recused(const struct query *query, struct buffer 
     return code;
 }
 
-/* Finds out whether a poll is open, and has only the options of a tie. */
+/* Sets `is_casting` if the poll is an open casting vote among the options of an earlier tie. */
 static enum conclave_code find_casting(struct kv_transaction *transaction, const struct poll *poll,
                                        bool *is_casting)
 {

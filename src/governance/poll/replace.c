@@ -178,8 +178,8 @@ static bool is_revoked(const struct poll *poll, enum tally_outcome outcome)
     return poll->imported && outcome != TALLY_PASSED;
 }
 
-/* Writes the link from the decision that accepted a proposal to the question `by`, which was to
- * replace it. */
+/* Records in the links of `decision` the outcome of the question `by`, which was a vote on
+ * replacing the decision's proposal. */
 static enum conclave_code link_decision(struct machine_context *context, struct slice decision,
                                         struct slice by, enum tally_outcome outcome,
                                         bool decision_holds)

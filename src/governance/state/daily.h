@@ -12,9 +12,9 @@ enum daily_kind {
     DAILY_CONFIRMED = 8,     /* keys confirmed for recoveries; LIMIT_CONFIRMED_A_DAY */
     DAILY_LINKS = 9,         /* open links; LIMIT_LINKS_A_DAY */
     DAILY_WITHHOLDINGS = 12, /* by hand, under a constitution. Each is a notice */
-    DAILY_ARRIVALS = 20,     /* at meetings; LIMIT_ARRIVALS_A_DAY */
     DAILY_AFFILIATIONS = 13, /* LIMIT_AFFILIATIONS_A_DAY */
     DAILY_PAUSES = 14,       /* LIMIT_PAUSES_A_DAY */
+    DAILY_ARRIVALS = 20,     /* at meetings; LIMIT_ARRIVALS_A_DAY */
     DAILY_AMENDMENTS = 3 /* submitted or revised. Each is a notice, and a flood would bury others */
 };
 
