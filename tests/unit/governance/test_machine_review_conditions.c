@@ -229,6 +229,60 @@ static void weights_and_groups_are_those_of_the_roll(void **state)
     expect(IN_VOTE);
 }
 
+/* m0 to m999 object first, and are not on the team. */
+static void a_thousand_reviews_shut_out_nobody(void **state)
+{
+    (void)state;
+    adopt(TEAM, "{'name':'check','kind':'review','by':['members'],'within':86400000,'conditions':["
+                "'approve in team >= 2','object in team < 1','object <= 2000 by weight']}");
+    submit("ada");
+    for (unsigned i = 0; i < 1000; i++) {
+        char id[8];
+        (void)snprintf(id, sizeof id, "m%u", i);
+        machine_audit_admit(&assembly, id);
+        review(id, "object");
+        assembly.signer_count--; /* the fixture has room for only a few keys */
+    }
+    review("bob", "approve");
+    expect_step("conditions.0.have", "1");
+    expect_step("conditions.2.have", "1000");
+    review("cy", "object");
+    expect(RETURNED);
+}
+
+/* bob (weight 2) and cy (4) work for Acme, and dee (8) has no affiliation. */
+static void an_open_roll_follows_changed_and_revoked_reviews(void **state)
+{
+    (void)state;
+    machine_ok(&assembly, "chair", "member.update", "{'id':'bob','weight':2}");
+    machine_ok(&assembly, "chair", "member.update", "{'id':'cy','weight':4}");
+    machine_ok(&assembly, "chair", "member.update", "{'id':'dee','weight':8}");
+    adopt(TEAM ",'elders':{'initial':['cy','dee']}",
+          CHECK("'conditions':['approve >= 3 by affiliation','object in elders <= 20 by weight',"
+                "'object <= 5 by affiliation']"));
+    machine_ok(&assembly, "bob", "member.affiliate", "{'affiliation':'Acme'}");
+    machine_ok(&assembly, "cy", "member.affiliate", "{'affiliation':'Acme'}");
+    submit("ada");
+    review("bob", "approve");
+    review("cy", "approve");
+    review("dee", "object");
+    machine_ok(&assembly, "chair", "member.update", "{'id':'cy','weight':100}");
+    review("cy", "object");
+    expect_step("conditions.0.have", "1");
+    expect_step("conditions.1.have", "12");
+    review("bob", "object");
+    expect_step("conditions.0.have", "0");
+    expect_step("conditions.2.have", "2");
+    machine_ok(&assembly, "dee", "member.revoke", "{'id':'dee','reason':'Stolen'}");
+    tracks_pass(&assembly, 1);
+    expect_step("conditions.1.have", "4");
+    expect_step("conditions.2.have", "1");
+    revise();
+    review("bob", "object");
+    expect_step("conditions.1.have", "0");
+    expect_step("conditions.2.have", "1");
+}
+
 static void affiliations_count_once(void **state)
 {
     (void)state;
@@ -491,6 +545,8 @@ int main(void)
         TEST(a_revoked_reviewer_is_missing),
         TEST(seats_include_vacant_ones),
         TEST(weights_and_groups_are_those_of_the_roll),
+        TEST(a_thousand_reviews_shut_out_nobody),
+        TEST(an_open_roll_follows_changed_and_revoked_reviews),
         TEST(affiliations_count_once),
         TEST(the_author_is_on_the_roll_only_with_self_review),
         TEST(a_roll_has_at_most_1000_reviewers),

@@ -117,26 +117,35 @@ static enum conclave_code test(const struct workflow *workflow, struct review_re
 }
 
 /* Takes the reviews of revoked members off the roll. These members count as missing. */
-static enum conclave_code forget_revoked(const struct workflow *workflow)
+static enum conclave_code forget_revoked(const struct workflow *workflow,
+                                         const struct review_rule *rule)
 {
     struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
     struct review_roll roll;
-    bool changed = false;
+    struct key prefix;
+    struct scan scan;
+    struct slice rest;
+    bool has_revoked = false;
+    key_of_u32_u32(&prefix, KEY_REVIEW, run->number, run->round);
+    scan_begin(&scan, &prefix);
     enum conclave_code code = review_roll_load(context->transaction, run->number, run->step, &roll);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < roll.count; i++) {
-        struct member member = {.status = MEMBER_ACTIVE};
-        if (roll.rows[i].verdict != 0) {
-            code = member_load(context->transaction, roll.rows[i].member, &member);
-        }
-        if (member.status == MEMBER_REVOKED) {
-            roll.rows[i].verdict = 0;
-            changed = true;
+    timer_add_load(context, code == CONCLAVE_OK ? roll.count : 0);
+    while (code == CONCLAVE_OK &&
+           (code = scan_next(context->transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
+        struct member member;
+        code = rest.size == sizeof(uint32_t)
+                   ? member_load(context->transaction, load_be32(rest.data), &member)
+                   : CONCLAVE_CORRUPT;
+        if (code == CONCLAVE_OK && member.status == MEMBER_REVOKED) {
+            has_revoked = true;
+            code = review_roll_mark(context, run, rule, &member, 0, &roll);
         }
     }
-    timer_add_load(context, code == CONCLAVE_OK ? roll.count : 0);
-    return code == CONCLAVE_OK && changed ? review_roll_save(context, run->number, run->step, &roll)
-                                          : code;
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    return has_revoked ? review_roll_save(context, run->number, run->step, &roll) : CONCLAVE_OK;
 }
 
 /* Sets the counts of the run from its reviews, and from the members as they are now. */
@@ -147,7 +156,7 @@ static enum conclave_code count(struct workflow *workflow, bool *can_end)
     struct review_tally tally;
     enum conclave_code code = find_reviewers(workflow, &reviewers);
     if (code == CONCLAVE_OK && reviewers.rule.has_roll) {
-        code = forget_revoked(workflow);
+        code = forget_revoked(workflow, &reviewers.rule);
     }
     if (code == CONCLAVE_OK) {
         code =
@@ -356,7 +365,7 @@ enum conclave_code review_drop(struct workflow *workflow, uint32_t member)
     return code == CONCLAVE_OK ? store_remove(workflow->context->transaction, &key) : code;
 }
 
-/* Writes the member's verdict into the roll, if the step has one. Refuses if the roll is full. */
+/* Writes the member's verdict into the roll, if the step has one. */
 static enum conclave_code mark_on_roll(const struct workflow *workflow, uint32_t number,
                                        uint8_t verdict)
 {
@@ -369,25 +378,15 @@ static enum conclave_code mark_on_roll(const struct workflow *workflow, uint32_t
     if (code != CONCLAVE_OK || !rule.has_roll) {
         return code;
     }
-    verdict = is_counted(workflow, verdict) ? verdict : 0;
     code = review_roll_load(context->transaction, run->number, run->step, &roll);
-    if (code == CONCLAVE_OK && review_roll_find(&roll, number) == NULL) {
-        if (verdict == 0) {
-            return CONCLAVE_OK;
-        }
+    if (code == CONCLAVE_OK) {
         code = member_load(context->transaction, number, &member);
-        if (code == CONCLAVE_OK) {
-            code =
-                review_roll_add(context->transaction, context->head.time_ms, &rule, &member, &roll);
-        }
     }
-    if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_LIMIT_REACHED ? refuse(context, REFUSAL_REVIEW_ROLL_FULL,
-                                                       .limit = REVIEW_ROLL_ROWS, .step = run->name)
-                                              : code;
+    if (code == CONCLAVE_OK) {
+        code = review_roll_mark(context, run, &rule, &member,
+                                is_counted(workflow, verdict) ? verdict : 0, &roll);
     }
-    review_roll_find(&roll, number)->verdict = verdict;
-    return review_roll_save(context, run->number, run->step, &roll);
+    return code == CONCLAVE_OK ? review_roll_save(context, run->number, run->step, &roll) : code;
 }
 
 /* Stores the review, and updates the counts. The review replaces an earlier one by the same member

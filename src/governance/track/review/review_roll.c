@@ -4,6 +4,7 @@
 #include "governance/group/group.h"
 #include "governance/member/affiliation.h"
 #include "governance/track/review/review.h"
+#include "governance/track/workflow_run.h"
 
 #define REVIEW_ROLL_VERSION 1u
 
@@ -17,9 +18,12 @@ RECORD_FUNCTIONS(review_row, ROW_FIELDS)
 
 _Static_assert(REVIEW_RULE_GROUPS <= 64, "each group has a bit in review_row.groups");
 
-void review_roll_begin(const struct machine_context *context, struct review_roll *roll)
+void review_roll_begin(const struct machine_context *context, bool is_frozen,
+                       struct review_roll *roll)
 {
     roll->moment = affiliation_moment(context);
+    roll->is_frozen = is_frozen;
+    memset(roll->sums, 0, sizeof roll->sums);
     memset(roll->seats, 0, sizeof roll->seats);
     roll->count = 0;
 }
@@ -43,8 +47,13 @@ enum conclave_code review_roll_load(struct kv_transaction *transaction, uint32_t
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     roll->moment = decode_u64(&decoder);
+    roll->is_frozen = decode_u8(&decoder) != 0;
     for (uint32_t i = 0; i <= REVIEW_ROLL_WHOLE; i++) {
         roll->seats[i] = decode_u32(&decoder);
+        for (uint32_t unit = 0; !roll->is_frozen && unit <= CONDITION_AFFILIATIONS; unit++) {
+            roll->sums[i][0][unit] = decode_u64(&decoder);
+            roll->sums[i][1][unit] = decode_u64(&decoder);
+        }
     }
     uint32_t count = decode_u32(&decoder);
     for (roll->count = 0; roll->count < count && roll->count < REVIEW_ROLL_ROWS; roll->count++) {
@@ -60,8 +69,13 @@ enum conclave_code review_roll_save(struct machine_context *context, uint32_t pr
     struct key key;
     struct buffer *record = record_begin(context, REVIEW_ROLL_VERSION);
     encode_u64(record, roll->moment);
+    encode_u8(record, roll->is_frozen);
     for (uint32_t i = 0; i <= REVIEW_ROLL_WHOLE; i++) {
         encode_u32(record, roll->seats[i]);
+        for (uint32_t unit = 0; !roll->is_frozen && unit <= CONDITION_AFFILIATIONS; unit++) {
+            encode_u64(record, roll->sums[i][0][unit]);
+            encode_u64(record, roll->sums[i][1][unit]);
+        }
     }
     encode_u32(record, roll->count);
     for (uint32_t i = 0; i < roll->count; i++) {
@@ -70,6 +84,32 @@ enum conclave_code review_roll_save(struct machine_context *context, uint32_t pr
     roll_key(&key, proposal, step);
     return store_put(context->transaction, &key, record);
 }
+
+/* Makes the row of a member who enters the roll now. */
+static enum conclave_code make_row(struct kv_transaction *transaction, uint64_t now_ms,
+                                   const struct review_rule *rule, const struct member *member,
+                                   uint64_t moment, struct review_row *row)
+{
+    struct affiliation affiliation;
+    enum conclave_code code = affiliation_load(transaction, member->number, moment, &affiliation);
+    *row = (struct review_row){.member = member->number,
+                               .weight = member->weight,
+                               .affiliation = code == CONCLAVE_OK ? affiliation.number : 0};
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < rule->group_count; i++) {
+        const struct labels group = {.count = 1, .items = {rule->groups[i]}};
+        bool holds = false;
+        code = groups_include(transaction, &group, member, now_ms, &holds);
+        row->groups |= (uint64_t)holds << i;
+    }
+    return code;
+}
+
+static bool is_in_group(const struct review_row *row, uint32_t group)
+{
+    return group == REVIEW_ROLL_WHOLE || (row->groups >> group & 1u) != 0;
+}
+
+/* --- A frozen roll --- */
 
 struct review_row *review_roll_find(struct review_roll *roll, uint32_t member)
 {
@@ -91,21 +131,10 @@ enum conclave_code review_roll_add(struct kv_transaction *transaction, uint64_t 
                                    const struct review_rule *rule, const struct member *member,
                                    struct review_roll *roll)
 {
-    struct affiliation affiliation;
-    if (roll->count == REVIEW_ROLL_ROWS) {
-        return CONCLAVE_LIMIT_REACHED;
-    }
-    enum conclave_code code =
-        affiliation_load(transaction, member->number, roll->moment, &affiliation);
-    struct review_row row = {.member = member->number,
-                             .weight = member->weight,
-                             .affiliation = code == CONCLAVE_OK ? affiliation.number : 0};
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < rule->group_count; i++) {
-        const struct labels group = {.count = 1, .items = {rule->groups[i]}};
-        bool holds = false;
-        code = groups_include(transaction, &group, member, now_ms, &holds);
-        row.groups |= (uint64_t)holds << i;
-    }
+    struct review_row row;
+    enum conclave_code code = roll->count == REVIEW_ROLL_ROWS
+                                  ? CONCLAVE_LIMIT_REACHED
+                                  : make_row(transaction, now_ms, rule, member, roll->moment, &row);
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -124,8 +153,7 @@ static uint64_t sum(const struct review_roll *roll, unsigned verdicts, uint32_t 
     const struct review_row *last = NULL;
     uint64_t total = 0;
     for (const struct review_row *row = roll->rows; row < roll->rows + roll->count; row++) {
-        if ((verdicts >> (row->verdict & 3u) & 1u) == 0 ||
-            (group != REVIEW_ROLL_WHOLE && (row->groups >> group & 1u) == 0)) {
+        if ((verdicts >> (row->verdict & 3u) & 1u) == 0 || !is_in_group(row, group)) {
             continue;
         }
         bool is_known = last != NULL && last->affiliation == row->affiliation;
@@ -136,11 +164,148 @@ static uint64_t sum(const struct review_roll *roll, unsigned verdicts, uint32_t 
     return total;
 }
 
+/* --- An open roll --- */
+
+/* The further records of a round with an open roll. Their keys begin with the key of the roll. */
+enum roll_part {
+    ROLL_PART_MEMBER = 1,     /* a struct review_row */
+    ROLL_PART_AFFILIATION = 2 /* a struct heads */
+};
+
+/* The numbers of approvals and objections from one affiliation, by the index of a group. */
+struct heads {
+    uint32_t of[REVIEW_ROLL_WHOLE + 1][2];
+};
+
+static void part_key(struct key *key, const struct workflow_run *run, enum roll_part part,
+                     uint32_t number)
+{
+    roll_key(key, run->number, run->step);
+    key_u32(key, run->round);
+    key_u8(key, (uint8_t)part);
+    key_u32(key, number);
+}
+
+static enum conclave_code load_row(struct kv_transaction *transaction, const struct key *key,
+                                   struct review_row *row)
+{
+    struct slice value;
+    enum conclave_code code = store_get(transaction, key, &value);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    review_row_decode(&decoder, row);
+    return decoder_done(&decoder) && version == REVIEW_ROLL_VERSION ? CONCLAVE_OK
+                                                                    : CONCLAVE_CORRUPT;
+}
+
+static enum conclave_code load_heads(struct kv_transaction *transaction, const struct key *key,
+                                     struct heads *heads)
+{
+    struct slice value;
+    *heads = (struct heads){0};
+    enum conclave_code code = store_get(transaction, key, &value);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    for (uint32_t i = 0; i <= REVIEW_ROLL_WHOLE; i++) {
+        heads->of[i][0] = decode_u32(&decoder);
+        heads->of[i][1] = decode_u32(&decoder);
+    }
+    return decoder_done(&decoder) && version == REVIEW_ROLL_VERSION ? CONCLAVE_OK
+                                                                    : CONCLAVE_CORRUPT;
+}
+
+static enum conclave_code save_heads(struct machine_context *context, const struct key *key,
+                                     const struct heads *heads)
+{
+    struct buffer *record = record_begin(context, REVIEW_ROLL_VERSION);
+    for (uint32_t i = 0; i <= REVIEW_ROLL_WHOLE; i++) {
+        encode_u32(record, heads->of[i][0]);
+        encode_u32(record, heads->of[i][1]);
+    }
+    return store_put(context->transaction, key, record);
+}
+
+/* Changes the verdict of a row, and updates the sums. An affiliation counts while it has a head. */
+static void change_verdict(struct review_roll *roll, struct heads *heads, struct review_row *row,
+                           uint8_t verdict)
+{
+    const bool objected = row->verdict == REVIEW_OBJECT;
+    const bool objects = verdict == REVIEW_OBJECT;
+    for (uint32_t group = 0; group <= REVIEW_ROLL_WHOLE; group++) {
+        if (is_in_group(row, group) && row->verdict != 0) {
+            uint64_t *sums = roll->sums[group][objected];
+            sums[CONDITION_HEADS]--;
+            sums[CONDITION_WEIGHT] -= row->weight;
+            sums[CONDITION_AFFILIATIONS] -= --heads->of[group][objected] == 0 ? 1u : 0u;
+        }
+        if (is_in_group(row, group) && verdict != 0) {
+            uint64_t *sums = roll->sums[group][objects];
+            sums[CONDITION_HEADS]++;
+            sums[CONDITION_WEIGHT] += row->weight;
+            sums[CONDITION_AFFILIATIONS] += heads->of[group][objects]++ == 0 ? 1u : 0u;
+        }
+    }
+    row->verdict = verdict;
+}
+
+static enum conclave_code mark_open(struct machine_context *context, const struct workflow_run *run,
+                                    const struct review_rule *rule, const struct member *member,
+                                    uint8_t verdict, struct review_roll *roll)
+{
+    struct kv_transaction *transaction = context->transaction;
+    struct key row_key;
+    struct key heads_key;
+    struct review_row row = {0};
+    struct heads heads;
+    part_key(&row_key, run, ROLL_PART_MEMBER, member->number);
+    enum conclave_code code = load_row(transaction, &row_key, &row);
+    if (code == CONCLAVE_NOT_FOUND) {
+        code = make_row(transaction, context->head.time_ms, rule, member, roll->moment, &row);
+    }
+    if (code != CONCLAVE_OK || row.verdict == verdict) {
+        return code;
+    }
+    part_key(&heads_key, run, ROLL_PART_AFFILIATION, row.affiliation);
+    code = load_heads(transaction, &heads_key, &heads);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    change_verdict(roll, &heads, &row, verdict);
+    review_row_encode(record_begin(context, REVIEW_ROLL_VERSION), &row);
+    code = store_put(transaction, &row_key, &context->record);
+    return code == CONCLAVE_OK ? save_heads(context, &heads_key, &heads) : code;
+}
+
+/* --- Both kinds --- */
+
+enum conclave_code review_roll_mark(struct machine_context *context, const struct workflow_run *run,
+                                    const struct review_rule *rule, const struct member *member,
+                                    uint8_t verdict, struct review_roll *roll)
+{
+    if (!roll->is_frozen) {
+        return mark_open(context, run, rule, member, verdict, roll);
+    }
+    struct review_row *row = review_roll_find(roll, member->number);
+    if (row != NULL) {
+        row->verdict = verdict;
+    }
+    return CONCLAVE_OK;
+}
+
 uint64_t review_roll_measure(const struct review_roll *roll, enum condition_measure measure,
                              uint32_t group, enum condition_unit unit)
 {
     const unsigned approve = 1u << REVIEW_APPROVE;
     const unsigned object = 1u << REVIEW_OBJECT;
+    if (!roll->is_frozen) {
+        return roll->sums[group][measure == MEASURE_OBJECT][unit];
+    }
     if (measure == MEASURE_APPROVE || measure == MEASURE_OBJECT) {
         return sum(roll, measure == MEASURE_APPROVE ? approve : object, group, unit);
     }

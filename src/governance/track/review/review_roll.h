@@ -1,17 +1,22 @@
-/* The roll of a review: the reviewers whom its conditions count, with the weight and the groups
- * that each had on entering it.
+/* The roll of a review: the reviewers whom its conditions count, each with the weight and the
+ * groups that they had on entering the roll.
  *
- * Most reviews only count the heads of approvals and objections, and have no roll. If a condition
- * counts members who have not reviewed, all reviewers enter the roll when the round begins, and
- * nobody enters or leaves it later. Otherwise each enters it with their first review, so that
- * beginning the step reads no member.
+ * Most reviews only count the heads of approvals and objections, and have no roll. The others have
+ * one of two kinds:
  *
- * A roll is one record, which the next round (review.h) of the same step replaces. */
+ * - A frozen roll serves conditions that count members who have not reviewed. All reviewers enter
+ *   it when the round (review.h) begins, and nobody enters or leaves it later. It is one record.
+ * - An open roll has no limit, so that reviewers cannot shut out others by filling it. Reviewers
+ *   enter it with their first review. Its record has only sums, and each row has its own key.
+ *
+ * The next round of the same step replaces the record. */
 #ifndef GOVERNANCE_REVIEW_ROLL_H
 #define GOVERNANCE_REVIEW_ROLL_H
 
 #include "governance/member/member.h"
 #include "governance/track/review/review_rule.h"
+
+struct workflow_run;
 
 #define REVIEW_ROLL_ROWS  LIMIT_APPROVALS
 #define REVIEW_ROLL_WHOLE REVIEW_RULE_GROUPS /* in place of the index of a group */
@@ -26,13 +31,20 @@ struct review_row {
 
 struct review_roll {
     uint64_t moment; /* affiliations count as they were when the round began */
+    bool is_frozen;
+
+    /* An open roll: by the index of a group, the approvals and then the objections in each unit. */
+    uint64_t sums[REVIEW_RULE_GROUPS + 1][2][CONDITION_AFFILIATIONS + 1];
+
+    /* A frozen roll. */
     uint32_t seats[REVIEW_RULE_GROUPS + 1]; /* by the index of a group; 0: it has no seats */
     uint32_t count;
     struct review_row rows[REVIEW_ROLL_ROWS]; /* ordered by affiliation, and then by member */
 };
 
 /* Makes the empty roll of a round that begins now. */
-void review_roll_begin(const struct machine_context *context, struct review_roll *roll);
+void review_roll_begin(const struct machine_context *context, bool is_frozen,
+                       struct review_roll *roll);
 
 /* Load and save the roll of the latest round of a step. It must exist to be loaded. */
 enum conclave_code review_roll_load(struct kv_transaction *transaction, uint32_t proposal,
@@ -40,13 +52,19 @@ enum conclave_code review_roll_load(struct kv_transaction *transaction, uint32_t
 enum conclave_code review_roll_save(struct machine_context *context, uint32_t proposal,
                                     uint8_t step, const struct review_roll *roll) MUST_USE;
 
-/* Returns the row of a member, or NULL. */
+/* Returns the row of a member on a frozen roll, or NULL. */
 struct review_row *review_roll_find(struct review_roll *roll, uint32_t member);
 
-/* Adds a member who is not on the roll. Returns LIMIT_REACHED if the roll is full. */
+/* Adds a new member to a frozen roll. Returns LIMIT_REACHED if the roll is full. */
 enum conclave_code review_roll_add(struct kv_transaction *transaction, uint64_t now_ms,
                                    const struct review_rule *rule, const struct member *member,
                                    struct review_roll *roll) MUST_USE;
+
+/* Sets a member's verdict on the roll of the run's round. The verdict 0 takes the member's review
+ * out of the count. The caller saves the roll. */
+enum conclave_code review_roll_mark(struct machine_context *context, const struct workflow_run *run,
+                                    const struct review_rule *rule, const struct member *member,
+                                    uint8_t verdict, struct review_roll *roll) MUST_USE;
 
 /* Returns a measure of the whole roll, or of those who hold the group with this index. */
 uint64_t review_roll_measure(const struct review_roll *roll, enum condition_measure measure,

@@ -197,7 +197,7 @@ enum conclave_code reviewers_enrol(const struct machine_context *context,
 {
     const struct review_rule *rule = &reviewers->rule;
     const struct labels *groups = &reviewers->groups;
-    review_roll_begin(context, roll);
+    review_roll_begin(context, rule->freezes, roll);
     if (!rule->freezes) {
         return CONCLAVE_OK;
     }

@@ -2,6 +2,8 @@
 #include "proof/audit/constitution/review_roll.h"
 
 #include "common/codec/writer.h"
+#include <stdlib.h>
+
 #include "proof/audit/condition.h"
 #include "proof/audit/constitution/affiliations.h"
 #include "proof/audit/core.h"
@@ -198,22 +200,37 @@ enum conclave_code audit_review_roll_mark(struct audit *audit, const struct audi
 /* The sum of one unit over some reviewers. */
 struct total {
     uint64_t value;
-    uint64_t affiliations[ROLL_MOST]; /* by affiliation: the first `value` of them */
+    struct buffer affiliations; /* by affiliation: one uint64_t for each reviewer */
 };
 
 static void add(struct total *total, const struct reviewer *reviewer, enum audit_unit unit)
 {
-    if (unit != AUDIT_BY_AFFILIATION) {
+    if (unit == AUDIT_BY_AFFILIATION) {
+        buffer_append(&total->affiliations, &reviewer->affiliation, sizeof reviewer->affiliation);
+    } else {
         total->value += unit == AUDIT_BY_WEIGHT ? reviewer->weight : 1;
-        return;
     }
-    uint64_t place = 0;
-    while (place < total->value && total->affiliations[place] != reviewer->affiliation) {
-        place++;
+}
+
+static int compare_affiliations(const void *left, const void *right)
+{
+    return memcmp(left, right, sizeof(uint64_t));
+}
+
+/* Adds the number of distinct affiliations to the value, and frees their list. */
+static enum conclave_code finish(struct total *total)
+{
+    struct buffer *list = &total->affiliations;
+    const size_t size = sizeof(uint64_t);
+    enum conclave_code code = list->status;
+    if (list->size > 0) {
+        qsort(list->data, list->size / size, size, compare_affiliations);
     }
-    if (place == total->value && place < ROLL_MOST) {
-        total->affiliations[total->value++] = reviewer->affiliation;
+    for (size_t at = 0; at < list->size; at += size) {
+        total->value += at == 0 || memcmp(list->data + at - size, list->data + at, size) != 0;
     }
+    buffer_close(list);
+    return code;
 }
 
 /* One pass over the roll, for one term. */
@@ -255,14 +272,18 @@ static enum conclave_code measure_roll(const struct audit *audit,
                         .measure = demands->terms[place].term->measure,
                         .unit = demands->terms[place].unit,
                         .place = place};
+    buffer_init(&pass.all.affiliations, audit->people.count * sizeof(uint64_t));
+    buffer_init(&pass.answered.affiliations, audit->people.count * sizeof(uint64_t));
     enum conclave_code code = audit_notes_each(audit->replay.kv, AUDIT_SPACE_REVIEW_ROLL,
                                                run->reviews.round, visit, &pass);
+    enum conclave_code of_all = finish(&pass.all);
+    enum conclave_code of_answered = finish(&pass.answered);
     uint64_t roll = pass.all.value;
     *value = slice_is_text(pass.measure, "roll")      ? roll
              : slice_is_text(pass.measure, "seats")   ? (pass.seats > roll ? pass.seats : roll)
              : slice_is_text(pass.measure, "missing") ? roll - pass.answered.value
                                                       : pass.answered.value;
-    return code;
+    return code != CONCLAVE_OK ? code : of_all != CONCLAVE_OK ? of_all : of_answered;
 }
 
 struct values {
