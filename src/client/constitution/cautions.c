@@ -39,6 +39,7 @@ static json_t *find_needed(const struct planning *planning)
     return needed.json;
 }
 
+/* Returns whether a track holds the elections of a group. */
 static bool is_elected(const struct planning *planning, const char *group)
 {
     answer_foreach_field (name, track, planning->census.file, "tracks") {
@@ -77,19 +78,17 @@ static void warn_of_groups(const struct planning *planning, struct answer list)
 
 /* --- Tracks --- */
 
-static bool goes_on_if_late(struct answer track, struct answer step)
+/* Adds a message about a step. The last arguments are its other placeholders, or NULL. */
+#define WARN_OF_STEP(list_, id_, route_, step_, ...)                                \
+    words_add(list_, words_say((list_).scope, id_, "track", (route_)->name, "step", \
+                               answer_text(step_, "name"), __VA_ARGS__))
+
+static struct answer voters_of(const struct route *route)
 {
-    struct flow flow;
-    flow_read(track, &flow);
-    size_t index = 0;
-    while (index < flow.count && flow.steps[index].json != step.json) {
-        index++;
-    }
-    return answer_is(step, "late", "next") ||
-           (index < flow.count && flow_next(&flow, index, "late") != FLOW_NO_STEP);
+    return coalition_step_groups(coalition_vote_step(route->question.track));
 }
 
-/* Returns whether the review can never end, whoever is the author. */
+/* Warns of a review with too few reviewers. Returns true if no author can ever pass it. */
 static bool warn_of_review(const struct planning *planning, struct answer list,
                            const struct route *route, struct answer step)
 {
@@ -111,34 +110,18 @@ static bool warn_of_review(const struct planning *planning, struct answer list,
                               answer_text(step, "name"), "reviewers", scope_number(&scope, count)));
     } else if (count == needed && census_count(census, authors) > 0 &&
                !answer_has(step, "self_review")) {
-        words_add(list,
-                  words_say(list.scope, "plan.warn.own_review", "track", route->name, "step",
-                            answer_text(step, "name"), "names", census_names(census, authors)));
+        WARN_OF_STEP(list, "plan.warn.own_review", route, step, "names",
+                     census_names(census, authors));
     }
     scope_clear(&scope);
     return count < needed;
 }
 
-/* Returns whether a review explains why nothing can pass on the track. */
-static bool warn_of_reviews(const struct planning *planning, struct answer list,
-                            const struct route *route)
-{
-    struct answer track = route->question.track;
-    bool is_stuck = false;
-    answer_foreach (step, track, "steps") {
-        if (answer_is(step, "kind", "review") && !goes_on_if_late(track, step) &&
-            !answer_contains(track, "may", "rules")) {
-            is_stuck = warn_of_review(planning, list, route, step) || is_stuck;
-        }
-    }
-    return is_stuck;
-}
-
-/* Returns whether the voters of a route are missing only until an election has seated them. */
+/* Returns whether a route has no voters only because their election is still to come. */
 static bool awaits_election(const struct planning *planning, const struct route *route)
 {
     bool awaits = false;
-    answer_foreach (group, coalition_step_groups(coalition_vote_step(route->question.track)), "") {
+    answer_foreach (group, voters_of(route), "") {
         awaits = awaits || is_elected(planning, answer_text(group, ""));
     }
     return awaits && route->figures.voters == 0 && !answer_has(route->question.track, "elects");
@@ -176,45 +159,6 @@ static void warn_of_managers(struct answer list, const struct route *route)
     }
 }
 
-static void warn_of_concerns(struct answer list, const struct route *route)
-{
-    struct answer track = route->question.track;
-    answer_foreach (step, track, "steps") {
-        if (answer_is(step, "kind", "discussion") && !goes_on_if_late(track, step) &&
-            !answer_has(step, "concerns") && answer_count(track, "managers") == 0) {
-            words_add(list, words_say(list.scope, "plan.warn.concern", "track", route->name, "step",
-                                      answer_text(step, "name")));
-        }
-    }
-}
-
-static void warn_of_silence(struct answer list, const struct route *route)
-{
-    answer_foreach (step, route->question.track, "steps") {
-        uint64_t least_ms = answer_u64(step, "at_least");
-        if (gates_passes_by_silence(step) && least_ms < LAZY_LEAST_MS) {
-            words_add(list, words_say(list.scope, "plan.warn.lazy", "track", route->name, "step",
-                                      answer_text(step, "name"), "length",
-                                      words_length(list.scope, least_ms)));
-        }
-    }
-}
-
-/* Warns of a review that comes too late to stop a proposal, unless the file itself puts it after
- * `enact`. */
-static void warn_of_late_review(struct answer list, const struct route *route)
-{
-    struct flow flow;
-    flow_read(route->question.track, &flow);
-    bool is_implied = flow.count > answer_count(route->question.track, "steps");
-    for (size_t i = flow.enact; is_implied && i < flow.count; i++) {
-        if (answer_is(flow.steps[i], "kind", "review")) {
-            words_add(list, words_say(list.scope, "plan.warn.late_review", "track", route->name,
-                                      "step", answer_text(flow.steps[i], "name")));
-        }
-    }
-}
-
 /* Returns whether the file plans meetings of a group ("" for everybody), or lets anybody call one.
  * The amending track does not count, although it has all powers. */
 static bool can_meet(const struct planning *planning, const char *group)
@@ -237,36 +181,63 @@ static bool can_meet(const struct planning *planning, const char *group)
     return can;
 }
 
-/* Returns the first vote from a step on, or else the last one. Its voters are those who meet. */
-static struct answer next_vote(struct answer track, struct answer from)
+/* Warns if nobody can call the meeting for which a step waits. That is a meeting of the voters of
+ * the next vote, or else of the last vote. */
+static void warn_of_meeting(const struct planning *planning, struct answer list,
+                            const struct route *route, const struct flow *flow, size_t index)
 {
-    struct answer vote = answer_borrow(track.scope, NULL);
-    bool has_reached = false;
-    answer_foreach (step, track, "steps") {
-        has_reached = has_reached || step.json == from.json;
-        vote = answer_is(step, "kind", "vote") ? step : vote;
-        if (has_reached && vote.json == step.json) {
+    struct answer vote = answer_borrow(list.scope, NULL);
+    for (size_t i = 0; i < flow->count; i++) {
+        bool is_vote = answer_is(flow->steps[i], "kind", "vote");
+        vote = is_vote ? flow->steps[i] : vote;
+        if (is_vote && i >= index) {
             break;
         }
     }
-    return vote;
+    struct answer voters = coalition_step_groups(vote);
+    bool is_of_group = answer_count(voters, "") == 1 && !answer_is(voters, "0", "members");
+    const char *group = is_of_group ? answer_text(voters, "0") : "";
+    if (!can_meet(planning, group)) {
+        WARN_OF_STEP(list, "plan.warn.meeting", route, flow->steps[index], "meeting",
+                     is_of_group ? words_say(list.scope, "meeting.of_group", "group", group)
+                                 : words_say(list.scope, "meeting.of_members"));
+    }
 }
 
-static void warn_of_meetings(const struct planning *planning, struct answer list,
-                             const struct route *route)
+/* Returns whether a review explains why nothing can pass on the track. */
+static bool warn_of_steps(const struct planning *planning, struct answer list,
+                          const struct route *route)
 {
-    answer_foreach (step, route->question.track, "steps") {
-        struct answer voters = coalition_step_groups(next_vote(route->question.track, step));
-        bool is_of_group = answer_count(voters, "") == 1 && !answer_is(voters, "0", "members");
-        const char *group = is_of_group ? answer_text(voters, "0") : "";
-        if (answer_at(step, "meeting").json != NULL && !can_meet(planning, group)) {
-            words_add(list, words_say(list.scope, "plan.warn.meeting", "track", route->name, "step",
-                                      answer_text(step, "name"), "meeting",
-                                      is_of_group ? words_say(list.scope, "meeting.of_group",
-                                                              "group", group)
-                                                  : words_say(list.scope, "meeting.of_members")));
+    struct answer track = route->question.track;
+    struct flow flow;
+    flow_read(track, &flow);
+    bool implies_enact = flow.count > answer_count(track, "steps");
+    bool is_stuck = false;
+    for (size_t i = 0; i < flow.count; i++) {
+        struct answer step = flow.steps[i];
+        uint64_t least_ms = answer_u64(step, "at_least");
+        bool is_review = answer_is(step, "kind", "review");
+        bool can_stall = !answer_is(step, "late", "next") &&
+                         flow_next(&flow, i, "late") == FLOW_NO_STEP;
+        if (is_review && can_stall && !answer_contains(track, "may", "rules")) {
+            is_stuck = warn_of_review(planning, list, route, step) || is_stuck;
+        }
+        if (is_review && implies_enact && i > flow.enact) {
+            WARN_OF_STEP(list, "plan.warn.late_review", route, step, NULL);
+        }
+        if (answer_is(step, "kind", "discussion") && can_stall && !answer_has(step, "concerns") &&
+            answer_count(track, "managers") == 0) {
+            WARN_OF_STEP(list, "plan.warn.concern", route, step, NULL);
+        }
+        if (gates_passes_by_silence(step) && least_ms < LAZY_LEAST_MS) {
+            WARN_OF_STEP(list, "plan.warn.lazy", route, step, "length",
+                         words_length(list.scope, least_ms));
+        }
+        if (answer_at(step, "meeting").json != NULL) {
+            warn_of_meeting(planning, list, route, &flow, i);
         }
     }
+    return is_stuck;
 }
 
 static void warn_of_tracks(const struct planning *planning, struct answer list)
@@ -275,12 +246,8 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
     for (size_t i = 0; i < planning->route_count; i++) {
         const struct route *route = &planning->routes[i];
         if (i == 0 || route->name != route[-1].name) {
-            is_stuck = warn_of_reviews(planning, list, route);
+            is_stuck = warn_of_steps(planning, list, route);
             warn_of_managers(list, route);
-            warn_of_concerns(list, route);
-            warn_of_silence(list, route);
-            warn_of_meetings(planning, list, route);
-            warn_of_late_review(list, route);
         }
         if (route->figures.pass == COVER_NONE && !is_stuck && !awaits_election(planning, route)) {
             words_add(list, words_say(list.scope, "plan.warn.never", "track", route->label, "why",
@@ -293,11 +260,6 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
 }
 
 /* --- A group that can expel those who could recall it --- */
-
-static struct answer voters_of(const struct route *route)
-{
-    return coalition_step_groups(coalition_vote_step(route->question.track));
-}
 
 static bool is_decided_by(const struct route *route, const char *group)
 {

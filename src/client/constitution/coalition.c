@@ -178,7 +178,7 @@ static void count_path(struct counting *counting, const struct path *path)
 /* Returns whether a search may go on. The budget stops it only if it has a result. */
 static bool may_visit(struct counting *counting, bool has_result)
 {
-    bool may = ++counting->visits <= VISITS_MAX && (!has_result || cover_spend(&counting->cover));
+    bool may = ++counting->visits <= VISITS_MAX && (cover_spend(&counting->cover) || !has_result);
     counting->gates.is_exact &= may;
     return may;
 }
@@ -222,6 +222,9 @@ static bool close_gate(struct counting *counting, const struct gate *gate,
     const struct cover_demand *total = &counting->gates.total;
     uint32_t best = counting->result.block;
     uint32_t too_many = best == COVER_NONE ? COVER_NONE : best + 1;
+    if (!may_visit(counting, best != COVER_NONE)) {
+        return false;
+    }
     raise_demand(&blockade->demand, gate->set,
                  gate->heads == 0 ? 0 : total->heads[gate->set] - gate->heads + 1,
                  gate->weight == 0 ? 0 : total->weight - gate->weight + 1);
@@ -321,10 +324,10 @@ static void count_for_author(struct counting *counting, uint32_t author)
     if (!counting->can_pass) {
         return;
     }
+    counting->visits = 0;
     if (managers.heads > 0 && close_gate(counting, &managers, &rejection)) {
         block(counting, rejection);
     }
-    counting->visits = 0;
     block(counting, (struct blockade){.reached = 1});
 }
 

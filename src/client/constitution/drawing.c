@@ -7,8 +7,8 @@
  *     |    v
  *     +-->[enact] It is enacted at once.
  *
- * Each step that an exit leads to has a lane: a vertical line from the first to the last of the
- * rows that concern it. */
+ * Each target of an exit has a lane: a vertical line that joins the row of the target with the rows
+ * of all exits that lead there. */
 #include "client/constitution/drawing.h"
 
 #include <conclave/limits.h>
@@ -16,8 +16,8 @@
 
 #include "client/words/words.h"
 
-#define LANES_MAX    (LIMIT_STEPS + 1)
-#define TEXT_COLUMNS 24u /* at least */
+#define LANES_MAX        (LIMIT_STEPS + 1)
+#define TEXT_COLUMNS_MIN 24u
 
 struct lane {
     const char *step;
@@ -49,6 +49,7 @@ static const char *jump_of(struct answer flow, size_t index, struct answer exit)
     return is_next ? "" : answer_text(exit, "to");
 }
 
+/* Adds the lane of the step `name`, if any exit jumps there. */
 static void add_lane(struct drawing *drawing, struct answer flow, const char *name)
 {
     struct lane lane = {.step = name, .first = SIZE_MAX};
@@ -76,8 +77,8 @@ static void add_lane(struct drawing *drawing, struct answer flow, const char *na
     }
 }
 
-/* Returns the lanes of the present row, with a line from the lane `joined` to the right. If
- * `is_below`, returns those between this row and the next. */
+/* Returns the left margin of the current row, with a horizontal line that begins at the lane
+ * `joined`. If `is_below`, returns the margin of the row's continuation lines instead. */
 static const char *gutter(const struct drawing *drawing, size_t joined, bool is_below)
 {
     struct builder text = builder_begin(drawing->lines.scope);
@@ -107,9 +108,9 @@ static void add_wrapped(struct drawing *drawing, const char *prefix, const char 
                         const char *text)
 {
     while (*text != '\0') {
-        size_t used = count_characters(prefix, strlen(prefix));
-        size_t room = drawing->columns > used + TEXT_COLUMNS ? drawing->columns - used
-                                                             : TEXT_COLUMNS;
+        size_t used = strlen(prefix);
+        size_t room = drawing->columns > used + TEXT_COLUMNS_MIN ? drawing->columns - used
+                                                                 : TEXT_COLUMNS_MIN;
         size_t size = strcspn(text, " ");
         while (text[size] == ' ') {
             size_t longer = size + 1 + strcspn(text + size + 1, " ");

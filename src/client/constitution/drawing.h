@@ -5,8 +5,8 @@
 
 #include "client/answer/answer.h"
 
-/* Returns a list of lines. They have at most `columns` characters, unless one word is longer. The
- * figure is ASCII. `flow` is the result of words_flow. */
+/* Returns the drawing as a list of lines, wrapped to `columns`. The arrows are ASCII. `flow` is the
+ * result of words_flow. */
 struct answer drawing_lines(struct answer flow, size_t columns);
 
 #endif

@@ -97,7 +97,7 @@ static struct answer fixed_effects(struct answer track, const char *author, cons
     return effects;
 }
 
-/* Returns the effects of an attached proposal. A new one has its main proposal in `present`. */
+/* Returns the effects of an attached proposal. For a submission, `present` is the main proposal. */
 static struct answer attached_effects(struct answer file, struct answer command,
                                       struct answer present, const char *author)
 {
@@ -124,6 +124,8 @@ static struct answer attached_effects(struct answer file, struct answer command,
         (void)json_object_set(body, "revision", answer_at(present, "revision").json);
     }
     bool is_written = answer_at(command, "effects").json != NULL;
+    /* Without `effects`, a revision keeps its own written effects, which follow the fixed effect.
+     * A new amendment keeps the written effects of the main proposal. */
     bool keeps = !is_new ||
                  (amends && answer_has(answer_field(tracks, answer_text(present, "track")), "may"));
     answer_foreach (effect, is_written ? command : present, "effects") {

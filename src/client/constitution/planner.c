@@ -150,7 +150,7 @@ static void add_lines(struct answer lines, struct answer items, const char *(*li
     }
 }
 
-/* Returns the steps of the changed tracks. The changes already describe those of new tracks. */
+/* Describes each step of the changed tracks. New tracks are already described in `changes`. */
 static struct answer flow_lines(struct answer plan)
 {
     struct answer lines = words_list(plan.scope);

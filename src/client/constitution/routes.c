@@ -20,7 +20,7 @@ const char *routes_policy_for(struct answer vote, const char *category)
     return answer_text(vote, "policy");
 }
 
-/* Returns the least time of the way on which every step succeeds. */
+/* Returns the shortest time until `enact`, if every step succeeds. */
 static uint64_t least_time(struct answer file, struct answer track, const char *category)
 {
     struct flow flow;
@@ -42,6 +42,7 @@ static uint64_t least_time(struct answer file, struct answer track, const char *
     return time_ms;
 }
 
+/* Returns whether two categories have the same policy in every vote of a track. */
 static bool share_policies(struct answer track, const char *one, const char *other)
 {
     answer_foreach (step, track, "steps") {
@@ -84,7 +85,7 @@ static void add_track(struct planning *planning, const char *name, struct answer
         const char *category = answer_text(item, "");
         words_add(route_of(planning, first, name, category)->categories, category);
     }
-    /* Nobody decides on a track that only adds options. */
+    /* A track without any vote or review, such as a nomination, has no figures. */
     if (planning->route_count == first && coalition_vote_step(track).json != NULL) {
         (void)route_of(planning, first, name, "");
     }
