@@ -52,7 +52,7 @@ struct answer minute_taker_quote(struct scope *scope, const char *text)
 {
     struct answer lines = words_list(scope);
     size_t size = strnlen(text, QUOTE_BYTES);
-    while (size > 0 && ((uint8_t)text[size] & 0xc0u) == 0x80u) { /* inside a character */
+    while (size > 0 && ((uint8_t)text[size] & 0xc0u) == 0x80u) { /* do not split a character */
         size--;
     }
     for (const char *at = scope_copy(scope, slice_of(text, size)); *at != '\0';) {
@@ -66,7 +66,18 @@ struct answer minute_taker_quote(struct scope *scope, const char *text)
     return lines;
 }
 
-/* Reads a list about the sitting. */
+struct answer minute_taker_entry(const struct minute_taker *taker, struct answer entries,
+                                 uint64_t time_ms, const char *text, const char *quoted)
+{
+    struct answer lines = words_list(taker->scope);
+    compose_add(entries, PARAMS(param_number("time", time_ms),
+                                param_text("clock", minute_taker_time(taker, time_ms)),
+                                param_text("text", text),
+                                compose_value("quote", minute_taker_quote(taker->scope, quoted)),
+                                compose_value("lines", lines)));
+    return lines;
+}
+
 static struct answer list_of_sitting(struct minute_taker *taker, const char *method, uint64_t most)
 {
     return minute_taker_list(taker, method, "id",
@@ -100,15 +111,15 @@ static struct answer facts_of(const struct minute_taker *taker)
 
 /* --- The sections --- */
 
-static struct answer add_section(struct answer sections, const char *id, const char *heading,
-                                 const char *text)
+/* `contents` is the section's list, such as its `names`. `heading` is the id of a message. */
+static void add_section(struct answer sections, const char *id, const char *heading,
+                        const char *text, struct param contents)
 {
     struct scope *scope = sections.scope;
-    struct answer section = compose_object(
-        scope, PARAMS(param_text("id", id), param_text("heading", words_capital(scope, heading)),
-                      param_text("text", words_sentence(scope, text))));
-    compose_add_value(sections, section);
-    return section;
+    compose_add(sections,
+                PARAMS(param_text("id", id),
+                       param_text("heading", words_capital(scope, words_say(scope, heading))),
+                       param_text("text", words_sentence(scope, text)), contents));
 }
 
 static const char *attendee_of(const struct minute_taker *taker, struct answer attendee)
@@ -136,11 +147,11 @@ static void add_attendance(struct minute_taker *taker, struct answer sections)
     answer_foreach (attendee, attendees, "") {
         words_add(names, attendee_of(taker, attendee));
     }
-    struct answer section = add_section(
-        sections, "attendance", words_say(scope, "minutes.attendance"),
-        words_say(scope, "minutes.attended", "have", words_number(taker->sitting, "attended"), "of",
-                  words_number(taker->sitting, "invited")));
-    compose_set(section, PARAMS(compose_value("names", names)));
+    add_section(sections, "attendance", "minutes.attendance",
+                words_say(scope, "minutes.attended", "have",
+                          words_number(taker->sitting, "attended"), "of",
+                          words_number(taker->sitting, "invited")),
+                compose_value("names", names));
 }
 
 static void add_agenda(const struct minute_taker *taker, struct answer sections)
@@ -160,8 +171,7 @@ static void add_agenda(const struct minute_taker *taker, struct answer sections)
         }
     }
     if (answer_count(topics, "") > 0) {
-        compose_set(add_section(sections, "agenda", words_say(scope, "minutes.agenda"), ""),
-                    PARAMS(compose_value("topics", topics)));
+        add_section(sections, "agenda", "minutes.agenda", "", compose_value("topics", topics));
     }
 }
 
@@ -171,8 +181,7 @@ static void add_motions(struct minute_taker *taker, struct answer sections)
     struct answer motions =
         minute_taker_motions(taker, list_of_sitting(taker, "meeting.business", BUSINESS_MOST));
     const char *text = answer_count(motions, "") > 0 ? "" : words_say(scope, "minutes.no_motions");
-    compose_set(add_section(sections, "motions", words_say(scope, "minutes.motions"), text),
-                PARAMS(compose_value("motions", motions)));
+    add_section(sections, "motions", "minutes.motions", text, compose_value("motions", motions));
 }
 
 /* The notes are the comments on the meeting that were written during the occurrence. */
@@ -180,39 +189,29 @@ static void add_notes(struct minute_taker *taker, struct answer sections)
 {
     struct scope *scope = taker->scope;
     struct answer entries = compose_array(scope);
-    struct pager notes =
-        pager_open(taker->source, "comment", "comment.list",
-                   PARAMS(param_text("on", answer_format(taker->sitting, "meeting/{meeting}")),
-                          param_number("since", answer_u64(taker->sitting, "at"))),
-                   .may_be_archived = true);
-    notes.wanted = taker->has_failed ? 0 : NOTES_MOST + 1;
-    pager_foreach (note, &notes) {
-        uint64_t time_ms = answer_u64(note, "time");
-        if (time_ms >= answer_u64(taker->sitting, "until") ||
-            answer_count(entries, "") == NOTES_MOST) {
-            taker->is_cut = taker->is_cut || time_ms < answer_u64(taker->sitting, "until");
+    bool was_cut = taker->is_cut;
+    struct answer notes = minute_taker_list(
+        taker, "comment.list", "comment",
+        PARAMS(param_text("on", answer_format(taker->sitting, "meeting/{meeting}")),
+               param_number("since", answer_u64(taker->sitting, "at"))),
+        NOTES_MOST);
+    answer_foreach (note, notes, "") {
+        if (answer_u64(note, "time") >= answer_u64(taker->sitting, "until")) {
+            taker->is_cut = was_cut; /* any comments beyond the limit are later still */
             break;
         }
-        struct answer kept = answer_keep(scope, note);
-        const char *text = answer_has(kept, "body") ? answer_text(kept, "body")
-                                                    : words_say(scope, "minutes.hidden_note");
-        compose_add(entries, PARAMS(param_number("time", time_ms),
-                                    param_text("clock", minute_taker_time(taker, time_ms)),
-                                    param_text("text", words_name(scope, WORDS_MEMBER,
-                                                                  answer_text(kept, "author"))),
-                                    compose_value("quote", minute_taker_quote(scope, text)),
-                                    compose_value("lines", words_list(scope))));
+        (void)minute_taker_entry(taker, entries, answer_u64(note, "time"),
+                                 words_name(scope, WORDS_MEMBER, answer_text(note, "author")),
+                                 answer_has(note, "body")
+                                     ? answer_text(note, "body")
+                                     : words_say(scope, "minutes.hidden_note"));
     }
-    taker->is_cut = taker->is_cut || notes.code == CONCLAVE_ARCHIVED;
-    taker->has_failed = taker->has_failed ||
-                        (notes.code != CONCLAVE_OK && notes.code != CONCLAVE_ARCHIVED);
     if (answer_count(entries, "") > 0) {
-        compose_set(add_section(sections, "notes", words_say(scope, "minutes.notes"), ""),
-                    PARAMS(compose_value("entries", entries)));
+        add_section(sections, "notes", "minutes.notes", "", compose_value("entries", entries));
     }
 }
 
-/* --- The whole --- */
+/* --- The document --- */
 
 /* Finds the sitting and the time zone. Returns false after a failure. */
 static bool begin(struct minute_taker *taker, const struct meeting_minutes_request *request)

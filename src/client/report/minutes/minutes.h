@@ -1,8 +1,8 @@
 /* The minutes of one occurrence of a meeting, made from the cluster's record.
  *
- * Minutes are one JSON object of finished sentences, in the language that client/words uses in the
- * calling thread. Markdown, HTML and the web page only lay it out, so all have the same contents.
- * common/schema/answers/reports.c describes the object. Texts of members in it are not escaped.
+ * Minutes are one JSON object of finished sentences, in the current language of client/words.
+ * Markdown, HTML and the web page only lay that object out, so all three have the same contents.
+ * common/schema/answers/reports.c describes it. The texts that members wrote are not escaped in it.
  *
  * minutes.c           the heading, the attendance, the agenda and the notes
  * minutes_motion.c    each motion with its amendments, votes and result
@@ -15,8 +15,8 @@
 
 struct meeting_minutes_request {
     const char *meeting;
-    uint64_t at_ms; /* when the occurrence began; 0: the latest one that has a record */
-    /* The reader's time zone (timezone.h). The meeting's own zone comes first, if it has one. */
+    uint64_t at_ms; /* when the occurrence began; 0: the latest recorded occurrence */
+    /* The reader's time zone (timezone.h). It is used only if the meeting has no zone. */
     const char *zone;
 };
 

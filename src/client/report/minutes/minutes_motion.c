@@ -1,6 +1,6 @@
-/* The motions in minutes. A motion is a proposal whose discussion or vote began in the sitting,
- * together with the proposals that were attached to it. Its result is what this sitting made of it,
- * so later meetings do not change the minutes. */
+/* The motions in the minutes. A motion is a proposal whose discussion or vote began in the sitting,
+ * together with its attached proposals. Its result is its state at the end of the sitting, so later
+ * meetings do not change the minutes. */
 #include <string.h>
 
 #include "client/answer/fields.h"
@@ -14,21 +14,21 @@
 #define REVIEWS_MOST  1000u
 #define STEPS_MOST    5000u
 #define ATTACHED_MOST 500u
-/* How long after the last vote a step that ends still counts as its consequence. */
+/* A step that ends within this time after the last vote still belongs to the sitting. */
 #define CONSEQUENCE_MS 60000u
 
 struct motion {
     struct minute_taker *taker;
-    struct answer proposal; /* in the revision with which it came up */
+    struct answer proposal; /* the revision that first came before the meeting */
     struct answer entries;
-    struct answer voted;       /* the ids of the attached proposals that came to a vote */
-    uint64_t revision;         /* the latest one whose text the entries show */
-    uint64_t step;             /* the number of its latest step that began in the sitting, or 0 */
-    struct answer poll;        /* of that step, or missing */
-    uint64_t first_ms, end_ms; /* when its business began, and when its last consequence is due */
+    struct answer voted; /* the ids of the attached proposals that came to a vote */
+    uint64_t revision;   /* the latest revision that the minutes have quoted */
+    uint64_t step;       /* the number of the last step that began in the sitting, or 0 */
+    uint64_t first_ms;   /* when the motion first came up */
+    uint64_t end_ms;     /* a step that ends after this time does not belong to the sitting */
 };
 
-/* Returns a revision of a proposal, or the newest for 0. Its text is missing if it is archived. */
+/* Returns a revision of a proposal. If the text is archived, returns the proposal without it. */
 static struct answer ask_proposal(struct minute_taker *taker, const char *id, uint64_t revision)
 {
     struct answer found = answer_borrow(taker->scope, NULL);
@@ -72,8 +72,8 @@ static const char *movers_of(struct minute_taker *taker, struct answer proposal,
                             : words_say(scope, "minutes.seconded", "names", words_and(names)));
 }
 
-/* Returns the effects of a proposal as sentences. The first effect of an attached proposal only
- * says what kind it is. */
+/* Returns the effects of a proposal as sentences. Omits the first effect of an amendment or
+ * option, which only attaches it. */
 static struct answer effects_of(struct answer proposal)
 {
     struct answer lines = words_list(proposal.scope);
@@ -88,33 +88,22 @@ static struct answer effects_of(struct answer proposal)
     return lines;
 }
 
-/* Appends an entry, and returns its list of lines. `quoted` is a proposal, or is missing. `movers`
- * may be empty. */
+/* Appends an entry, and returns its list of details. `quoted` is a proposal, or is missing. */
 static struct answer add_entry(struct motion *motion, uint64_t time_ms, const char *text,
                                struct answer quoted, const char *movers)
 {
     struct scope *scope = motion->taker->scope;
-    struct answer lines = words_list(scope);
+    struct answer lines = minute_taker_entry(motion->taker, motion->entries, time_ms,
+                                             words_sentence(scope, text),
+                                             answer_text(quoted, "body"));
     words_add(lines, words_sentence(scope, movers));
     words_add_all(lines, effects_of(quoted));
-    compose_add(
-        motion->entries,
-        PARAMS(param_number("time", time_ms),
-               param_text("clock", minute_taker_time(motion->taker, time_ms)),
-               param_text("text", words_sentence(scope, text)),
-               compose_value("quote", minute_taker_quote(scope, answer_text(quoted, "body"))),
-               compose_value("lines", lines)));
     return lines;
 }
 
 /* --- Votes --- */
 
-static const char *outcome_of(struct answer poll)
-{
-    return answer_is(poll, "state", "open") ? "" : answer_text(poll, "questions.0.verdict.outcome");
-}
-
-/* Adds the figures and the conditions of a vote. An open vote has none, because they can change. */
+/* Adds the figures and the conditions of a vote. Omits them while they can still change. */
 static void add_figures(struct answer lines, struct answer poll)
 {
     struct scope *scope = lines.scope;
@@ -155,33 +144,36 @@ static struct answer ask_poll(struct motion *motion, struct answer item)
 
 static const char *verdict_of(struct answer poll)
 {
-    return outcome_of(poll)[0] == '\0' ? words_say(poll.scope, "minutes.vote_open")
-                                       : words_outcome(poll.scope, outcome_of(poll));
+    const char *outcome = answer_text(poll, "questions.0.verdict.outcome");
+    return answer_is(poll, "state", "open") || outcome[0] == '\0'
+               ? words_say(poll.scope, "minutes.vote_open")
+               : words_outcome(poll.scope, outcome);
 }
 
 /* --- Entries --- */
 
-static const char *attached_title(struct answer attached, const char *verdict)
+/* Adds an attached proposal, with the seconders that it had at `seconded_ms`. */
+static struct answer add_attached(struct motion *motion, struct answer attached, uint64_t time_ms,
+                                  uint64_t seconded_ms, const char *verdict)
 {
     struct scope *scope = attached.scope;
     const char *kind = answer_text(attached, "attachment.kind");
-    return words_say(scope, "minutes.attached", "kind",
-                     words_lookup(scope, "minutes.attached_kind.", kind, kind), "title",
-                     answer_text(attached, "title"), "verdict", verdict);
+    const char *text = words_say(scope, "minutes.attached", "kind",
+                                 words_lookup(scope, "minutes.attached_kind.", kind, kind), "title",
+                                 answer_text(attached, "title"), "verdict", verdict);
+    return add_entry(motion, time_ms, text, attached,
+                     movers_of(motion->taker, attached, seconded_ms));
 }
 
 static void add_attached_vote(struct motion *motion, struct answer item, struct answer attached)
 {
     struct answer poll = ask_poll(motion, item);
     uint64_t time_ms = answer_u64(item, "time");
-    const char *movers = movers_of(motion->taker, attached, time_ms);
-    add_figures(
-        add_entry(motion, time_ms, attached_title(attached, verdict_of(poll)), attached, movers),
-        poll);
+    add_figures(add_attached(motion, attached, time_ms, time_ms, verdict_of(poll)), poll);
     words_add(motion->voted, answer_text(attached, "id"));
 }
 
-/* Adds a step of the motion itself. It quotes the text again if that has changed. */
+/* Adds a step of the motion itself. Quotes the text again if it has changed. */
 static void add_own_step(struct motion *motion, struct answer item, struct answer proposal)
 {
     struct scope *scope = motion->taker->scope;
@@ -189,14 +181,14 @@ static void add_own_step(struct motion *motion, struct answer item, struct answe
     bool is_changed = answer_u64(item, "revision") != motion->revision;
     motion->revision = answer_u64(item, "revision");
     motion->step = answer_u64(item, "step");
-    motion->poll = is_vote ? ask_poll(motion, item) : answer_borrow(scope, NULL);
+    struct answer poll = is_vote ? ask_poll(motion, item) : answer_borrow(scope, NULL);
     const char *text =
         !is_vote ? words_say(scope, is_changed ? "minutes.debate_revised" : "minutes.debate")
                  : words_say(scope, is_changed ? "minutes.vote_amended" : "minutes.vote", "verdict",
-                             verdict_of(motion->poll));
+                             verdict_of(poll));
     add_figures(add_entry(motion, answer_u64(item, "time"), text,
                           is_changed ? proposal : answer_borrow(scope, NULL), ""),
-                motion->poll);
+                poll);
 }
 
 /* Adds the proposals that were attached during the sitting, and had no vote in it. */
@@ -217,8 +209,7 @@ static void add_unvoted(struct motion *motion)
         const char *verdict = words_say(taker->scope, answer_is(listed, "poll", "")
                                                           ? "minutes.not_voted"
                                                           : "minutes.undecided");
-        (void)add_entry(motion, time_ms, attached_title(attached, verdict), attached,
-                        movers_of(taker, attached, until_ms));
+        (void)add_attached(motion, attached, time_ms, until_ms, verdict);
     }
 }
 
@@ -239,7 +230,7 @@ static const char *enactment_of(const struct motion *motion, struct answer enact
 }
 
 /* Returns the index of the motion's last step in the sitting. If only attached proposals came up,
- * that is the step in which they found it. */
+ * returns the step that the motion was in at that time. */
 static size_t last_step_of(const struct motion *motion, struct answer steps)
 {
     size_t last = 0;

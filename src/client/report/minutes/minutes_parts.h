@@ -10,19 +10,23 @@ struct minute_taker {
     struct answer sitting; /* the answer to meeting.sitting */
     const char *zone;
     bool has_failed; /* a query has failed */
-    bool is_cut;     /* a list was longer than minutes show */
+    bool is_cut;     /* the minutes omit something, because of a limit or archiving */
 };
 
-/* Returns at most `most` items of a list, as an array. A list that the node cannot read from its
- * archive counts as cut. */
+/* Returns at most `most` items of a list, as an array. Sets `is_cut` if the list is longer, or if
+ * the node cannot read it from its archive. */
 struct answer minute_taker_list(struct minute_taker *taker, const char *method, const char *cursor,
                                 const struct param *params, uint64_t most) MUST_USE;
 
-/* Returns the time of day. A time on another day than the meeting's beginning gets its date. */
+/* Returns the time of day, with the date if the meeting began on another day. */
 const char *minute_taker_time(const struct minute_taker *taker, uint64_t time_ms) MUST_USE;
 
-/* Returns a member's text as a list of its lines that are not empty. Shortens a long text. */
+/* Returns the lines of a member's text, without the blank lines. Shortens a long text. */
 struct answer minute_taker_quote(struct scope *scope, const char *text) MUST_USE;
+
+/* Appends an entry with a time, a sentence and a quoted text. Returns its empty list of details. */
+struct answer minute_taker_entry(const struct minute_taker *taker, struct answer entries,
+                                 uint64_t time_ms, const char *text, const char *quoted);
 
 /* Returns the motions of the sitting, in the order in which they came up. `business` has the items
  * of meeting.business. */

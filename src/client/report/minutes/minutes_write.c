@@ -1,5 +1,5 @@
-/* Writes minutes as Markdown and as HTML. Every text is escaped, because most contain words of
- * members. See minutes.h. */
+/* Writes minutes as Markdown and as HTML. Every text is escaped, because members wrote parts
+ * of most of them. See minutes.h. */
 #include <string.h>
 
 #include "client/report/layout/escape.h"
@@ -13,10 +13,10 @@ struct markup {
 /* The markup of a list of texts. Each text is escaped, and stands inside `each`. */
 struct list_markup {
     struct markup around, each;
-    bool is_numbered; /* each text gets its number in front */
+    bool is_numbered; /* each text is preceded by its number */
 };
 
-/* A format. One walk over the minutes serves both, so that they cannot differ in their contents. */
+/* Markdown or HTML. The same functions write both, so their contents cannot differ. */
 struct format {
     void (*escape)(struct buffer *out, const char *text);
     struct markup kind, title, section, heading, paragraph, foot;
