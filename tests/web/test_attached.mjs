@@ -90,14 +90,14 @@ async function useTheCommandLine({ team, conclave }) {
   await team.submit('cy', 'proposal.submit', { id: 'boat', title: 'Boat', body: 'Buy a boat.\n', effects: [{ 'group.add': { group: 'helpers', members: ['cy'] } }] });
   const asked = await conclave('ada', 'proposal', 'amend', 'boat', '--body', 'Buy two boats.\n');
   assert.match(asked, /replaces the text and the effects of boat \(version 1\) with its own\s+- once this text is enacted: adds cy to the group helpers/);
-  assert.match(await conclave('ada', 'proposal', 'amend', 'boat', '--body', 'Buy none.', '--revision', '2', '--yes'), /amends revision 2 of proposal "boat"/);
+  assert.match(await conclave('ada', 'proposal', 'amend', 'boat', '--body', 'Buy none.', '--revision', '2', '--yes'), /--revision 2: not a whole number from 1 to 1/);
   assert.match(await conclave('ada', 'proposal', 'amend', 'boat', '--body', 'Buy two boats.\n', '--yes'), /submitted ada-boat, revision 1/);
   assert.match(await conclave('bob', 'proposal', 'show', 'ada-boat'), /^title +Change to boat$/m);
   const diff = await conclave('bob', 'proposal', 'diff', 'ada-boat');
   assert.match(diff, /^-Buy a boat\.\n\+Buy two boats\.$/m);
   assert.doesNotMatch(diff, /effect|title/);
   assert.match(await conclave('bob', 'proposal', 'second', 'ada-boat', '--yes'), /you approved ada-boat/);
-  assert.match(await conclave('bob', 'proposal', 'motion', 'boat', 'reject'), /boat takes no such motion now/);
+  assert.match(await conclave('bob', 'proposal', 'motion', 'boat', 'reject'), /boat takes no such motion now[^]*`conclave proposal motion boat postpone`/);
   assert.match(await conclave('bob', 'proposal', 'motion', 'boat', 'postpone', '--yes'), /postpones the proposal boat[^]*submitted bob-boat/);
   const shown = await conclave('cy', 'proposal', 'show', 'boat');
   assert.match(shown, /waits for +the decision on ada-boat/);
@@ -106,6 +106,9 @@ async function useTheCommandLine({ team, conclave }) {
   assert.match(await conclave('cy', 'proposal', 'withdraw', 'boat'), /because "ada-boat" is attached to it and has its sponsors/);
 
   await team.submit('cy', 'proposal.submit', { id: 'colour', title: 'Red', body: 'Paint it red.', category: 'choice' });
+  await team.submit('cy', 'proposal.revise', { id: 'colour', body: 'Paint it all red.' });
+  assert.match(await conclave('ada', 'proposal', 'rival', 'colour', '--title', 'Blue', '--body', 'Blue.', '--revision', '1', '--yes'), /revision 1 of proposal "colour"/);
+  assert.match(await conclave('ada', 'proposal', 'nominate', 'election.board.1', 'nobody'), /there is no member "nobody"/);
   assert.match(await conclave('ada', 'proposal', 'rival', 'colour', '--title', 'Blue', '--body', 'Paint it blue.', '--yes'), /submitted ada-colour/);
   assert.match(await conclave('ada', 'proposal', 'nominate', 'election.board.1', 'cy', '--yes'), /puts cy on the ballot of election.board.1[^]*submitted cy-election.board.1/);
   assert.match(await conclave('bob', 'proposal', 'show', 'cy-election.board.1'), /^title +cy for election.board.1$/m);

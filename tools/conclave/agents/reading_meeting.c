@@ -48,8 +48,7 @@ static json_t *show_business(const struct agent *agent, struct answer page)
     return items;
 }
 
-/* Copies a part of the minutes. Each sentence becomes a quote, because it can have a member's text.
- */
+/* Copies a part of the minutes. Quotes every sentence, because a member may have written it. */
 static json_t *quote_minutes(struct answer part)
 {
     if (json_is_string(part.json)) {

@@ -106,7 +106,8 @@ bool form_of_command(const char *kind, struct form table[SCHEMA_FIELDS_MAX + 1])
         ASSERT(count < SCHEMA_FIELDS_MAX);
         table[count++] = form_of_field(field);
     }
-    /* These two are effects, but not commands. */
+    /* option.add and proposal.amend exist only as effects, so the schema has no command for them.
+     */
     if (strcmp(kind, "option.add") == 0) {
         table[count++] = (struct form)KEY("member", TEXT);
     }

@@ -8,8 +8,8 @@
 /* Unless `is_whole`, shortens the long parts of the analysis. Never omits a change. */
 void plan_print(const struct output *output, struct answer plan, bool is_whole);
 
-/* Draw the steps of a track, alone or after its name and its sentences. `use` is the result of
- * words_track, and `flow` that of words_flow. */
+/* Draw the steps of a track. plan_print_track first prints the track's name and its description.
+ * `use` is the result of words_track, and `flow` that of words_flow. */
 void plan_print_steps(const struct output *output, struct answer flow);
 void plan_print_track(const struct output *output, const char *name, struct answer use,
                       struct answer flow);

@@ -480,7 +480,7 @@ static const struct args_option occurrences_options[] = {
 static const struct args_option minutes_options[] = {
     {.name = "format",
      .argument = "FORM",
-     .help = "markdown or html (default: by the name of --out, else markdown)"},
+     .help = "markdown or html (default: html if FILE ends with .html)"},
     {.name = "out", .argument = "FILE", .help = "Write to this file, and replace it as a whole"},
     ARGS_END};
 
@@ -584,8 +584,9 @@ static const struct command meeting_commands[] = {
     {.verb = "minutes",
      .summary = "Write the minutes of a meeting from the record",
      .usage = "ID [DAY] [--format FORM] [--out FILE]",
-     .details = "Attendance, agenda, motions, amendments and results of the occurrence on DAY, or "
-                "of the latest one. The HTML is one file that prints well.",
+     .details =
+         "Lists the attendance, agenda, motions, amendments and results of the meeting on DAY, "
+         "or of the latest one. The HTML is a single file, styled for printing.",
      .examples = "conclave meeting minutes weekly\n"
                  "conclave meeting minutes weekly 2027-01-12 --out minutes.html\n",
      .options = minutes_options,

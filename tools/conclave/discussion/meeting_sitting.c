@@ -76,7 +76,8 @@ void meeting_sitting_print(struct cli *cli, const char *id)
     answer_foreach (quorum, words_meeting_quorums(sitting), "") {
         print_line(output, answer_text(quorum, ""));
     }
-    output_print(output, OUTPUT_DIM, "  conclave meeting attend %s says that you are there\n", id);
+    output_print(output, OUTPUT_DIM, "  to be counted as present: conclave meeting attend %s\n",
+                 id);
 }
 
 /* --- Minutes --- */
@@ -108,11 +109,6 @@ static int find_occurrence(struct cli *cli, const char *zone, uint64_t *at_ms)
                      "meeting %s has no minutes of %s", id, text);
 }
 
-static bool ends_with(const char *text, const char *end)
-{
-    return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
-}
-
 /* Chooses the format by --format, or by the name of the file. Returns 0 or the exit status. */
 static int choose_format(struct cli *cli, bool *is_html)
 {
@@ -121,9 +117,9 @@ static int choose_format(struct cli *cli, bool *is_html)
     if (cli->output.json && (format != NULL || path != NULL)) {
         return cli_usage(cli, "--json excludes --format and --out");
     }
-    *is_html = format != NULL
-                   ? strcmp(format, "html") == 0
-                   : path != NULL && (ends_with(path, ".html") || ends_with(path, ".htm"));
+    const char *extension = path == NULL || strrchr(path, '.') == NULL ? "" : strrchr(path, '.');
+    *is_html = format != NULL ? strcmp(format, "html") == 0
+                              : strcmp(extension, ".html") == 0 || strcmp(extension, ".htm") == 0;
     return format == NULL || *is_html || strcmp(format, "markdown") == 0
                ? 0
                : cli_usage(cli, "--format %s: not markdown or html", format);

@@ -1,4 +1,4 @@
-/* conclave meeting attend, leave and minutes: one occurrence while it runs, and afterwards. */
+/* conclave meeting attend, leave and minutes. Each concerns one occurrence of a meeting. */
 #ifndef CONCLAVE_MEETING_SITTING_H
 #define CONCLAVE_MEETING_SITTING_H
 

@@ -46,7 +46,7 @@ int consent_obtain(struct cli *cli, const struct consent *consent) MUST_USE;
 int consent_ask(struct cli *cli, struct answer effects, const char *question, const char *flags)
     MUST_USE;
 
-/* Prints the effects and the plans of all that a poll asks about. Returns 0 or the exit status. */
+/* Prints the effects and plans of a poll's questions and options. Returns 0 or the exit status. */
 int consent_print_poll(struct cli *cli, struct answer poll) MUST_USE;
 
 /* Prints the effects and the plans of a question's options. Returns 0 or the exit status. */

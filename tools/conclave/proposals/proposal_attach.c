@@ -17,11 +17,11 @@
 
 /* clang-format off */
 #define ATTACH_OPTIONS                                                                          \
-    {.name = "title", .argument = "TEXT", .help = "Its title"},                                 \
+    {.name = "title", .argument = "TEXT", .help = "The title"},                                 \
     {.name = "file", .argument = "FILE",                                                        \
      .help = "Read the text from this file (- for standard input)"},                            \
-    {.name = "id", .argument = "ID", .help = "Its id (default: one made from MAIN)"},           \
-    {.name = "track", .argument = "ID", .help = "Its track, if several fit"},                   \
+    {.name = "id", .argument = "ID", .help = "The new id (default: made from MAIN)"},              \
+    {.name = "track", .argument = "ID", .help = "The track, if several fit"},                   \
     CONSENT_OPTION
 /* clang-format on */
 
@@ -40,73 +40,89 @@ const struct args_option proposal_reason_options[] = {
 
 /* --- Attaching --- */
 
-/* Returns the command that attaches a proposal on this item of `debate.takes`. */
-static const char *command_for(struct answer taken, const char *main_id)
+/* Returns the command that attaches to a proposal on one of the tracks in its `debate.takes`. */
+static const char *command_for(struct answer proposal, struct answer taken)
 {
-    struct scope *scope = taken.scope;
-    if (answer_is(taken, "kind", "motion")) {
-        return scope_format(scope, "conclave proposal motion %s %s", main_id,
-                            answer_text(taken, "track"));
+    const char *kind = answer_text(taken, "kind");
+    const char *track = answer_text(taken, "track");
+    bool is_motion = strcmp(kind, "motion") == 0;
+    unsigned alike = 0;
+    answer_foreach (other, proposal, "debate.takes") {
+        alike += answer_is(other, "kind", kind);
     }
-    if (answer_is(taken, "kind", "nomination") || answer_is(taken, "kind", "candidacy")) {
-        return scope_format(scope, "conclave proposal nominate %s %s", main_id,
-                            answer_is(taken, "kind", "candidacy") ? "YOURSELF" : "MEMBER");
-    }
-    return scope_format(scope, "conclave proposal %s %s",
-                        answer_is(taken, "kind", "amendment") ? "amend" : "rival", main_id);
+    const char *words = is_motion                         ? "motion {id}"
+                        : strcmp(kind, "amendment") == 0  ? "amend {id}"
+                        : strcmp(kind, "nomination") == 0 ? "nominate {id} MEMBER"
+                        : strcmp(kind, "candidacy") == 0  ? "nominate {id} YOURSELF"
+                                                          : "rival {id}";
+    return scope_join(taken.scope, " ", "conclave proposal", answer_format(proposal, words),
+                      !is_motion && alike > 1 ? "--track" : "",
+                      is_motion || alike > 1 ? track : "");
 }
 
-/* Finds the item of `debate.takes` that the command means. `to` is NULL except for a motion. Sets
- * cli->status if there is none, or more than one. */
-static struct answer find_taken(struct cli *cli, struct answer proposal, const char *kind,
-                                const char *to)
+/* Reports that no track in `debate.takes` fits, and lists the commands that would work. */
+static int refuse_kind(struct cli *cli, struct answer proposal, const char *kind)
 {
     const char *id = answer_text(proposal, "id");
+    struct builder commands = builder_begin(&cli->scope);
+    answer_foreach (taken, proposal, "debate.takes") {
+        builder_add_item(&commands, "`, `", command_for(proposal, taken));
+    }
+    if (answer_count(proposal, "debate.takes") == 0) {
+        return cli_error(cli, CONCLAVE_WRONG_STAGE,
+                         scope_format(&cli->scope,
+                                      "that is possible only during some discussions: see "
+                                      "`conclave proposal show %s`",
+                                      id),
+                         "nothing can be attached to %s now", id);
+    }
+    return cli_error(cli, CONCLAVE_WRONG_STAGE,
+                     scope_format(&cli->scope, "you can use `%s`", commands.text),
+                     "%s takes no such %s now", id, kind);
+}
+
+/* Finds the track in `debate.takes` that the command means. `to` is NULL except for a motion.
+ * Returns 0 or the exit status. */
+static int find_taken(struct cli *cli, struct answer proposal, const char *kind, const char *to,
+                      struct answer *found)
+{
     const char *named = args_text(&cli->args, "track");
-    struct answer found = answer_borrow(&cli->scope, NULL);
     struct builder tracks = builder_begin(&cli->scope);
     size_t count = 0;
     answer_foreach (taken, proposal, "debate.takes") {
-        bool nominates = strcmp(kind, "candidacy") == 0 && answer_is(taken, "kind", "nomination");
-        if (!answer_is(taken, "kind", kind) && !nominates) {
-            continue;
+        /* Members can also nominate themselves. */
+        bool fits = (answer_is(taken, "kind", kind) ||
+                     (strcmp(kind, "candidacy") == 0 && answer_is(taken, "kind", "nomination"))) &&
+                    (named == NULL || answer_is(taken, "track", named));
+        if (fits && to != NULL && answer_is(taken, "track", to)) {
+            *found = taken;
+            return 0;
         }
-        if (to != NULL && answer_is(taken, "track", to)) {
-            return taken;
-        }
-        if ((to == NULL || answer_is(taken, "to", to)) &&
-            (named == NULL || answer_is(taken, "track", named))) {
-            found = taken;
+        if (fits && (to == NULL || answer_is(taken, "to", to))) {
+            *found = taken;
             count++;
             builder_add_item(&tracks, ", ", answer_text(taken, "track"));
         }
     }
-    if (count > 1) {
-        cli->status = cli_usage(cli, "choose with --track among %s", tracks.text);
-    } else if (count == 0) {
-        cli->status = cli_error(
-            cli, CONCLAVE_WRONG_STAGE,
-            scope_format(&cli->scope, "`conclave proposal show %s` lists what it takes", id),
-            "%s takes %s now", id,
-            answer_count(proposal, "debate.takes") == 0
-                ? "no amendments, motions or options"
-                : scope_format(&cli->scope, "no such %s", kind));
-    }
-    return count == 1 ? found : answer_borrow(&cli->scope, NULL);
+    return count == 0  ? refuse_kind(cli, proposal, kind)
+           : count > 1 ? cli_usage(cli, "choose with --track among %s", tracks.text)
+                       : 0;
 }
 
-/* Returns an unused id. It contains a member's id, so that two authors never choose the same. */
+static struct answer ask_brief(struct cli *cli, const char *id, bool is_quiet)
+{
+    return cli_ask(cli, "proposal.get", PARAMS(param_text("id", id), param_flag("brief", true)),
+                   .is_fresh = true, .is_quiet = is_quiet);
+}
+
+/* Returns an unused id. It contains a member's id, so that two authors do not race for it. */
 static const char *new_id(struct cli *cli, const char *main_id, const char *member)
 {
-    /* The cluster keeps ids that begin with "election." for itself. */
+    /* The member comes first, because ids that begin with "election." are reserved. */
     const char *stem = scope_format(&cli->scope, "%.24s-%.32s", member, main_id);
     const char *id = stem;
-    for (unsigned number = 2; number <= IDS_TRIED; number++) {
-        if (cli_ask(cli, "proposal.get", PARAMS(param_text("id", id), param_flag("brief", true)),
-                    .is_fresh = true, .is_quiet = true)
-                .json == NULL) {
-            break;
-        }
+    for (unsigned number = 2; number <= IDS_TRIED && ask_brief(cli, id, true).json != NULL;
+         number++) {
         id = scope_format(&cli->scope, "%s-%u", stem, number);
     }
     return id;
@@ -135,17 +151,12 @@ static int attach(struct cli *cli, const char *kind, const char *to, struct subm
     if (status != 0) {
         return status;
     }
-    struct answer proposal = cli_ask(
-        cli, "proposal.get", PARAMS(param_text("id", submission.main), param_flag("brief", true)),
-        .is_fresh = true);
-    struct answer taken = proposal.json == NULL ? proposal : find_taken(cli, proposal, kind, to);
-    if (taken.json == NULL) {
-        return cli->status;
-    }
-    submission.main_revision = answer_u64(proposal, "revision");
-    if (args_given(&cli->args, "revision") &&
-        (status = session_number(cli, "revision", 1, LIMIT_REVISIONS, 0,
-                                 &submission.main_revision)) != 0) {
+    struct answer proposal = ask_brief(cli, submission.main, false);
+    struct answer taken = answer_borrow(&cli->scope, NULL);
+    uint64_t newest = answer_u64(proposal, "revision");
+    status = proposal.json == NULL ? cli->status : find_taken(cli, proposal, kind, to, &taken);
+    if (status != 0 || (status = session_number(cli, "revision", 1, newest, newest,
+                                                &submission.main_revision)) != 0) {
         return status;
     }
     submission.track = answer_text(taken, "track");
@@ -185,27 +196,22 @@ int proposal_nominate(struct cli *cli)
 {
     const char *member = args_word(&cli->args, 1);
     int status = session_load_key(cli);
-    return status != 0 ? status
-                       : attach(cli, strcmp(member, cli->author) == 0 ? "candidacy" : "nomination",
-                                NULL, (struct submission){.text = "", .member = member});
+    if (status != 0) {
+        return status;
+    }
+    if (cli_ask(cli, "member.get", PARAMS(param_text("id", member)), .is_fresh = true).json ==
+        NULL) {
+        return cli->status;
+    }
+    return attach(cli, strcmp(member, cli->author) == 0 ? "candidacy" : "nomination", NULL,
+                  (struct submission){.text = "", .member = member});
 }
 
 /* --- Showing --- */
 
-/* Returns whether the command for an item of `debate.takes` would fit another item too. */
-static bool needs_track(struct answer proposal, struct answer taken)
-{
-    unsigned alike = 0;
-    answer_foreach (other, proposal, "debate.takes") {
-        alike += answer_is(other, "kind", answer_text(taken, "kind"));
-    }
-    return alike > 1 && !answer_is(taken, "kind", "motion");
-}
-
 void proposal_print_attachment(struct cli *cli, struct answer proposal)
 {
     const struct output *output = &cli->output;
-    const char *id = answer_text(proposal, "id");
     output_field(output, "is", words_attachment(proposal));
     if (answer_is(proposal, "attachment.kind", "amendment")) {
         output_field(output, "",
@@ -213,13 +219,9 @@ void proposal_print_attachment(struct cli *cli, struct answer proposal)
     }
     output_field(output, "waits for", words_debate_awaits(proposal));
     answer_foreach (taken, proposal, "debate.takes") {
-        const char *command = command_for(taken, id);
-        if (needs_track(proposal, taken)) {
-            command =
-                scope_format(&cli->scope, "%s --track %s", command, answer_text(taken, "track"));
-        }
         output_field(output, taken_index == 0 ? "takes" : "",
-                     scope_format(&cli->scope, "%s: %s", words_attached_kind(taken), command));
+                     scope_format(&cli->scope, "%s: %s", words_attached_kind(taken),
+                                  command_for(proposal, taken)));
     }
 }
 

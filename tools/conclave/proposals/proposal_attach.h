@@ -11,10 +11,10 @@ int proposal_motion(struct cli *cli);
 int proposal_rival(struct cli *cli);
 int proposal_nominate(struct cli *cli);
 
-/* Prints the fields that say to what a proposal is attached, and what can be attached to it. */
+/* Prints a proposal's main proposal, if any, and the commands that can attach others to it. */
 void proposal_print_attachment(struct cli *cli, struct answer proposal);
 
-/* Prints a table of the proposals that are attached to one, if there are any. */
+/* Prints a table of the proposals that are attached to `proposal`, if there are any. */
 void proposal_print_attached(struct cli *cli, struct answer proposal);
 
 /* clang-format off */

@@ -8,22 +8,21 @@
 #include "frame/session.h"
 #include "proposals/consent.h"
 
+#define REVISION_OPTION                                                            \
+    {                                                                              \
+        .name = "revision", .argument = "N",                                       \
+        .help = "The revision that you have read; refused if there is a newer one" \
+    }
+
 const struct args_option proposal_review_options[] = {
     {.name = "approve", .help = "Approve it"},
     {.name = "object", .help = "Object to it"},
     {.name = "reason", .argument = "TEXT", .help = "The reason, stored in the log"},
-    {.name = "revision",
-     .argument = "N",
-     .help = "The revision that you have read; refused if there is a newer one"},
+    REVISION_OPTION,
     CONSENT_OPTION,
     ARGS_END};
 
-const struct args_option proposal_second_options[] = {
-    {.name = "revision",
-     .argument = "N",
-     .help = "The revision that you have read; refused if there is a newer one"},
-    CONSENT_OPTION,
-    ARGS_END};
+const struct args_option proposal_second_options[] = {REVISION_OPTION, CONSENT_OPTION, ARGS_END};
 
 /* Returns the line that reports a review. `result` is that of the command's reply. */
 static const char *review_line(const char *id, bool approves, struct answer result)
@@ -45,8 +44,8 @@ static const char *review_line(const char *id, bool approves, struct answer resu
                         advances ? next : "");
 }
 
-/* Returns the line that reports a review under a constitution. Conditions and routes decide there
- * what follows, so the line says where the proposal now stands. */
+/* Returns the line that reports a review under a constitution. The next step depends on conditions
+ * and routes, so this asks the cluster where the proposal now stands. */
 static const char *bound_review_line(struct cli *cli, const char *id, bool approves)
 {
     struct answer proposal = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)),
@@ -58,8 +57,8 @@ static const char *bound_review_line(struct cli *cli, const char *id, bool appro
 }
 
 /* Shows the effects of the proposal. Under a constitution, sets `revision` to the one that was
- * shown, so that the review cannot count for a later one. Sets `is_bound` to whether there is one.
- * Returns 0 if it may be signed. */
+ * shown, so that the review cannot count for a later one. Sets `is_bound` if the proposal follows a
+ * constitution. Returns 0 if the review may be signed. */
 static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *revision,
                    bool *is_bound)
 {

@@ -1,4 +1,4 @@
-/* Reads how a proposal has come to its present step. */
+/* Reads the steps that a proposal has taken so far. */
 #ifndef CONCLAVE_WAY_H
 #define CONCLAVE_WAY_H
 
@@ -6,8 +6,8 @@
 
 struct source;
 
-/* Returns the lines of words_way for the last steps of a proposal. The list is empty if it is on no
- * track of a constitution, or if its steps cannot be read. */
+/* Returns the lines of words_way for the last steps of a proposal. The list is empty without a
+ * constitution, or if the steps cannot be read. */
 struct answer way_of(struct source *source, struct answer proposal);
 
 #endif

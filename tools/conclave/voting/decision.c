@@ -34,8 +34,8 @@ static struct recent_rank rank_of(struct answer decision)
     return (struct recent_rank){true, answer_u64(decision, "time"), answer_u64(decision, "index")};
 }
 
-/* Returns whether the cluster may have proposals in force without a vote. Nodes of earlier releases
- * do not know the question, and have none. */
+/* Returns whether any proposal is in force without a vote. Asks only under a constitution, because
+ * nodes of earlier releases do not know the param `unvoted`. */
 static bool has_unvoted(struct cli *cli)
 {
     struct answer cluster = cli_ask(cli, "cluster.get", .is_quiet = true);
