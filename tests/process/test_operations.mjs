@@ -191,7 +191,8 @@ test('the guide to constitutions', (t) => runGuides(t, constitutionPages, 7));
 // Reads the names of commands in sentences, without arguments: "`conclave cluster ticket 3`" ->
 // "conclave cluster ticket".
 test('the commands that sentences mention exist', async () => {
-  const text = [...documents, ...constitutionPages].map(read).join('\n').replace(/^```[^]*?^```$/gm, '');
+  const pages = [...documents, ...constitutionPages, 'docs/reference/CHECKS.md'];
+  const text = pages.map(read).join('\n').replace(/^```[^]*?^```$/gm, '');
   const named = [...text.matchAll(/`(conclaved?(?: [a-z]+)+)(?= [^`]*`|`)/g)].map((match) => match[1]);
   const commands = [...new Set(named)];
   assert.ok(commands.length >= 15, commands.join());
