@@ -4,6 +4,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { Cluster, binaryDirectory, run, until } from '../process/support/cluster.mjs';
 import { inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { startMail, subscribe } from './support/mail.mjs';
 import { Team } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
@@ -70,6 +71,7 @@ async function breakTheTie({ site, ada, get, tool }) {
   await sees(ada, 'A casting vote: an earlier vote ended in a tie');
   assert.match((await tool('poll_get', { id: 'party-vote-2' })).kind, /^a casting vote/);
   assert.equal((await get('polls/party-vote')).casting, undefined);
+  assert.match((await get('polls/party-vote?words=true&language=en')).questions[0].words.reason, /tied for 1 seat, so a vote on the tied options follows in the step “casting”\.$/);
   await pick(ada, 'Invite Dee');
   assert.deepEqual((await get('polls/party-vote-2')).questions[0].options.map(({ id }) => id).sort(), ['other', 'party']);
   await look(ada, 'casting');
@@ -81,7 +83,10 @@ async function breakTheTie({ site, ada, get, tool }) {
   await look(ada, 'winner');
   await ada.goto(`${site}/proposals/party`);
   await sees(ada, 'Cy comes.');
+  await sees(ada, 'The vote chose “Invite Dee” instead.');
   await look(ada, 'loser');
+  assert.match((await get('proposals/nobody?words=true&language=de')).words.why, /^Diese Option wurde in der Abstimmung über .* nicht gewählt\.$/);
+  assert.match(JSON.stringify((await tool('proposal_get', { id: 'party' })).step.why), /the vote chose other instead/);
   const stages = await Promise.all(['party', 'other', 'nobody'].map(async (id) => (await get(`proposals/${id}`)).stage));
   assert.deepEqual(stages, ['rejected', 'accepted', 'rejected']);
 }
@@ -144,4 +149,40 @@ test('the bars of an election show whom the cap has skipped', { timeout: 300_000
   const marks = await page.$$eval('.race .runner > div:last-child', (rows) => rows.map((row) => row.innerText.toLowerCase().replace(/\s+/g, ' ')));
   assert.deepEqual(marks, ['ada won', 'bob skipped', 'cy won']);
   await look(page, 'skipped');
+});
+
+test('a nominee and the author of a postponed proposal learn what they can do', { timeout: 300_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const site = cluster.webUrl();
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  for (const id of ['ada', 'bob']) await team.admit(id, { kind: 'person' });
+  const nominations = { name: 'nominations', kind: 'discussion', at_least: 7 * DAY_MS, at_most: 7 * DAY_MS, late: 'next', takes: ['nominate'] };
+  const check = { name: 'check', kind: 'review', by: ['members'], approvals: 1, within: DAY_MS, routes: { objected: 'postpone' } };
+  await team.submit('chair', 'constitution.apply', { file: {
+    title: 'Bylaws',
+    groups: { board: { seats: 1, term: 365 * DAY_MS } },
+    policies: file.policies,
+    tracks: { amend: file.tracks.amend, motion: { categories: ['motion'], steps: [check] },
+      election: { elects: { group: 'board', before: 30 * DAY_MS }, steps: [nominations, vote('vote', 'members', 'ranked')] },
+      nominate: { effects: [{ 'option.add': { member: '$member' } }], steps: [] } } } });
+  const relay = await startMail(t, cluster);
+  await subscribe(site, team, relay, 'bob');
+  const main = 'election.board.1';
+  await until('the election', async () => (await fetch(`${site}/api/v1/proposals/${main}`)).ok);
+  await team.submit('ada', 'proposal.submit', { id: 'n-bob', title: 'Bob for the board', body: '', main, member: 'bob' });
+  const mail = await relay.next('bob@example.org', /^You were nominated, and can withdraw until the vote opens: Bob for the board/);
+  assert.ok(mail.links.includes(`${site}/proposals/n-bob`));
+  await team.submit('bob', 'proposal.submit', { id: 'roof', title: 'A new roof', body: 'Text', category: 'motion' });
+  await team.submit('ada', 'proposal.review', { id: 'roof', verdict: 'object', reason: 'Not this year.' });
+  await relay.next('bob@example.org', /^Your proposal was postponed, and you can start it again/);
+
+  const { out } = await cluster.conclave(['todo', '--key', team.keyFile('bob')]);
+  assert.match(out, /nominated +Bob for the board \(you were nominated[^]*conclave proposal withdraw n-bob/);
+  assert.match(out, /postponed +A new roof \(your proposal was postponed[^]*conclave proposal repeat roof/);
+  const bob = await open(await launch(t), site);
+  await signIn(bob, site, team.keyFile('bob'));
+  await bob.goto(site);
+  for (const text of ['You were nominated', 'Your proposal was postponed']) await sees(bob, text);
+  await look(bob, 'nominated');
 });

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "client/words/count.h"
+#include "client/words/name.h"
 #include "client/words/result_parts.h"
 
 #define STAGES_SHOWN 3u
@@ -22,7 +23,13 @@ const char *words_open_tie(struct words_question question)
                                    answer_count(sure, "") > 0 ? "tie.seats_beside" : "tie.seats",
                                    answer_u64(tie, "seats"), "options", tied_options(question, tie),
                                    "sure", words_options(question, sure));
-    return words_say(tie.scope, question.is_final ? "tie.final" : "tie.open", "text", text);
+    if (!question.is_final) {
+        return words_say(tie.scope, "tie.open", "text", text);
+    }
+    struct answer after = answer_at(question.tally, "after_tie");
+    const char *id = words_id(tie.scope, "tie.next.", answer_text(after, "next"));
+    return words_say(tie.scope, id != NULL ? id : "tie.final", "text", text, "step",
+                     words_of_name(tie.scope, words_label(answer_text(after, "step"))));
 }
 
 /* Says how a tie that no rule resolved can be decided. */
@@ -58,10 +65,7 @@ void words_add_ties(struct answer list, struct words_question question)
 {
     struct answer open = result_open_tie(question.tally);
     words_add(list, words_open_tie(question));
-    /* After a binding vote, its track says what follows a tie. */
-    bool is_bound = answer_has(question.tally, "constitution") &&
-                    !answer_has(question.tally, "straw");
-    if (open.json != NULL && question.is_final && !is_bound) {
+    if (open.json != NULL && question.is_final && !answer_has(question.tally, "after_tie")) {
         words_add(list, next_vote(question, open));
     }
     struct answer ties = result_tiebreaks(question.tally);

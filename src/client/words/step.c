@@ -91,6 +91,27 @@ const char *words_stuck(struct answer step)
     return words_lookup(step.scope, "step.stuck.", stuck, words_label(stuck));
 }
 
+const char *words_step_why(struct answer step)
+{
+    struct scope *scope = step.scope;
+    struct answer details = answer_at(step, "details");
+    /* The catalogue would take an id that ends with `_few` for a plural form. */
+    const char *id = answer_is(step, "reason", "vote_too_few")
+                         ? "step.too_few_ballots"
+                         : words_id(scope, "why.", answer_text(step, "reason"));
+    if (id == NULL) {
+        return answer_has(step, "why")
+                   ? words_say(scope, "step.check_failed", "text", answer_text(step, "why"))
+                   : "";
+    }
+    return words_say(
+        scope, id, "proposal", words_name(scope, WORDS_PROPOSAL, answer_text(details, "proposal")),
+        "step", words_of_name(scope, words_label(answer_text(details, "step"))), "track",
+        words_label(answer_text(details, "track")), "expected", words_number(details, "expected"),
+        "entry", words_number(details, "entry"), "got", words_number(details, "got"), "least",
+        words_number(details, "least"), "limit", words_number(details, "limit"));
+}
+
 static const char *active_step(struct answer step, uint64_t now_ms)
 {
     struct scope *scope = step.scope;

@@ -26,6 +26,11 @@ const char *words_helper(struct answer step);
 /* Says why the proposal is stuck: "its poll had no quorum". */
 const char *words_stuck(struct answer step);
 
+/* Says why the cluster has returned, withdrawn or rejected the proposal, or refused its poll: "the
+ * vote chose P-2 instead". Returns "" if it has not. A reason without a message, such as the
+ * refusal of an effect, is quoted in English and may contain a member's text. */
+const char *words_step_why(struct answer step);
+
 /* Returns whether a proposal can still be enacted. */
 bool words_is_undecided(struct answer proposal);
 

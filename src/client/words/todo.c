@@ -55,6 +55,13 @@ const char *words_todo_detailed(struct answer item)
     return words_todo(item);
 }
 
+const char *words_todo_note(struct answer item)
+{
+    return answer_is(item, "kind", "nominated") || answer_is(item, "kind", "postponed")
+               ? words_todo(item)
+               : answer_text(item, "detail");
+}
+
 const char *words_todo_action(struct answer item)
 {
     return of_kind(item, "todo.action.", words_say(item.scope, "todo.open"));
@@ -72,10 +79,11 @@ const char *words_todo_due(struct answer item)
     bool is_poll = answer_is(item, "kind", "vote") || answer_is(item, "kind", "quorum") ||
                    answer_is(item, "kind", "reconsider");
     bool is_off = answer_is(item, "kind", "moved") || answer_is(item, "kind", "cancelled");
+    bool can_end = answer_is(item, "kind", "discuss") || answer_is(item, "kind", "nominated");
     return words_say(item.scope, is_poll                              ? "todo.closes"
                                  : is_off                             ? "todo.was_planned"
                                  : answer_is(item, "kind", "meeting") ? "todo.begins"
-                                 : answer_is(item, "kind", "discuss") ? "todo.ends"
+                                 : can_end                            ? "todo.ends"
                                                                       : "todo.due");
 }
 

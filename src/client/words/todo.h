@@ -19,6 +19,10 @@ const char *words_todo(struct answer item);
  * meeting has begun". The detail itself is never shown, because it is English and may have ids. */
 const char *words_todo_detailed(struct answer item);
 
+/* Returns the note after the item's title in a table: its detail, or words_todo if the member need
+ * not act and the kind alone would not say so. */
+const char *words_todo_note(struct answer item);
+
 /* Returns the label of the link that settles the item: "Answer". */
 const char *words_todo_action(struct answer item);
 

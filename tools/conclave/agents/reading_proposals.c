@@ -40,7 +40,10 @@ static json_t *show_step(struct answer step)
     }
     reading_add_words(shown, "waits_for_meeting", words_awaited_meeting(step));
     reading_add_words(shown, "ballot", words_option_step(step));
-    quote_texts(shown, step, "why", QUOTE_SOMEBODY);
+    if (answer_has(step, "why")) {
+        (void)json_object_set_new(shown, "why",
+                                  quote_text(step.scope, words_step_why(step), QUOTE_SOMEBODY));
+    }
     quote_times(shown, step, "due report_due");
     if (answer_has(step, "earliest")) {
         quote_times(shown, step, "earliest");

@@ -269,8 +269,9 @@ static bool is_about_ballot(struct answer item)
 
 static const char *topic_of(struct answer item)
 {
-    static const char *const personal[] = {"question", "answered",  "mention", "review", "revise",
-                                           "stuck",    "applicant", "recover", "asks",   "join"};
+    static const char *const personal[] = {"question", "answered",  "mention",  "review", "revise",
+                                           "stuck",    "applicant", "recover",  "asks",   "join",
+                                           "repeat",   "nominated", "postponed"};
     if (answer_is(item, "change", "reminder")) {
         return "deadlines";
     }

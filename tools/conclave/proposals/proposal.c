@@ -143,7 +143,7 @@ static void print_step(struct cli *cli, struct answer proposal)
     output_field(&cli->output, "track",
                  answer_format(proposal, "{track}, step {step.number} of {step.of}"));
     output_field(&cli->output, "step", step_cell(proposal, cli));
-    output_field(&cli->output, "because", answer_text(proposal, "step.why"));
+    output_field(&cli->output, "because", words_step_why(answer_at(proposal, "step")));
     if (!answer_is(proposal, "step.stuck", "")) {
         output_field(&cli->output, "", way_out(proposal));
     }

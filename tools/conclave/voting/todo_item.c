@@ -29,6 +29,8 @@ static const struct {
     {"plan", "task add {id}"},
     {"report", "comment add {id}"},
     {"repeat", "proposal repeat {id}"},
+    {"nominated", "proposal withdraw {id}"},
+    {"postponed", "proposal repeat {id}"},
     {"stuck", "proposal show {id}"},
     {"meeting", "meeting show {id}"},
     {"moved", "meeting show {id}"},
@@ -147,7 +149,7 @@ void todo_print(const struct cli *cli, struct answer item, bool own, uint64_t no
     output_safe(output, OUTPUT_BOLD, what);
     output_print(output, OUTPUT_PLAIN, "%*s", (int)gap_after(what, what_width), "");
     output_words(output, column + text_width(what) + gap_after(what, what_width),
-                 words_note(item.scope, answer_text(item, "title"), answer_text(item, "detail")));
+                 words_note(item.scope, answer_text(item, "title"), words_todo_note(item)));
     answer_foreach (notice, item, "notices") {
         output_print(output, OUTPUT_PLAIN, "%*s- ", (int)column, "");
         output_words(output, column + strlen("- "), answer_text(notice, ""));
@@ -167,8 +169,8 @@ bool todo_is_meeting(struct answer item)
 
 bool todo_is_reminded(struct answer item)
 {
-    return !answer_is(item, "kind", "discuss") && !answer_is(item, "kind", "moved") &&
-           !answer_is(item, "kind", "cancelled");
+    return !answer_is(item, "kind", "discuss") && !answer_is(item, "kind", "nominated") &&
+           !answer_is(item, "kind", "moved") && !answer_is(item, "kind", "cancelled");
 }
 
 bool todo_is_vote(struct answer item)

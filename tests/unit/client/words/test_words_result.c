@@ -278,7 +278,13 @@ static void the_track_says_what_follows_a_binding_tie(void **state)
     "'result': {'ties': [{'options': ['a', 'b'], 'seats': 1, 'by': 'nobody'}]}}"
 #define TIE \
     "'a and b are tied for 1 seat, and no rule for ties was declared, so nothing is decided'"
-    expect_result("{'constitution': 1, " TIED, true, "[" TIE "]");
+#define AFTER(next_) "{'after_tie': {'next': '" next_ "', 'step': 'casting-vote'}, " TIED
+    expect_result(AFTER("vote"), true,
+                  "['a and b are tied for 1 seat, so a vote on the tied options follows in the "
+                  "step “casting vote”']");
+    expect_result(AFTER("rejected"), true,
+                  "['a and b are tied for 1 seat, so the proposal was rejected']");
+    expect_result(AFTER("a_later_word"), true, "[" TIE "]");
     expect_result("{'constitution': 1, 'straw': true, " TIED, true,
                   "[" TIE ", 'to decide, vote again on a and b, or on all options']");
 }

@@ -7,12 +7,15 @@
 #include <cmocka.h>
 
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
+#include "client/words/catalogue.h"
 #include "client/words/group.h"
 #include "client/words/route.h"
 #include "client/words/step.h"
 #include "client/words/todo.h"
+#include "common/codec/refusal.h"
 #include "unit/support/machine_json.h"
 
 /* Thursday 2026-12-17T15:00:00Z, from `date -d @1797519600` */
@@ -108,6 +111,47 @@ static void missed_votes_count_only_in_a_row(void **state)
                  "inactive after 3 missed votes in a row over at least 30 days");
 }
 
+static void the_reason_of_a_stop_is_worded_from_its_code(void **state)
+{
+    (void)state;
+    const char *lost = "{'why': 'English', 'reason': 'option_other_won', "
+                       "'details': {'proposal': 'P-2'}}";
+    expect_words(words_step_why, lost, "the vote chose P-2 instead");
+    expect_words(
+        words_step_why,
+        "{'why': 'English', 'reason': 'attempts_used', "
+        "'details': {'step': 'second-ballot', 'limit': 3}}",
+        "the step “second ballot” has no attempt left: its track allows 3 for each version");
+    expect_words(words_step_why, "{'why': 'no such group', 'reason': 'unknown_group'}",
+                 "a check failed: no such group");
+    expect_words(words_step_why, "{'why': null}", "");
+}
+
+static void each_worded_reason_is_a_refusal(void **state)
+{
+    (void)state;
+    struct scope scope = {0};
+    const char *id;
+    json_t *message;
+    json_t *messages = catalogue_export(&scope, "why.");
+    assert_true(json_object_size(messages) > 0);
+    json_object_foreach(messages, id, message)
+    {
+        assert_int_not_equal(refusal_from_name(slice_of_text(id + strlen("why."))), REFUSAL_NONE);
+    }
+    scope_clear(&scope);
+}
+
+static void a_nominee_and_a_postponed_author_read_what_they_can_do(void **state)
+{
+    (void)state;
+    expect_words(words_todo_note, "{'kind': 'nominated', 'detail': ''}",
+                 "you were nominated, and can withdraw until the vote opens");
+    expect_words(words_todo_note, "{'kind': 'postponed', 'detail': ''}",
+                 "your proposal was postponed, and you can start it again at any time");
+    expect_words(words_todo_note, "{'kind': 'task', 'detail': 'Paint it'}", "Paint it");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -115,6 +159,9 @@ int main(void)
         cmocka_unit_test(when_a_step_ends),
         cmocka_unit_test(a_lazy_review_says_why_it_restarted_and_asks_for_no_approval),
         cmocka_unit_test(missed_votes_count_only_in_a_row),
+        cmocka_unit_test(the_reason_of_a_stop_is_worded_from_its_code),
+        cmocka_unit_test(each_worded_reason_is_a_refusal),
+        cmocka_unit_test(a_nominee_and_a_postponed_author_read_what_they_can_do),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

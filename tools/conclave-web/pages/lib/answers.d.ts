@@ -6651,6 +6651,13 @@ export type Tally = {
   chosen?: boolean;
   /** After a vote of a track on options */
   election?: Election | null;
+  /** What followed the tie in a vote of a track */
+  after_tie?: {
+    /** `vote`, `step`: the proposal went on to a vote, or to another kind of step */
+    next: 'vote' | 'step' | 'stuck' | 'returned' | 'rejected' | 'postponed';
+    /** The step that it reached, or in which it stayed */
+    step: string;
+  };
   options?: Array<Option>;
   seats?: Integer;
   none?: string | null;
@@ -7177,6 +7184,10 @@ export type Step = {
   repeats?: Integer;
   /** The check that stopped it, or refused its poll */
   why?: string | null;
+  /** The name of that check, as in a reply */
+  reason?: string;
+  /** The values in the sentence `why` */
+  details?: Record<string, string | Integer>;
 };
 
 export type ProposalWords = {
@@ -7184,6 +7195,8 @@ export type ProposalWords = {
   election?: string;
   /** How each condition of its review stands */
   conditions?: Array<string>;
+  /** Why the cluster has stopped it */
+  why?: string;
   waits_for: string;
   /** A line for each effect */
   effects: Array<string>;
@@ -7338,7 +7351,9 @@ export type OverdueDecision = {
   place: string;
   /** The tasks' subject: the decision or its proposal */
   on: string;
+  /** The decision, or a proposal that was enacted without a vote */
   id: string;
+  /** Empty for such a proposal, like `question` */
   poll: string;
   question: string;
   outcome: Outcome;
@@ -7384,7 +7399,9 @@ export type TodoItem = {
     | 'moved'
     | 'cancelled'
     | 'meeting'
-    | 'reconsider';
+    | 'reconsider'
+    | 'nominated'
+    | 'postponed';
   /** What to act on: the poll, proposal, meeting or member, or the number of the comment, task or latest notice */
   id: string;
   /** Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID */

@@ -9,7 +9,7 @@ export function pageOf(subject: string) {
   return `/${pathOf(`${type}s`, ...parts)}`;
 }
 
-const NEWS = ['discuss', 'answered', 'meeting', 'moved', 'cancelled'];
+const NEWS = ['discuss', 'answered', 'meeting', 'moved', 'cancelled', 'nominated', 'postponed'];
 
 /** Returns true if an item asks `member` to do something, and false if it only informs them. */
 export const needsAction = ({ kind, id }: Api.TodoItem, member: string) =>

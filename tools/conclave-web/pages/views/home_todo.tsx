@@ -29,6 +29,8 @@ const ICONS: Record<string, IconName> = {
   report: 'pencil',
   repeat: 'vote',
   stuck: 'warning',
+  nominated: 'people',
+  postponed: 'clock',
   apply: 'people',
   applicant: 'people',
   join: 'people',
@@ -51,7 +53,7 @@ function Due({ item: { kind, due } }: { item: Api.TodoItem }) {
     kind === 'vote' ||
     kind === 'reconsider' ||
     kind === 'meeting' ||
-    (left <= SOON_MS && !['discuss', 'moved', 'cancelled'].includes(kind));
+    (left <= SOON_MS && !['discuss', 'nominated', 'moved', 'cancelled'].includes(kind));
   if (at === 0 || !isShown) return <Icon name="next" />;
   return (
     <Badge tone={kind === 'meeting' || left > SOON_MS ? '' : left < 0 ? 'bad' : 'warn'}>

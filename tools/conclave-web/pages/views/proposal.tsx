@@ -9,7 +9,6 @@ import { changesMember } from '../lib/people.ts';
 import { isManager, useReader, type Reader } from '../lib/reader.ts';
 import { nameWords, phaseOf } from '../lib/steps.ts';
 import { longDate } from '../lib/time.tsx';
-import { capital } from '../lib/words.ts';
 import { Act } from '../parts/act.tsx';
 import { AmendedBy } from '../parts/amended.tsx';
 import { AttachedTo, Debate, Second, takesSponsors } from '../parts/attached.tsx';
@@ -254,9 +253,9 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
       <div class="stack">
         <Steps proposal={proposal} />
         <ProposalStatus proposal={proposal} reviews={reviews} reader={reader} />
-        {proposal.step?.why && (
+        {proposal.words?.why && (
           <p class="note warn" dir="auto">
-            {capital(proposal.step.why)}
+            {proposal.words.why}
           </p>
         )}
         <News proposal={proposal} reviews={reviews} member={reader.id} compare={compare} />

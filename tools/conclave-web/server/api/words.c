@@ -250,6 +250,9 @@ static void add_to_proposal(struct answer proposal)
     if (answer_has(proposal, "election")) {
         set_text(words, "election", words_election(proposal));
     }
+    if (answer_has(proposal, "step.why")) {
+        set_sentence(words, "why", words_step_why(answer_at(proposal, "step")));
+    }
     if (answer_has(proposal, "step.conditions")) {
         set(words, "conditions", words_review_conditions(answer_at(proposal, "step"), false));
     }
