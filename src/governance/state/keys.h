@@ -90,6 +90,8 @@
  *   DEBATE          proposal u32                which attached ones are closed   attached.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
  *   REVIEW_ROLL     proposal u32, step u8       the reviewers that it counts     review_roll.c
+ *   REVIEW_ROLL     the same, round u32,        a reviewer or an affiliation     review_roll.c
+ *                   kind u8, number u32         of an open roll
  *   CONCERN         comment u64                 the groups of its author         concerns.c
  *   CONCERN_COUNT   proposal u32, groups' hash  the groups, open concerns        concerns.c
  *   FORMER_AUTHOR   proposal u32, member u32    empty                            authors.c
