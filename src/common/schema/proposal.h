@@ -9,13 +9,18 @@
     F(effects, LIST, OPTIONAL, 0, LIMIT_EFFECTS, "The commands that run when it is enacted") \
     F(member, ID, OPTIONAL, 0, 0, "The member whom the fixed effects of its track concern")
 
+#define PROPOSAL_MAIN_REVISION(F) \
+    F(main_revision, NUMBER, OPTIONAL, 1, LIMIT_REVISIONS, \
+      "The main proposal's revision that you have read")
+
 #define PROPOSAL_REVISE(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
     F(title, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "The new title") \
     F(category, TEXT, OPTIONAL, 0, LIMIT_NAME_BYTES, "The new category") \
     F(body, PROSE, OPTIONAL, 0, LIMIT_PROPOSAL_BODY_BYTES, "The new text") \
     F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces") \
-    PROPOSAL_EFFECTS(F)
+    PROPOSAL_EFFECTS(F) \
+    PROPOSAL_MAIN_REVISION(F)
 
 #define PROPOSAL_SUBMIT(F) \
     F(id, NEW_ID, REQUIRED, 0, 0, "The proposal's id") \
@@ -26,8 +31,7 @@
     F(track, ID, OPTIONAL, 0, 0, "Its track (default: the one for its category, or direct)") \
     PROPOSAL_EFFECTS(F) \
     F(main, ID, OPTIONAL, 0, 0, "The proposal to which it is attached") \
-    F(main_revision, NUMBER, OPTIONAL, 1, LIMIT_REVISIONS, \
-      "The revision of `main` that it is written for; refused if that is not the newest")
+    PROPOSAL_MAIN_REVISION(F)
 
 #define PROPOSAL_TRANSFER(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \

@@ -40,14 +40,13 @@ static enum conclave_code decode(struct machine_context *context, const struct c
     count -= context->head.state_version < STATE_VERSION_4 ? since_4 : 0;
     enum conclave_code code =
         codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
-    if (code == CONCLAVE_OK && body->main_revision != 0 && body->main.data == NULL) {
-        return refuse(context, REFUSAL_FIELD_MISSING, .field = slice_of_text("main"));
-    }
     if (code == CONCLAVE_OK && !has_constitution(context) &&
-        (body->effects != NULL || body->member.data != NULL || body->main.data != NULL)) {
+        (body->effects != NULL || body->member.data != NULL || body->main.data != NULL ||
+         body->main_revision != 0)) {
         const char *field = body->effects != NULL       ? "effects"
                             : body->member.data != NULL ? "member"
-                                                        : "main";
+                            : body->main.data != NULL   ? "main"
+                                                        : "main_revision";
         return refuse(context, REFUSAL_EFFECTS_NEED_CONSTITUTION, .field = slice_of_text(field));
     }
     return code;
@@ -398,10 +397,12 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
         {"replaces", CODEC_ARRAY, false, offsetof(struct proposal_body, replaces), 0, 0},
         {"effects", CODEC_ARRAY, false, offsetof(struct proposal_body, effects), 0, 0},
         {"member", CODEC_STRING, false, offsetof(struct proposal_body, member), 0, 0},
+        {"main_revision", CODEC_U64, false, offsetof(struct proposal_body, main_revision), 1,
+         LIMIT_REVISIONS},
     };
     struct proposal_body body = {0};
     enum conclave_code code =
-        decode(context, command, fields, sizeof fields / sizeof fields[0], 1, 2, &body);
+        decode(context, command, fields, sizeof fields / sizeof fields[0], 1, 3, &body);
     if (code == CONCLAVE_OK && body.title.data == NULL && body.category.data == NULL &&
         body.body.data == NULL && body.replaces == NULL && body.effects == NULL &&
         body.member.data == NULL) {

@@ -255,6 +255,9 @@ static enum conclave_code choose_track(struct search *search)
     if (request->main.data != NULL) {
         return choose_attached(search);
     }
+    if (request->main_revision != 0) {
+        return refuse(search->context, REFUSAL_FIELD_MISSING, .field = slice_of_text("main"));
+    }
     if (request->category.size > 0) {
         return choose_by_category(search, request->category);
     }
