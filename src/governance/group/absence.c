@@ -21,10 +21,7 @@ enum conclave_code absence_load(struct kv_transaction *transaction, const struct
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    absence_decode(&decoder, absence);
-    return decoder_done(&decoder) && version == ABSENCE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return absence_unpack(value, ABSENCE_VERSION, absence);
 }
 
 enum conclave_code absence_save(struct machine_context *context, const struct group *group,

@@ -34,15 +34,8 @@ enum conclave_code election_plan_load(struct kv_transaction *transaction, uint32
     key_of_u32(&key, KEY_ELECTION_PLAN, group);
     *plan = (struct election_plan){.timer_ms = SEATS_NEVER};
     enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    election_plan_decode(&decoder, plan);
-    return decoder_done(&decoder) && version == PLAN_VERSION && plan->track[LIMIT_ID_BYTES] == '\0'
-               ? CONCLAVE_OK
-               : CONCLAVE_CORRUPT;
+    code = code == CONCLAVE_OK ? election_plan_unpack(value, PLAN_VERSION, plan) : code;
+    return plan->track[LIMIT_ID_BYTES] == '\0' ? code : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code election_plan_save(struct machine_context *context, uint32_t group,

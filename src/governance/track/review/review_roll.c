@@ -186,21 +186,6 @@ static void part_key(struct key *key, const struct workflow_run *run, enum roll_
     key_u32(key, number);
 }
 
-static enum conclave_code load_row(struct kv_transaction *transaction, const struct key *key,
-                                   struct review_row *row)
-{
-    struct slice value;
-    enum conclave_code code = store_get(transaction, key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    review_row_decode(&decoder, row);
-    return decoder_done(&decoder) && version == REVIEW_ROLL_VERSION ? CONCLAVE_OK
-                                                                    : CONCLAVE_CORRUPT;
-}
-
 static enum conclave_code load_heads(struct kv_transaction *transaction, const struct key *key,
                                      struct heads *heads)
 {
@@ -261,11 +246,14 @@ static enum conclave_code mark_open(struct machine_context *context, const struc
     struct kv_transaction *transaction = context->transaction;
     struct key row_key;
     struct key heads_key;
+    struct slice value;
     struct review_row row = {0};
     struct heads heads;
     part_key(&row_key, run, ROLL_PART_MEMBER, member->number);
-    enum conclave_code code = load_row(transaction, &row_key, &row);
-    if (code == CONCLAVE_NOT_FOUND) {
+    enum conclave_code code = store_get(transaction, &row_key, &value);
+    if (code == CONCLAVE_OK) {
+        code = review_row_unpack(value, REVIEW_ROLL_VERSION, &row);
+    } else if (code == CONCLAVE_NOT_FOUND) {
         code = make_row(transaction, context->head.time_ms, rule, member, roll->moment, &row);
     }
     if (code != CONCLAVE_OK || row.verdict == verdict) {
