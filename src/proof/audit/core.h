@@ -170,17 +170,24 @@ enum conclave_code audit_record_member(struct audit_case *command) MUST_USE;
  * Without a second opinion, `person` must be the latest result of audit_member. */
 bool audit_may_sign(const struct audit *audit, const struct audit_person *person);
 
-/* Query one object of the replayed state by its id. audit_ask_after continues the object's list
- * after item `after`. The caller closes `tree` and `answer`, also after an error. */
-enum conclave_code audit_ask(const struct audit *audit, const char *method, struct slice id,
-                             struct buffer *answer, struct codec_tree *tree) MUST_USE;
-enum conclave_code audit_ask_after(const struct audit *audit, const char *method, struct slice id,
-                                   uint64_t after, struct buffer *answer, struct codec_tree *tree)
-    MUST_USE;
+/* An answer of the replayed state. `tree` points into `bytes`. */
+struct audit_reply {
+    struct buffer bytes;
+    struct codec_tree tree;
+};
 
-/* Likewise for a query without params. */
-enum conclave_code audit_ask_all(const struct audit *audit, const char *method,
-                                 struct buffer *answer, struct codec_tree *tree) MUST_USE;
+/* Sends a query to the replayed state, and parses the answer. Takes over `params`. The caller
+ * closes `reply`, also after an error. */
+enum conclave_code audit_ask_with(const struct audit *audit, const char *method,
+                                  struct buffer *params, struct audit_reply *reply) MUST_USE;
+void audit_reply_close(struct audit_reply *reply);
+
+/* Likewise query one object by its id. audit_ask_after
+ * continues the object's list after item `after`. */
+enum conclave_code audit_ask(const struct audit *audit, const char *method, struct slice id,
+                             struct audit_reply *reply) MUST_USE;
+enum conclave_code audit_ask_after(const struct audit *audit, const char *method, struct slice id,
+                                   uint64_t after, struct audit_reply *reply) MUST_USE;
 
 /* Check proposals on tracks (workflow.c). The first function checks an accepted proposal.submit,
  * which may be an application. The second checks the steps of all proposals at the end of the

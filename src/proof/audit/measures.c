@@ -53,12 +53,6 @@ static unsigned find_circle(const struct audit_circles *circles, struct slice na
     return index;
 }
 
-static uint64_t seats_of(const struct audit_groups *groups, struct slice name)
-{
-    const struct audit_group *group = audit_groups_find(groups, name);
-    return group == NULL ? 0 : group->seat_limit;
-}
-
 static bool add_circles(struct audit_circles *circles, const struct audit_electorate *electorate,
                         const struct audit_condition *condition)
 {
@@ -71,7 +65,7 @@ static bool add_circles(struct audit_circles *circles, const struct audit_electo
             return false;
         }
         circles->groups[circles->count].name = name;
-        circles->groups[circles->count].seats = seats_of(electorate->groups, name);
+        circles->groups[circles->count].seats = audit_groups_seats(electorate->groups, name);
         circles->groups[circles->count++].votes =
             audit_groups_can_vote(electorate->groups, name, electorate->now_ms);
     }
@@ -85,7 +79,8 @@ enum conclave_code audit_circles_freeze(const struct audit_polls *polls, struct 
     struct audit_condition condition;
     bool all_have_seats = true;
     for (uint32_t i = 0; i < electorate->voting.count; i++) {
-        uint64_t seats = seats_of(electorate->groups, slice_of_text(electorate->voting.items[i]));
+        uint64_t seats =
+            audit_groups_seats(electorate->groups, slice_of_text(electorate->voting.items[i]));
         all_have_seats = all_have_seats && seats > 0;
         circles.seats = all_have_seats ? circles.seats + seats : 0;
     }

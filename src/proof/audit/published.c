@@ -29,10 +29,10 @@ static enum conclave_code compare(struct audit *audit, const struct audit_publis
     return CONCLAVE_OK;
 }
 
-/* Queries the decision in the replayed state. The caller closes `tree`, also after an error. */
+/* Queries the decision in the replayed state. The caller closes `reply`, also after an error. */
 static enum conclave_code ask_decision(const struct audit *audit,
                                        const struct audit_published *published,
-                                       struct buffer *answer, struct codec_tree *tree)
+                                       struct audit_reply *reply)
 {
     struct buffer params;
     buffer_init(&params, LIMIT_FRAME_BYTES);
@@ -41,12 +41,7 @@ static enum conclave_code ask_decision(const struct audit *audit,
     codec_write_string(&params, published->poll);
     codec_write_text(&params, "question");
     codec_write_string(&params, published->question);
-    enum conclave_code code = params.status;
-    if (code == CONCLAVE_OK) {
-        code = audit_query(audit, "decision.get", buffer_slice(&params), answer);
-    }
-    buffer_close(&params);
-    return code == CONCLAVE_OK ? codec_parse(tree, buffer_slice(answer)) : code;
+    return audit_ask_with(audit, "decision.get", &params, reply);
 }
 
 /* Compares the figures of a decision in the replayed state with the auditor's count. The caller of
@@ -57,25 +52,22 @@ static enum conclave_code compare_state(struct audit *audit,
                                         struct slice counted)
 {
     struct audit_mismatch mismatch = {.path = ""};
-    struct buffer answer;
-    struct codec_tree tree = {0};
+    struct audit_reply reply;
     if (poll->questions[question].contest.options == 0 && poll->delegation_steps == 0 &&
         poll->constitution == 0 && poll->hidden == NULL) {
         return CONCLAVE_OK;
     }
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = ask_decision(audit, published, &answer, &tree);
+    enum conclave_code code = ask_decision(audit, published, &reply);
     if (code == CONCLAVE_OK) {
-        code = audit_figures_compare(counted, &tree.root, &mismatch);
+        code = audit_figures_compare(counted, &reply.tree.root, &mismatch);
     }
     if (code == CONCLAVE_OK && poll->hidden != NULL) {
-        code = audit_hidden_compare(audit, poll, question, value_get(&tree.root, "hidden"));
+        code = audit_hidden_compare(audit, poll, question, value_get(&reply.tree.root, "hidden"));
     }
     if (code == CONCLAVE_OK && poll->constitution > 0) {
-        code = audit_compare_decision(audit, poll, question, &tree.root);
+        code = audit_compare_decision(audit, poll, question, &reply.tree.root);
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     return code != CONCLAVE_OK || mismatch.path[0] == '\0'
                ? code
                : audit_fault_at(audit, published->index,
@@ -123,16 +115,13 @@ static enum conclave_code fault_twice(struct audit *audit, const struct audit_pu
 static enum conclave_code check_replayed(struct audit *audit,
                                          const struct audit_published *published)
 {
-    struct buffer answer;
-    struct codec_tree tree = {0};
+    struct audit_reply reply;
     uint8_t hash[SHA256_BYTES];
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = ask_decision(audit, published, &answer, &tree);
+    enum conclave_code code = ask_decision(audit, published, &reply);
     if (code == CONCLAVE_OK) {
-        sha256(value_bytes(value_get(&tree.root, "id")), hash);
+        sha256(value_bytes(value_get(&reply.tree.root, "id")), hash);
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     if (code != CONCLAVE_OK) {
         return audit_is_failure(code) ? code : fault_undecided(audit, published);
     }

@@ -82,15 +82,12 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
         *person = audit_people_find(&audit->people, id);
         return CONCLAVE_OK;
     }
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = audit_ask(audit, "member.get", id, &answer, &tree);
+    struct audit_reply reply;
+    enum conclave_code code = audit_ask(audit, "member.get", id, &reply);
     if (code == CONCLAVE_OK) {
-        code = read_member(audit, &tree.root);
+        code = read_member(audit, &reply.tree.root);
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     /* A member without keys at this point is admitted only by a later command of this entry. */
     bool found = code == CONCLAVE_OK && audit->replayed.member.key_count > 0;
     *person = found ? &audit->replayed.member : NULL;
@@ -102,17 +99,15 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
 /* Records the first key of a stranger whom member.answer has admitted. */
 static enum conclave_code note_answer(struct audit *audit, const msgpack_object *body)
 {
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    struct audit_reply reply;
     enum conclave_code code =
-        audit_ask(audit, "member.get", value_bytes(value_get(body, "id")), &answer, &tree);
-    struct slice key = value_bytes(value_get(value_item(value_get(&tree.root, "keys"), 0), "key"));
+        audit_ask(audit, "member.get", value_bytes(value_get(body, "id")), &reply);
+    struct slice key =
+        value_bytes(value_get(value_item(value_get(&reply.tree.root, "keys"), 0), "key"));
     if (key.size == AUDIT_KEY_BYTES) {
         buffer_append(&audit->replayed.new_keys, key.data, key.size);
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     return audit_is_failure(code) ? code : audit->replayed.new_keys.status;
 }
 

@@ -9,8 +9,27 @@
 #include "proof/audit/poll_change.h"
 #include "common/codec/writer.h"
 
+enum conclave_code audit_ask_with(const struct audit *audit, const char *method,
+                                  struct buffer *params, struct audit_reply *reply)
+{
+    *reply = (struct audit_reply){0};
+    buffer_init(&reply->bytes, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = params->status;
+    if (code == CONCLAVE_OK) {
+        code = audit_query(audit, method, buffer_slice(params), &reply->bytes);
+    }
+    buffer_close(params);
+    return code == CONCLAVE_OK ? codec_parse(&reply->tree, buffer_slice(&reply->bytes)) : code;
+}
+
+void audit_reply_close(struct audit_reply *reply)
+{
+    codec_tree_close(&reply->tree);
+    buffer_close(&reply->bytes);
+}
+
 enum conclave_code audit_ask_after(const struct audit *audit, const char *method, struct slice id,
-                                   uint64_t after, struct buffer *answer, struct codec_tree *tree)
+                                   uint64_t after, struct audit_reply *reply)
 {
     struct buffer params;
     char text[24];
@@ -23,26 +42,13 @@ enum conclave_code audit_ask_after(const struct audit *audit, const char *method
         codec_write_text(&params, "after");
         codec_write_text(&params, text);
     }
-    enum conclave_code code = params.status;
-    if (code == CONCLAVE_OK) {
-        code = audit_query(audit, method, buffer_slice(&params), answer);
-    }
-    buffer_close(&params);
-    return code == CONCLAVE_OK ? codec_parse(tree, buffer_slice(answer)) : code;
+    return audit_ask_with(audit, method, &params, reply);
 }
 
 enum conclave_code audit_ask(const struct audit *audit, const char *method, struct slice id,
-                             struct buffer *answer, struct codec_tree *tree)
+                             struct audit_reply *reply)
 {
-    return audit_ask_after(audit, method, id, 0, answer, tree);
-}
-
-enum conclave_code audit_ask_all(const struct audit *audit, const char *method,
-                                 struct buffer *answer, struct codec_tree *tree)
-{
-    uint8_t no_params = 0x80; /* an empty map */
-    enum conclave_code code = audit_query(audit, method, slice_of(&no_params, 1), answer);
-    return code == CONCLAVE_OK ? codec_parse(tree, buffer_slice(answer)) : code;
+    return audit_ask_after(audit, method, id, 0, reply);
 }
 
 static uint64_t open_for_ms(const msgpack_object *poll)
@@ -55,8 +61,7 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
 {
     const msgpack_object *question = value_item(value_get(poll, "questions"), 0);
     struct slice id = value_bytes(value_get(question, "proposal"));
-    struct buffer answer;
-    struct codec_tree tree = {0};
+    struct audit_reply reply;
     bool asked = false;
     const struct audit_authorship *proposal = audit_authorship_find(&audit->rights, id);
     struct slice category =
@@ -67,14 +72,13 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
                               "poll \"%.*s\" does not have the category of proposal \"%.*s\"",
                               SHOWN(value_bytes(value_get(poll, "id"))), SHOWN(id));
     }
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = audit_ask(audit, "proposal.get", id, &answer, &tree);
+    enum conclave_code code = audit_ask(audit, "proposal.get", id, &reply);
     if (code == CONCLAVE_OK) {
         const struct audit_policy *policy =
             audit_policies_find(&audit->policies, value_bytes(value_get(question, "policy")));
         const struct audit_asked wanted = {
-            .track = value_bytes(value_get(&tree.root, "track")),
-            .version = value_u64(value_get(value_get(&tree.root, "step"), "version"), 0),
+            .track = value_bytes(value_get(&reply.tree.root, "track")),
+            .version = value_u64(value_get(value_get(&reply.tree.root, "step"), "version"), 0),
             .category = category,
             .policy = value_bytes(value_get(question, "policy")),
             .open_for_ms = open_for_ms(poll),
@@ -85,8 +89,7 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
         };
         code = audit_tracks_ask(&audit->tracks, &wanted, &asked);
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     if (audit_is_failure(code) || asked) {
         return code;
     }
@@ -209,19 +212,16 @@ enum conclave_code audit_record_shown(struct audit *audit, const msgpack_object 
 
 static enum conclave_code record_request(struct audit *audit, uint64_t index, struct slice id)
 {
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = audit_ask(audit, "poll.get", id, &answer, &tree);
+    struct audit_reply reply;
+    enum conclave_code code = audit_ask(audit, "poll.get", id, &reply);
     if (code != CONCLAVE_OK && !audit_is_failure(code)) {
         code = audit_fault_at(audit, index, "poll \"%.*s\" was opened and is not there", SHOWN(id));
     }
-    if (code == CONCLAVE_OK && value_bytes(value_get(&tree.root, "author")).size == 0) {
-        code = check_asked(audit, index, &tree.root);
-        code = code == CONCLAVE_OK ? audit_record_shown(audit, &tree.root, NULL) : code;
+    if (code == CONCLAVE_OK && value_bytes(value_get(&reply.tree.root, "author")).size == 0) {
+        code = check_asked(audit, index, &reply.tree.root);
+        code = code == CONCLAVE_OK ? audit_record_shown(audit, &reply.tree.root, NULL) : code;
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     return code;
 }
 

@@ -315,11 +315,6 @@ static bool same_share(struct audit_share one, struct audit_share other)
     return one.numerator * other.denominator == other.numerator * one.denominator;
 }
 
-static bool same_value(const msgpack_object *one, const msgpack_object *other)
-{
-    return one == NULL || other == NULL ? one == other : msgpack_object_equal(*one, *other);
-}
-
 bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *other)
 {
 #define SAME(field_) (one->field_ == other->field_)
@@ -331,8 +326,8 @@ bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *oth
            same_share(one->revise, other->revise) && SAME(experts) &&
            strcmp(one->domain, other->domain) == 0 && SAME(approvals) && SAME(objections) &&
            SAME(final) && SAME(early) && SAME(min_open_ms) && SAME(mode) &&
-           same_value(one->conditions, other->conditions) &&
-           same_value(one->close_when, other->close_when);
+           value_equal(one->conditions, other->conditions) &&
+           value_equal(one->close_when, other->close_when);
 #undef SAME
 }
 

@@ -133,4 +133,10 @@ static inline bool value_lists_text(const msgpack_object *list, const char *name
     return value_lists(list, slice_of_text(name));
 }
 
+/* Returns true if both values are equal, or both are missing. */
+static inline bool value_equal(const msgpack_object *one, const msgpack_object *other)
+{
+    return one == NULL || other == NULL ? one == other : msgpack_object_equal(*one, *other);
+}
+
 #endif

@@ -107,18 +107,15 @@ const char *audit_workflow_add(struct audit_workflow *workflow, const msgpack_ob
 static enum conclave_code find_track(const struct audit *audit, struct slice id,
                                      struct audit_track_steps *steps)
 {
-    struct buffer answer;
-    struct codec_tree tree = {0};
+    struct audit_reply reply;
     *steps = (struct audit_track_steps){.count = 0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = audit_ask(audit, "proposal.get", id, &answer, &tree);
+    enum conclave_code code = audit_ask(audit, "proposal.get", id, &reply);
     if (code == CONCLAVE_OK) {
-        const msgpack_object *step = value_get(&tree.root, "step");
-        code = audit_tracks_steps(&audit->tracks, value_bytes(value_get(&tree.root, "track")),
+        const msgpack_object *step = value_get(&reply.tree.root, "step");
+        code = audit_tracks_steps(&audit->tracks, value_bytes(value_get(&reply.tree.root, "track")),
                                   value_u64(value_get(step, "version"), 0), steps);
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     return code;
 }
 
@@ -149,18 +146,15 @@ static enum conclave_code check_proposal(struct audit *audit,
     enum conclave_code code = find_track(audit, id, &track);
     bool more = code == CONCLAVE_OK && track.count > 0;
     while (more) {
-        struct buffer answer;
-        struct codec_tree tree = {0};
+        struct audit_reply reply;
         const char *reason = NULL;
-        buffer_init(&answer, LIMIT_ANSWER_BYTES);
-        code = audit_ask_after(audit, "proposal.steps", id, workflow.steps, &answer, &tree);
-        const msgpack_object *items = value_get(&tree.root, "items");
+        code = audit_ask_after(audit, "proposal.steps", id, workflow.steps, &reply);
+        const msgpack_object *items = value_get(&reply.tree.root, "items");
         for (uint32_t i = 0; code == CONCLAVE_OK && reason == NULL && i < value_count(items); i++) {
             reason = audit_workflow_add(&workflow, value_item(items, i));
         }
-        more = code == CONCLAVE_OK && value_true(value_get(&tree.root, "more"));
-        codec_tree_close(&tree);
-        buffer_close(&answer);
+        more = code == CONCLAVE_OK && value_true(value_get(&reply.tree.root, "more"));
+        audit_reply_close(&reply);
         if (reason != NULL) {
             return audit_fault_at(audit, 0, "proposal \"%s\" took step %llu wrongly: %s",
                                   proposal->id, (unsigned long long)workflow.steps + 1, reason);

@@ -28,19 +28,15 @@ static enum conclave_code fault(struct audit *audit, const struct audit_authorsh
 static enum conclave_code find_track(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_workflow_run *run = &proposal->run;
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code =
-        audit_ask(audit, "proposal.get", slice_of_text(proposal->id), &answer, &tree);
+    struct audit_reply reply;
+    enum conclave_code code = audit_ask(audit, "proposal.get", slice_of_text(proposal->id), &reply);
     if (code == CONCLAVE_OK) {
-        run->version = value_u64(value_get(value_get(&tree.root, "step"), "version"), 0);
-        if (!value_copy_id(run->track, value_bytes(value_get(&tree.root, "track")))) {
+        run->version = value_u64(value_get(value_get(&reply.tree.root, "step"), "version"), 0);
+        if (!value_copy_id(run->track, value_bytes(value_get(&reply.tree.root, "track")))) {
             code = fault(audit, proposal, "began on a track without an id");
         }
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     return code;
 }
 

@@ -3,9 +3,6 @@
 #include "proof/audit/core.h"
 #include "proof/audit/roll.h"
 
-/* If a poll closes later than this after its deadline, the cluster was down. */
-#define LATE_MS UINT64_C(3600000)
-
 enum conclave_code audit_absences_apply(struct audit_case *command, struct audit_group *group)
 {
     struct audit *audit = command->audit;
@@ -44,7 +41,8 @@ static enum conclave_code count_holder(struct audit *audit, const struct audit_p
         audit_absence_clear(group, member);
     }
     uint64_t closed_ms = poll->hidden != NULL ? poll->hidden->closed_ms : poll->closed_ms;
-    bool ran_full_time = closed_ms > poll->closes_ms && closed_ms <= poll->closes_ms + LATE_MS;
+    bool ran_full_time = closed_ms > poll->closes_ms &&
+                         closed_ms <= poll->closes_ms + AUDIT_OUTAGE_MS;
     if (code != CONCLAVE_NOT_FOUND || !ran_full_time) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }

@@ -7,7 +7,7 @@
 #include "proof/audit/run.h"
 #include "common/codec/writer.h"
 
-typedef bool attached_test(const struct audit *audit, const struct audit_authorship *attached);
+typedef bool attached_test(const struct audit_authorship *attached);
 
 /* Returns one of the proposals attached to this one for which the test holds, or NULL. */
 static const struct audit_authorship *find(const struct audit *audit,
@@ -15,7 +15,7 @@ static const struct audit_authorship *find(const struct audit *audit,
                                            attached_test *test)
 {
     const struct audit_authorship *each = proposal->debate.newest;
-    for (; each != NULL && !test(audit, each); each = each->attachment.earlier) {
+    for (; each != NULL && !test(each); each = each->attachment.earlier) {
         paged_enforce_limit(audit->rights.heap);
     }
     return each;
@@ -52,7 +52,7 @@ bool audit_attached_is_qualified(const struct audit_authorship *proposal)
     return proposal->attachment.kind == AUDIT_ATTACHES_OPTION && is_at(proposal, AUDIT_STEP_ENACT);
 }
 
-static bool is_open(const struct audit_authorship *proposal)
+bool audit_attached_is_open(const struct audit_authorship *proposal)
 {
     return !proposal->withdrawn && !proposal->rejected && proposal->accepted_by == NULL;
 }
@@ -67,21 +67,19 @@ static bool is_closed(const struct audit_authorship *attached)
 static bool has_sponsors(const struct audit_authorship *attached)
 {
     const struct audit_workflow_run *run = &attached->run;
-    return run->state == AUDIT_RUN_ACTIVE && is_open(attached) &&
+    return run->state == AUDIT_RUN_ACTIVE && audit_attached_is_open(attached) &&
            !audit_attached_is_qualified(attached) &&
            (run->step.kind != AUDIT_STEP_REVIEW || run->place > 0);
 }
 
-static bool is_pending(const struct audit *audit, const struct audit_authorship *attached)
+static bool is_pending(const struct audit_authorship *attached)
 {
-    (void)audit;
     return has_sponsors(attached) && !attached->run.stuck && !is_closed(attached);
 }
 
 /* No event tells that a review has enough reviewers again. */
-static bool may_be_pending(const struct audit *audit, const struct audit_authorship *attached)
+static bool may_be_pending(const struct audit_authorship *attached)
 {
-    (void)audit;
     return has_sponsors(attached) &&
            (!attached->run.stuck || attached->run.step.kind == AUDIT_STEP_REVIEW);
 }
@@ -94,20 +92,21 @@ static bool is_under_vote(const struct audit_debate *debate)
            (last->run.poll != NULL || is_at(last, AUDIT_STEP_ENACT));
 }
 
-bool audit_attached_is_over(const struct audit *audit, const struct audit_authorship *proposal)
+bool audit_attached_is_over(const struct audit_authorship *proposal)
 {
-    (void)audit;
-    if (proposal->attachment.main == NULL || !is_open(proposal) || proposal->run.poll != NULL) {
+    if (proposal->attachment.main == NULL || !audit_attached_is_open(proposal) ||
+        proposal->run.poll != NULL) {
         return false;
     }
-    return audit_attached_is_qualified(proposal) ? !is_open(proposal->attachment.main)
-                                                 : is_closed(proposal);
+    return audit_attached_is_qualified(proposal)
+               ? !audit_attached_is_open(proposal->attachment.main)
+               : is_closed(proposal);
 }
 
 bool audit_attached_is_outdated(const struct audit_authorship *proposal)
 {
     const struct audit_attachment *attachment = &proposal->attachment;
-    return attachment->kind == AUDIT_ATTACHES_AMENDMENT && is_open(proposal) &&
+    return attachment->kind == AUDIT_ATTACHES_AMENDMENT && audit_attached_is_open(proposal) &&
            proposal->run.state == AUDIT_RUN_ACTIVE && proposal->run.poll == NULL &&
            attachment->revision != attachment->main->revision;
 }
@@ -184,7 +183,7 @@ static bool has_other_of_author(const struct audit *audit, const struct audit_au
     const struct audit_authorship *each = proposal->attachment.main->debate.newest;
     for (; each != NULL && !is_closed(each); each = each->attachment.earlier) {
         paged_enforce_limit(audit->rights.heap);
-        if (each != proposal && each->author == proposal->author && is_open(each) &&
+        if (each != proposal && each->author == proposal->author && audit_attached_is_open(each) &&
             each->attachment.kind != AUDIT_ATTACHES_OPTION) {
             return true;
         }
@@ -220,9 +219,9 @@ const char *audit_attached_object(const struct audit *audit,
     return has_other_of_author(audit, proposal) ? "its author had attached another one" : NULL;
 }
 
-static bool locks(const struct audit *audit, const struct audit_authorship *attached)
+static bool locks(const struct audit_authorship *attached)
 {
-    return is_pending(audit, attached) || audit_attached_is_qualified(attached);
+    return is_pending(attached) || audit_attached_is_qualified(attached);
 }
 
 enum conclave_code audit_attached_check_unlocked(struct audit *audit,
@@ -356,9 +355,9 @@ enum conclave_code audit_attached_enact(struct audit *audit, struct audit_author
 
 /* --- Progress --- */
 
-static bool must_move(const struct audit *audit, const struct audit_authorship *attached)
+static bool must_move(const struct audit_authorship *attached)
 {
-    return audit_attached_is_over(audit, attached) || audit_attached_is_outdated(attached);
+    return audit_attached_is_over(attached) || audit_attached_is_outdated(attached);
 }
 
 enum conclave_code audit_attached_check_progress(struct audit *audit,

@@ -15,6 +15,9 @@ struct audit_event;
 /* Returns what the proposals of a track do to their main proposal. */
 enum audit_attaches audit_attached_kind(const msgpack_object *track);
 
+/* Returns true if the proposal is neither enacted, rejected nor withdrawn. */
+bool audit_attached_is_open(const struct audit_authorship *proposal);
+
 /* Returns true if the proposal is an option that has reached `enact`, and waits for the ballot. */
 bool audit_attached_is_qualified(const struct audit_authorship *proposal);
 
@@ -52,7 +55,7 @@ void audit_attached_note_step(struct audit *audit, struct audit_authorship *prop
 
 /* The first returns true if the cluster must withdraw the proposal, because its debate has ended.
  * The second does so if it must return an amendment, because the main proposal was revised. */
-bool audit_attached_is_over(const struct audit *audit, const struct audit_authorship *proposal);
+bool audit_attached_is_over(const struct audit_authorship *proposal);
 bool audit_attached_is_outdated(const struct audit_authorship *proposal);
 
 /* Returns true if the proposal's discussion must wait for an attached proposal. */

@@ -1,5 +1,6 @@
 /* Compares the auditor's members, groups and proposals with the replayed state. See
  * constitution.h. */
+#include "common/codec/writer.h"
 #include "proof/audit/constitution/affiliations.h"
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/convening.h"
@@ -97,14 +98,10 @@ enum conclave_code audit_compare_member(struct audit *audit, const struct audit_
 
 static enum conclave_code compare_person(struct audit *audit, const struct audit_person *person)
 {
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code =
-        audit_ask(audit, "member.get", slice_of_text(person->id), &answer, &tree);
-    code = audit_is_failure(code) ? code : audit_compare_member(audit, person, &tree.root);
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    struct audit_reply reply;
+    enum conclave_code code = audit_ask(audit, "member.get", slice_of_text(person->id), &reply);
+    code = audit_is_failure(code) ? code : audit_compare_member(audit, person, &reply.tree.root);
+    audit_reply_close(&reply);
     return code;
 }
 
@@ -171,14 +168,10 @@ static enum conclave_code compare_shown(struct audit *audit,
 static enum conclave_code compare_proposal(struct audit *audit,
                                            const struct audit_authorship *proposal)
 {
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code =
-        audit_ask(audit, "proposal.get", slice_of_text(proposal->id), &answer, &tree);
-    code = audit_is_failure(code) ? code : compare_shown(audit, proposal, &tree.root);
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    struct audit_reply reply;
+    enum conclave_code code = audit_ask(audit, "proposal.get", slice_of_text(proposal->id), &reply);
+    code = audit_is_failure(code) ? code : compare_shown(audit, proposal, &reply.tree.root);
+    audit_reply_close(&reply);
     return code;
 }
 
@@ -252,19 +245,19 @@ enum conclave_code audit_compare_touched(struct audit *audit)
 static enum conclave_code compare_file(struct audit *audit)
 {
     const struct audit_file *file = audit->constitution.file;
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = audit_ask_all(audit, "constitution.get", &answer, &tree);
-    if (!audit_is_failure(code) && !slice_equal(value_bytes(value_get(&tree.root, "sha256")),
+    struct audit_reply reply;
+    struct buffer params;
+    buffer_init(&params, 1);
+    codec_write_map(&params, 0);
+    enum conclave_code code = audit_ask_with(audit, "constitution.get", &params, &reply);
+    if (!audit_is_failure(code) && !slice_equal(value_bytes(value_get(&reply.tree.root, "sha256")),
                                                 slice_of(file->sha256, sizeof file->sha256))) {
         code = audit_break(audit, AUDIT_INVARIANT_CAUSE,
                            "the constitution in force is not version %u, the last that a power or "
                            "a vote adopted",
                            file->version);
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     return code;
 }
 

@@ -47,6 +47,9 @@
 #include "proof/audit/invariant.h"
 #include "proof/audit/rights.h"
 
+/* If a timer or a closing is later than this, the cluster was down, so nobody could act. */
+#define AUDIT_OUTAGE_MS UINT64_C(3600000)
+
 struct audit;
 struct audit_case;
 
@@ -142,22 +145,12 @@ bool audit_holders_change(const msgpack_object *body, const struct audit_group *
 enum conclave_code audit_holder_join(struct audit *audit, struct audit_group *group,
                                      struct audit_person *person) MUST_USE;
 
-/* Adds a member as group.add does: in a group with terms, for the rest of a running one. */
-enum conclave_code audit_holder_add(struct audit *audit, struct audit_group *group,
-                                    struct audit_person *person) MUST_USE;
-
 /* --- terms.c --- */
 
 enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *group,
                                      const msgpack_object *members) MUST_USE;
 
-/* Returns the seat at stake that an election gives to the member: their own, or else a vacant one,
- * and of several the one that ends first. Returns NULL if there is none. */
-struct audit_seat *audit_terms_choose(const struct audit_group *group,
-                                      const struct audit_person *person,
-                                      const struct audit_stake *stake);
-
-/* Gives the member that seat, at once or at the end of its term. */
+/* Gives an elected member a seat at stake, at once or at the end of its term. */
 enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *group,
                                     struct audit_person *person, const struct audit_stake *stake)
     MUST_USE;
@@ -319,6 +312,11 @@ enum conclave_code audit_votes_open_straw(struct audit_case *command) MUST_USE;
 /* Checks the event that a poll has opened, and opens it if it is the vote of a track. */
 enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_event *event)
     MUST_USE;
+
+/* Returns the rule that a file gives this vote step for the proposal's category, or NULL. */
+const struct audit_rule *audit_votes_rule(const struct audit_file *file,
+                                          const struct audit_authorship *proposal,
+                                          const msgpack_object *step);
 
 /* Returns true if the proposal is an amendment at its vote, which cannot be as hidden as it should:
  * there are no trustees, or its roll does not allow it. */

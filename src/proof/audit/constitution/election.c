@@ -140,20 +140,17 @@ enum conclave_code audit_election_begin(struct audit *audit, const struct audit_
         return audit_break(audit, AUDIT_INVARIANT_STEPS,
                            "proposal \"%s\" changed before it was submitted", event->subject);
     }
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    struct audit_reply reply;
     enum conclave_code code =
-        audit_ask(audit, "proposal.get", slice_of_text(event->subject), &answer, &tree);
+        audit_ask(audit, "proposal.get", slice_of_text(event->subject), &reply);
     if (!audit_is_failure(code)) {
-        code = begin(audit, event->subject, value_get(&tree.root, "election"), &election);
+        code = begin(audit, event->subject, value_get(&reply.tree.root, "election"), &election);
     }
     if (code == CONCLAVE_OK && election != NULL) {
         code = audit_authorship_set_title(&audit->rights, election,
-                                          value_bytes(value_get(&tree.root, "title")));
+                                          value_bytes(value_get(&reply.tree.root, "title")));
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     return code;
 }
 
@@ -204,17 +201,13 @@ enum conclave_code audit_elections_check_timers(struct audit *audit)
 
 /* --- Seating --- */
 
-/* Returns true if the person has room for one more group of this kind. */
+/* Returns true if the group does not take the person past the limit of groups of its kind. */
 static bool has_room(const struct audit *audit, const struct audit_group *group,
                      const struct audit_person *person)
 {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < person->groups.count; i++) {
-        const struct audit_group *other =
-            audit_groups_find(&audit->constitution.groups, slice_of_text(person->groups.items[i]));
-        count += other != NULL && other != group && other->in_roles == group->in_roles;
-    }
-    return count < (group->in_roles ? LIMIT_ROLES : LIMIT_CLASSES);
+    uint32_t others = audit_groups_count(&audit->constitution.groups, person, group->in_roles) -
+                      audit_group_has(group, person);
+    return others < (group->in_roles ? LIMIT_ROLES : LIMIT_CLASSES);
 }
 
 struct winners {
@@ -289,18 +282,14 @@ static enum conclave_code seat(struct audit *audit, const struct audit_election 
 static enum conclave_code compare(struct audit *audit, const struct audit_authorship *election,
                                   const struct winners *winners)
 {
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code =
-        audit_ask(audit, "proposal.get", slice_of_text(election->id), &answer, &tree);
-    const msgpack_object *seated = value_get(value_get(&tree.root, "election"), "seated");
+    struct audit_reply reply;
+    enum conclave_code code = audit_ask(audit, "proposal.get", slice_of_text(election->id), &reply);
+    const msgpack_object *seated = value_get(value_get(&reply.tree.root, "election"), "seated");
     bool same = value_count(seated) == winners->count;
     for (uint32_t i = 0; same && i < winners->count; i++) {
         same = value_is(value_item(seated, i), winners->all[i]->id);
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     return audit_is_failure(code) || same
                ? code
                : audit_break(audit, AUDIT_INVARIANT_SEATS,

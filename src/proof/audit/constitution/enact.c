@@ -3,14 +3,11 @@
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 
-/* If the timer of a wait is later than this, the cluster was down, and nobody could object. */
-#define LATE_MS UINT64_C(3600000)
-
 bool audit_enact_is_void(const struct audit *audit, const struct audit_workflow_run *run)
 {
     return run->step.at_least_ms > 0 &&
            (run->restores != audit->constitution.restores ||
-            audit->times.now_ms > run->since_ms + run->step.at_least_ms + LATE_MS);
+            audit->times.now_ms > run->since_ms + run->step.at_least_ms + AUDIT_OUTAGE_MS);
 }
 
 bool audit_enact_is_due(const struct audit *audit, const struct audit_authorship *proposal)
@@ -45,7 +42,7 @@ static enum conclave_code run_effect(struct audit *audit, const struct audit_aut
 }
 
 static enum conclave_code check(struct audit *audit, const struct audit_authorship *proposal,
-                                const struct audit_event *event)
+                                const msgpack_object *track, const struct audit_event *event)
 {
     const struct audit_workflow_run *run = &proposal->run;
     if (proposal->accepted_by != NULL) {
@@ -70,8 +67,11 @@ static enum conclave_code check(struct audit *audit, const struct audit_authorsh
         return audit_break(audit, AUDIT_INVARIANT_LEAST_TIME,
                            "proposal \"%s\" was enacted without a whole wait", proposal->id);
     }
-    return run->passed == NULL ? audit_place_check_replaces(audit, proposal, run->track)
-                               : CONCLAVE_OK;
+    enum conclave_code code =
+        run->passed == NULL ? audit_place_check_replaces(audit, proposal, run->track) : CONCLAVE_OK;
+    return code == CONCLAVE_OK && proposal->effects != NULL
+               ? audit_place_check_effects(audit, proposal, track)
+               : code;
 }
 
 /* Enacts a rival text in the place of its main proposal, and within the rights of that one's track.
@@ -88,10 +88,7 @@ static enum conclave_code enact_rival(struct audit *audit, struct audit_authorsh
                            "the option \"%s\" was enacted without having won a vote", rival->id);
     }
     const struct audit_authorship *proposal = audit_place_stand_in(beaten, rival, &stand_in);
-    enum conclave_code code = check(audit, proposal, event);
-    if (code == CONCLAVE_OK && proposal->effects != NULL) {
-        code = audit_place_check_effects(audit, proposal, track);
-    }
+    enum conclave_code code = check(audit, proposal, track, event);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(proposal->effects); i++) {
         code = run_effect(audit, rival, track, value_item(proposal->effects, i));
     }
@@ -125,10 +122,7 @@ enum conclave_code audit_enact(struct audit *audit, const struct audit_event *ev
     /* The track in force now must allow the effects, also after one of them has amended it. */
     const msgpack_object *track =
         audit_file_track(audit->constitution.file, slice_of_text(proposal->run.track));
-    enum conclave_code code = check(audit, proposal, event);
-    if (code == CONCLAVE_OK && proposal->effects != NULL) {
-        code = audit_place_check_effects(audit, proposal, track);
-    }
+    enum conclave_code code = check(audit, proposal, track, event);
     if (code == CONCLAVE_OK && proposal->attachment.main != NULL) {
         return audit_attached_enact(audit, proposal);
     }

@@ -98,7 +98,25 @@ struct audit_group *audit_groups_find(const struct audit_groups *groups, struct 
     return group != NULL && group->in_force ? group : NULL;
 }
 
+uint64_t audit_groups_seats(const struct audit_groups *groups, struct slice name)
+{
+    const struct audit_group *group = audit_groups_find(groups, name);
+    return group == NULL ? 0 : group->seat_limit;
+}
+
 /* --- Members --- */
+
+uint32_t audit_groups_count(const struct audit_groups *groups, const struct audit_person *person,
+                            bool in_roles)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < person->groups.count; i++) {
+        const struct audit_group *group =
+            audit_groups_find(groups, slice_of_text(person->groups.items[i]));
+        count += group != NULL && group->in_roles == in_roles;
+    }
+    return count;
+}
 
 bool audit_groups_take(const struct audit_person *person)
 {

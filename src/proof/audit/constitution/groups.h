@@ -79,6 +79,13 @@ enum conclave_code audit_groups_copy(struct audit_groups *groups, const struct a
 /* Returns the group in force with this name, or NULL. */
 struct audit_group *audit_groups_find(const struct audit_groups *groups, struct slice name);
 
+/* Returns the `seats` of the group in force with this name, or 0. */
+uint64_t audit_groups_seats(const struct audit_groups *groups, struct slice name);
+
+/* Counts the person's groups that member.update names in `roles`, or else those in `classes`. */
+uint32_t audit_groups_count(const struct audit_groups *groups, const struct audit_person *person,
+                            bool in_roles);
+
 /* Returns true if the person can be in groups: is active or suspended. */
 bool audit_groups_take(const struct audit_person *person);
 

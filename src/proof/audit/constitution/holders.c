@@ -52,8 +52,9 @@ static enum conclave_code add(struct audit *audit, struct audit_group *group,
     return audit_holder_join(audit, group, person);
 }
 
-enum conclave_code audit_holder_add(struct audit *audit, struct audit_group *group,
-                                    struct audit_person *person)
+/* Adds a member as group.add does: within the cap, and only for the rest of a running term. */
+static enum conclave_code add_within_cap(struct audit *audit, struct audit_group *group,
+                                         struct audit_person *person)
 {
     enum conclave_code code = audit_group_has_place(group, person)
                                   ? CONCLAVE_OK
@@ -258,7 +259,7 @@ static enum conclave_code apply_to_group(struct audit_case *command)
         if (code == CONCLAVE_OK && removes) {
             code = remove_holder(audit, group, person);
         } else if (code == CONCLAVE_OK && !elects) {
-            code = audit_holder_add(audit, group, person);
+            code = add_within_cap(audit, group, person);
         }
     }
     if (code == CONCLAVE_OK && elects) {
@@ -326,7 +327,7 @@ static enum conclave_code update_groups(struct audit *audit, struct audit_person
             continue;
         }
         if (joins) {
-            code = audit_holder_add(audit, group, person);
+            code = add_within_cap(audit, group, person);
         } else if (leaves || !slice_is_text(envelope->kind, "member.admit")) {
             code = remove_holder(audit, group, person);
         }

@@ -6,20 +6,8 @@
 
 bool audit_option_is_fixed(const struct audit_authorship *proposal)
 {
-    const struct audit_authorship *decides = proposal->attachment.main;
-    const struct audit_slate *slate = decides == NULL ? NULL : decides->slate;
-    for (uint32_t i = 0; slate != NULL && i < slate->count; i++) {
-        if (slate->options[i] == proposal) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool is_undecided_option(const struct audit_authorship *proposal)
-{
-    return proposal->attachment.kind == AUDIT_ATTACHES_OPTION && !proposal->withdrawn &&
-           !proposal->rejected && proposal->accepted_by == NULL;
+    return proposal->attachment.main != NULL &&
+           audit_slate_has(proposal->attachment.main->slate, proposal);
 }
 
 const char *audit_option_object(const struct audit *audit, const struct audit_authorship *option)
@@ -44,7 +32,9 @@ const char *audit_option_object(const struct audit *audit, const struct audit_au
         if (same && other->attachment.declined && person->number != option->author) {
             return "its candidate had withdrawn";
         }
-        of_author += other->author == option->author && is_undecided_option(other);
+        of_author += other->author == option->author &&
+                     other->attachment.kind == AUDIT_ATTACHES_OPTION &&
+                     audit_attached_is_open(other);
     }
     return of_author > audit_slate_seats(decides) ? "its author had added an option for each seat"
                                                   : NULL;

@@ -74,15 +74,6 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
            same_names(audit_file_by(one), audit_file_by(other));
 }
 
-static const struct audit_rule *rule_of(const struct audit_file *file,
-                                        const struct audit_step *vote,
-                                        const struct audit_authorship *proposal)
-{
-    /* audit_file_object has found all policies. */
-    return &audit_policies_find(&file->policies, audit_policy_of(vote->map, category_of(proposal)))
-                ->rule;
-}
-
 bool audit_place_is_outdated(const struct audit_constitution *constitution,
                              const struct audit_authorship *proposal)
 {
@@ -101,8 +92,8 @@ bool audit_place_is_outdated(const struct audit_constitution *constitution,
     for (uint32_t i = 0; same && i < before.count; i++) {
         same = same_step(&before.all[i], &after.all[i]) && audit_routes_equal(&before, &after, i) &&
                (before.all[i].kind != AUDIT_STEP_VOTE ||
-                audit_rule_equal(rule_of(run->file, &before.all[i], proposal),
-                                 rule_of(constitution->file, &after.all[i], proposal)));
+                audit_rule_equal(audit_votes_rule(run->file, proposal, before.all[i].map),
+                                 audit_votes_rule(constitution->file, proposal, after.all[i].map)));
     }
     return !same;
 }

@@ -92,12 +92,6 @@ static void describe(const struct audit *audit, const struct demands *demands,
     }
 }
 
-static uint64_t seats_of(const struct audit *audit, struct slice name)
-{
-    const struct audit_group *group = audit_groups_find(&audit->constitution.groups, name);
-    return group == NULL ? 0 : group->seat_limit;
-}
-
 /* Returns the seats of the groups that review, or 0 if one of them has none. */
 static uint64_t seats_of_step(const struct audit *audit, const struct audit_authorship *proposal)
 {
@@ -109,10 +103,10 @@ static uint64_t seats_of_step(const struct audit *audit, const struct audit_auth
     }
     for (uint32_t i = 0; i < value_names(by); i++) {
         if (audit_groups_can_vote(&audit->constitution.groups, value_name(by, i), now_ms)) {
-            if (seats_of(audit, value_name(by, i)) == 0) {
+            if (audit_groups_seats(&audit->constitution.groups, value_name(by, i)) == 0) {
                 return 0;
             }
-            seats += seats_of(audit, value_name(by, i));
+            seats += audit_groups_seats(&audit->constitution.groups, value_name(by, i));
         }
     }
     return seats;
@@ -136,7 +130,8 @@ static enum conclave_code freeze(struct audit *audit, const struct audit_authors
     uint64_t seats[PLACES] = {0};
     for (uint32_t i = 0; i < demands->places; i++) {
         struct slice group = demands->terms[i].term->group;
-        seats[i] = group.size > 0 ? seats_of(audit, group) : seats_of_step(audit, proposal);
+        seats[i] = group.size > 0 ? audit_groups_seats(&audit->constitution.groups, group)
+                                  : seats_of_step(audit, proposal);
     }
     enum conclave_code code = audit_note_write(audit->replay.kv, key_of(run, SEATS_MEMBER),
                                                slice_of(seats, sizeof seats));

@@ -17,17 +17,6 @@ uint32_t audit_slate_seats(const struct audit_authorship *proposal)
 
 /* --- Drawing up --- */
 
-/* Returns the rule of a vote step in the file in force, or NULL. */
-static const struct audit_rule *rule_of(const struct audit *audit,
-                                        const struct audit_authorship *proposal,
-                                        const msgpack_object *step)
-{
-    const struct audit_policy *policy = audit_policies_find(
-        &audit->constitution.file->policies,
-        audit_policy_of(step, slice_of(proposal->category, proposal->category_size)));
-    return policy == NULL ? NULL : &policy->rule;
-}
-
 /* Returns how many options fit into a secret ballot. A score takes one cell for each binary digit,
  * and one more cell says whether the voter abstains. */
 static uint32_t secret_room(const struct audit_rule *rule)
@@ -50,7 +39,9 @@ static uint32_t room_of(const struct audit *audit, const struct audit_authorship
     for (uint32_t i = 0; i < value_count(steps); i++) {
         const msgpack_object *step = value_item(steps, i);
         const struct audit_rule *rule =
-            value_is(value_get(step, "kind"), "vote") ? rule_of(audit, proposal, step) : NULL;
+            value_is(value_get(step, "kind"), "vote")
+                ? audit_votes_rule(audit->constitution.file, proposal, step)
+                : NULL;
         if (rule != NULL && audit_hiding_read(step, rule->mode).mode == AUDIT_SECRET &&
             secret_room(rule) < room) {
             room = secret_room(rule);
@@ -59,13 +50,13 @@ static uint32_t room_of(const struct audit *audit, const struct audit_authorship
     return room;
 }
 
-static bool is_listed(const struct audit_slate *slate, const struct audit_authorship *option)
+bool audit_slate_has(const struct audit_slate *slate, const struct audit_authorship *option)
 {
-    bool listed = false;
-    for (uint32_t i = 0; i < slate->count; i++) {
-        listed = listed || slate->options[i] == option;
+    bool has = false;
+    for (uint32_t i = 0; slate != NULL && i < slate->count; i++) {
+        has = has || slate->options[i] == option;
     }
-    return listed;
+    return has;
 }
 
 /* Returns the qualified option with the most sponsors that the slate lacks, or NULL. */
@@ -77,7 +68,7 @@ static struct audit_authorship *find_next(const struct audit *audit,
     for (struct audit_authorship *each = proposal->debate.newest; each != NULL;
          each = each->attachment.earlier) {
         paged_enforce_limit(audit->rights.heap);
-        if (audit_attached_is_qualified(each) && !is_listed(slate, each) &&
+        if (audit_attached_is_qualified(each) && !audit_slate_has(slate, each) &&
             (best == NULL || each->attachment.sponsors >= best->attachment.sponsors)) {
             best = each;
         }
@@ -103,7 +94,8 @@ static struct audit_slate slate_of(const struct audit *audit, struct audit_autho
         return *proposal->slate;
     }
     struct audit_slate slate = {.options = {proposal}, .count = !is_election(proposal)};
-    const struct audit_rule *rule = rule_of(audit, proposal, proposal->run.step.map);
+    const struct audit_rule *rule =
+        audit_votes_rule(audit->constitution.file, proposal, proposal->run.step.map);
     bool takes_options = rule == NULL || rule->method != AUDIT_METHOD_YESNO;
     uint32_t room = takes_options ? room_of(audit, proposal) : 0;
     struct audit_authorship *next;

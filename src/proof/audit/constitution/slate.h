@@ -42,6 +42,9 @@ enum conclave_code audit_option_review(struct audit_case *command,
 
 /* --- slate.c --- */
 
+/* Returns true if the option is on the slate, which may be NULL. */
+bool audit_slate_has(const struct audit_slate *slate, const struct audit_authorship *option);
+
 /* Returns the number of winners in the first vote on the proposal. */
 uint32_t audit_slate_seats(const struct audit_authorship *proposal);
 

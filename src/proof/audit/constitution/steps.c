@@ -493,7 +493,7 @@ static enum conclave_code follow_step(struct change *change)
     if (is_election && end_of_election(change) != AUDIT_RUN_NONE) {
         return stop(change, end_of_election(change));
     }
-    if (ends_as(change, "withdrawn") && audit_attached_is_over(change->audit, change->proposal)) {
+    if (ends_as(change, "withdrawn") && audit_attached_is_over(change->proposal)) {
         return stop(change, AUDIT_RUN_OVER);
     }
     if (ends_as(change, "returned") && audit_attached_is_outdated(change->proposal)) {

@@ -44,7 +44,9 @@ static enum conclave_code begin_term(struct audit *audit, struct audit_group *gr
 
 /* --- Elections --- */
 
-struct audit_seat *audit_terms_choose(const struct audit_group *group,
+/* Returns the seat at stake that an election gives to the member, or NULL. The member's own seat
+ * comes first, then a vacant one, and among equals the seat whose term ends first. */
+static struct audit_seat *choose_seat(const struct audit_group *group,
                                       const struct audit_person *person,
                                       const struct audit_stake *stake)
 {
@@ -75,7 +77,7 @@ enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *gro
                                     struct audit_person *person, const struct audit_stake *stake)
 {
     uint64_t now_ms = audit->times.now_ms;
-    struct audit_seat *seat = audit_terms_choose(group, person, stake);
+    struct audit_seat *seat = choose_seat(group, person, stake);
     if (seat == NULL || !audit_groups_take(person)) {
         return audit_break(audit, AUDIT_INVARIANT_SEATS,
                            "\"%s\" was elected to the group \"%s\", in which no seat was open to "

@@ -41,15 +41,8 @@ static bool can_change(const struct audit_case *effect, struct slice name, bool 
 
 static bool has_too_many_groups(const struct audit *trial, const struct audit_person *person)
 {
-    uint32_t classes = 0;
-    uint32_t roles = 0;
-    for (uint32_t i = 0; i < person->groups.count; i++) {
-        const struct audit_group *group =
-            audit_groups_find(&trial->constitution.groups, slice_of_text(person->groups.items[i]));
-        classes += group != NULL && !group->in_roles;
-        roles += group != NULL && group->in_roles;
-    }
-    return classes > LIMIT_CLASSES || roles > LIMIT_ROLES;
+    return audit_groups_count(&trial->constitution.groups, person, false) > LIMIT_CLASSES ||
+           audit_groups_count(&trial->constitution.groups, person, true) > LIMIT_ROLES;
 }
 
 /* Adds the members whom the effect changes to `members`. */
@@ -264,11 +257,8 @@ static bool replaces_are_in_force(const struct audit_links *links, const char *i
 
 static bool same_fixed_effects(const msgpack_object *one, const msgpack_object *other)
 {
-    const msgpack_object *before = value_get(one, "effects");
-    const msgpack_object *after = value_get(other, "effects");
     return audit_file_fixes_effects(one) == audit_file_fixes_effects(other) &&
-           (before == NULL || after == NULL ? before == after
-                                            : msgpack_object_equal(*before, *after));
+           value_equal(value_get(one, "effects"), value_get(other, "effects"));
 }
 
 /* Checks the proposal against its track in the file in force. Only reads the records. */

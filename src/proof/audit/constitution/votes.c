@@ -90,15 +90,23 @@ enum conclave_code audit_votes_open_straw(struct audit_case *command)
 
 /* --- The votes of tracks --- */
 
+const struct audit_rule *audit_votes_rule(const struct audit_file *file,
+                                          const struct audit_authorship *proposal,
+                                          const msgpack_object *step)
+{
+    const struct audit_policy *policy = audit_policies_find(
+        &file->policies,
+        audit_policy_of(step, slice_of(proposal->category, proposal->category_size)));
+    return policy == NULL ? NULL : &policy->rule;
+}
+
 /* Returns how the vote of the proposal's step is hidden, by the step and by its policy. */
 static struct audit_hiding hiding_of(const struct audit *audit,
                                      const struct audit_authorship *proposal)
 {
     const msgpack_object *step = proposal->run.step.map;
-    const struct audit_policy *policy = audit_policies_find(
-        &audit->constitution.file->policies,
-        audit_policy_of(step, slice_of(proposal->category, proposal->category_size)));
-    return audit_hiding_read(step, policy == NULL ? AUDIT_PUBLIC : policy->rule.mode);
+    const struct audit_rule *rule = audit_votes_rule(audit->constitution.file, proposal, step);
+    return audit_hiding_read(step, rule == NULL ? AUDIT_PUBLIC : rule->mode);
 }
 
 bool audit_votes_cannot_hide(const struct audit *audit, const struct audit_authorship *proposal)
@@ -242,18 +250,15 @@ static enum conclave_code follow_vote(struct audit *audit, struct slice id,
 enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_event *event)
 {
     struct slice id = slice_of_text(event->subject);
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = audit_ask(audit, "poll.get", id, &answer, &tree);
+    struct audit_reply reply;
+    enum conclave_code code = audit_ask(audit, "poll.get", id, &reply);
     if (!audit_is_failure(code) && audit_polls_find(&audit->polls, id) == NULL) {
-        code = follow_vote(audit, id, &tree.root);
+        code = follow_vote(audit, id, &reply.tree.root);
     }
     if (code == CONCLAVE_OK) {
-        code = compare_poll(audit, audit_polls_find(&audit->polls, id), &tree.root);
+        code = compare_poll(audit, audit_polls_find(&audit->polls, id), &reply.tree.root);
     }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    audit_reply_close(&reply);
     return code;
 }
 

@@ -1,6 +1,7 @@
 /* See ways.h. A set of steps has one bit for each. */
 #include "proof/audit/constitution/ways.h"
 
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/route.h"
 
 /* What an end of a step means for the proposal. */
@@ -20,9 +21,7 @@ struct graph {
 
 static bool is_attached(const msgpack_object *track)
 {
-    return audit_file_fixed(track, "option.add") != NULL ||
-           audit_file_fixed(track, "proposal.amend") != NULL ||
-           audit_file_fixed(track, "proposal.move") != NULL;
+    return audit_attached_kind(track) != AUDIT_ATTACHES_NOTHING;
 }
 
 uint32_t audit_ways_move(const msgpack_object *taken, const struct audit_track_steps *steps)
