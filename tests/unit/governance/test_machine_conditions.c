@@ -477,7 +477,7 @@ static void a_policy_that_cannot_work_is_refused(void **state)
     policy_refused(
         "policy_key_excludes",
         "{'method':'yesno','conditions':['yes > 1 by affiliation'],'close_when':'no>1'}");
-    adopt(YESNO("'yes in council > 1/2 of roll'")); /* it can pass among few voters */
+    adopt(YESNO("'yes in council > 1/2 of roll'")); /* valid, because a small roll can meet it */
 }
 
 /* Each of 17 policies names 4 groups of its own. */

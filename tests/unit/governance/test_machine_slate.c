@@ -95,7 +95,8 @@ static void expect_ballot(const char *id, const char *expected)
     json_decref(proposal);
 }
 
-/* Lets the fixture sign for one member beside ada, bob, cy and dee. */
+/* Lets the fixture sign for `member`, in addition to ada, bob, cy and dee. This replaces the
+ * previous such member. */
 static void sign_as(const char *member)
 {
     assembly.signer_count = 4;
@@ -114,7 +115,8 @@ static void next_day(void)
     assembly_pass(DAY + 1);
 }
 
-/* bob's motion a seats bob, cy's rival b seats cy, and dee's rival c does nothing. */
+/* Opens a vote among three texts. bob's motion `a` seats bob, cy's rival `b` seats cy, and dee's
+ * rival `c` has no effects. */
 static void open_three_texts(void)
 {
     assembly_submit("bob", "a", "'category':'motion'," ADD("bob"));
