@@ -62,7 +62,7 @@ test('a member declares an employer, takes a break, and follows an election', { 
 
   await page.goto(`${site}/groups/council`);
   await press(page, 'Go to the running election');
-  await sees(page, 'This election began by itself, for 3 seats');
+  await sees(page, 'This election began automatically, for 3 seats');
   await check(page, 'election');
   await page.goto(`${site}/proposals`);
   await sees(page, 'Election: Council');

@@ -4,7 +4,7 @@
 
 #include "client/words/words.h"
 
-/* Returns what an `attachment`, or an item of `debate.takes`, is: "motion to postpone". */
+/* Names the kind of an `attachment`, or of an item of `debate.takes`: "motion to postpone". */
 const char *words_attached_kind(struct answer attaches);
 
 /* Returns "amendment, attached to P-1", or "" if the proposal is not attached. */
@@ -14,8 +14,8 @@ const char *words_attachment(struct answer proposal);
  * Returns "" if it waits for neither. */
 const char *words_debate_awaits(struct answer proposal);
 
-/* Returns whether the first of these effects attaches their proposal. The others then belong to the
- * new text, and run only if the main proposal is enacted with it. */
+/* Returns whether these are the effects of an attached proposal. Its first effect then acts on the
+ * main proposal. Any further effects run only when the amended or rival text is enacted. */
 bool words_effects_attach(struct answer effects);
 
 #endif

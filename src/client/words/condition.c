@@ -5,7 +5,7 @@
 #include "client/words/share.h"
 #include "governance/tally/condition.h"
 
-#define SEVERAL 3u /* a count that chooses the plural of a measure without a number */
+#define SEVERAL 3u /* selects the plural form where the text shows no number */
 
 static json_t *sum_map(struct scope *scope, const struct condition_sum *sum)
 {
@@ -19,8 +19,8 @@ static json_t *sum_map(struct scope *scope, const struct condition_sum *sum)
     return terms;
 }
 
-/* Returns the map that an answer would have for the text of a file. Returns anything else as it is.
- */
+/* Parses a condition that is a text from a file, and returns the map that an answer would have.
+ * Returns the argument if it is a map already, or cannot be parsed. */
 static struct answer as_map(struct answer text)
 {
     struct scope *scope = text.scope;
@@ -42,7 +42,7 @@ static struct answer as_map(struct answer text)
                          "else", tally_outcome_name(parsed.outcome)));
 }
 
-/* Returns the measures of a sum in the form for `count`: "yes and abstentions". */
+/* Names the measures of a sum, in the plural form for `count`: "yes and abstentions". */
 static const char *measures(struct answer sum, uint64_t count)
 {
     struct scope *scope = sum.scope;
@@ -73,7 +73,8 @@ static const char *counted(struct scope *scope, uint64_t count, const char *text
                      text);
 }
 
-/* Returns "at least two thirds of yes and no", or with the figure "… of 6 yes and no". */
+/* Describes the right side of a condition: "at least two thirds of yes and no". `with_figure` adds
+ * its present value: "at least two thirds of 6 yes and no". */
 static const char *bound(struct answer condition, bool with_figure)
 {
     struct scope *scope = condition.scope;
@@ -123,7 +124,7 @@ const char *words_condition(struct answer condition)
         return words_condition_rule(condition);
     }
     bool reaches = is_least ? have >= needs : have <= needs;
-    if (reaches && !answer_has(condition, "met")) {
+    if (reaches && !answer_has(condition, "met")) { /* a share of zero is never met */
         return words_say(scope, "condition.of_nothing", "rule", words_condition_rule(condition));
     }
     const char *amount = counted(scope, needs, left_side(condition, needs));
@@ -132,7 +133,7 @@ const char *words_condition(struct answer condition)
     }
     const char *text = words_say(scope, is_least ? "condition.needs" : "condition.allows", "amount",
                                  amount, "have", words_figure(scope, have));
-    /* Only a further call of an amendment meets a condition against its figures. */
+    /* Only in a further call of an amendment can a condition be met although its figures fail. */
     return !reaches && answer_has(condition, "met")
                ? words_say(scope, "condition.waived", "text", text)
                : text;

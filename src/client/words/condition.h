@@ -5,19 +5,19 @@
 
 #include "client/words/words.h"
 
-/* Returns what the condition demands: "yes must be at least two thirds of yes and no". */
+/* Returns the rule of the condition: "yes must be at least two thirds of yes and no". */
 const char *words_condition_rule(struct answer condition);
 
-/* Returns the same for a list of conditions. */
+/* Returns the rules of a list of conditions, separated by semicolons. */
 const char *words_condition_rules(struct answer conditions);
 
-/* Returns how the condition stands: "needs 3 yes, has 2". Without figures, returns its rule. */
+/* Describes the condition's figures: "needs 3 yes, has 2". Without figures, returns its rule. */
 const char *words_condition(struct answer condition);
 
 /* Returns the first condition of a list whose figures do not meet it, or a missing value. */
 struct answer words_first_unmet(struct answer conditions);
 
-/* Returns the rule of a vote's condition as a sentence, with its `else`. */
+/* Returns a sentence with the rule of a vote's condition, and the outcome if it is not met. */
 const char *words_condition_sentence(struct answer condition);
 
 /* Returns a list with words_condition for each condition of a tally. */

@@ -358,8 +358,8 @@ static const char *headline_value(struct answer texts, const char *kind, const c
     return value_words(texts, key, value);
 }
 
-/* Pages and mails leave out the key of a recovery or of an open link, because it tells their
- * readers nothing. A move to `postpone` or `reject` names no step. */
+/* Returns the id of the headline's message. Pages and mails leave out the key of a recovery or of
+ * an open link, because it tells their readers nothing. */
 static const char *message_of(const struct headline *headline, struct answer body)
 {
     static const char *const without_key[][2] = {
@@ -372,7 +372,8 @@ static const char *message_of(const struct headline *headline, struct answer bod
             return without_key[i][1];
         }
     }
-    /* A chair's or a manager's move has a reason, and always names a step. */
+    /* A motion can move to `postpone` or `reject`, which are not steps. A move by a chair or a
+     * manager has `why`, and its target is always a step. */
     if (strcmp(headline->kind, "proposal.move") == 0 && !answer_has(body, "why")) {
         bool has_id = answer_has(body, "id");
         if (answer_is(body, "to", "postpone")) {

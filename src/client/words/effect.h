@@ -21,6 +21,8 @@ struct answer words_effects(struct answer effects);
 /* Like words_effect, but the line contains nothing that a member wrote, except ids. Each such text
  * is appended to the list `texts`, and the line refers to it by its position: "text 1". */
 const char *words_effect_for_agent(struct answer effect, struct answer texts);
+
+/* Like words_effects, with a line of words_effect_for_agent for each effect. */
 struct answer words_effects_for_agent(struct answer effects, struct answer texts);
 
 /* Describes all fields of a body, as words_effect does after its headline: "voting weight: 2". */

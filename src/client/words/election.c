@@ -56,10 +56,10 @@ const char *words_election(struct answer proposal)
         words_say(scope, "election.about", "seats",
                   words_count(scope, "holders.seats", answer_u64(election, "seats")), "group",
                   words_name(scope, WORDS_GROUP, answer_text(election, "group")));
-    bool is_fruitless = answer_is(proposal, "stage", "rejected") ||
-                        (answer_is(proposal, "stage", "accepted") &&
-                         answer_count(election, "seated") < answer_u64(election, "seats"));
+    bool has_empty_seats = answer_is(proposal, "stage", "rejected") ||
+                           (answer_is(proposal, "stage", "accepted") &&
+                            answer_count(election, "seated") < answer_u64(election, "seats"));
     return words_sentences(scope, about, about_members(election, "seated", "election.seated"),
                            about_members(election, "skipped", "election.skipped"),
-                           is_fruitless ? words_say(scope, "election.repeated") : "");
+                           has_empty_seats ? words_say(scope, "election.repeated") : "");
 }

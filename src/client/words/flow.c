@@ -4,11 +4,13 @@
 #include <string.h>
 
 #include "client/words/name.h"
+#include "client/words/route.h"
 #include "client/words/step.h"
 
 /* --- Reading --- */
 
-struct answer flow_fixed_effect(struct answer track, const char *kind)
+/* Returns the body of the track's fixed effect of this kind, or a missing value. */
+static struct answer fixed_effect(struct answer track, const char *kind)
 {
     answer_foreach (effect, track, "effects") {
         if (answer_field(effect, kind).json != NULL) {
@@ -40,9 +42,11 @@ void flow_read(struct answer track, struct flow *flow)
         flow->enact = after_last(flow, "enact") - 1;
         return;
     }
-    flow->enact = flow_fixed_effect(track, "option.add").json != NULL ? flow->count
-                  : after_last(flow, "vote") > 0                      ? after_last(flow, "vote")
-                                                                      : after_last(flow, "review");
+    /* Insert the step `enact` where the cluster does: at the end of an option's track, otherwise
+     * after the last vote or the last review. */
+    flow->enact = fixed_effect(track, "option.add").json != NULL ? flow->count
+                  : after_last(flow, "vote") > 0                 ? after_last(flow, "vote")
+                                                                 : after_last(flow, "review");
     for (size_t i = flow->count++; i > flow->enact; i--) {
         flow->steps[i] = flow->steps[i - 1];
     }
@@ -75,8 +79,9 @@ static bool counts_objections(struct answer step)
            !answer_is(step, "objections", "ignore");
 }
 
-/* Returns the name of a step, `author`, `reject` or `postpone`. Returns "" if the proposal stays or
- * its track ends, and for the rarer outcomes of a vote unless they have a route. */
+/* Returns where the step leads if it ends with `end`: the name of a step, `author`, `reject` or
+ * `postpone`. Returns "" if the proposal stays in the step, or its track ends. Of a vote's default
+ * routes, only `passed` and `failed` are returned. */
 static const char *target_of(const struct flow *flow, size_t index, const char *end)
 {
     struct answer step = flow->steps[index];
@@ -109,13 +114,6 @@ static const char *const ends[] = {
 
 #define END_COUNT (sizeof ends / sizeof ends[0])
 
-static const char *cause_text(struct answer step, const char *end)
-{
-    return strcmp(end, "done") == 0
-               ? words_lookup(step.scope, "route.done.", answer_text(step, "kind"), end)
-               : words_lookup(step.scope, "route.end.", end, end);
-}
-
 static const char *route_text(struct scope *scope, const char *cause, const char *target)
 {
     const char *id = words_id(scope, "track.to.", target);
@@ -133,9 +131,10 @@ const char *words_routes_of(struct answer step)
     for (size_t i = 0; i < END_COUNT; i++) {
         struct answer target = answer_field(answer_at(step, "routes"), ends[i]);
         if (target.json != NULL) {
-            words_add(sentences,
-                      words_sentence(step.scope, route_text(step.scope, cause_text(step, ends[i]),
-                                                            answer_text(target, ""))));
+            words_add(
+                sentences,
+                words_sentence(step.scope, route_text(step.scope, words_step_end(step, ends[i]),
+                                                      answer_text(target, ""))));
         }
     }
     return words_list_join(sentences, " ");
@@ -147,6 +146,8 @@ static void add_exit(struct answer exits, const char *cause, const char *target)
                                                       route_text(exits.scope, cause, target)));
 }
 
+/* Returns the routes that leave a step, except the usual one to the next step. A motion that can be
+ * attached during the step counts as a route. */
 static struct answer exits_of(const struct flow *flow, size_t index, struct answer tracks)
 {
     struct answer step = flow->steps[index];
@@ -158,12 +159,12 @@ static struct answer exits_of(const struct flow *flow, size_t index, struct answ
             goes_on && find_step(flow, target) == index + 1 &&
             (strcmp(ends[i], flow_success(step)) == 0 || answer_is(step, "kind", "discussion"));
         if (target[0] != '\0' && !is_plain) {
-            add_exit(exits, cause_text(step, ends[i]), target);
+            add_exit(exits, words_step_end(step, ends[i]), target);
         }
     }
     answer_foreach (id, step, "takes") {
         const char *name = answer_text(id, "");
-        struct answer move = flow_fixed_effect(answer_field(tracks, name), "proposal.move");
+        struct answer move = fixed_effect(answer_field(tracks, name), "proposal.move");
         if (move.json != NULL) {
             add_exit(exits, words_say(step.scope, "track.moved", "track", words_label(name)),
                      answer_text(move, "to"));
@@ -180,7 +181,7 @@ struct answer words_flow(struct answer track, struct answer tracks)
     for (size_t i = 0; i < flow.count; i++) {
         struct answer step = flow.steps[i];
         const char *text =
-            i == flow.enact && flow_fixed_effect(track, "option.add").json != NULL
+            i == flow.enact && fixed_effect(track, "option.add").json != NULL
                 ? words_sentence(track.scope, words_say(track.scope, "track.enact_option"))
                 : words_step_rule(step);
         (void)json_array_append_new(

@@ -11,27 +11,25 @@
 struct flow {
     struct answer steps[LIMIT_STEPS + 1];
     size_t count;
-    size_t enact;
+    size_t enact; /* the index of the step `enact` */
 };
 
 #define FLOW_NO_STEP SIZE_MAX
 
 void flow_read(struct answer track, struct flow *flow);
 
-/* Returns the body of the track's fixed effect of this kind, or a missing value. */
-struct answer flow_fixed_effect(struct answer track, const char *kind);
-
 /* Returns the end with which a step succeeds: "passed" or "done". */
 const char *flow_success(struct answer step);
 
-/* Returns the step to which a step leads if it ends in this way, or FLOW_NO_STEP. */
+/* Returns the index of the step that follows if the step `index` ends with `end`, or FLOW_NO_STEP.
+ */
 size_t flow_next(const struct flow *flow, size_t index, const char *end);
 
-/* Returns the key `routes` of a step as sentences. */
+/* Returns a sentence for each of the step's `routes`. */
 const char *words_routes_of(struct answer step);
 
 /* Returns the steps with their exits, as the shape `flow_step` of the gateway describes them.
- * `tracks` are all tracks of the file. If that is missing, the moves by attached proposals are left
+ * `tracks` is the file's map of tracks. If it is missing, exits by attached motions are left
  * out. */
 struct answer words_flow(struct answer track, struct answer tracks);
 

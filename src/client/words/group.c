@@ -64,14 +64,6 @@ static const char *size_words(struct answer group)
                                     words_number(group, "holders"));
 }
 
-static const char *unless_zero(struct answer group, const char *path, const char *id)
-{
-    uint64_t length_ms = answer_u64(group, path);
-    return length_ms == 0
-               ? ""
-               : words_say(group.scope, id, "length", words_length(group.scope, length_ms));
-}
-
 static const char *cap_words(struct answer group)
 {
     struct scope *scope = group.scope;
@@ -102,10 +94,10 @@ const char *words_group(struct answer group)
 {
     bool is_too_small = json_is_false(answer_at(group, "can_vote").json) &&
                         answer_u64(group, "seats") > 0;
-    return words_commas(group.scope, size_words(group), unless_zero(group, "term", "holders.term"),
-                        unless_zero(group, "holdover", "holders.holdover"), cap_words(group),
-                        inactivity_words(group),
-                        is_too_small ? words_say(group.scope, "holders.cannot_vote") : "");
+    return words_commas(
+        group.scope, size_words(group), words_with_length(group, "term", "holders.term"),
+        words_with_length(group, "holdover", "holders.holdover"), cap_words(group),
+        inactivity_words(group), is_too_small ? words_say(group.scope, "holders.cannot_vote") : "");
 }
 
 const char *words_constitution(struct answer constitution)

@@ -20,7 +20,7 @@ const char *words_awaited_meeting(struct answer step)
     const char *meeting = answer_has(need, "group")
                               ? words_say(scope, "meeting.of_group", "group", group)
                               : words_say(scope, "meeting.of_members");
-    if (answer_at(need, "next").json == NULL) { /* lists of proposals do not look for it */
+    if (answer_at(need, "next").json == NULL) { /* proposal.list leaves out this field */
         return meeting;
     }
     uint64_t notice_ms = answer_u64(need, "notice_ms");

@@ -5,12 +5,14 @@
 #include "client/words/words.h"
 
 /* Names the meeting for which the step of a proposal waits: "the meeting on Tuesday, 12 January
- * 2027, 18:00 UTC". Returns "" if it waits for none. The text has no words of members. */
+ * 2027, 18:00 UTC". Returns "" if it waits for none. The text contains nothing that a member wrote.
+ */
 const char *words_awaited_meeting(struct answer step);
 
-/* These describe an answer to meeting.sitting. The first returns "7 of 32 present". The second
- * returns a list with a text for each quorum: "no quorum yet: needs 7 present, has 5". */
+/* Returns "7 of 32 present". `sitting` is an answer to meeting.sitting. */
 const char *words_present(struct answer sitting);
+
+/* Returns a text for each quorum: "there is no quorum: needs 7 members present, has 5". */
 struct answer words_meeting_quorums(struct answer sitting);
 
 #endif

@@ -33,7 +33,7 @@ const char *words_option_heading(struct answer option)
                      words_label(answer_text(option, "id")));
 }
 
-/* Returns the names of the options in a list of a casting vote. */
+/* Names the options in the list `tied` or `won` of a casting vote. */
 static const char *name_all(struct answer casting, const char *path)
 {
     struct answer names = words_list(casting.scope);

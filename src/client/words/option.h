@@ -4,18 +4,18 @@
 
 #include "client/words/words.h"
 
-/* Returns the options of a question that have effects or replace proposals. Once one has won, the
- * question itself has its effects, and the list is empty. */
+/* Returns the options of a question that have effects or replace proposals. Returns an empty list
+ * once an option has won, because the question then shows the winner's effects. */
 struct answer words_acting_options(struct answer question);
 
 /* Returns a line for each effect of an option, and for the proposals that it replaces. */
 struct answer words_option_effects(struct answer option);
 
-/* Returns the heading of these lines: "If the option bold wins, it". */
+/* Returns the heading for words_option_effects: "If the option bold wins, it". */
 const char *words_option_heading(struct answer option);
 
-/* Returns a phrase about the step of an option that has qualified, or of a casting vote. Returns ""
- * for other steps. */
+/* Says whether a qualified option is on the ballot, or which tie a casting vote decides. Returns ""
+ * for the step of any other proposal. */
 const char *words_option_step(struct answer step);
 
 #endif

@@ -23,8 +23,8 @@ const char *words_reason(struct words_question question);
  * query `tally`. Returns "" if no chair ended the poll, or if the cluster has not recorded who. */
 const char *words_closed_early(struct answer object);
 
-/* Says that a poll or a decision is a straw poll or a further call of an amendment, and that an
- * open poll is a casting vote. Returns "" for any other. */
+/* Explains a special kind of poll or decision: a straw poll, a further call of an amendment, or an
+ * open casting vote. Returns "" for an ordinary vote. */
 const char *words_poll_kind(struct answer poll);
 
 /* Returns a list that says who could vote on a decision: all, each group, and a recused member. */

@@ -5,8 +5,8 @@
 #include <strings.h>
 
 #include "client/words/condition.h"
-#include "client/words/election.h"
 #include "client/words/count.h"
+#include "client/words/election.h"
 #include "client/words/hidden.h"
 #include "client/words/result_parts.h"
 
@@ -77,7 +77,7 @@ static const char *explain_passed(struct answer tally, const char *text)
                            : text;
 }
 
-/* Returns whether conditions have dropped options, and no other one may win. */
+/* Returns whether the vote had its quorum, but no option passes and some fail a condition. */
 static bool fails_by_conditions(struct answer tally)
 {
     bool is_too_few = answer_has(tally, "rule.quorum") && !answer_has(tally, "verdict.quorum_met");
@@ -85,7 +85,7 @@ static bool fails_by_conditions(struct answer tally)
            !is_too_few;
 }
 
-/* Says why options were dropped. Those with the same reason share a line. */
+/* Says which options fail a condition. Options with the same figures share a line. */
 static struct answer drops(struct words_question question)
 {
     struct answer tally = question.tally;

@@ -4,6 +4,11 @@
 #include "client/words/condition.h"
 #include "client/words/time.h"
 
+static bool meets_conditions(struct answer step)
+{
+    return !answer_has(words_first_unmet(answer_at(step, "conditions")), "");
+}
+
 struct answer words_review_conditions(struct answer step, bool unmet)
 {
     struct answer phrases = words_list(step.scope);
@@ -12,10 +17,9 @@ struct answer words_review_conditions(struct answer step, bool unmet)
             words_add(phrases, words_condition(condition));
         }
     }
-    /* Zero support passes only by lazy consensus, whatever the conditions say. */
+    /* Even if its conditions are met, a review needs one approval unless it has `at_least`. */
     if (answer_has(step, "conditions") && !answer_has(step, "earliest") &&
-        answer_u64(step, "approvals") == 0 &&
-        !answer_has(words_first_unmet(answer_at(step, "conditions")), "")) {
+        answer_u64(step, "approvals") == 0 && meets_conditions(step)) {
         words_add(phrases, words_say(step.scope, "step.needs_approval"));
     }
     return phrases;
@@ -25,8 +29,7 @@ bool words_passes_by_silence(struct answer step)
 {
     return answer_is(step, "kind", "review") && answer_has(step, "earliest") &&
            !answer_has(step, "sponsors") &&
-           answer_u64(step, "approvals") >= answer_u64(step, "needed") &&
-           !answer_has(words_first_unmet(answer_at(step, "conditions")), "");
+           answer_u64(step, "approvals") >= answer_u64(step, "needed") && meets_conditions(step);
 }
 
 const char *words_step_earliest(struct answer step, uint64_t now_ms)

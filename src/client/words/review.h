@@ -12,9 +12,9 @@ struct answer words_review_conditions(struct answer step, bool unmet);
 /* Returns whether only an objection can keep the review from passing at its time `earliest`. */
 bool words_passes_by_silence(struct answer step);
 
-/* Returns "passes Friday 17:00 unless somebody objects", or "ends … at the earliest", also for a
- * discussion with `quiet`. Returns "" if the step has no such time after `now_ms`. If `now_ms` is
- * 0, the text has the whole date. */
+/* Describes the time `earliest` of a review or a discussion: "passes Friday 17:00 unless somebody
+ * objects", or "ends Friday 17:00 at the earliest". Returns "" unless that time is after `now_ms`.
+ * If `now_ms` is 0, the text has the whole date. */
 const char *words_step_earliest(struct answer step, uint64_t now_ms);
 
 #endif

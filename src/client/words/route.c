@@ -1,6 +1,8 @@
 /* See route.h. */
 #include "client/words/route.h"
 
+#include <string.h>
+
 #include "client/words/name.h"
 
 static const char *step_name(struct answer past, const char *path)
@@ -21,18 +23,21 @@ static const char *result_of(struct answer past)
     return end[0] != '\0' ? end : words_say(scope, "route.to_end");
 }
 
+const char *words_step_end(struct answer step, const char *end)
+{
+    return strcmp(end, "done") == 0
+               ? words_lookup(step.scope, "route.done.", answer_text(step, "kind"), "")
+               : words_lookup(step.scope, "route.end.", end, "");
+}
+
 static const char *cause_of(struct answer past)
 {
-    const char *outcome = answer_text(past, "outcome");
-    if (answer_is(past, "outcome", "done")) {
-        return words_lookup(past.scope, "route.done.", answer_text(past, "kind"), "");
-    }
-    /* Only a motion moves or postpones a proposal without a route, and without anybody's hand. */
-    if (outcome[0] == '\0' && answer_is(past, "by", "") &&
+    /* If neither a route nor a member has moved or postponed the proposal, a motion has. */
+    if (answer_is(past, "outcome", "") && answer_is(past, "by", "") &&
         (answer_is(past, "end", "moved") || answer_is(past, "end", "postponed"))) {
         return words_say(past.scope, "route.motion");
     }
-    return words_lookup(past.scope, "route.end.", outcome, "");
+    return words_step_end(past, answer_text(past, "outcome"));
 }
 
 const char *words_route(struct answer past)

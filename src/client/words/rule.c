@@ -75,7 +75,7 @@ static const char *support(const struct rule *rule)
                                words_say(scope, wins, "least", words_least(pass)));
     }
     if (pass.json == NULL) {
-        return ""; /* the conditions say it */
+        return ""; /* the policy has conditions instead */
     }
     const char *id = is_all(pass) ? words_by_base(policy, "rule.all_yes.decisive",
                                                   "rule.all_yes.cast", "rule.all_yes.eligible")

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
+#include "client/words/attached.h"
 #include "client/words/condition.h"
 #include "client/words/flow.h"
-#include "client/words/attached.h"
 #include "client/words/group.h"
 #include "client/words/meeting.h"
 #include "client/words/name.h"
@@ -276,9 +276,7 @@ static const char *vote_step(struct answer step)
         words_add(others, words_say(scope, "track.category", "policy", policy_title(scope, id),
                                     "category", words_label(category)));
     }
-    if (answer_u64(step, "extend") > 0) {
-        words_add(others, words_say(scope, "track.extend", "length", length_at(step, "extend")));
-    }
+    words_add(others, words_with_length(step, "extend", "track.extend"));
     return words_note(scope,
                       words_say(scope, "track.vote", "length", length_at(step, "open_for"),
                                 "policy", policy_title(scope, answer_text(step, "policy"))),
@@ -294,16 +292,11 @@ static struct answer hiding(struct answer step)
         words_add(phrases, words_say(scope, answer_is(step, "hidden", "secret") ? "rule.secret"
                                                                                 : "rule.sealed"));
     }
-    if (answer_has(step, "second")) {
-        words_add(phrases, words_say(scope, "track.second", "length", length_at(step, "second")));
-    }
+    words_add(phrases, words_with_length(step, "second", "track.second"));
     if (answer_has(step, "least")) {
         words_add(phrases, words_say(scope, "hidden.least", "least", words_number(step, "least")));
     }
-    if (answer_has(step, "open_within")) {
-        words_add(phrases,
-                  words_say(scope, "track.open_within", "length", length_at(step, "open_within")));
-    }
+    words_add(phrases, words_with_length(step, "open_within", "track.open_within"));
     return phrases;
 }
 
@@ -322,6 +315,7 @@ static const char *enact_step(struct answer step)
                : words_say(step.scope, "track.enact_after", "length", length_at(step, "after"));
 }
 
+/* Returns whether a review needs no approval (lazy consensus). */
 static bool is_lazy(struct answer step)
 {
     return answer_u64(step, "approvals") == 0 && !answer_has(step, "conditions");
@@ -350,14 +344,7 @@ static const char *review_step(struct answer step)
                              reviewers(step), "length", within, "objections", objections);
 }
 
-/* Returns a message with the duration at `path`, or "" if that is 0. */
-static const char *unless_no_time(struct answer step, const char *path, const char *id)
-{
-    return answer_u64(step, path) == 0 ? ""
-                                       : words_say(step.scope, id, "length", length_at(step, path));
-}
-
-/* Returns what a step does, without the ways out of it. */
+/* Describes what a step does, but not where it leads. */
 static const char *step_sentences(struct answer step, bool is_bound)
 {
     struct scope *scope = step.scope;
@@ -389,7 +376,7 @@ static const char *step_sentences(struct answer step, bool is_bound)
     }
     return words_sentences(scope,
                            words_say(scope, "track.work", "length", length_at(step, "within")),
-                           unless_no_time(step, "report_every", "track.reports"));
+                           words_with_length(step, "report_every", "track.reports"));
 }
 
 static const char *late_sentence(struct answer step, bool is_bound)
@@ -419,14 +406,14 @@ const char *words_step_terms(struct answer step)
         scope,
         answer_has(step, "meeting")
             ? words_commas(scope, words_say(scope, "track.meeting"),
-                           unless_no_time(step, "meeting.notice", "track.meeting_notice"))
+                           words_with_length(step, "meeting.notice", "track.meeting_notice"))
             : "",
-        is_timed ? unless_no_time(step, "at_least", "track.review_least") : "",
+        is_timed ? words_with_length(step, "at_least", "track.review_least") : "",
         answer_has(step, "self_review") ? words_say(scope, "track.self_review") : "",
         answer_has(step, "concerns") ? words_say(scope, "track.concerns", "holders",
                                                  words_holders(answer_at(step, "concerns")))
                                      : "",
-        unless_no_time(step, "quiet", "track.quiet"),
+        words_with_length(step, "quiet", "track.quiet"),
         answer_count(tracks, "") > 0
             ? words_say(scope, "track.takes", "tracks", words_and_all(tracks))
             : "",

@@ -43,8 +43,9 @@ const char *words_waits_for(struct answer proposal);
 /* Returns sentences that describe the step. `is_bound`: its track belongs to a constitution. */
 const char *words_track_step(struct answer step, bool is_bound);
 
-/* Return two parts of these sentences, for the step of a constitution: what it does, and its
- * further terms, such as a meeting. Neither says where it leads. */
+/* Return parts of words_track_step, for a step of a constitution. words_step_rule says what the
+ * step does, and words_step_terms has its further settings, such as `meeting`. Both leave out the
+ * routes. */
 const char *words_step_rule(struct answer step);
 const char *words_step_terms(struct answer step);
 

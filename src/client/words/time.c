@@ -35,6 +35,14 @@ const char *words_length(struct scope *scope, uint64_t duration_ms)
     return scope_format(scope, "%s ms", words_figure(scope, duration_ms));
 }
 
+const char *words_with_length(struct answer answer, const char *path, const char *id)
+{
+    uint64_t length_ms = answer_u64(answer, path);
+    return length_ms == 0
+               ? ""
+               : words_say(answer.scope, id, "length", words_length(answer.scope, length_ms));
+}
+
 const char *words_duration(struct scope *scope, uint64_t duration_ms)
 {
     if (!words_have_names()) {

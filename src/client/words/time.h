@@ -10,6 +10,9 @@
 /* Returns a duration without rounding, in the largest unit that divides it: "90 days". */
 const char *words_length(struct scope *scope, uint64_t duration_ms);
 
+/* Returns the message `id` with the duration at `path` as its {length}, or "" if that is 0. */
+const char *words_with_length(struct answer answer, const char *path, const char *id);
+
 /* Returns a rounded duration: "2 d 23 h" for a terminal, and "3 days" for pages and mails
  * (words_have_names). */
 const char *words_duration(struct scope *scope, uint64_t duration_ms);

@@ -1,9 +1,9 @@
 /* See track.h. */
 #include "client/words/track.h"
 
+#include "client/words/attached.h"
 #include "client/words/condition.h"
 #include "client/words/effect.h"
-#include "client/words/flow.h"
 #include "client/words/group.h"
 #include "client/words/time.h"
 
@@ -33,21 +33,9 @@ static const char *labels_at(struct answer track, const char *path)
 
 static void add_election(struct answer list, struct answer track)
 {
-    struct scope *scope = track.scope;
-    uint64_t before_ms = answer_u64(track, "elects.before");
-    add_sentence(list, words_say(scope, "track.elects", "group",
+    add_sentence(list, words_say(track.scope, "track.elects", "group",
                                  words_label(answer_text(track, "elects.group"))));
-    if (before_ms > 0) {
-        add_sentence(list, words_say(scope, "track.elects_before", "length",
-                                     words_length(scope, before_ms)));
-    }
-}
-
-static bool is_attached(struct answer track)
-{
-    return flow_fixed_effect(track, "option.add").json != NULL ||
-           flow_fixed_effect(track, "proposal.amend").json != NULL ||
-           flow_fixed_effect(track, "proposal.move").json != NULL;
+    add_sentence(list, words_with_length(track, "elects.before", "track.elects_before"));
 }
 
 static void add_weight(struct answer list, struct answer track)
@@ -58,20 +46,29 @@ static void add_weight(struct answer list, struct answer track)
     }
 }
 
+static const char *what_it_takes(struct answer track)
+{
+    size_t categories = answer_count(track, "categories");
+    if (words_effects_attach(answer_at(track, "effects"))) {
+        return words_say(track.scope, "track.attached");
+    }
+    if (categories > 0) {
+        return words_count(track.scope, "track.categories", categories, "categories",
+                           labels_at(track, "categories"));
+    }
+    bool is_fixed = answer_count(track, "effects") > 0 || answer_has(track, "admits");
+    return words_say(track.scope, is_fixed ? "track.fixed_only" : "track.no_categories");
+}
+
 static void add_submission(struct answer list, struct answer track)
 {
     struct scope *scope = track.scope;
     const char *from = answer_count(track, "from") > 0 ? words_holders(answer_at(track, "from"))
                        : answer_has(track, "admits")   ? words_say(scope, "holders.of.applicants")
                                                        : words_say(scope, "holders.of.members");
-    size_t categories = answer_count(track, "categories");
     add_sentence(list, words_say(scope, "track.from", "holders", from));
     add_weight(list, track);
-    add_sentence(list, is_attached(track) ? words_say(scope, "track.attached")
-                       : categories == 0
-                           ? words_say(scope, "track.no_categories")
-                           : words_count(scope, "track.categories", categories, "categories",
-                                         labels_at(track, "categories")));
+    add_sentence(list, what_it_takes(track));
     if (answer_u64(track, "max_open") > 0) {
         add_sentence(list, words_count(scope, "track.max_open", answer_u64(track, "max_open")));
     }

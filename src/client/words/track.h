@@ -12,8 +12,8 @@ bool words_track_is_bound(struct answer track);
  * takes, their effects, and its managers. */
 struct answer words_track(struct answer track);
 
-/* Returns only the sentences about the effects that the track itself gives each proposal, about
- * its elections, and about `min_weight`. */
+/* Returns only the sentences about the track's keys `effects`, `admits`, `conditions`, `elects` and
+ * `min_weight`. */
 struct answer words_track_effects(struct answer track);
 
 /* Like words_track, with the texts of members in `texts`: see words_effect_for_agent. */

@@ -42,11 +42,11 @@ static void a_condition_says_what_it_needs_and_has(void **state)
         {THREE_YES FIGURES(2, 3, 3, false), "needs 3 yes, has 2"},
         {THREE_YES "}", "yes must be at least 3"},
         {THREE_YES FIGURES(2, 3, 3, true), "needs 3 yes, has 2; that is enough in a further call, "
-                                           "because all who count are in favour"},
+                                           "because all counted votes are in favour"},
         {TWO_THIRDS FIGURES(4, 7, 5, false),
          "needs 5 yes (at least two thirds of 7 yes and no), has 4"},
         {TWO_THIRDS FIGURES(0, 0, 0, false),
-         "yes must be at least two thirds of yes and no, but there are none"},
+         "yes must be at least two thirds of yes and no, but there is nothing to count"},
         {NO_VETO FIGURES(1, 1, 0, false), "allows 0 vetoes, has 1"},
         {"{'left':[{'measure':'approve','group':'core'}],'comparison':'>','number':'0','by':"
          "'weight'" FIGURES(0, 0, 1, false),
@@ -66,8 +66,8 @@ static void a_rule_has_a_sentence_for_each_condition(void **state)
     assert_string_equal(words_rule_text(words_for_agent(question, false)),
                         "Vetoes must be less than 1, or it is rejected by veto. Yes must be at "
                         "least 3. Members of the group pmc can veto it. It ends early on this "
-                        "condition: yes must be at least 3. It passes early only if a no from all "
-                        "missing voters could not change that.");
+                        "condition: yes must be at least 3. It passes early only if it would still "
+                        "pass with a no from everybody who has not voted.");
 }
 
 static void expect_reason(const char *outcome, const char *conditions, const char *expected)

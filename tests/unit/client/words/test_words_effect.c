@@ -158,7 +158,7 @@ static void groups_and_tracks(void **state)
                                           "'recuse': true, 'managers': ['leader', 'clerk']}")),
                         "\n"),
         "All members may submit.\n"
-        "It takes only proposals with effects, or repeals, and their text decides nothing.\n"
+        "The text of a proposal is only its reason, and decides nothing.\n"
         "An enacted proposal revokes all keys and the membership of the member that it names, "
         "permanently.\n"
         "The member that a proposal names neither reviews nor votes.\n"
