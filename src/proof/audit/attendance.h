@@ -1,6 +1,6 @@
-/* Who has attended the occurrences of meetings, and who is therefore `present` in their votes. The
- * auditor keeps every arrival and departure, and a poll remembers how many of them had happened
- * when it stopped taking ballots. */
+/* Records the attendance of each occurrence of a meeting, for the measure `present`. The auditor
+ * keeps every arrival and departure. A poll stores how many of these had happened when it stopped
+ * taking ballots. */
 #ifndef AUDIT_ATTENDANCE_H
 #define AUDIT_ATTENDANCE_H
 
@@ -15,7 +15,7 @@ struct audit_sitting {
         const struct audit_meeting *meeting;
         int64_t at_ms;
     } key;
-    int64_t moved_ms;              /* when it alone was last moved or restored, or 0 */
+    int64_t moved_ms;              /* when this occurrence was last moved or restored, or 0 */
     uint64_t changes;              /* arrivals and departures so far */
     struct audit_index members;    /* the latest change of each member */
     struct audit_presence *latest; /* owned: all changes, the latest first */
@@ -33,8 +33,8 @@ struct audit_sittings {
 
 void audit_sittings_close(struct audit_sittings *sittings, struct paged *heap);
 
-/* Return the record of an occurrence. The first returns NULL if there is none. The second adds one
- * then, and returns NULL if memory runs out. */
+/* audit_sittings_find returns the record of an occurrence, or NULL. audit_sittings_take adds a
+ * missing record, and returns NULL if memory runs out. */
 struct audit_sitting *audit_sittings_find(const struct audit_sittings *sittings,
                                           const struct audit_meeting *meeting, int64_t at_ms);
 struct audit_sitting *audit_sittings_take(struct audit_sittings *sittings, struct paged *heap,

@@ -208,7 +208,7 @@ const struct audit_poll *audit_poll(const struct audit *audit, struct slice id);
 const struct audit_poll *audit_first_poll(const struct audit *audit);
 const struct audit_file *audit_first_file(const struct audit *audit);
 
-/* Likewise returns the newest proposal, which leads to the earlier ones (rights.h). */
+/* Returns the newest proposal (rights.h), or NULL. Its field `next` leads to the earlier ones. */
 const struct audit_authorship *audit_first_proposal(const struct audit *audit);
 
 /* Returns the auditor's record of a question with its links to others (links.h), or NULL. */

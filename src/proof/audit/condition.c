@@ -1,5 +1,5 @@
-/* See condition.h. The text is split into words first. Then the endings are taken from the back,
- * and the rest is cut at its comparison. */
+/* See condition.h. The parser splits the text into words, removes `else` and `by` from its end, and
+ * divides the remaining words at the comparison. */
 #include "proof/audit/condition.h"
 
 #include "common/codec/writer.h"
@@ -58,7 +58,8 @@ static const char *one_of(struct slice word, const char *const *names)
     return *names;
 }
 
-/* Takes `keyword` and one of the names from the end. Returns that name, or NULL. */
+/* Removes the last two words if they are `keyword` and one of the names. Returns that name, or
+ * NULL. */
 static const char *take_ending(struct words *words, const char *keyword, const char *const *names)
 {
     bool has = words->count >= 2 && is_word(*words, words->count - 2, keyword);

@@ -36,7 +36,8 @@ struct audit_condition {
     const char *outcome; /* a static string, by default "failed" */
 };
 
-/* Returns false if the text is no condition of a vote, or of a review if `of_review` is set. */
+/* Parses a condition of a vote, or of a review if `of_review` is set. Returns false if the text is
+ * malformed. */
 bool audit_condition_parse(struct slice text, bool of_review, struct audit_condition *condition)
     MUST_USE;
 

@@ -208,11 +208,11 @@ enum conclave_code audit_reviews_count(const struct audit *audit, struct audit_w
 enum conclave_code audit_reviews_refresh(const struct audit *audit, struct audit_workflow_run *run)
     MUST_USE;
 
-/* Returns true if the present step lets the person review now, apart from a frozen roll. */
+/* Returns true if the present step lets the person review now. Ignores a frozen roll. */
 bool audit_reviews_ask(const struct audit *audit, const struct audit_authorship *proposal,
                        const struct audit_person *person);
 
-/* Returns why the time of a review with `at_least` does not let it end now, or NULL. */
+/* Returns why a review with `at_least` must not end now, even with enough approvals, or NULL. */
 const char *audit_reviews_object_to_time(const struct audit *audit,
                                          const struct audit_authorship *proposal);
 

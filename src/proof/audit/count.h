@@ -61,7 +61,8 @@ struct audit_voter {
 
 #define AUDIT_HALVINGS_ALL 64u /* so many leave nobody */
 
-/* Returns how much of `total` counts, if `present` of it has taken part and the rest is halved. */
+/* Returns the part of `total` that counts in a further call: all of `present`, plus the absent rest
+ * halved `halvings` times. */
 static inline uint64_t audit_counted_of(uint32_t halvings, uint64_t total, uint64_t present)
 {
     return present + (halvings < AUDIT_HALVINGS_ALL ? (total - present) >> halvings : 0);
@@ -116,8 +117,8 @@ void audit_count(const struct audit_roll *roll, const struct audit_rule *rule, u
 bool audit_count_settled(const struct audit_roll *roll, const struct audit_rule *rule,
                          unsigned question);
 
-/* Returns the outcome if all who have not answered said no, or gave the lowest score, without a
- * veto. `figures` are those of audit_count. */
+/* Returns the outcome that a question would have if every missing voter said no, or gave the lowest
+ * score, without a veto. `figures` is the result of audit_count. */
 const char *audit_count_against(const struct audit_roll *roll, const struct audit_rule *rule,
                                 const struct audit_figures *figures);
 

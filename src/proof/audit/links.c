@@ -149,7 +149,7 @@ static enum conclave_code begin_question(struct audit_links *links, const msgpac
     if (code == CONCLAVE_OK) {
         code = follow_proposal(links, matter);
     }
-    /* The vote of a track has a proposal and options, and decides only about the former. */
+    /* The vote of a track decides only its proposal. constitution/slate.c follows its options. */
     return code == CONCLAVE_OK && proposal.size == 0
                ? begin_options(links, matter, value_get(question, "options"))
                : code;
@@ -316,7 +316,7 @@ enum conclave_code audit_links_enact(struct audit_links *links, const char *prop
         links->first = enacted;
         (void)snprintf(enacted->proposal, sizeof enacted->proposal, "%s", proposal);
     }
-    /* A later vote may have failed, and led on to the enactment. */
+    /* This replaces the record of a later vote that failed, but whose route led to `enact`. */
     enum conclave_code code = audit_index_put(&links->by_proposal, links->heap, enacted,
                                               slice_of_text(enacted->proposal));
     return code == CONCLAVE_OK ? settle_matter(links, enacted, "passed") : code;

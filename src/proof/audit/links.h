@@ -89,12 +89,13 @@ enum conclave_code audit_links_begin(struct audit_links *links, const msgpack_ob
 enum conclave_code audit_links_settle(struct audit_links *links, const struct audit_poll *poll)
     MUST_USE;
 
-/* Puts a proposal in force under a constitution, with the question that it has passed. If `matter`
- * points to NULL, it has passed none, and gets a record without an id. Errors: NO_MEMORY. */
+/* Puts a proposal in force under a constitution. `*matter` is the question that the proposal has
+ * passed. If it is NULL, because no vote passed, it is set to a new record without an id. Errors:
+ * NO_MEMORY. */
 enum conclave_code audit_links_enact(struct audit_links *links, const char *proposal,
                                      struct audit_matter **matter) MUST_USE;
 
-/* Likewise for a rival text that has won this question. */
+/* Puts a rival text in force that has won this question. Errors: NO_MEMORY. */
 enum conclave_code audit_links_enact_rival(struct audit_links *links, struct audit_matter *question,
                                            const char *rival) MUST_USE;
 

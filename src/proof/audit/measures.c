@@ -164,10 +164,10 @@ struct count {
     uint32_t option;
     bool with_carried;
     bool missing_say_no;
-    bool only_turnout; /* conditions that count answers are taken as met */
+    bool only_turnout; /* the answers are hidden, so conditions on them count as met */
 };
 
-/* What one voter adds to the measures, with a weight of 1. */
+/* The amount that a voter of weight 1 adds to each measure. */
 struct part {
     uint64_t yes, no, abstain, veto, score, max_score, present, answered;
 };
@@ -295,8 +295,8 @@ static uint64_t total_of(const struct count *count, const char *name, enum audit
     return measure(count, &(struct audit_term){.measure = slice_of_text(name)}, unit);
 }
 
-/* Returns whether this is a further call in which all are in favour who count for the condition:
- * by weight if it counts weights, and otherwise by heads. */
+/* Returns true if a further call waives the condition, because all voters who still count are in
+ * favour. Voters count by weight if the condition does, and otherwise by heads. */
 static bool is_waived(struct count count, const struct audit_condition *condition)
 {
     const struct audit_rule *rule = &count.poll->questions[count.question].rule;
@@ -354,8 +354,8 @@ static bool find_unmet(const struct count *count, struct audit_condition *condit
     return false;
 }
 
-/* Returns the outcome that the conditions give to the question, or NULL if some option meets them,
- * or none stands. */
+/* Returns the outcome that the failed conditions give to the question. Returns NULL if an option
+ * meets all conditions, or if all options have withdrawn. */
 static const char *judge_all(struct count count)
 {
     const struct audit_contest *contest = &count.poll->questions[count.question].contest;
@@ -390,6 +390,7 @@ uint32_t audit_measures_drop(const struct audit_sheet *sheet, const struct audit
     return sheet->standings == NULL ? 0 : find_dropped(count);
 }
 
+/* A missing quorum comes first, then a veto, and then the other conditions. */
 static const char *correct(const struct count *count, const char *outcome)
 {
     const char *own = count->sheet->standings != NULL ? judge_all(*count) : NULL;

@@ -7,9 +7,10 @@
 
 #define AUDIT_CIRCLES LIMIT_QUESTIONS /* groups that the conditions of one poll can name */
 
-/* The groups that a poll's conditions name (its circles), and its seats, when it opened. */
+/* A snapshot from the opening of a poll: its seats, and the groups that its conditions name. These
+ * groups are called circles here. */
 struct audit_circles {
-    uint64_t declarations; /* the moment of the affiliations */
+    uint64_t declarations; /* audit_people.declarations at the opening */
     uint64_t seats;        /* of the voting groups; 0: one of them has no seats */
     unsigned count;
     struct {
@@ -39,7 +40,7 @@ uint64_t audit_circles_of(const struct audit_poll *poll, const struct audit_elec
 /* Returns whether a policy or an option of the poll has conditions. */
 bool audit_measures_needed(const struct audit_poll *poll);
 
-/* Completes sheet->standings, which has the groups so far, and sorts it by affiliation. */
+/* Adds attendance and affiliations to sheet->standings, and sorts the standings by affiliation. */
 void audit_measures_prepare(struct audit_sheet *sheet, const struct audit_polls *polls,
                             const struct audit_poll *poll);
 
@@ -47,11 +48,12 @@ void audit_measures_prepare(struct audit_sheet *sheet, const struct audit_polls 
 uint32_t audit_measures_drop(const struct audit_sheet *sheet, const struct audit_poll *poll,
                              unsigned question);
 
-/* Returns the outcome of a question, given the one that the other keys of its policy lead to. */
+/* Applies the conditions to `outcome`, which the other keys of the policy have given. Returns the
+ * final outcome. */
 const char *audit_measures_outcome(const struct audit_sheet *sheet, const struct audit_poll *poll,
                                    unsigned question, const char *outcome);
 
-/* Returns false if the conditions that count no answers show that the question has no quorum. */
+/* Returns false if the turnout alone shows that a condition of the quorum fails. */
 bool audit_measures_may_be_quorate(const struct audit_sheet *sheet, const struct audit_poll *poll,
                                    unsigned question);
 

@@ -16,8 +16,8 @@
  *   FIRST       poll, question          as COUNT, of the first round        poll.c
  *   REVIEW      round, member           verdict                             reviews.c
  *   REVIEWER    proposal, member        empty; has reviewed in any round    reviews.c
+ *   REVIEWER    option+revision, member one byte for a sponsor              options.c
  *   REVIEW_ROLL round, member           weight, affiliation, groups         review_roll.c
- *   REVIEWER    option, revision, member  one byte if the member sponsors it  options.c
  *   WITHHELD    withholding             its digests                         rights_text.c
  *   RESTORED    digest                  empty; a vote restored the text     rights_text.c
  *   PUBLISHED   SHA-256 of the id       empty; only without second opinion  published.c

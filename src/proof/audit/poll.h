@@ -27,7 +27,7 @@ struct audit_option {
     char id[LIMIT_ID_BYTES + 1];
     char proposal[LIMIT_ID_BYTES + 1];    /* "": none */
     const struct audit_person *candidate; /* or NULL */
-    const msgpack_object *conditions; /* those of its track, in the constitution's file; or NULL */
+    const msgpack_object *conditions;     /* from its track in the file, or NULL */
 };
 
 struct audit_question {

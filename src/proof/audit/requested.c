@@ -125,7 +125,8 @@ static void write_hiding(struct buffer *body, const struct audit_hiding *hiding)
     codec_write_u64(body, hiding->second_ms);
 }
 
-/* Writes the two fields `options` and `winners`. A text has the title of its proposal. */
+/* Writes the fields `winners` and `options`. Only a candidate gets a title, because a rival text
+ * takes the title of its proposal. */
 static void write_options(struct buffer *body, const msgpack_object *question)
 {
     static const char *const fields[] = {"id", "proposal", "member", "title"};

@@ -163,13 +163,14 @@ const char *audit_reviews_object_to_time(const struct audit *audit,
     if (audit->times.now_ms < least_ms) {
         return "ended before its least time was over";
     }
-    if (run->step.sponsors) { /* nobody could have stopped it */
+    if (run->step.sponsors) { /* it ignores objections, so silence decides nothing */
         return NULL;
     }
     if (run->reviews.deserted || !has_reviewer(audit, proposal)) {
         return "ended by silence, although nobody could review it";
     }
-    /* Without a later change, only the timer of its least time can have ended it. */
+    /* If no review came after the least time, a timer ended the step, and that timer must have run
+     * on time. */
     return run->reviews.changed_ms <= least_ms && audit_enact_is_void(audit, run)
                ? "ended by silence, although the cluster was restored or down"
                : NULL;

@@ -24,10 +24,10 @@ struct audit_reviews {
     uint32_t approvals, objections;
     bool last_objects; /* the latest review is an objection */
     /* Only if the step has `conditions` (constitution/review_roll.h): */
-    bool met;      /* all of them */
-    bool objected; /* one with the measure `object` is not met */
+    bool met;      /* all conditions are met */
+    bool objected; /* a condition on `object` is not met */
     /* Only if the step has `at_least`: */
-    bool deserted;       /* it has lacked reviewers */
+    bool deserted;       /* the step has had no reviewers at some time */
     uint64_t changed_ms; /* when the counts last changed */
 };
 
@@ -59,7 +59,7 @@ enum audit_turn {
 /* What a vote step lacks while no poll is open. */
 enum audit_lack {
     AUDIT_LACK_POLL,   /* none has opened yet */
-    AUDIT_LACK_QUORUM, /* or the vote was tied; the author can use a further attempt */
+    AUDIT_LACK_QUORUM, /* also after a tie; the author can try again */
     AUDIT_LACK_VOTERS, /* an amendment has earned a further call */
     AUDIT_LACK_RESULT  /* anything else */
 };
@@ -79,8 +79,9 @@ struct audit_workflow_run {
     uint64_t since_ms;
     uint64_t report_ms;          /* when the next report on the work is due; 0: never */
     struct audit_deadline timer; /* the next deadline of the step; its owner is the proposal */
-    uint32_t done;               /* bit i: it has finished step i */
-    /* The unfinished review that keeps its reviews after a revision, and its round, or 0. */
+    uint32_t done;               /* bit i: the proposal has finished step i */
+    /* The index and the round of a review with `keep_reviews` that a revision has interrupted. The
+     * round is 0 if there is none. */
     uint32_t kept_place, kept_round;
 
     /* Only under a constitution: */
@@ -93,8 +94,8 @@ struct audit_workflow_run {
     uint64_t quiet_ms;       /* the end of the latest quiet time of its discussion, or 0 */
     uint64_t review_moment;  /* audit_people.declarations when its latest round of reviews began */
     struct audit_poll *poll; /* the open poll of its vote, or NULL */
-    struct audit_matter *passed; /* the latest that its newest revision passed, or NULL */
-    bool voted; /* it has passed a vote and faces no other, or its poll is closing */
+    struct audit_matter *passed;     /* the last question that this revision passed, or NULL */
+    bool voted;                      /* its last vote has passed, or its poll is closing */
     uint32_t begun[LIMIT_STEPS + 1]; /* how often each step has begun for this revision */
     enum audit_lack lack;
     uint32_t call;  /* from 1 */
@@ -114,19 +115,19 @@ enum audit_attaches {
 struct audit_attachment {
     struct audit_authorship *main; /* NULL: it is not attached */
     enum audit_attaches kind;
-    uint32_t revision;                  /* of the main proposal, when its own newest one was made */
-    uint64_t step_index;                /* of the log entry in which its present step began */
-    const struct audit_person *recused; /* from the main proposal, or NULL */
+    uint32_t revision;   /* of the main proposal, at the latest revision of this one */
+    uint64_t step_index; /* of the log entry in which its present step began */
+    const struct audit_person *recused; /* the main proposal's recused member, or NULL */
     uint32_t sponsors;                  /* of an option's newest revision */
     bool declined;                      /* the candidate has withdrawn this nomination */
     struct audit_authorship *earlier;   /* the next in the list audit_debate.newest */
 };
 
-/* The proposals that are attached to one. */
+/* The proposals that are attached to a main proposal. */
 struct audit_debate {
     struct audit_authorship *newest;
-    uint32_t closed_until; /* those up to this number were attached to a step that has ended */
-    const struct audit_authorship *spared; /* its vote was open at the deadline, or NULL */
+    uint32_t closed_until; /* proposals up to this number belong to a step that has ended */
+    const struct audit_authorship *spared; /* the one under vote at the deadline, or NULL */
     const struct audit_authorship *last_voted;
     const struct audit_poll *last_poll;
 };
@@ -182,8 +183,8 @@ struct audit_comment {
     bool hidden;
     bool stays_open; /* it was hidden under a constitution, which resolves no concern */
     /* Only for a concern about a proposal: */
-    size_t earlier_concern;     /* the number of the one before it, or 0 */
-    struct audit_labels groups; /* owned; its author's, when it was last raised */
+    size_t earlier_concern;     /* the number of the previous concern, or 0 */
+    struct audit_labels groups; /* owned; its author's groups when it was last raised */
 };
 
 static inline bool audit_comment_is_open(const struct audit_comment *comment)
@@ -309,8 +310,8 @@ enum conclave_code audit_action_apply(const struct audit_action *action) MUST_US
 /* Returns true if the person may own tasks, submit proposals and comment. */
 bool audit_contributes(const struct audit_person *person);
 
-/* Adds a proposal of the cluster itself, without an author and with an empty text. Its id is free.
- * Errors: NO_MEMORY. */
+/* Adds a proposal that the cluster itself submits, with no author and an empty text. The id must be
+ * unused. Errors: NO_MEMORY. */
 enum conclave_code audit_authorship_add_own(struct audit_rights *rights, struct slice id,
                                             struct audit_authorship **proposal) MUST_USE;
 enum conclave_code audit_authorship_set_title(const struct audit_rights *rights,

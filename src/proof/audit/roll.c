@@ -20,7 +20,7 @@ struct run {
     uint32_t member; /* member number of the first voter */
     uint16_t count, elector;
     uint64_t weight, vetoer, expert;
-    uint64_t groups; /* those that conditions name (measures.h) */
+    uint64_t groups; /* as in struct audit_standing (measures.h) */
 };
 
 _Static_assert(sizeof(struct run) == 40, "no padding");

@@ -64,8 +64,7 @@ struct audit_sheet {
     unsigned first_contest; /* number of questions with options before `first` */
     struct audit_answer *answers;
     struct audit_marks *marks;
-    struct audit_standing
-        *standings; /* one for each voter, or NULL without conditions (measures.h) */
+    struct audit_standing *standings; /* one for each voter; NULL without conditions */
 };
 
 /* Loads a sheet with this question, unless `sheet` has it already, and with as many of the

@@ -5,7 +5,8 @@
 
 #define USUAL_ATTEMPTS 3u
 
-/* Each end, with its target if the step has no route for it. `next` is the following step. */
+/* The ways in which a step can end, with their default targets. `next` is the following step, and
+ * an empty target keeps the proposal in its step. */
 static const struct {
     const char *end, *usual;
 } ends[] = {
@@ -85,7 +86,7 @@ bool audit_routes_equal(const struct audit_track_steps *one, const struct audit_
     return same;
 }
 
-/* `seen` has a bit for each step that the search has been to. */
+/* `seen` has a bit for each step that the search has visited. */
 static bool meets_vote(const struct audit_track_steps *track, uint32_t place, uint32_t *seen)
 {
     if (place >= track->count || (*seen >> place & 1) != 0 ||

@@ -1,4 +1,4 @@
-/* The auditor's own reading of where the steps of a track lead (docs/reference/ROUTES.md). */
+/* The auditor's own reading of the routes of a track (docs/reference/ROUTES.md). */
 #ifndef AUDIT_ROUTE_H
 #define AUDIT_ROUTE_H
 
@@ -27,7 +27,7 @@ uint64_t audit_route_attempts(const struct audit_step *step);
 bool audit_routes_equal(const struct audit_track_steps *one, const struct audit_track_steps *other,
                         uint32_t place);
 
-/* Returns true if some way from the step to `enact` has a vote, or takes attached proposals. */
+/* Returns true if a path from this step to `enact` has a vote, or a step with `takes`. */
 bool audit_route_meets_vote(const struct audit_track_steps *track, uint32_t place);
 
 #endif

@@ -79,7 +79,8 @@ struct audit_rule {
     uint64_t min_open_ms;
     enum audit_mode mode;
     struct audit_rationale rationale;
-    /* An array of texts, and a text. They point into a constitution's file, or are NULL. */
+    /* `conditions` is an array of texts, and `close_when` is one text. Each points into the file of
+     * a constitution, or is NULL. */
     const msgpack_object *conditions, *close_when;
 };
 

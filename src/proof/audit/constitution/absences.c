@@ -1,5 +1,5 @@
-/* Holders who pause or miss votes, and so become inactive (docs/reference/CONSTITUTION.md,
- * "Inactive holders"). See constitution.h. */
+/* Follows holders who become inactive by pausing or by missing votes
+ * (docs/reference/CONSTITUTION.md, "Inactive holders"). See constitution.h. */
 #include "proof/audit/core.h"
 #include "proof/audit/roll.h"
 
@@ -104,7 +104,7 @@ enum conclave_code audit_absences_check(struct audit *audit)
 {
     for (struct audit_group *group = audit->constitution.groups.first;
          group != NULL && audit_is_at_rest(audit); group = group->next) {
-        /* An amendment in between can have changed `inactive_after`. */
+        /* If the file has changed since the vote, `inactive_after` may have changed too. */
         bool is_due = group->absences_due == audit->constitution.file;
         group->absences_due = NULL;
         for (size_t i = 0; is_due && i < group->absence_count; i++) {

@@ -17,7 +17,7 @@ static bool within(uint32_t letter, uint32_t first, uint32_t last)
     return letter >= first && letter <= last;
 }
 
-/* Lowers the capitals of ASCII, Latin-1, Latin Extended-A, and basic Greek and Cyrillic. */
+/* Converts a letter of ASCII, Latin-1, Latin Extended-A, basic Greek or Cyrillic to lower case. */
 static uint32_t lower(uint32_t letter)
 {
     if (within(letter, 'A', 'Z') || (within(letter, 0xc0, 0xde) && letter != 0xd7) ||

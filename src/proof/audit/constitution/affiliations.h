@@ -1,17 +1,17 @@
 /* The auditor's own record of the members' affiliations (docs/reference/CONSTITUTION.md,
- * "Affiliations and caps"). A moment is the number of declarations so far, which is
- * audit_people.declarations. */
+ * "Affiliations and caps"). It keeps all declarations. A "moment" is a value of the counter
+ * audit_people.declarations, so a poll freezes all affiliations by storing that number. */
 #ifndef AUDIT_AFFILIATIONS_H
 #define AUDIT_AFFILIATIONS_H
 
 #include "proof/audit/people.h"
 
 struct audit_declaration {
-    uint64_t moment;      /* the first at which it holds */
-    uint32_t affiliation; /* the same number for all spellings of one; 0: none */
+    uint64_t moment;      /* the first moment at which the declaration applies */
+    uint32_t affiliation; /* the same for all spellings of an affiliation; 0: none */
     uint64_t locked_until_ms;
     char text[LIMIT_AFFILIATION_BYTES + 1];
-    uint32_t letters[LIMIT_AFFILIATION_BYTES]; /* in small letters and without spaces */
+    uint32_t letters[LIMIT_AFFILIATION_BYTES]; /* the text in lower case, without spaces */
     const struct audit_declaration *earlier;   /* of the same member */
     struct audit_declaration *next;            /* in audit_people.first_declaration */
 };

@@ -51,7 +51,8 @@ static const char *object_to_review(const struct audit_track_steps *steps, uint3
                : "a review of the amending track does more than collect sponsors among its voters";
 }
 
-/* A move must lead on, and a new text must be voted on by the voters of the amendment. */
+/* Checks the tracks that a discussion takes. A motion must lead to a later step, and the voters of
+ * the amending track must vote on any change of the text. */
 static const char *object_to_taken(const struct audit_file *file,
                                    const struct audit_track_steps *steps, uint32_t place,
                                    const msgpack_object *voters)

@@ -9,7 +9,7 @@
 
 typedef bool attached_test(const struct audit_authorship *attached);
 
-/* Returns one of the proposals attached to this one for which the test holds, or NULL. */
+/* Returns the newest attached proposal that passes the test, or NULL. */
 static const struct audit_authorship *find(const struct audit *audit,
                                            const struct audit_authorship *proposal,
                                            attached_test *test)
@@ -39,7 +39,7 @@ msgpack_object audit_attached_carried(const struct audit_authorship *proposal)
     return carried;
 }
 
-/* --- Where an attached proposal stands --- */
+/* --- The state of an attached proposal --- */
 
 static bool is_at(const struct audit_authorship *proposal, enum audit_step_kind kind)
 {
@@ -57,7 +57,8 @@ bool audit_attached_is_open(const struct audit_authorship *proposal)
     return !proposal->withdrawn && !proposal->rejected && proposal->accepted_by == NULL;
 }
 
-/* Returns true if the discussion in which it was attached has ended for it. */
+/* Returns true if the discussion that took the proposal has ended, and is not waiting for the
+ * proposal's vote. */
 static bool is_closed(const struct audit_authorship *attached)
 {
     const struct audit_debate *debate = &attached->attachment.main->debate;
@@ -77,7 +78,8 @@ static bool is_pending(const struct audit_authorship *attached)
     return has_sponsors(attached) && !attached->run.stuck && !is_closed(attached);
 }
 
-/* No event tells that a review has enough reviewers again. */
+/* Like is_pending, but includes a stuck review, because no event reports that a review has enough
+ * reviewers again. */
 static bool may_be_pending(const struct audit_authorship *attached)
 {
     return has_sponsors(attached) &&
@@ -274,8 +276,8 @@ bool audit_attached_is_released(const struct audit_authorship *proposal)
 
 /* --- Votes --- */
 
-/* Returns true if `other` was in the queue before `voted` can have had its turn, and comes first.
- */
+/* Returns true if `other` should have been voted on before `voted`. Only a proposal that reached
+ * its vote before the log entry `turn_index` counts. */
 static bool was_passed_over(const struct audit_authorship *other,
                             const struct audit_authorship *voted, uint64_t turn_index)
 {
@@ -298,7 +300,7 @@ static const char *object_to_vote(const struct audit *audit, const struct audit_
         voted->attachment.revision != voted->attachment.main->revision) {
         return "it amends an earlier revision";
     }
-    if (debate->last_voted == voted) { /* it may have kept its turn */
+    if (debate->last_voted == voted) { /* a repeated vote keeps its place in the queue */
         return NULL;
     }
     if (is_under_vote(debate)) {

@@ -1,7 +1,7 @@
 /* Checks attached proposals (docs/reference/ATTACHED.md).
  *
- * The auditor keeps no index. It links the attached proposals to their main proposal, and finds
- * each fact by walking that list. Functions that return a code behave as in constitution.h. */
+ * The auditor keeps no index. It links the attached proposals to their main proposal, and walks
+ * that list for each check. Functions that return a code behave as in constitution.h. */
 #ifndef AUDIT_ATTACHED_H
 #define AUDIT_ATTACHED_H
 
@@ -21,61 +21,68 @@ bool audit_attached_is_open(const struct audit_authorship *proposal);
 /* Returns true if the proposal is an option that has reached `enact`, and waits for the ballot. */
 bool audit_attached_is_qualified(const struct audit_authorship *proposal);
 
-/* Returns the effects that an attached proposal carries, as an array that points into its own. */
+/* Returns the effects that an attached proposal carries for its main proposal: all after the first.
+ * The array points into proposal->effects. */
 msgpack_object audit_attached_carried(const struct audit_authorship *proposal);
 
 /* --- Revisions --- */
 
-/* Links a new revision on this track to its main proposal, if it has one. Sets `written` to the
- * main proposal's effects if a new amendment names none. */
+/* Links a new revision to its main proposal, if there is one. If a new amendment names no effects,
+ * sets `written` to those of the main proposal. */
 enum conclave_code audit_attached_place(struct audit_case *command,
                                         struct audit_authorship *proposal,
                                         const msgpack_object *track, const msgpack_object **written)
     MUST_USE;
 
-/* Appends all effects of an attached proposal. `carried` is NULL for those that it has. */
+/* Appends the fixed effect of the track, and then `carried`. If `carried` is NULL, appends the
+ * effects that the proposal carries now. */
 void audit_attached_pack(struct buffer *packed, const struct audit_authorship *proposal,
                          const msgpack_object *track, const struct audit_variables *variables,
                          const msgpack_object *carried);
 
-/* Returns why the proposal cannot take the track `id`, given whether it is attached, or NULL. */
+/* Returns why the rules for attached proposals keep the proposal off the track `id`, or NULL. */
 const char *audit_attached_object(const struct audit *audit,
                                   const struct audit_authorship *proposal, const char *id,
                                   const msgpack_object *track);
 
-/* Checks that nothing attached forbids the author to revise or withdraw the proposal. */
+/* Checks that no attached proposal has its sponsors, so that the author may still revise or
+ * withdraw the main proposal. */
 enum conclave_code audit_attached_check_unlocked(struct audit *audit,
                                                  const struct audit_authorship *proposal) MUST_USE;
 
 /* --- Steps --- */
 
-/* Records that any proposal has left the step with the name `left`, by this event. */
+/* Records that a proposal, attached or not, has left the step named `left`. */
 void audit_attached_note_step(struct audit *audit, struct audit_authorship *proposal,
                               const char *left, const struct audit_event *event);
 
-/* The first returns true if the cluster must withdraw the proposal, because its debate has ended.
- * The second does so if it must return an amendment, because the main proposal was revised. */
+/* Returns true if the cluster must withdraw an attached proposal, because its debate has ended. */
 bool audit_attached_is_over(const struct audit_authorship *proposal);
+
+/* Returns true if the cluster must return an amendment, because the main proposal was revised. */
 bool audit_attached_is_outdated(const struct audit_authorship *proposal);
 
 /* Returns true if the proposal's discussion must wait for an attached proposal. */
 bool audit_attached_holds(const struct audit *audit, const struct audit_authorship *proposal);
 
-/* Handles the deadline of a step. Returns true if an attached vote is finished first. */
+/* Handles the deadline of a step. Returns true if the step must first wait for the open vote on an
+ * attached proposal. */
 bool audit_attached_hold_late(struct audit *audit, struct audit_authorship *proposal);
 
-/* Returns true if the step is past its deadline, and the vote that held it is finished. */
+/* Returns true if the step has waited past its deadline for an attached vote, which has now
+ * ended. */
 bool audit_attached_is_released(const struct audit_authorship *proposal);
 
-/* Checks that the poll which has just opened for the proposal was in turn. */
+/* Checks that an attached proposal was first in the queue when its poll opened. */
 enum conclave_code audit_attached_vote(struct audit *audit, struct audit_authorship *proposal)
     MUST_USE;
 
-/* Amends or moves the main proposal of one that is being enacted. */
+/* Enacts an attached proposal, which amends or moves its main proposal. */
 enum conclave_code audit_attached_enact(struct audit *audit, struct audit_authorship *proposal)
     MUST_USE;
 
-/* Checks after an entry that the debate goes on in which this main or attached proposal is. */
+/* Checks after an entry that a debate makes progress. `proposal` is its main proposal, or any
+ * attached one. */
 enum conclave_code audit_attached_check_progress(struct audit *audit,
                                                  struct audit_authorship *proposal) MUST_USE;
 

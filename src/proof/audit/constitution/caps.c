@@ -1,5 +1,5 @@
-/* Declared affiliations, and the caps of groups (docs/reference/CONSTITUTION.md, "Affiliations and
- * caps"). See constitution.h. */
+/* Checks declarations of affiliations, and the caps of groups (docs/reference/CONSTITUTION.md,
+ * "Affiliations and caps"). See constitution.h. */
 #include <stdlib.h>
 
 #include "proof/audit/constitution/affiliations.h"
@@ -20,7 +20,8 @@ void audit_cap_read(struct audit_group *group, const msgpack_object *cap)
     }
 }
 
-/* Returns true if so many holders with one affiliation are too many among `holders`. */
+/* Returns true if `alike` holders with the same affiliation break the cap of a group that has
+ * `holders` in all. */
 static bool exceeds(const struct audit_group *group, uint64_t alike, uint64_t holders)
 {
     uint64_t size = group->seat_limit > 0 ? group->seat_limit : holders;

@@ -168,8 +168,8 @@ void audit_cap_read(struct audit_group *group, const msgpack_object *cap);
 enum conclave_code audit_cap_follow(struct audit *audit, struct audit_group *group) MUST_USE;
 
 /* Returns true if the cap has room for the person, by the affiliations at `moment`. `stake` is NULL
- * for an addition. In an election, the holders of the seats at stake do not count, but `alike`
- * other winners do. */
+ * for group.add. In an election, the holders of the seats at stake do not count, and `alike` is the
+ * number of earlier winners with the person's affiliation. */
 bool audit_cap_allows(struct audit *audit, struct audit_group *group,
                       const struct audit_person *person, const struct audit_stake *stake,
                       uint64_t moment, uint32_t alike);
@@ -188,11 +188,11 @@ enum conclave_code audit_caps_affiliate(struct audit_case *command) MUST_USE;
 enum conclave_code audit_absences_apply(struct audit_case *command, struct audit_group *group)
     MUST_USE;
 
-/* Records who has missed a poll that has just ended. */
+/* Counts a missed vote for each holder who had no ballot in a poll that has just ended. */
 enum conclave_code audit_absences_count(struct audit *audit, const struct audit_poll *poll)
     MUST_USE;
 
-/* Checks the event of a timer that a holder has missed too many votes. */
+/* Checks the event that a timer has made a holder inactive, and records the change. */
 enum conclave_code audit_absences_follow(struct audit *audit, const struct audit_event *event)
     MUST_USE;
 
@@ -228,14 +228,14 @@ struct audit_stand_in {
     msgpack_object effects;
 };
 
-/* Returns a copy of a main proposal with the id, author and effects of the rival text that has
- * beaten it, for the checks of an enactment. */
+/* Returns a copy of the main proposal `beaten` that has the id, author and effects of the winning
+ * rival text. The checks of an enactment run on this copy, which is stored in `stand_in`. */
 const struct audit_authorship *audit_place_stand_in(const struct audit_authorship *beaten,
                                                     const struct audit_authorship *rival,
                                                     struct audit_stand_in *stand_in);
 
-/* Returns the id of one that the newest revision replaces, although a proposal on this track may
- * not. Returns NULL if there is none. */
+/* Returns the id of a proposal that the newest revision replaces, but may not replace from the
+ * track `id`. Returns NULL if there is none. */
 const char *audit_place_find_irreplaceable(const struct audit *audit,
                                            const struct audit_authorship *proposal, const char *id);
 
@@ -262,13 +262,12 @@ const msgpack_object *audit_steps_track(const struct audit_authorship *proposal)
 /* Records that the current part has a cause to move the proposal, and must do so. */
 void audit_steps_turn(struct audit *audit, struct audit_authorship *proposal, enum audit_turn turn);
 
-/* Like audit_steps_turn, for a step that ends in this way and takes its route: "objected",
- * "unopposed", or the outcome of a poll. Returns the target (../route.h). If that is
- * AUDIT_TO_NOWHERE, the proposal gets no turn. */
+/* Records that the present step must end, and take its route for `end`: "done", "late", "objected",
+ * "unopposed", or the outcome of a poll. Returns the route's target (../route.h). Records nothing
+ * if that is AUDIT_TO_NOWHERE. */
 uint32_t audit_steps_leave(struct audit *audit, struct audit_authorship *proposal, const char *end);
 
-/* Like audit_steps_turn, for an effect that moves the proposal to a step, `reject` or `postpone`.
- */
+/* Records that an effect must move the proposal to a step, to `reject` or to `postpone`. */
 void audit_steps_send(struct audit *audit, struct audit_authorship *proposal, struct slice target);
 
 /* Returns the member who neither reviews the proposal nor votes on it, or NULL. */
@@ -279,7 +278,8 @@ const struct audit_person *audit_steps_recused(const struct audit *audit,
 enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authorship *proposal,
                                        bool starts) MUST_USE;
 
-/* Like audit_steps_revised, for the revision that an attached amendment makes. */
+/* Like audit_steps_revised, for a revision by an attached amendment. Such a revision does not put
+ * off the deadline of the discussion. */
 enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authorship *proposal,
                                        bool starts) MUST_USE;
 

@@ -1,5 +1,5 @@
-/* Steps that need a meeting (docs/guides/MEETINGS.md, "Motions at a meeting"). The auditor finds by
- * itself which meeting is running, and how long before it its time was set. */
+/* Checks steps that need a meeting (docs/guides/MEETINGS.md, "Motions at a meeting"). The auditor
+ * works out which meetings are running, and how much notice each had. */
 #ifndef AUDIT_CONVENING_H
 #define AUDIT_CONVENING_H
 
@@ -7,12 +7,14 @@
 
 struct audit;
 
-/* Records from when the notice of a meeting counts. Call it after an adoption, or a command other
- * than meeting.set-occurrence, has changed `was` into `meeting`. `was` is NULL for a new one. */
+/* Records when the time of a meeting was set, which is when its notice begins. Call it after an
+ * adoption, or a command other than meeting.set-occurrence, has changed `was` into `meeting`. `was`
+ * is NULL for a new meeting. */
 void audit_convening_change(const struct audit_action *action, const struct audit_meeting *was,
                             struct audit_meeting *meeting);
 
-/* Does the same after a meeting.set-occurrence. Errors: NO_MEMORY. */
+/* Records when the time of one occurrence was set, after meeting.set-occurrence. Errors:
+ * NO_MEMORY. */
 enum conclave_code audit_convening_move(const struct audit_action *action,
                                         struct audit_meeting *meeting) MUST_USE;
 
@@ -21,14 +23,15 @@ enum conclave_code audit_convening_move(const struct audit_action *action,
 enum conclave_code audit_convening_attend(const struct audit_action *action,
                                           const struct audit_meeting *meeting) MUST_USE;
 
-/* Lets a step that is beginning wait, if it is a discussion that lacks its meeting. */
+/* Handles the beginning of a step. A discussion waits if no suitable meeting is running. */
 void audit_convening_begin(struct audit *audit, struct audit_authorship *proposal);
 
 /* Follows the event that a discussion has stopped waiting for its meeting. */
 enum conclave_code audit_convening_follow(struct audit *audit, struct audit_authorship *proposal)
     MUST_USE;
 
-/* Links the poll of a vote that has just opened to its meeting. Errors: NO_MEMORY. */
+/* Checks that a vote with `meeting` has opened during a suitable meeting, and links its poll to
+ * that meeting. */
 enum conclave_code audit_convening_vote(struct audit *audit, struct audit_authorship *proposal)
     MUST_USE;
 

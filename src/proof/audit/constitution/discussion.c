@@ -68,8 +68,8 @@ bool audit_discussion_is_blocked(const struct audit_rights *rights,
     return false;
 }
 
-/* Keeps the discussion open for this long, but not past its deadline. Returns false if that has
- * passed, or if the length is 0. */
+/* Keeps the discussion open for `for_ms`, but not past its deadline. Returns false if the deadline
+ * has passed, or if `for_ms` is 0. */
 static bool keep_open(struct audit_rights *rights, struct audit_workflow_run *run, uint64_t now_ms,
                       uint64_t for_ms)
 {

@@ -1,4 +1,4 @@
-/* The concerns that count in a discussion, and its quiet time (docs/reference/REVIEWS.md,
+/* Tracks the concerns that block a discussion, and its `quiet` time (docs/reference/REVIEWS.md,
  * "Discussions"). */
 #ifndef AUDIT_DISCUSSION_H
 #define AUDIT_DISCUSSION_H
@@ -16,12 +16,12 @@ void audit_concern_resolve(const struct audit_action *action, const struct audit
 bool audit_discussion_is_blocked(const struct audit_rights *rights,
                                  const struct audit_authorship *proposal);
 
-/* Handles a revision, a new option or a resolved concern. Returns true if the present step is a
- * discussion with `quiet` whose deadline is still ahead. It then stays open for that time. */
+/* Keeps a discussion open for its `quiet` time after a revision, a new option or a resolved
+ * concern. Returns false if the step has no `quiet`, or is past its deadline. */
 bool audit_discussion_stir(struct audit_rights *rights, struct audit_authorship *proposal,
                            uint64_t now_ms);
 
-/* Likewise after an attached amendment. Without `quiet`, it stays open for its least time. */
+/* Keeps a discussion open after an attached amendment: for `quiet`, or else for `at_least`. */
 void audit_discussion_amended(struct audit_rights *rights, struct audit_authorship *proposal,
                               uint64_t now_ms);
 

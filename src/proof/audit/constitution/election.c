@@ -7,7 +7,7 @@
 
 #define PREFIX "election."
 
-/* The least and the most that the cluster waits from the start of one election to the next. */
+/* The shortest and the longest time from the start of one election to the start of the next. */
 #define PAUSE_LEAST_MS UINT64_C(86400000)
 #define PAUSE_MOST_MS  (32 * PAUSE_LEAST_MS)
 
@@ -67,7 +67,8 @@ static bool term_ends(const struct audit_group *group, const msgpack_object *tra
     return count_seats(group, &stake) > 0;
 }
 
-/* Returns why the election should not have begun, or NULL. `vacant`: it claims all vacant seats. */
+/* Returns why the election should not have begun, or NULL. `vacant` is set if the election is for
+ * all vacant seats. */
 static const char *object_to_start(const struct audit *audit, const struct audit_group *group,
                                    const msgpack_object *track, bool vacant)
 {
@@ -167,7 +168,7 @@ enum conclave_code audit_elections_check_timers(struct audit *audit)
     struct audit_constitution *constitution = &audit->constitution;
     const msgpack_object *tracks = value_get(constitution->file->map, "tracks");
     const uint64_t timer_ms = audit->replay.next_due_ms - 1;
-    /* A timer for "at once" stays where it is if log time is set back. */
+    /* A timer that was due at once keeps its time when log time is set back. */
     if (audit->times.now_ms > constitution->latest_ms) {
         constitution->latest_ms = audit->times.now_ms;
     }
@@ -255,7 +256,7 @@ static void choose(struct audit *audit, struct audit_authorship *proposal, struc
     }
 }
 
-/* Holders come first, so that newcomers do not take their seats. */
+/* Seats the winners. Present holders go first, so that no newcomer takes one of their seats. */
 static enum conclave_code seat(struct audit *audit, const struct audit_election *election,
                                const struct winners *winners)
 {

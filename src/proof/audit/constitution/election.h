@@ -12,7 +12,7 @@
 struct audit;
 struct audit_authorship;
 
-/* All zeros for any other proposal. */
+/* The seats that an election fills. It is all zeros for a proposal that is no election. */
 struct audit_election {
     struct audit_group *group;
     struct audit_stake stake;
@@ -21,7 +21,8 @@ struct audit_election {
     uint32_t file_version; /* of the file that was in force when the election began */
 };
 
-/* Checks that an election is due, and adds it. `event` is the first about an unknown proposal. */
+/* Checks that an election is due, and adds its proposal. `event` is the first event about a
+ * proposal that no command has submitted. */
 enum conclave_code audit_election_begin(struct audit *audit, const struct audit_event *event)
     MUST_USE;
 
@@ -29,14 +30,15 @@ enum conclave_code audit_election_begin(struct audit *audit, const struct audit_
 bool audit_election_fits(const struct audit *audit, const struct audit_authorship *election,
                          const char *track);
 
-/* Returns true if the election would wait for an author or a manager. */
+/* Returns true if only an author or a manager could move the election on. It has neither, so the
+ * cluster must reject it. */
 bool audit_election_is_stalled(const struct audit *audit, const struct audit_authorship *election);
 
 /* Seats the winners of an election that is enacted, and compares them with the replayed state. */
 enum conclave_code audit_election_enact(struct audit *audit, struct audit_authorship *election)
     MUST_USE;
 
-/* Requires a timer for the next election of each group, and for each that has stalled. */
+/* Checks that timers will begin the next election of each group, and end each stalled election. */
 enum conclave_code audit_elections_check_timers(struct audit *audit) MUST_USE;
 
 #endif

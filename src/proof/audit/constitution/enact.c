@@ -74,8 +74,8 @@ static enum conclave_code check(struct audit *audit, const struct audit_authorsh
                : code;
 }
 
-/* Enacts a rival text in the place of its main proposal, and within the rights of that one's track.
- */
+/* Enacts a rival text instead of its main proposal. The main proposal's track must allow its
+ * effects. */
 static enum conclave_code enact_rival(struct audit *audit, struct audit_authorship *rival,
                                       const struct audit_event *event)
 {

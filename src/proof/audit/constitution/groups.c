@@ -128,7 +128,7 @@ bool audit_group_has(const struct audit_group *group, const struct audit_person 
     return audit_labels_have(&person->groups, "", slice_of_text(group->name));
 }
 
-/* Returns the index of the first absence of this member or a later one. */
+/* Returns the index at which the member's absence is, or would be inserted. */
 static size_t absence_place(const struct audit_group *group, uint32_t member)
 {
     size_t low = 0;

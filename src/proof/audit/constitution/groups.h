@@ -1,7 +1,7 @@
 /* The auditor's own groups: their holders, seats and terms (docs/reference/CONSTITUTION.md,
  * "Groups"). The groups of a member are in `audit_person.groups`, apart from classes and roles. A
- * suspended member stays in them, but does not count. An inactive holder has a place in the
- * group, but not its name in that list. */
+ * suspended member stays in them, but does not count. An inactive holder keeps a seat,
+ * but the group is not in that list. */
 #ifndef AUDIT_GROUPS_H
 #define AUDIT_GROUPS_H
 
@@ -17,11 +17,11 @@ struct audit_seat {
     bool announced;                 /* a notice has told that its holder made way for `successor` */
 };
 
-/* The seats that an election fills, unless they have a successor. */
+/* Selects the seats that an election fills. A seat that has a successor is never at stake. */
 struct audit_stake {
-    bool vacant;       /* those that are vacant */
-    uint64_t until_ms; /* those whose term ends by then */
-    bool last_quarter; /* those that are in the last quarter of their term by then */
+    bool vacant;       /* all vacant seats */
+    uint64_t until_ms; /* all seats whose term ends by this time */
+    bool last_quarter; /* also seats that are in the last quarter of their term by then */
 };
 
 /* A holder who is inactive, or has missed the latest votes. */
@@ -37,7 +37,7 @@ struct audit_group {
     bool in_roles;       /* member.update names it in `roles`, not in `classes` */
     uint64_t seat_limit; /* 0: none */
     uint64_t term_ms, holdover_ms;
-    uint64_t cap, cap_of; /* 0: there is no cap, and it is no fraction */
+    uint64_t cap, cap_of; /* a number, or the fraction cap/cap_of; 0: not set */
     bool cap_broken, pause;
     uint64_t inactive_after;
     struct audit_holder_absence *absences; /* owned; by member number */
@@ -89,12 +89,14 @@ uint32_t audit_groups_count(const struct audit_groups *groups, const struct audi
 /* Returns true if the person can be in groups: is active or suspended. */
 bool audit_groups_take(const struct audit_person *person);
 
-/* Return true if the person is a holder: not an inactive one, and any one. */
+/* Returns true if the person is a holder who is not inactive. */
 bool audit_group_has(const struct audit_group *group, const struct audit_person *person);
+
+/* Returns true if the person is a holder, also an inactive one. */
 bool audit_group_has_place(const struct audit_group *group, const struct audit_person *person);
 
-/* Find, find or add, and remove the absence of a holder. The first two return NULL if there is
- * none, and if memory runs out. */
+/* audit_absence_find returns the record of a holder, or NULL. audit_absence_make adds a missing
+ * record, and returns NULL if memory runs out. audit_absence_clear removes the record. */
 struct audit_holder_absence *audit_absence_find(const struct audit_group *group, uint32_t member);
 struct audit_holder_absence *audit_absence_make(const struct audit_groups *groups,
                                                 struct audit_group *group, uint32_t member);

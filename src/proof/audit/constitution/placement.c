@@ -222,7 +222,8 @@ const struct audit_authorship *audit_place_stand_in(const struct audit_authorshi
 
 /* --- Tracks --- */
 
-/* Returns the proposal whose track and category decide about this one. */
+/* Returns the main proposal of an option, whose track and category apply to the option. Returns any
+ * other proposal itself. */
 static const struct audit_authorship *decider_of(const struct audit_authorship *proposal)
 {
     return proposal->attachment.kind == AUDIT_ATTACHES_OPTION ? proposal->attachment.main

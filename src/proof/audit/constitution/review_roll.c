@@ -12,7 +12,7 @@
 
 #define ROLL_MOST    1000u
 #define PLACES       (AUDIT_CONDITIONS * 2u * AUDIT_TERMS)
-#define SEATS_MEMBER UINT32_MAX /* the note with this number has the seats of each term */
+#define SEATS_MEMBER UINT32_MAX /* the member number of the note that stores the seats */
 
 /* The conditions of a step. A term's place is its index in `terms`. */
 struct demands {
@@ -24,7 +24,7 @@ struct demands {
     } terms[PLACES];
     uint32_t places;
     bool freezes;    /* a term counts members who have not reviewed */
-    bool only_heads; /* the numbers of approvals and objections are enough */
+    bool only_heads; /* the conditions count only approvals and objections, by heads */
 };
 
 struct reviewer {

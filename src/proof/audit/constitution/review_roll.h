@@ -1,6 +1,6 @@
 /* Tests the `conditions` of a review step (docs/reference/REVIEWS.md). The auditor stores a record
- * (../notes.h) for each reviewer whom they count. Functions that return a code can return NO_MEMORY
- * and the errors of the store. */
+ * (../notes.h) for each reviewer who counts in them. Functions that return a code can return
+ * NO_MEMORY and the errors of the store. */
 #ifndef AUDIT_REVIEW_ROLL_H
 #define AUDIT_REVIEW_ROLL_H
 
@@ -22,7 +22,8 @@ enum conclave_code audit_review_roll_mark(struct audit *audit, const struct audi
                                           const struct audit_person *person, bool approves)
     MUST_USE;
 
-/* Sets `met` and `objected` of the run's reviews, whose heads have been counted. */
+/* Tests the conditions, and sets `met` and `objected` in run->reviews. The approvals and objections
+ * there must be up to date. */
 enum conclave_code audit_review_roll_test(const struct audit *audit, struct audit_workflow_run *run)
     MUST_USE;
 

@@ -15,7 +15,7 @@ uint32_t audit_slate_seats(const struct audit_authorship *proposal)
     return is_election(proposal) ? proposal->election.seats : 1;
 }
 
-/* --- Drawing up --- */
+/* --- Choosing the options --- */
 
 /* Returns how many options fit into a secret ballot. A score takes one cell for each binary digit,
  * and one more cell says whether the voter abstains. */
@@ -87,7 +87,8 @@ static bool fits(const struct audit *audit, const struct audit_authorship *optio
     return is_taken && audit_place_find_irreplaceable(audit, option, option->run.track) == NULL;
 }
 
-/* Returns the proposal's slate, or that which its first vote must have. */
+/* Returns the proposal's slate. Before the first vote, returns the slate that this vote must
+ * have. */
 static struct audit_slate slate_of(const struct audit *audit, struct audit_authorship *proposal)
 {
     if (proposal->slate != NULL) {

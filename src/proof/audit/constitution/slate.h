@@ -11,18 +11,19 @@
 struct audit;
 struct audit_case;
 
-/* The options of a proposal from its first vote on, in the order of the latest count. */
+/* A slate is the list of a proposal's options, from its first vote on. The options are in the order
+ * of the latest count. */
 struct audit_slate {
     struct audit_authorship *options[LIMIT_OPTIONS];
     uint32_t count;
-    uint64_t moment;  /* of the affiliations when it was drawn up */
+    uint64_t moment;  /* audit_people.declarations when the slate was made */
     uint32_t passed;  /* how many options, from the first, have not failed in a vote */
     uint32_t won;     /* how many of those have a seat, and are not on the next ballot */
     uint32_t running; /* how many options after the winners are on the next ballot */
     uint32_t seats;   /* of the next ballot */
-    bool is_casting;
-    bool is_decided; /* the running ones have won, and `won` is 0 */
-    uint32_t chosen; /* bit i: options[i] is accepted when the proposal is enacted */
+    bool is_casting;  /* the next ballot breaks a tie */
+    bool is_decided;  /* the first `running` options have won, and `won` is 0 */
+    uint32_t chosen;  /* bit i: options[i] is accepted when the proposal is enacted */
 };
 
 /* --- options.c --- */
@@ -33,7 +34,8 @@ bool audit_option_is_fixed(const struct audit_authorship *proposal);
 /* Returns why the option cannot be added or revised, or NULL. */
 const char *audit_option_object(const struct audit *audit, const struct audit_authorship *option);
 
-/* Checks an accepted command about any proposal, before it changes the proposal's text. */
+/* Checks an accepted proposal.* command if it is about an option. Call it before the command
+ * changes the proposal. */
 enum conclave_code audit_option_check_command(struct audit_case *command) MUST_USE;
 
 /* Records whether the author of an accepted review sponsors the proposal, if that is an option. */
@@ -48,18 +50,20 @@ bool audit_slate_has(const struct audit_slate *slate, const struct audit_authors
 /* Returns the number of winners in the first vote on the proposal. */
 uint32_t audit_slate_seats(const struct audit_authorship *proposal);
 
-/* Checks the options of the question that `shown` describes, in a poll which has just opened. */
+/* Checks the options of a poll that has just opened. `shown` is its question in the answer to
+ * poll.get. */
 enum conclave_code audit_slate_open(struct audit *audit, struct audit_authorship *proposal,
                                     const msgpack_object *shown) MUST_USE;
 
 /* Returns true if the present vote is not to be held: it is unopposed, or has no candidate. */
 bool audit_slate_is_skipped(const struct audit *audit, struct audit_authorship *proposal);
 
-/* Lets the options of such a vote win. Without any, the proposal gets no slate. */
+/* Lets all options win a vote that is skipped. A proposal without options gets no slate. */
 enum conclave_code audit_slate_skip(const struct audit *audit, struct audit_authorship *proposal)
     MUST_USE;
 
-/* Records what follows for options when any proposal has begun a step. */
+/* Handles the beginning of a step. An option that has qualified keeps the main discussion open, and
+ * a discussion that takes options discards the slate. */
 void audit_slate_note_step(struct audit *audit, struct audit_authorship *proposal);
 
 /* Records the result of the proposal's poll. */
@@ -68,7 +72,8 @@ void audit_slate_count(struct audit_authorship *proposal, const struct audit_pol
 /* Returns the rival text that has won the vote on the proposal, or NULL. */
 struct audit_authorship *audit_slate_rival(const struct audit_authorship *proposal);
 
-/* Requires that the options of a decided proposal end in the current part. */
+/* Records that the options of a decided proposal must be accepted or rejected in the current part
+ * of the entry. */
 void audit_slate_end(struct audit *audit, struct audit_authorship *proposal, bool is_enacted);
 
 /* Forgets the slate of a proposal that goes back before its vote. */

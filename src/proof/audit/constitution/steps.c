@@ -193,7 +193,7 @@ static bool ends_as(const struct change *change, const char *end)
     return strcmp(change->event->word, end) == 0;
 }
 
-/* Like stop, if the event names the end with this word. */
+/* Ends the track in this state. The event must name the end with `word`. */
 static enum conclave_code stop_as(struct change *change, const char *word,
                                   enum audit_workflow_run_state state)
 {
@@ -210,7 +210,8 @@ static bool is_exhausted(const struct change *change, uint32_t place)
            change->run->begun[place] >= audit_route_attempts(&change->track.all[place]);
 }
 
-/* Like go_to, and uses an attempt of the step. Without one the proposal is rejected. */
+/* Begins a step, and uses up one of its attempts. If none is left, the proposal must be
+ * rejected. */
 static enum conclave_code attempt(struct change *change, uint32_t place)
 {
     struct audit_workflow_run *run = change->run;
@@ -257,7 +258,7 @@ static enum conclave_code start(struct change *change)
 
 /* --- Ending a step --- */
 
-/* Returns how the event names the end of a step that leads to this target. */
+/* Returns the word with which the event must report an end that leads to this target. */
 static const char *word_for(uint32_t target, const char *end)
 {
     return target == AUDIT_TO_AUTHOR     ? "returned"
@@ -267,7 +268,7 @@ static const char *word_for(uint32_t target, const char *end)
                                          : end;
 }
 
-/* Follows a step that ends in this way, and leads to the target. */
+/* Ends the present step with `end`, and moves the proposal to the target. */
 static enum conclave_code take_route(struct change *change, uint32_t target, const char *end)
 {
     struct audit_workflow_run *run = change->run;
@@ -278,7 +279,8 @@ static enum conclave_code take_route(struct change *change, uint32_t target, con
                : target == AUDIT_TO_REJECT ? stop_as(change, word, AUDIT_RUN_REJECTED)
                                            : stop_as(change, word, AUDIT_RUN_POSTPONED);
     }
-    /* Only a step that has run its course counts as finished, and skips the kept reviews. */
+    /* Kept reviews are skipped only after a step that is done or late, or that a manager has
+     * ended. */
     bool finishes = strcmp(word, "done") == 0 || strcmp(word, "late") == 0 ||
                     change->turn == AUDIT_TURN_GO_ON;
     if (finishes && run->file != NULL && target == audit_route_onward(&change->track, run->place)) {
@@ -409,7 +411,7 @@ static enum conclave_code finish(struct change *change)
                  is_early ? AUDIT_INVARIANT_LEAST_TIME : AUDIT_INVARIANT_STEPS, obstacle);
 }
 
-/* Returns true if the event can be that of a vote which was not held. */
+/* Returns true if the event can report a vote that was skipped for lack of rivals or candidates. */
 static bool is_skipped(const struct change *change)
 {
     return audit_slate_is_skipped(change->audit, change->proposal) &&
@@ -469,8 +471,8 @@ static enum conclave_code end_by_itself(struct change *change)
                : unfounded(change, "ended without a reason");
 }
 
-/* Returns the state in which an election ends for a reason that only elections have, or
- * AUDIT_RUN_NONE. */
+/* Returns the final state of an election if the event ends it for a reason that only elections
+ * have. Otherwise returns AUDIT_RUN_NONE. */
 static enum audit_workflow_run_state end_of_election(const struct change *change)
 {
     const struct audit_workflow_run *run = change->run;
@@ -544,7 +546,7 @@ static enum conclave_code follow_late(struct change *change)
     if (audit_attached_hold_late(change->audit, change->proposal)) {
         return CONCLAVE_OK;
     }
-    /* A proposal that was accepted, or is in a poll of a chair, can only go to a step. */
+    /* A proposal that is accepted, or in a chair's poll, can only be routed to another step. */
     if (target_of(change->audit, change->proposal, "late") < AUDIT_TO_AUTHOR ||
         (run->file != NULL && audit_is_undecided(&change->audit->rights, change->proposal))) {
         (void)audit_steps_leave(change->audit, change->proposal, "late");
@@ -602,9 +604,8 @@ enum conclave_code audit_steps_relieve(struct audit *audit, struct audit_authors
         audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id) != NULL) {
         return CONCLAVE_OK;
     }
-    if (proposal->debate.newest != NULL &&
-        proposal->run.step.kind ==
-            AUDIT_STEP_DISCUSSION) { /* audit_attached_check_progress checks it */
+    /* audit_attached_check_progress checks a discussion with attached proposals. */
+    if (proposal->debate.newest != NULL && proposal->run.step.kind == AUDIT_STEP_DISCUSSION) {
         audit_touch_proposal(audit, proposal);
         return CONCLAVE_OK;
     }

@@ -144,7 +144,8 @@ static enum conclave_code hand_over(struct audit *audit, struct audit_group *gro
     struct audit_seat *held = audit_seat_held(group, person);
     struct audit_seat *promised = audit_seat_promised(group, person);
     bool ends = strcmp(event->word, "ended") == 0;
-    /* A holder who was elected again loses the seat only if inactive, for lack of room. */
+    /* A holder who was elected again can lose the seat only if inactive, because the member may
+     * have too many groups to return. */
     if (ends && is_due(audit, group, held) &&
         (held != promised || !audit_group_has(group, person))) {
         held->successor = held == promised ? NULL : held->successor;

@@ -281,8 +281,8 @@ static enum conclave_code try_track(struct audit *trial, const struct audit_auth
                : code;
 }
 
-/* Tries the effects that an amendment carries, as those of its main proposal. If the file has
- * changed since that one started, it may be about to start again. */
+/* Tries the effects that an amendment carries as if its main proposal had them. If the file has
+ * changed since the main proposal started, that proposal may restart, so the result is open. */
 static enum conclave_code try_carried(struct audit *trial, const struct audit *audit,
                                       const struct audit_authorship *attached)
 {

@@ -4,7 +4,7 @@
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/route.h"
 
-/* What an end of a step means for the proposal. */
+/* Whether an end of a step shows that the members support the proposal. */
 enum meaning {
     SAYS_NOTHING = 1,
     AGREES = 2,
@@ -37,7 +37,8 @@ static uint32_t bit(const struct audit_track_steps *steps, uint32_t target)
 
 /* --- The graph --- */
 
-/* Silence approves only if it lasts, and if an objection could have broken it. */
+/* Returns true if the end `done` of the review counts as approval. Silence approves only in a
+ * review with `at_least` that accepts objections. */
 static bool can_approve(const struct audit_step *review)
 {
     bool is_lazy = value_get(review->map, "at_least") != NULL && !review->sponsors;
@@ -45,7 +46,7 @@ static bool can_approve(const struct audit_step *review)
            (review->approvals > 0 || value_get(review->map, "conditions") != NULL || is_lazy);
 }
 
-/* Returns the steps to which the ends of a step lead that have one of these meanings. */
+/* Returns the set of steps that follow this step. Only ends with one of the `meanings` count. */
 static uint32_t follow(const struct graph *graph, uint32_t place, unsigned meanings)
 {
     const struct audit_step *step = &graph->steps->all[place];
@@ -84,7 +85,8 @@ static uint32_t follow(const struct graph *graph, uint32_t place, unsigned meani
     return found;
 }
 
-/* Returns `set` and all steps that such ends lead to from it, but not through `closed`. */
+/* Returns `set` and all steps that are reachable from it by ends with these `meanings`. Paths stop
+ * at the steps in `closed`. */
 static uint32_t spread(const struct graph *graph, uint32_t set, unsigned meanings, uint32_t closed)
 {
     uint32_t followed = closed;
@@ -119,6 +121,8 @@ static const char *object_to_routes(const struct graph *graph, uint32_t place, u
     return NULL;
 }
 
+/* Returns true if `enact` can be reached without the steps in `closed` from `to`, but not from
+ * `from`. */
 static bool gets_round(const struct graph *graph, uint32_t from, uint32_t to, uint32_t enact,
                        uint32_t closed)
 {
@@ -126,7 +130,8 @@ static bool gets_round(const struct graph *graph, uint32_t from, uint32_t to, ui
            (spread(graph, 1u << from, ANY_MEANING, closed) & 1u << enact) == 0;
 }
 
-/* Returns true if a move gets round a review or a vote, or round all of them, and no route does. */
+/* Returns true if a move avoids a review or a vote that no route avoids, or avoids all of them
+ * together. */
 static bool skips(const struct graph *graph, uint32_t from, uint32_t to, uint32_t enact)
 {
     uint32_t all = 0;

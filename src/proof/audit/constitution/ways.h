@@ -4,8 +4,7 @@
 
 #include "proof/audit/constitution/file.h"
 
-/* Returns why the routes of a track, or the tracks that it takes, break a rule. Returns NULL if
- * they keep all. */
+/* Returns why the routes of a track, or the tracks in its `takes`, break a rule, or NULL. */
 const char *audit_ways_object(const struct audit_file *file, const msgpack_object *track,
                               const struct audit_track_steps *steps) MUST_USE;
 

@@ -38,7 +38,7 @@ enum conclave_code audit_secret_check(const struct audit *audit, const struct au
     return code;
 }
 
-/* Loads a sheet on which the members with an encrypted ballot count as present. */
+/* Loads a sheet, and marks each member who has cast an encrypted ballot as present. */
 static enum conclave_code load_turnout(struct audit *audit, const struct audit_poll *poll,
                                        unsigned question, struct audit_sheet *sheet)
 {
