@@ -151,7 +151,7 @@ test('the bars of an election show whom the cap has skipped', { timeout: 300_000
   await look(page, 'skipped');
 });
 
-test('a nominee and the author of a postponed proposal learn what they can do', { timeout: 300_000 }, async (t) => {
+test('to-do items and mails say what a member can do', { timeout: 300_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const site = cluster.webUrl();
   const team = new Team(cluster.data, cluster.portBase + 101);
@@ -164,6 +164,8 @@ test('a nominee and the author of a postponed proposal learn what they can do', 
     groups: { board: { seats: 1, term: 365 * DAY_MS } },
     policies: file.policies,
     tracks: { amend: file.tracks.amend, motion: { categories: ['motion'], steps: [check] },
+      lazy: { categories: ['lazy'], steps: [{ name: 'check', kind: 'review', by: ['members'], approvals: 0, at_least: 3 * DAY_MS }] },
+      seconded: { categories: ['seconded'], steps: [{ ...check, routes: {}, objections: 'ignore' }, vote('vote', 'members', 'most')] },
       election: { elects: { group: 'board', before: 30 * DAY_MS }, steps: [nominations, vote('vote', 'members', 'ranked')] },
       nominate: { effects: [{ 'option.add': { member: '$member' } }], steps: [] } } } });
   const relay = await startMail(t, cluster);
@@ -176,6 +178,10 @@ test('a nominee and the author of a postponed proposal learn what they can do', 
   await team.submit('bob', 'proposal.submit', { id: 'roof', title: 'A new roof', body: 'Text', category: 'motion' });
   await team.submit('ada', 'proposal.review', { id: 'roof', verdict: 'object', reason: 'Not this year.' });
   await relay.next('bob@example.org', /^Your proposal was postponed, and you can start it again/);
+  for (const [category, subject] of [['lazy', /^You can object: Paint$/], ['seconded', /^You can sponsor this proposal: Paint$/]]) {
+    await team.submit('ada', 'proposal.submit', { id: category, title: 'Paint', body: 'Text', category });
+    await relay.next('bob@example.org', subject);
+  }
 
   const { out } = await cluster.conclave(['todo', '--key', team.keyFile('bob')]);
   assert.match(out, /nominated +Bob for the board \(you were nominated[^]*conclave proposal withdraw n-bob/);
@@ -183,6 +189,6 @@ test('a nominee and the author of a postponed proposal learn what they can do', 
   const bob = await open(await launch(t), site);
   await signIn(bob, site, team.keyFile('bob'));
   await bob.goto(site);
-  for (const text of ['You were nominated', 'Your proposal was postponed']) await sees(bob, text);
+  for (const text of ['This election takes candidates now', 'You were nominated', 'Your proposal was postponed']) await sees(bob, text);
   await look(bob, 'nominated');
 });

@@ -3,8 +3,39 @@
 
 #include "client/words/time.h"
 
-#define SILENCE "passes unless somebody objects"
-#define BEGUN   "has begun"
+#define BEGUN "has begun"
+
+/* The details that have messages of their own. */
+static const struct worded_detail {
+    const char *kind;
+    const char *detail;   /* as the cluster writes it; NULL: any */
+    const char *detailed; /* the message of words_todo_detailed */
+    const char *text;     /* the message of words_todo, if that of the kind would mislead */
+} details[] = {
+    {"concern", "your concern", .detailed = "todo.detailed.own_concern"},
+    {"meeting", BEGUN, .detailed = "todo.detailed.begun"},
+    {"meeting", "has a new time", .detailed = "todo.detailed.new_time"},
+    {"review", "revised since your objection", .detailed = "todo.detailed.revised"},
+    {"review", "passes unless somebody objects", "todo.detailed.silence", "todo.may_object"},
+    {"review", "needs sponsors", "todo.detailed.needs_sponsors", "todo.may_sponsor"},
+    {"review", "it lacks sponsors", .detailed = "todo.detailed.sponsors"},
+    {"review", "late, and you have objected", .detailed = "todo.detailed.late"},
+    {"discuss", "takes nominations", "todo.detailed.nominations", "todo.may_nominate"},
+    {"applicant", "has not applied yet", .detailed = "todo.detailed.not_applied"},
+    {"apply", NULL, .detailed = "todo.detailed.apply_again"},
+};
+
+/* Returns the row for the item's detail, or a row without messages. */
+static struct worded_detail find_detail(struct answer item)
+{
+    for (size_t i = 0; i < sizeof details / sizeof details[0]; i++) {
+        if (answer_is(item, "kind", details[i].kind) && !answer_is(item, "detail", "") &&
+            (details[i].detail == NULL || answer_is(item, "detail", details[i].detail))) {
+            return details[i];
+        }
+    }
+    return (struct worded_detail){0};
+}
 
 static const char *of_kind(struct answer item, const char *family, const char *otherwise)
 {
@@ -16,43 +47,17 @@ const char *words_todo_short(struct answer item)
     return of_kind(item, "todo.short.", answer_text(item, "kind"));
 }
 
-static bool passes_by_silence(struct answer item)
-{
-    return answer_is(item, "kind", "review") && answer_is(item, "detail", SILENCE);
-}
-
 const char *words_todo(struct answer item)
 {
-    if (passes_by_silence(item)) {
-        return words_say(item.scope, "todo.may_object");
-    }
-    return of_kind(item, "todo.text.", words_label(answer_text(item, "kind")));
+    const char *id = find_detail(item).text;
+    return id != NULL ? words_say(item.scope, id)
+                      : of_kind(item, "todo.text.", words_label(answer_text(item, "kind")));
 }
 
 const char *words_todo_detailed(struct answer item)
 {
-    static const struct {
-        const char *kind;
-        const char *detail; /* as the cluster writes it; NULL: any */
-        const char *id;
-    } cases[] = {
-        {"concern", "your concern", "todo.detailed.own_concern"},
-        {"meeting", BEGUN, "todo.detailed.begun"},
-        {"meeting", "has a new time", "todo.detailed.new_time"},
-        {"review", "revised since your objection", "todo.detailed.revised"},
-        {"review", SILENCE, "todo.detailed.silence"},
-        {"review", "it lacks sponsors", "todo.detailed.sponsors"},
-        {"review", "late, and you have objected", "todo.detailed.late"},
-        {"applicant", "has not applied yet", "todo.detailed.not_applied"},
-        {"apply", NULL, "todo.detailed.apply_again"},
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        if (answer_is(item, "kind", cases[i].kind) && !answer_is(item, "detail", "") &&
-            (cases[i].detail == NULL || answer_is(item, "detail", cases[i].detail))) {
-            return words_say(item.scope, cases[i].id);
-        }
-    }
-    return words_todo(item);
+    const char *id = find_detail(item).detailed;
+    return id != NULL ? words_say(item.scope, id) : words_todo(item);
 }
 
 const char *words_todo_note(struct answer item)
@@ -70,8 +75,8 @@ const char *words_todo_action(struct answer item)
 const char *words_todo_advice(struct answer item)
 {
     return words_sentences(item.scope, words_todo(item),
-                           passes_by_silence(item) ? words_todo_detailed(item)
-                                                   : of_kind(item, "todo.advice.", ""));
+                           find_detail(item).text != NULL ? words_todo_detailed(item)
+                                                          : of_kind(item, "todo.advice.", ""));
 }
 
 const char *words_todo_due(struct answer item)

@@ -10,6 +10,7 @@
 #include "governance/state/todo.h"
 #include "governance/track/attached/slate.h"
 #include "governance/track/discussed.h"
+#include "governance/track/election/election.h"
 #include "governance/track/manager.h"
 #include "governance/track/review/review.h"
 #include "governance/track/review/reviewers.h"
@@ -102,8 +103,8 @@ static enum conclave_code add_review(const struct todo *todo, const struct workf
     if (code != CONCLAVE_OK || !admitted) {
         return code;
     }
-    const char *detail = waits && !reviewers.sponsors && !reviewers.rule.written &&
-                                 run->approvals >= run->needed
+    const char *detail = reviewers.sponsors ? "needs sponsors"
+                         : waits && !reviewers.rule.written && run->approvals >= run->needed
                              ? "passes unless somebody objects"
                              : NULL;
     code = load_proposal(todo, run, &proposal);
@@ -135,6 +136,19 @@ enum conclave_code todo_reviews(const struct todo *todo)
 
 /* --- Discussions --- */
 
+/* Sets `detail` if the present discussion of an election takes nominations. */
+static enum conclave_code find_nominations(const struct todo *todo, const struct workflow_run *run,
+                                           const char **detail)
+{
+    struct track_version version;
+    enum conclave_code code =
+        track_load(todo->query->transaction, run->track, run->version, NULL, &version);
+    if (code == CONCLAVE_OK && version.track.steps[run->step].takes.count > 0) {
+        *detail = "takes nominations";
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
 /* Adds a proposal that is under discussion, until the member has commented. The item's deadline is
  * the earliest time at which the discussion can end by itself. */
 static enum conclave_code add_discussion(const struct todo *todo, const struct workflow_run *run)
@@ -146,9 +160,11 @@ static enum conclave_code add_discussion(const struct todo *todo, const struct w
     if (code != CONCLAVE_OK || has_commented || run->author == todo->member->number) {
         return code;
     }
-    code = load_proposal(todo, run, &proposal);
+    const char *detail = NULL;
+    code = workflow_run_is_election(run) ? find_nominations(todo, run, &detail) : CONCLAVE_OK;
+    code = code == CONCLAVE_OK ? load_proposal(todo, run, &proposal) : code;
     return code == CONCLAVE_OK
-               ? add_due(todo, "discuss", run, proposal.title, NULL, run->since_ms, run->timer_ms)
+               ? add_due(todo, "discuss", run, proposal.title, detail, run->since_ms, run->timer_ms)
                : code;
 }
 

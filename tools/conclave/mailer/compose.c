@@ -250,8 +250,7 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
     } else {
         notices_add(draft->mailer->cli, member, alone, answer_u64(wanted, "told"));
         /* The details of other items are English, and have ids. */
-        (void)json_object_del(item.json, "detail");
-        say(draft, message_item(item, draft->mailer->site), NULL);
+        say(draft, message_item(item, draft->mailer->site, false), NULL);
         title = words_say(scope, "todo.item", "what", words_capital(scope, words_todo(item)),
                           "title", title);
     }

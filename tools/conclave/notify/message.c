@@ -49,12 +49,13 @@ static const char *safe_text(struct answer item, const char *path)
     return scope_safe(item.scope, answer_text(item, path));
 }
 
-const char *message_item(struct answer item, const char *site)
+const char *message_item(struct answer item, const char *site, bool with_detail)
 {
     struct scope *scope = item.scope;
     uint64_t due_ms = answer_u64(item, "due");
     const char *what = words_capital(scope, words_todo(item));
-    const char *title = words_note(scope, safe_text(item, "title"), safe_text(item, "detail"));
+    const char *title =
+        words_note(scope, safe_text(item, "title"), with_detail ? safe_text(item, "detail") : "");
     const char *line = words_say(scope, "todo.item", "what", what, "title", title);
     if (answer_is(item, "change", "reminder")) {
         line = words_say(scope, "todo.reminder", "text", line);
@@ -84,7 +85,7 @@ const char *message_text(struct answer message, size_t items_max)
         size_t *left = todo_is_vote(item) ? &votes_left : &others_left;
         if (*left > 0) {
             (*left)--;
-            builder_format(&text, "%s\n", message_item(item, ""));
+            builder_format(&text, "%s\n", message_item(item, "", true));
         } else if (todo_is_vote(item)) {
             builder_add_item(&other_polls, " ", safe_text(item, "id"));
         }
@@ -125,7 +126,7 @@ const char *message_mail(struct answer message, const struct recipient *recipien
         &body, "%s\n\n",
         words_say(scope, "todo.mail_greeting", "member", answer_text(message, "subject")));
     answer_foreach (item, items, "") {
-        builder_format(&body, "%s\n", message_item(item, recipient->site));
+        builder_format(&body, "%s\n", message_item(item, recipient->site, true));
     }
     const struct mime_mail mail = {.from = recipient->from,
                                    .to = recipient->target,
