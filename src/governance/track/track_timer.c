@@ -7,17 +7,34 @@
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 
+/* Returns the word of the event proposal.late. A route for `late` has the word of its short form,
+ * or `next` if it has none. */
+static enum step_late late_word(const struct workflow *workflow)
+{
+    switch (workflow_target(workflow, ROUTE_LATE)) {
+    case ROUTE_DEFAULT:
+        return workflow->version.track.steps[workflow->run.step].late;
+    case ROUTE_AUTHOR:
+        return LATE_RETURN;
+    case ROUTE_REJECT:
+        return LATE_REJECT;
+    default:
+        return LATE_NEXT;
+    }
+}
+
 /* Runs the action (enum step_late) that the track sets for an overdue step. Sets `moved` if the
  * step has ended. */
 static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
 {
     struct workflow_run *run = &workflow->run;
     const struct track_step *step = &workflow->version.track.steps[run->step];
-    const struct proposal_late_event event = {.proposal = run->id,
-                                              .step = run->name,
-                                              .kind = slice_of_text(step_kind_name(step->kind)),
-                                              .due = run->due_ms,
-                                              .late = slice_of_text(step_late_name(step->late))};
+    const struct proposal_late_event event = {
+        .proposal = run->id,
+        .step = run->name,
+        .kind = slice_of_text(step_kind_name(step->kind)),
+        .due = run->due_ms,
+        .late = slice_of_text(step_late_name(late_word(workflow)))};
     run->late = 1;
     enum conclave_code code = event_emit(workflow->context, "proposal.late", &event);
     if (code != CONCLAVE_OK) {

@@ -318,6 +318,7 @@ static void a_postponed_proposal_waits_for_its_author_or_a_manager(void **state)
     (void)state;
     adopt(SHELF);
     assembly_pass(DAY + 1);
+    machine_expect_at(assembly.events, "0.late", "'next'");
     tracks_expect(&assembly, "a", "submitted: check 1 postponed");
     assembly_pass(13 * DAY);
     tracks_expect_todo(&assembly, "cy", "postponed a");
