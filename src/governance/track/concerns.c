@@ -8,23 +8,7 @@
 #define CONCERN_COUNT_VERSION 1u
 #define HASH_BYTES            32u
 
-/* Encodes the name of each of the labels that is a group of the member. */
-static enum conclave_code encode_held(const struct machine_context *context,
-                                      const struct member *member, const struct labels *labels,
-                                      struct buffer *names)
-{
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < labels->count; i++) {
-        const struct labels group = {.count = 1, .items = {labels->items[i]}};
-        bool holds = false;
-        code = groups_include(context->transaction, &group, member, context->head.time_ms, &holds);
-        if (holds) {
-            encode_slice(names, labels->items[i]);
-        }
-    }
-    return code;
-}
-
+/* Encodes the names of the groups that a member holds, including `members`. */
 static enum conclave_code encode_groups(const struct machine_context *context, uint32_t number,
                                         struct buffer *names)
 {
@@ -32,10 +16,29 @@ static enum conclave_code encode_groups(const struct machine_context *context, u
     struct member member;
     const struct labels *lists[] = {&everybody, &member.classes, &member.roles};
     enum conclave_code code = member_load(context->transaction, number, &member);
-    for (size_t i = 0; code == CONCLAVE_OK && i < sizeof lists / sizeof lists[0]; i++) {
-        code = encode_held(context, &member, lists[i], names);
+    for (size_t list = 0; list < sizeof lists / sizeof lists[0]; list++) {
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < lists[list]->count; i++) {
+            const struct labels group = {.count = 1, .items = {lists[list]->items[i]}};
+            bool holds = false;
+            code = groups_include(context->transaction, &group, &member, context->head.time_ms,
+                                  &holds);
+            if (holds) {
+                encode_slice(names, group.items[0]);
+            }
+        }
     }
     return code == CONCLAVE_OK && names->status != CONCLAVE_OK ? store_buffer_failure(names) : code;
+}
+
+static bool names_one_of(struct slice names, const struct labels *groups)
+{
+    struct decoder decoder = decoder_of(names);
+    while (!decoder.failed && decoder.offset < names.size) {
+        if (labels_have(groups, decode_slice(&decoder))) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static enum conclave_code decode_count(struct slice value, uint64_t *count, struct slice *names)
@@ -48,26 +51,26 @@ static enum conclave_code decode_count(struct slice value, uint64_t *count, stru
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-/* Raises a counter if `names` is not NULL, and otherwise lowers it. */
-static enum conclave_code change_count(struct machine_context *context, const struct key *key,
-                                       const struct buffer *names)
+/* Loads the counter with this hash, and sets `key` to its key. */
+static enum conclave_code load_count(struct kv_transaction *transaction, uint32_t proposal,
+                                     struct slice hash, struct key *key, uint64_t *count,
+                                     struct slice *names)
 {
     struct slice value;
-    struct slice stored = names == NULL ? slice_of("", 0) : buffer_slice(names);
-    uint64_t count = 0;
-    enum conclave_code code = store_get(context->transaction, key, &value);
-    if (code == CONCLAVE_OK) {
-        code = decode_count(value, &count, &stored);
-    } else if (code == CONCLAVE_NOT_FOUND) {
-        code = names == NULL ? CONCLAVE_CORRUPT : CONCLAVE_OK;
-    }
-    if (code != CONCLAVE_OK || (names == NULL && count == 1)) {
-        return code == CONCLAVE_OK ? store_remove(context->transaction, key) : code;
-    }
+    key_of_u32(key, KEY_CONCERN_COUNT, proposal);
+    key_bytes(key, hash);
+    enum conclave_code code = store_get(transaction, key, &value);
+    return code == CONCLAVE_OK ? decode_count(value, count, names) : code;
+}
+
+static enum conclave_code save_count(struct machine_context *context, const struct key *key,
+                                     uint64_t count, struct slice names)
+{
     struct buffer *record = record_begin(context, CONCERN_COUNT_VERSION);
-    encode_u64(record, names == NULL ? count - 1 : count + 1);
-    encode_slice(record, stored);
-    return store_put(context->transaction, key, record);
+    encode_u64(record, count);
+    encode_slice(record, names);
+    return count == 0 ? store_remove(context->transaction, key)
+                      : store_put(context->transaction, key, record);
 }
 
 enum conclave_code concerns_add(struct machine_context *context, uint32_t proposal,
@@ -75,52 +78,46 @@ enum conclave_code concerns_add(struct machine_context *context, uint32_t propos
 {
     struct buffer names;
     struct key key;
-    uint8_t hash[HASH_BYTES];
+    uint8_t bytes[HASH_BYTES];
     buffer_init(&names, KV_VALUE_BYTES);
     enum conclave_code code = encode_groups(context, author, &names);
     if (code == CONCLAVE_OK && names.size > 0) {
-        auth_sha256(buffer_slice(&names), hash);
-        key_of_u32(&key, KEY_CONCERN_COUNT, proposal);
-        key_bytes(&key, slice_of(hash, sizeof hash));
-        code = change_count(context, &key, &names);
-    }
-    if (code == CONCLAVE_OK && names.size > 0) {
+        const struct slice hash = slice_of(bytes, sizeof bytes);
+        struct slice stored = buffer_slice(&names);
+        uint64_t count = 0;
+        auth_sha256(stored, bytes);
+        code = load_count(context->transaction, proposal, hash, &key, &count, &stored);
+        code = store_failed(code) ? code : save_count(context, &key, count + 1, stored);
         key_of_u64(&key, KEY_CONCERN, comment);
-        code = kv_put(context->transaction, key_slice(&key), slice_of(hash, sizeof hash));
+        code = code == CONCLAVE_OK ? kv_put(context->transaction, key_slice(&key), hash) : code;
     }
     buffer_close(&names);
     return code;
 }
 
 enum conclave_code concerns_remove(struct machine_context *context, uint32_t proposal,
-                                   uint64_t comment)
+                                   uint64_t comment, const struct labels *groups, bool *counted)
 {
     struct key key;
     struct key counter;
     struct slice hash;
+    struct slice names;
+    uint64_t count;
+    *counted = false;
     key_of_u64(&key, KEY_CONCERN, comment);
     enum conclave_code code = store_get(context->transaction, &key, &hash);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    if (hash.size != HASH_BYTES) {
-        return CONCLAVE_CORRUPT;
+    code = hash.size == HASH_BYTES
+               ? load_count(context->transaction, proposal, hash, &counter, &count, &names)
+               : CONCLAVE_CORRUPT;
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    key_of_u32(&counter, KEY_CONCERN_COUNT, proposal);
-    key_bytes(&counter, hash);
-    code = change_count(context, &counter, NULL);
+    *counted = names_one_of(names, groups);
+    code = save_count(context, &counter, count - 1, names);
     return code == CONCLAVE_OK ? store_remove(context->transaction, &key) : code;
-}
-
-static bool names_one_of(struct slice names, const struct labels *groups)
-{
-    struct decoder decoder = decoder_of(names);
-    while (!decoder.failed && decoder.offset < names.size) {
-        if (labels_have(groups, decode_slice(&decoder))) {
-            return true;
-        }
-    }
-    return false;
 }
 
 enum conclave_code concerns_count(struct kv_transaction *transaction, uint32_t proposal,

@@ -1,6 +1,8 @@
 /* See placement.h. */
 #include "governance/track/placement.h"
 
+#include <stdio.h>
+
 #include "common/base/mutant.h"
 #include "governance/constitution/constitution.h"
 #include "governance/effect/effect.h"
@@ -28,15 +30,25 @@ struct search {
     char amending_track[LIMIT_ID_BYTES + 1];
 };
 
-/* Copies a text into an array. The callers have checked its length. */
-#define COPY_TEXT(array_, text_) copy_text(array_, sizeof(array_), text_)
-static void copy_text(char *to, size_t size, struct slice text)
+void placement_copy_text(char *to, size_t size, struct slice text)
 {
     ASSERT(text.size < size);
     if (text.size > 0) {
         memcpy(to, text.data, text.size);
     }
     to[text.size] = '\0';
+}
+
+struct slice placement_join_names(const struct labels *names, char text[PLACEMENT_NAMES_BYTES])
+{
+    size_t size = 0;
+    for (uint32_t i = 0; i < names->count; i++) {
+        ASSERT(names->items[i].size <= LIMIT_ID_BYTES);
+        size += (size_t)snprintf(text + size, PLACEMENT_NAMES_BYTES - size, "%s%.*s",
+                                 i == 0 ? "" : ", ", (int)names->items[i].size,
+                                 (const char *)names->items[i].data);
+    }
+    return slice_of(text, size);
 }
 
 void placement_open(struct placement *placement)
@@ -240,12 +252,10 @@ static enum conclave_code choose_by_effects(struct search *search)
 
 static enum conclave_code choose_attached(struct search *search)
 {
-    struct placement *placement = search->placement;
-    enum conclave_code code = attached_choose_track(search->context, search->request, placement);
-    if (code == CONCLAVE_OK) {
-        code = track_load(search->context->transaction, slice_of_text(placement->track), 0,
-                          &search->track_bytes, &search->version);
-    }
+    struct slice id = {0};
+    enum conclave_code code =
+        attached_choose_track(search->context, search->request, search->placement, &id);
+    code = code == CONCLAVE_OK ? take_track(search, id) : code;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
@@ -273,7 +283,8 @@ static enum conclave_code check_author(struct search *search)
 {
     struct machine_context *context = search->context;
     const struct track *track = &search->version.track;
-    struct buffer names;
+    struct slice id = slice_of_text(search->placement->track);
+    char names[PLACEMENT_NAMES_BYTES];
     bool may = false;
     enum conclave_code code = placement_may_submit(context->transaction, track, &search->author,
                                                    context->head.time_ms, &may);
@@ -281,26 +292,14 @@ static enum conclave_code check_author(struct search *search)
         return code;
     }
     if (track->elects_group.size > 0) {
-        return refuse(context, REFUSAL_ELECTION_NOT_BY_HAND,
-                      .track = slice_of_text(search->placement->track));
+        return refuse(context, REFUSAL_ELECTION_NOT_BY_HAND, .track = id);
     }
     if (search->author.weight < track->min_weight) {
         return refuse(context, REFUSAL_AUTHOR_WEIGHT, .member = search->author.id,
-                      .got = search->author.weight, .least = track->min_weight,
-                      .track = slice_of_text(search->placement->track));
+                      .got = search->author.weight, .least = track->min_weight, .track = id);
     }
-    buffer_init(&names, KV_VALUE_BYTES);
-    for (uint32_t i = 0; i < track->from.count; i++) {
-        buffer_append(&names, ", ", i == 0 ? 0 : 2);
-        buffer_append(&names, track->from.items[i].data, track->from.items[i].size);
-    }
-    code = names.status != CONCLAVE_OK
-               ? store_buffer_failure(&names)
-               : refuse(context, REFUSAL_TRACK_NOT_FOR_AUTHOR, .member = search->author.id,
-                        .track = slice_of_text(search->placement->track),
-                        .group = buffer_slice(&names));
-    buffer_close(&names);
-    return code;
+    return refuse(context, REFUSAL_TRACK_NOT_FOR_AUTHOR, .member = search->author.id, .track = id,
+                  .group = placement_join_names(&track->from, names));
 }
 
 static enum conclave_code check_content(struct search *search)
@@ -399,8 +398,9 @@ static enum conclave_code search_open(struct search *search)
                : code;
 }
 
-/* Places a proposal. `was_on` is its track so far, or empty if it is new. A postponed proposal does
- * not count towards `max_open` until it is placed again. */
+/* Places a proposal. `was_on` is its track so far, or empty if it is new. If `counted`, checks
+ * `max_open` for a proposal that does not count on the chosen track yet, because it is new, was on
+ * another track, or is postponed. */
 static enum conclave_code place(struct machine_context *context,
                                 const struct placement_request *request, struct slice was_on,
                                 bool counted, bool postponed, struct placement *placement)

@@ -19,7 +19,7 @@ struct placement_request {
     struct slice member; /* for `$member` */
     const struct replaces *replaces;
     struct slice main;      /* the proposal to which it is attached */
-    uint32_t main_revision; /* the revision of that which its author has read; 0: the newest */
+    uint32_t main_revision; /* the revision of `main` that the author has read; 0: the newest */
 };
 
 /* The texts are copies, so they stay valid after writes. */
@@ -28,17 +28,25 @@ struct placement {
     char category[LIMIT_NAME_BYTES + 1];
     char member[LIMIT_ID_BYTES + 1];
     uint32_t version;        /* of the track */
-    uint32_t policy_version; /* of the policy for the category */
+    uint32_t policy_version; /* see placement_policy_version */
     uint32_t recused;        /* member number, or 0 */
     bool amends;             /* the track is the amending track */
     bool is_rival_amendment; /* an option with effects, for a vote of the amending track */
     bool of_applicant;
     bool by_amendment;      /* an attached amendment makes this revision */
-    bool is_heavy;          /* it counts towards its author's amendments of the day */
+    bool is_heavy;          /* the revision counts towards DAILY_AMENDMENTS of its author */
     uint32_t main;          /* the number of the proposal to which it is attached, or 0 */
     uint32_t main_revision; /* the newest revision of that proposal */
     struct buffer effects;  /* packed; empty: none */
 };
+
+/* Copies a text into an array, and ends it with a zero. The caller has checked its length. */
+#define COPY_TEXT(array_, text_) placement_copy_text(array_, sizeof(array_), text_)
+void placement_copy_text(char *to, size_t size, struct slice text);
+
+/* Joins the names of groups or tracks with commas, for a refusal. The result points into `text`. */
+#define PLACEMENT_NAMES_BYTES ((size_t)LABELS_MAX * (LIMIT_ID_BYTES + 2))
+struct slice placement_join_names(const struct labels *names, char text[PLACEMENT_NAMES_BYTES]);
 
 void placement_open(struct placement *placement);
 void placement_close(struct placement *placement);
@@ -61,7 +69,8 @@ enum conclave_code placement_may_submit(struct kv_transaction *transaction,
                                         const struct track *track, const struct member *member,
                                         uint64_t now_ms, bool *may) MUST_USE;
 
-/* Finds the version in force of the policy for a proposal of this category on the track. */
+/* Adds up the versions in force of the policies of all votes on the track, for this category.
+ * Versions only grow, so the sum changes whenever one of these policies does. */
 enum conclave_code placement_policy_version(struct kv_transaction *transaction,
                                             const struct track *track, struct slice category,
                                             uint32_t *version) MUST_USE;

@@ -104,7 +104,7 @@ static void add_quorums(struct quorums *quorums, const struct condition_list *li
     }
 }
 
-/* Adds the quorums of the track's votes whose voters are exactly those who meet. */
+/* Adds the quorums of the track's votes whose voters are exactly the group that meets. */
 static enum conclave_code add_track(struct kv_transaction *transaction, struct slice id,
                                     struct quorums *quorums)
 {

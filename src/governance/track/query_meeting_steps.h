@@ -8,7 +8,7 @@
 struct track;
 
 struct meeting_steps_asked {
-    const struct sitting *sitting; /* NULL: it is over, or there is no constitution */
+    const struct sitting *sitting; /* NULL: the sitting is over, or there is no constitution */
     bool has_notice;
     uint64_t notice_ms;
     uint64_t now_ms;
@@ -19,8 +19,8 @@ struct meeting_steps_asked {
 enum conclave_code meeting_steps_write(const struct query *query,
                                        const struct meeting_steps_asked *asked) MUST_USE;
 
-/* Writes the pair `meeting` of a step that waits for one. The search for its time reads all
- * meetings, so lists of proposals leave `finds_time` unset. */
+/* Writes the pair `meeting` of a step that waits for a meeting. If `finds_time`, adds the next
+ * suitable meeting. That reads all meetings, so lists of proposals do without it. */
 enum conclave_code meeting_steps_write_awaited(const struct query *query, const struct track *track,
                                                uint32_t step, bool finds_time,
                                                struct buffer *buffer) MUST_USE;

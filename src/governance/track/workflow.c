@@ -184,7 +184,7 @@ enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t 
     }
     enum conclave_code code = workflow_open(&workflow, context, proposal);
     if (code == CONCLAVE_OK && earns_call(&workflow, outcome)) {
-        *verdict = VERDICT_TO_CALL; /* no route may take that away */
+        *verdict = VERDICT_TO_CALL; /* a further call comes before any route */
     } else if (code == CONCLAVE_OK && has_route(&workflow, outcome)) {
         *verdict = VERDICT_BY_ROUTE;
     }

@@ -100,8 +100,9 @@ static enum conclave_code check_may_replace(const struct workflow *workflow,
                                : code;
 }
 
-enum conclave_code workflow_check_enact(struct workflow *workflow, const struct proposal *proposal)
+enum conclave_code workflow_check_enact(struct workflow *workflow)
 {
+    const struct proposal *proposal = &workflow->proposal;
     uint64_t count;
     if (workflow->run.main != 0) {
         return attached_check_enact(workflow, proposal);
@@ -112,31 +113,18 @@ enum conclave_code workflow_check_enact(struct workflow *workflow, const struct 
                : code;
 }
 
-/* Ends a proposal whose rival text was enacted in its place. */
-static enum conclave_code give_way(struct workflow *workflow, struct slice rival)
-{
-    refusal_pack(&workflow->run.why, REFUSAL_OPTION_OTHER_WON,
-                 &(struct refusal_details){.proposal = rival});
-    enum conclave_code code =
-        proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_REJECTED);
-    return code == CONCLAVE_OK
-               ? workflow_stop(workflow, &(struct departure){.end = END_REJECTED}, RUN_REJECTED)
-               : code;
-}
-
 /* Enacts the workflow run's own proposal, or the rival text that has won its vote. */
 static enum conclave_code enact(struct workflow *workflow, const struct proposal *proposal)
 {
     struct machine_context *context = workflow->context;
-    struct proposal_enacted_event event = {.proposal = proposal->id,
-                                           .revision = proposal->revision};
+    struct proposal_enacted_event event = {
+        .proposal = proposal->id, .revision = proposal->revision, .effects = 1};
     struct slice poll = workflow->run.passed;
     uint8_t bytes[STANDING_ID_BYTES]; /* the question has the id of its proposal */
     struct slice decision = poll.size > 0 ? decision_id_of(poll, workflow->run.id, bytes)
                                           : slice_of("", 0);
     /* An attached proposal is never in force, because it only changes an undecided one. */
     bool is_attached = workflow->run.main != 0;
-    event.effects = 1;
     /* A proposal that has passed a vote had this check when the vote opened. */
     enum conclave_code code = poll.size == 0 ? check_may_replace(workflow, proposal) : CONCLAVE_OK;
     if (code == CONCLAVE_OK) {
@@ -165,7 +153,8 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
     }
     code = code == CONCLAVE_OK ? slate_end(workflow, true) : code;
     if (code == CONCLAVE_OK && proposal->number != workflow->run.number) {
-        return give_way(workflow, proposal->id);
+        return workflow_halt_for(workflow, RUN_REJECTED, REFUSAL_OPTION_OTHER_WON,
+                                 .proposal = proposal->id);
     }
     workflow->run.admits = 0;
     workflow->run.attaches = ATTACHES_NONE;
@@ -194,7 +183,7 @@ enum conclave_code workflow_enact(struct workflow *workflow)
     struct buffer copy;
     struct proposal proposal;
     bool is_void = false;
-    if (workflow->run.attaches == ATTACHES_OPTION) { /* it waits here for the ballot */
+    if (workflow->run.attaches == ATTACHES_OPTION) { /* an option waits here for the main vote */
         return workflow_run_save(workflow->context, &workflow->run);
     }
     bool moved = false;

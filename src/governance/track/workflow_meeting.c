@@ -43,7 +43,8 @@ enum conclave_code workflow_meeting_find(struct workflow *workflow, const struct
     return code;
 }
 
-/* The deadline of a discussion that waits is 0, so its timer must be set after this call. */
+/* Puts the step into the queue for meetings, and clears its deadline. `chance_ms` is the time at
+ * which to look for a meeting again. The caller then sets the timer of the step. */
 static enum conclave_code wait_for_meeting(struct workflow *workflow, uint64_t chance_ms)
 {
     struct workflow_run *run = &workflow->run;
@@ -106,12 +107,12 @@ static enum conclave_code convene(struct workflow *workflow)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    return workflow->run.kind == STEP_VOTE ? workflow_vote_convene(workflow)
+    return workflow->run.kind == STEP_VOTE ? workflow_vote_enqueue(workflow)
                                            : workflow_discussion_convene(workflow);
 }
 
-/* Finds a proposal that a running meeting can take up. Returns NOT_FOUND if there is none, and
- * `running` has then read all meetings. */
+/* Finds a waiting proposal whose step can begin in a running meeting. If there is none, returns
+ * NOT_FOUND after `running` has read all meetings. */
 static enum conclave_code find_ready(struct meeting_running *running, uint32_t *proposal)
 {
     enum conclave_code code;

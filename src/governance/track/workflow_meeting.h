@@ -16,17 +16,17 @@ struct workflow;
  * of the last one if none follows. The group points into the track. */
 struct meeting_need workflow_meeting_need(const struct track *track, uint32_t step);
 
-/* Finds the running sitting in which a step can begin. If there is none, the id has no meeting, and
- * its time is that of the next chance. Writes nothing. */
+/* Finds the running sitting in which a step can begin. If there is none, `id` names no meeting, and
+ * `id->at_ms` is the time at which to look again. Writes nothing. */
 enum conclave_code workflow_meeting_find(struct workflow *workflow, const struct track_step *step,
                                          struct sitting_id *id) MUST_USE;
 
-/* Adds the present step to the business of the sitting, or lets it wait if there is no id. The
- * caller saves the workflow run. */
+/* Records the present step as an item of the sitting. If `id` names no meeting, lets the step wait
+ * instead. The caller saves the workflow run. */
 enum conclave_code workflow_meeting_begin(struct workflow *workflow, const struct sitting_id *id)
     MUST_USE;
 
-/* Does both for a discussion that is beginning. Does nothing for other steps. */
+/* Calls the two functions above for a discussion with `meeting`. Does nothing for other steps. */
 enum conclave_code workflow_meeting_discuss(struct workflow *workflow) MUST_USE;
 
 /* Takes the step out of the queue, if it waits. The caller saves the workflow run. */

@@ -4,6 +4,7 @@
  * loop runs within one log entry: the command or timer that begins a step never ends it, and a vote
  * that follows another one waits in the queue. */
 #include "common/base/mutant.h"
+#include "governance/constitution/ways.h"
 #include "governance/track/workflow_step.h"
 
 uint32_t workflow_target(const struct workflow *workflow, enum route_end end)
@@ -25,7 +26,7 @@ bool workflow_is_kept(const struct workflow *workflow, uint32_t step)
            track->steps[step].keep_reviews && (workflow->run.done & 1u << step) != 0;
 }
 
-/* Returns the first step from `to` on that is not a finished review which outlasts revisions. */
+/* Returns the first step from `to` on that is not a finished review with `keep_reviews`. */
 static uint32_t skip_kept_reviews(const struct workflow *workflow, uint32_t to)
 {
     for (uint32_t hops = 0; hops < LIMIT_STEPS && workflow_is_kept(workflow, to); hops++) {
@@ -36,31 +37,26 @@ static uint32_t skip_kept_reviews(const struct workflow *workflow, uint32_t to)
 
 /* --- The stage of the proposal --- */
 
-/* Returns whether a way from this step meets a vote, or attached proposals, before `enact`. */
+/* Returns whether a way from this step leads through a vote, or through a discussion that takes
+ * attached proposals, before `enact`. */
 static bool can_reach_vote(const struct track *track, uint32_t from)
 {
-    uint32_t reached = 1u << from;
-    for (uint32_t hops = 0; hops < track->step_count; hops++) {
-        for (uint32_t i = 0; i < track->step_count; i++) {
-            const struct track_step *step = &track->steps[i];
-            if ((reached & 1u << i) == 0 || step->kind == STEP_ENACT) {
-                continue;
-            }
-            if (step->kind == STEP_VOTE || step->takes.count > 0) {
-                return true;
-            }
-            for (uint32_t end = 0; end < ROUTE_ENDS; end++) {
-                uint32_t to = track_route(track, i, (enum route_end)end);
-                reached |= to < track->step_count && end != ROUTE_PASSED ? 1u << to : 0;
-            }
+    struct ways ways;
+    ways_init(&ways, track);
+    uint32_t reached = ways_reach(&ways, WAYS_STEP(from), WAYS_STEP(ways.enact));
+    for (uint32_t i = 0; i < ways.enact; i++) {
+        const struct track_step *step = &track->steps[i];
+        if ((reached & WAYS_STEP(i)) != 0 && (step->kind == STEP_VOTE || step->takes.count > 0)) {
+            return true;
         }
     }
     return false;
 }
 
-/* Sets the stage of a proposal whose poll is closing, and that goes on to this step. It stays
- * `voting` only if it has passed a vote and faces no other. Otherwise its author can revise it
- * again, and an amendment of its track restarts it. */
+/* Sets the stage of a proposal that goes to the step `to` while its poll closes. The stage stays
+ * `voting` only if the proposal has passed a vote and no other vote can follow. Otherwise it
+ * becomes `submitted`, so the author can revise the proposal, and a change of its track restarts
+ * it. */
 static enum conclave_code stage_after_vote(struct workflow *workflow, uint32_t to)
 {
     const struct track *track = &workflow->version.track;
@@ -75,49 +71,26 @@ static enum conclave_code stage_after_vote(struct workflow *workflow, uint32_t t
 
 /* --- Leaving the track --- */
 
-/* Sets `can` to whether the proposal can still be returned, rejected or postponed. Without a
- * constitution, a chair may have opened a poll about it in any step. */
-static enum conclave_code can_stop(const struct workflow *workflow, enum proposal_stage *stage,
-                                   bool *can)
-{
-    struct proposal proposal = {0};
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    *stage = proposal.stage;
-    *can = proposal.stage == PROPOSAL_SUBMITTED ||
-           (proposal.stage == PROPOSAL_VOTING && workflow->run.constitution != 0);
-    return code;
-}
-
-/* Returns the proposal to its author, rejects it, or postpones it. */
+/* Returns the proposal to its author, rejects it, or postpones it. If the proposal is decided, or a
+ * chair has opened a poll about it, the proposal is stuck instead. */
 static enum conclave_code stop_at(struct workflow *workflow, uint32_t target,
-                                  struct departure departure)
+                                  const struct departure *departure)
 {
-    enum proposal_stage was;
-    bool can;
+    struct proposal proposal;
     ASSERT(target == ROUTE_AUTHOR || target == ROUTE_REJECT || target == ROUTE_POSTPONE);
-    enum conclave_code code = can_stop(workflow, &was, &can);
-    if (code != CONCLAVE_OK || !can) {
-        bool objected = departure.cause == ROUTE_OBJECTED + 1;
-        return code == CONCLAVE_OK
-                   ? workflow_stuck(workflow, objected ? STUCK_OBJECTIONS : STUCK_LATE)
-                   : code;
+    enum conclave_code code = workflow_proposal(workflow, &proposal);
+    if (code != CONCLAVE_OK) {
+        return code;
     }
-    enum proposal_stage stage = PROPOSAL_SUBMITTED;
-    enum workflow_run_state state = RUN_POSTPONED;
-    departure.end = END_POSTPONED;
-    if (target == ROUTE_AUTHOR) {
-        stage = PROPOSAL_REVISION;
-        state = RUN_RETURNED;
-        departure.end = END_RETURNED;
-    } else if (target == ROUTE_REJECT) {
-        stage = PROPOSAL_REJECTED;
-        state = RUN_REJECTED;
-        departure.end = END_REJECTED;
+    if (proposal.stage != PROPOSAL_SUBMITTED &&
+        (proposal.stage != PROPOSAL_VOTING || workflow->run.constitution == 0)) {
+        bool objected = departure->cause == ROUTE_OBJECTED + 1;
+        return workflow_stuck(workflow, objected ? STUCK_OBJECTIONS : STUCK_LATE);
     }
-    if (stage != was) {
-        code = proposal_put_stage(workflow->context, workflow->run.id, stage);
-    }
-    return code == CONCLAVE_OK ? workflow_stop(workflow, &departure, state) : code;
+    enum workflow_run_state state = target == ROUTE_AUTHOR   ? RUN_RETURNED
+                                    : target == ROUTE_REJECT ? RUN_REJECTED
+                                                             : RUN_POSTPONED;
+    return workflow_halt(workflow, state, departure);
 }
 
 /* --- Going to a step --- */
@@ -132,7 +105,7 @@ static enum conclave_code attempt(struct workflow *workflow, uint32_t to,
         departure.exhausted = true;
         refusal_pack(&run->why, REFUSAL_ATTEMPTS_USED,
                      &(struct refusal_details){.step = step->name, .limit = step->attempts});
-        return stop_at(workflow, ROUTE_REJECT, departure);
+        return stop_at(workflow, ROUTE_REJECT, &departure);
     }
     run->begun[to]++;
     run->attempts = (uint8_t)step->attempts;
@@ -151,7 +124,7 @@ enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
     if (code != CONCLAVE_OK || moved) {
         return code;
     }
-    /* A detour names its step on purpose, so it skips nothing. */
+    /* A motion, or the route of a step that did not succeed, repeats even a kept review. */
     bool is_detour = departure->end == END_ROUTED ||
                      (departure->end == END_MOVED && departure->by.size == 0);
     bool finishes = departure->end == END_DONE || departure->end == END_LATE ||
@@ -184,15 +157,15 @@ enum conclave_code workflow_route(struct workflow *workflow, uint32_t target,
         return workflow_to(workflow, target, departure);
     }
     enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    return code == CONCLAVE_OK && !moved ? stop_at(workflow, target, *departure) : code;
+    return code == CONCLAVE_OK && !moved ? stop_at(workflow, target, departure) : code;
 }
 
 enum conclave_code workflow_leave(struct workflow *workflow, enum route_end end)
 {
     struct workflow_run *run = &workflow->run;
-    const struct departure departure = {.end = end == ROUTE_DONE || end == ROUTE_PASSED ? END_DONE
-                                               : end == ROUTE_LATE                      ? END_LATE
-                                                                   : END_ROUTED,
+    bool succeeds = end == ROUTE_DONE || end == ROUTE_PASSED;
+    enum step_end failure = end == ROUTE_LATE ? END_LATE : END_ROUTED;
+    const struct departure departure = {.end = succeeds ? END_DONE : failure,
                                         .cause = (uint8_t)(end + 1)};
     if (workflow->poll_closes) {
         run->last_poll = run->poll;

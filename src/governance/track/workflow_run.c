@@ -167,6 +167,19 @@ enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
+enum conclave_code workflow_view_load(struct kv_transaction *transaction, uint32_t proposal,
+                                      struct workflow_view *view)
+{
+    enum conclave_code code = workflow_run_load(transaction, proposal, NULL, &view->run);
+    if (code == CONCLAVE_OK) {
+        code = proposal_load(transaction, view->run.id, &view->proposal);
+    }
+    if (code == CONCLAVE_OK) {
+        code = track_load(transaction, view->run.track, view->run.version, NULL, &view->version);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
 /* Returns the bits of the lists to which the workflow run belongs. */
 static uint8_t lists_of(const struct workflow_run *run, bool is_5)
 {

@@ -7,6 +7,7 @@
 #ifndef GOVERNANCE_WORKFLOW_RUN_H
 #define GOVERNANCE_WORKFLOW_RUN_H
 
+#include "governance/proposal/proposal.h"
 #include "governance/track/track_store.h"
 
 enum workflow_run_state {
@@ -107,8 +108,8 @@ struct workflow_run {
     uint8_t everybody;       /* 1: nobody voted in a further call, so all active members vote */
     uint8_t open_ballots;    /* 1: a hidden vote on this amendment failed, so the next is open */
     uint32_t restores;       /* the count of restores when the step began */
-    /* In a review: when a timer ends its least time, or 0 after that, or LEAST_UNKNOWN. In a
-     * discussion: the end of its latest quiet time, or 0. */
+    /* In a review with `at_least`: the time of the timer that ends its least time, 0 after that
+     * timer, or LEAST_UNKNOWN. In a discussion: the end of its latest quiet time, or 0. */
     uint64_t least_ms;
     uint8_t attempts;           /* how often the present step may begin for one revision */
     uint8_t begun[LIMIT_STEPS]; /* how often each step has begun for this revision */
@@ -118,8 +119,8 @@ struct workflow_run {
 
     /* Only for an attached proposal (attached.h). */
     uint32_t main;          /* the number of its main proposal; 0: it is not attached */
-    uint32_t main_revision; /* the newest revision of that when this one was last placed */
-    uint32_t sponsors;      /* of an option: the members who approve its newest revision */
+    uint32_t main_revision; /* the revision of the main proposal for which it was written */
+    uint32_t sponsors;      /* of an option: how many members approve its newest revision */
     uint32_t nominee;       /* of an option: the number of its candidate; 0: a rival text */
     uint8_t attaches;       /* enum track_attaches; ATTACHES_NONE once it is enacted */
     uint8_t has_turn;       /* 1: its vote may open */
@@ -144,7 +145,8 @@ struct past_step {
 };
 
 const char *workflow_run_state_name(uint8_t state);
-/* Returns whether the run is stuck for a reason that costs its author an attempt to repeat it. */
+
+/* Returns whether the run is stuck in such a way that a repeat by its author uses an attempt. */
 static inline bool workflow_run_repeat_is_attempt(const struct workflow_run *run)
 {
     return run->stuck == STUCK_NO_QUORUM || run->stuck == STUCK_TIED;
@@ -159,6 +161,18 @@ const char *step_end_name(uint8_t end, uint8_t cause);
  * The slices point into the store, or into `copy` if it is not NULL. */
 enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_t proposal,
                                      struct buffer *copy, struct workflow_run *run) MUST_USE;
+
+/* A workflow run with its proposal, and the version of the track that it follows. All slices point
+ * into the store. */
+struct workflow_view {
+    struct workflow_run run;
+    struct proposal proposal;
+    struct track_version version;
+};
+
+/* Loads the view of a proposal that is known to have a workflow run. */
+enum conclave_code workflow_view_load(struct kv_transaction *transaction, uint32_t proposal,
+                                      struct workflow_view *view) MUST_USE;
 
 /* Writes the workflow run, and updates the lists. The slices must not point into the store. */
 enum conclave_code workflow_run_save(struct machine_context *context, struct workflow_run *run)

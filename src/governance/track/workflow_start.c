@@ -6,6 +6,7 @@
 #include "governance/state/share.h"
 #include "governance/track/attached/attached.h"
 #include "governance/track/attached/option.h"
+#include "governance/track/attached/slate.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow.h"
 #include "governance/track/workflow_step.h"
@@ -38,7 +39,8 @@ static enum conclave_code take_track(struct workflow *workflow, struct slice id)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-/* Sets what follows from the placement of a revision, and forgets the votes on earlier ones. */
+/* Copies the placement of a revision into the workflow run, and resets the votes and attempts of
+ * earlier revisions. */
 static enum conclave_code take_placement(struct workflow *workflow,
                                          const struct placement *placement)
 {
@@ -107,6 +109,7 @@ static void workflow_new(struct workflow *workflow, struct machine_context *cont
         .run = {.number = proposal->number, .id = proposal->id, .author = author}};
     buffer_init(&workflow->workflow_run_bytes, KV_VALUE_BYTES);
     buffer_init(&workflow->track_bytes, KV_VALUE_BYTES);
+    buffer_init(&workflow->proposal_bytes, KV_VALUE_BYTES);
 }
 
 enum conclave_code workflow_begin(struct machine_context *context, const struct proposal *proposal,
@@ -147,32 +150,25 @@ enum conclave_code workflow_begin_placed(struct machine_context *context,
     return code;
 }
 
-static enum conclave_code resume(struct workflow *workflow, const struct command *command,
-                                 const struct proposal *proposal, struct placement *placement)
+enum conclave_code workflow_resume(struct workflow *workflow, const struct command *command)
 {
     struct machine_context *context = workflow->context;
-    enum conclave_code code = workflow_place_again(workflow, proposal, true, placement);
-    if (code == CONCLAVE_OK && placement->is_heavy) {
+    struct placement placement;
+    ASSERT(workflow->run.state == RUN_POSTPONED);
+    placement_open(&placement);
+    enum conclave_code code = workflow_copy_proposal(workflow);
+    code = code == CONCLAVE_OK ? workflow_place_again(workflow, true, &placement) : code;
+    if (code == CONCLAVE_OK && placement.is_heavy) {
         code = daily_check(context, command, DAILY_AMENDMENTS, 1);
         code = code == CONCLAVE_OK ? daily_count(context, command, DAILY_AMENDMENTS, 1) : code;
     }
-    code = code == CONCLAVE_OK ? announce(context, proposal, placement) : code;
-    return code == CONCLAVE_OK ? workflow_start(workflow, placement, command->envelope->author)
-                               : code;
-}
-
-enum conclave_code workflow_resume(struct workflow *workflow, const struct command *command)
-{
-    struct buffer copy;
-    struct proposal proposal;
-    struct placement placement;
-    ASSERT(workflow->run.state == RUN_POSTPONED);
-    buffer_init(&copy, KV_VALUE_BYTES);
-    placement_open(&placement);
-    enum conclave_code code = workflow_proposal_copy(workflow, &copy, &proposal);
-    code = code == CONCLAVE_OK ? resume(workflow, command, &proposal, &placement) : code;
+    if (code == CONCLAVE_OK) {
+        code = announce(context, &workflow->proposal, &placement);
+    }
+    if (code == CONCLAVE_OK) {
+        code = workflow_start(workflow, &placement, command->envelope->author);
+    }
     placement_close(&placement);
-    buffer_close(&copy);
     return code;
 }
 
@@ -198,9 +194,9 @@ static void keep_reviews(struct workflow *workflow)
     }
 }
 
-/* Returns whether the present step is a review that a revision need not restart. So an author
- * cannot put off its deadline. Silence about one text says nothing about the next, so a review with
- * `at_least` always restarts. */
+/* Returns whether the present step is a review that a revision need not restart. This keeps an
+ * author from putting off its deadline. A review with `at_least` always restarts, because the
+ * reviewers must have the full time to object to the new text. */
 static bool review_goes_on(const struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
@@ -265,7 +261,7 @@ static enum conclave_code revised(struct workflow *workflow)
         (first == run->step &&
          (review_goes_on(workflow) || workflow_discussion_has_quiet(workflow)))) {
         run->begun[run->step] = 1;
-        return workflow_discussion_stirred(workflow);
+        return workflow_discussion_restart_quiet(workflow);
     }
     enum conclave_code code = run->state == RUN_DONE ? hold_share(workflow->context, run)
                                                      : CONCLAVE_OK;
@@ -283,8 +279,10 @@ static enum conclave_code amended(struct workflow *workflow)
         MUTANT(amendment_restarts_debate)) {
         return revised(workflow);
     }
+    const struct track_step *step = &workflow->version.track.steps[run->step];
     run->begun[run->step] = 1;
-    return workflow_discussion_amended(workflow);
+    return workflow_discussion_keep_open(workflow,
+                                         step->quiet_ms > 0 ? step->quiet_ms : step->at_least_ms);
 }
 
 enum conclave_code workflow_revised(struct machine_context *context, uint32_t proposal)

@@ -8,6 +8,7 @@
 #include "governance/state/timer.h"
 #include "governance/track/attached/attached.h"
 #include "governance/track/attached/option.h"
+#include "governance/track/attached/slate.h"
 #include "governance/track/review/review.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
@@ -23,6 +24,7 @@ enum conclave_code workflow_open(struct workflow *workflow, struct machine_conte
     workflow->poll_closes = false;
     buffer_init(&workflow->workflow_run_bytes, KV_VALUE_BYTES);
     buffer_init(&workflow->track_bytes, KV_VALUE_BYTES);
+    buffer_init(&workflow->proposal_bytes, KV_VALUE_BYTES);
     struct workflow_run *run = &workflow->run;
     enum conclave_code code =
         workflow_run_load(context->transaction, proposal, &workflow->workflow_run_bytes, run);
@@ -45,6 +47,7 @@ bool workflow_step_is_over(const struct workflow *workflow)
            workflow->context->head.time_ms > run->due_ms;
 }
 
+/* Refuses a command if a late timer is about to end the step, or to enact the proposal. */
 static enum conclave_code check_in_time(struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
@@ -87,6 +90,7 @@ void workflow_close(struct workflow *workflow)
 {
     buffer_close(&workflow->workflow_run_bytes);
     buffer_close(&workflow->track_bytes);
+    buffer_close(&workflow->proposal_bytes);
 }
 
 enum conclave_code workflow_proposal(const struct workflow *workflow, struct proposal *proposal)
@@ -96,11 +100,11 @@ enum conclave_code workflow_proposal(const struct workflow *workflow, struct pro
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-enum conclave_code workflow_proposal_copy(const struct workflow *workflow, struct buffer *copy,
-                                          struct proposal *proposal)
+enum conclave_code workflow_copy_proposal(struct workflow *workflow)
 {
-    enum conclave_code code =
-        proposal_load_copy(workflow->context->transaction, workflow->run.id, copy, proposal);
+    buffer_clear(&workflow->proposal_bytes);
+    enum conclave_code code = proposal_load_copy(workflow->context->transaction, workflow->run.id,
+                                                 &workflow->proposal_bytes, &workflow->proposal);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
@@ -286,19 +290,32 @@ enum conclave_code workflow_stuck(struct workflow *workflow, enum workflow_run_s
     return code == CONCLAVE_OK && is_new ? workflow_emit_stuck(workflow) : code;
 }
 
-static enum conclave_code hand_back(struct workflow *workflow)
+enum conclave_code workflow_halt(struct workflow *workflow, enum workflow_run_state state,
+                                 const struct departure *departure)
 {
-    enum conclave_code code =
-        proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_REVISION);
-    return code == CONCLAVE_OK
-               ? workflow_stop(workflow, &(struct departure){.end = END_RETURNED}, RUN_RETURNED)
-               : code;
+    static const struct {
+        enum proposal_stage stage;
+        enum step_end end;
+    } halts[] = {[RUN_RETURNED] = {PROPOSAL_REVISION, END_RETURNED},
+                 [RUN_DONE] = {PROPOSAL_ACCEPTED, END_DONE},
+                 [RUN_REJECTED] = {PROPOSAL_REJECTED, END_REJECTED},
+                 [RUN_WITHDRAWN] = {PROPOSAL_WITHDRAWN, END_WITHDRAWN},
+                 [RUN_POSTPONED] = {PROPOSAL_SUBMITTED, END_POSTPONED}};
+    struct departure ending = departure != NULL ? *departure : (struct departure){0};
+    struct proposal proposal;
+    ASSERT(state > RUN_ACTIVE && state <= RUN_POSTPONED);
+    ending.end = halts[state].end;
+    enum conclave_code code = workflow_proposal(workflow, &proposal);
+    if (code == CONCLAVE_OK && proposal.stage != halts[state].stage) {
+        code = proposal_put_stage(workflow->context, workflow->run.id, halts[state].stage);
+    }
+    return code == CONCLAVE_OK ? workflow_stop(workflow, &ending, state) : code;
 }
 
 enum conclave_code workflow_send_back(struct workflow *workflow, const struct refusal *why)
 {
     workflow->run.why = *why;
-    return hand_back(workflow);
+    return workflow_halt(workflow, RUN_RETURNED, NULL);
 }
 
 /* --- Beginning a step --- */
@@ -409,12 +426,13 @@ enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
         code = slate_reopen(workflow);
     }
     if (code == CONCLAVE_OK && option_is_qualified(run)) {
-        code = workflow_with_run(workflow->context, run->main, workflow_discussion_stirred);
+        code = workflow_with_run(workflow->context, run->main, workflow_discussion_restart_quiet);
     }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    return workflow->vote.returns ? hand_back(workflow) : workflow_emit_stuck(workflow);
+    return workflow->vote.returns ? workflow_halt(workflow, RUN_RETURNED, NULL)
+                                  : workflow_emit_stuck(workflow);
 }
 
 enum conclave_code workflow_try(struct workflow *workflow, bool *moved)

@@ -16,11 +16,11 @@ struct workflow_vote {
     size_t id_size;     /* 0: the step has no poll */
     uint64_t closes_ms; /* the poll's deadline; 0: unknown, because a chair opened the poll */
     /* Only on the tracks of a constitution, if the step has no poll. */
-    bool waits;         /* it must wait for one */
-    bool waits_turn;    /* it is attached, and must wait for its turn */
+    bool waits;         /* the vote must wait for a free poll */
+    bool waits_turn;    /* the proposal is attached, and must wait for its turn */
     bool returns;       /* the proposal could not be enacted, so it returns to its author */
-    bool lacks_meeting; /* it must wait for a meeting */
-    bool is_skipped;    /* it is unopposed, or has no candidate */
+    bool lacks_meeting; /* the vote must wait for a meeting */
+    bool is_skipped;    /* the vote is unopposed, or has no candidate */
     struct refusal why;
     struct sitting_id sitting; /* only for a step with `meeting` (workflow_meeting_find) */
 };
@@ -29,10 +29,11 @@ struct workflow_vote {
  * valid after writes. */
 struct workflow {
     struct machine_context *context;
-    struct buffer workflow_run_bytes, track_bytes;
+    struct buffer workflow_run_bytes, track_bytes, proposal_bytes;
     uint8_t track_id[LIMIT_ID_BYTES]; /* for run.track when the track starts */
     struct workflow_run run;
     struct track_version version;
+    struct proposal proposal; /* only after workflow_copy_proposal */
     struct workflow_vote vote;
     bool poll_closes; /* the poll of the present step is closing, so no other can open yet */
 };
@@ -57,9 +58,9 @@ bool workflow_step_is_over(const struct workflow *workflow);
 enum conclave_code workflow_proposal(const struct workflow *workflow, struct proposal *proposal)
     MUST_USE;
 
-/* Like workflow_proposal, with the slices in `copy`, which the caller has initialised. */
-enum conclave_code workflow_proposal_copy(const struct workflow *workflow, struct buffer *copy,
-                                          struct proposal *proposal) MUST_USE;
+/* Loads a copy of the proposal into workflow->proposal. The copy stays valid after writes to the
+ * store, but only until a step begins or ends, because that can load it again. */
+enum conclave_code workflow_copy_proposal(struct workflow *workflow) MUST_USE;
 
 /* Calls a function with the workflow run of a proposal, if it has one. */
 enum conclave_code workflow_with_run(struct machine_context *context, uint32_t proposal,
@@ -88,6 +89,16 @@ enum conclave_code workflow_repeat(struct workflow *workflow, const struct depar
 /* Ends the present step without beginning another one. */
 enum conclave_code workflow_stop(struct workflow *workflow, const struct departure *departure,
                                  enum workflow_run_state state) MUST_USE;
+
+/* Like workflow_stop, and gives the proposal the stage that goes with `state`. The step ends as
+ * `state` says. `departure` may be NULL, and its `end` is ignored. */
+enum conclave_code workflow_halt(struct workflow *workflow, enum workflow_run_state state,
+                                 const struct departure *departure) MUST_USE;
+
+/* Like workflow_halt, and records a refusal as the reason. Takes the details as `refuse` does. */
+#define workflow_halt_for(workflow_, state_, reason_, ...)                                 \
+    (refusal_pack(&(workflow_)->run.why, reason_, &(struct refusal_details){__VA_ARGS__}), \
+     workflow_halt(workflow_, state_, NULL))
 
 /* Returns the proposal to its author, because a check has refused it. */
 enum conclave_code workflow_send_back(struct workflow *workflow, const struct refusal *why)
@@ -123,15 +134,19 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved) MUST_USE
 /* Starts the time of a discussion that has waited for its meeting. */
 enum conclave_code workflow_discussion_convene(struct workflow *workflow) MUST_USE;
 
+/* Ends the present step and begins the step `to`, without any check. Only for workflow_route.c. */
+enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
+                                  const struct departure *departure) MUST_USE;
+
 /* --- workflow_route.c --- */
 
-/* Ends the present step, and takes its route for this end. Every step that ends by itself ends
- * here. The route must not be ROUTE_DEFAULT, with which the proposal stays. If the proposal's stage
- * no longer allows the route, as after its acceptance, the proposal is stuck instead. */
+/* Ends the present step, and takes its route for this end, which must not be ROUTE_DEFAULT. If the
+ * proposal's stage no longer allows the route, for example after its acceptance, the proposal is
+ * stuck instead. */
 enum conclave_code workflow_leave(struct workflow *workflow, enum route_end end) MUST_USE;
 
-/* Ends the present step, and sends the proposal to the target of a route (track.h). If that is no
- * step, the target decides the end of the step, whatever `departure` says. */
+/* Ends the present step, and sends the proposal to the target of a route (track.h). If the target
+ * is not a step, `departure->end` is ignored. */
 enum conclave_code workflow_route(struct workflow *workflow, uint32_t target,
                                   const struct departure *departure) MUST_USE;
 
@@ -141,14 +156,8 @@ uint32_t workflow_target(const struct workflow *workflow, enum route_end end);
 /* Returns where a step leads if it succeeds: a vote passes, and any other step is done. */
 uint32_t workflow_onward(const struct workflow *workflow, uint32_t step);
 
-/* Returns whether this is a finished review that outlasts revisions. */
+/* Returns whether the step is a finished review with `keep_reviews`. */
 bool workflow_is_kept(const struct workflow *workflow, uint32_t step);
-
-/* --- workflow_step.c, for workflow_route.c --- */
-
-/* Ends the present step and begins the step `to`, without any check. */
-enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
-                                  const struct departure *departure) MUST_USE;
 
 /* --- workflow_discussion.c --- */
 
@@ -158,13 +167,14 @@ uint64_t workflow_discussion_least_ms(const struct workflow *workflow);
 /* Returns whether the present step is a discussion with `quiet`, whose deadline is still ahead. */
 bool workflow_discussion_has_quiet(const struct workflow *workflow);
 
-/* Reports a revision, a new option or a resolved concern. Keeps such a discussion open for its
- * quiet time from now, but not past its deadline. Saves the workflow run. */
-enum conclave_code workflow_discussion_stirred(struct workflow *workflow) MUST_USE;
+/* Keeps the present discussion open for this long from now, but not past its deadline. Saves the
+ * workflow run. */
+enum conclave_code workflow_discussion_keep_open(struct workflow *workflow, uint64_t for_ms)
+    MUST_USE;
 
-/* Likewise after an attached amendment. Without `quiet`, the new text is discussed for `at_least`.
- */
-enum conclave_code workflow_discussion_amended(struct workflow *workflow) MUST_USE;
+/* Starts the quiet time of a discussion again, after a revision, a new option or a resolved
+ * concern. Saves the workflow run, also in any other step. */
+enum conclave_code workflow_discussion_restart_quiet(struct workflow *workflow) MUST_USE;
 
 /* --- track_timer.c --- */
 
@@ -174,8 +184,8 @@ enum conclave_code workflow_try_in_time(struct workflow *workflow) MUST_USE;
 
 /* --- workflow_start.c --- */
 
-/* Begins the first step of the placement's track. Nothing of an earlier start counts any more.
- * `by` is the sender of the current command if that starts it again by hand, or empty. */
+/* Begins the first step of the placement's track, and discards earlier reviews and votes. `by` is
+ * the member who restarts the track by hand, or empty. */
 enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement,
                                   struct slice by) MUST_USE;
 
@@ -198,20 +208,17 @@ enum conclave_code workflow_open_poll(struct workflow *workflow, struct poll_req
 /* Copies workflow->vote to the workflow run, and puts a vote that waits into its queue. */
 enum conclave_code workflow_vote_begin(struct workflow *workflow) MUST_USE;
 
-/* Puts the vote of an attached proposal into the queue, because its turn has come. */
-enum conclave_code workflow_vote_take_turn(struct workflow *workflow) MUST_USE;
-
-/* Puts a vote that has waited for its meeting into the queue for polls. */
-enum conclave_code workflow_vote_convene(struct workflow *workflow) MUST_USE;
+/* Puts a vote that has waited for its turn or its meeting into the queue for polls. Saves the
+ * workflow run. */
+enum conclave_code workflow_vote_enqueue(struct workflow *workflow) MUST_USE;
 
 /* Takes the vote out of its queue, if it waits. The caller saves the workflow run. */
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow) MUST_USE;
 
 /* --- workflow_enact.c --- */
 
-/* Refuses a proposal that could not be enacted now. `proposal` must not point into the store. */
-enum conclave_code workflow_check_enact(struct workflow *workflow, const struct proposal *proposal)
-    MUST_USE;
+/* Refuses the proposal if it could not be enacted now. Call workflow_copy_proposal first. */
+enum conclave_code workflow_check_enact(struct workflow *workflow) MUST_USE;
 
 /* Sets `is_void` to whether the proposal is in the wait of `enact` or in the least time of a
  * review, and this time must start again because the cluster was restored or down. */
@@ -228,9 +235,8 @@ enum conclave_code workflow_enact(struct workflow *workflow) MUST_USE;
 enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool *moved) MUST_USE;
 
 /* Places the newest revision under the file in force. Refuses it if its category or its effects
- * would change. `counted` says that `max_open` applies. */
-enum conclave_code workflow_place_again(const struct workflow *workflow,
-                                        const struct proposal *proposal, bool counted,
+ * would change. `counted` says that `max_open` applies. Call workflow_copy_proposal first. */
+enum conclave_code workflow_place_again(const struct workflow *workflow, bool counted,
                                         struct placement *placement) MUST_USE;
 
 /* Starts the sweep from its beginning. */

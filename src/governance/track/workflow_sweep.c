@@ -44,12 +44,8 @@ static enum conclave_code sweep_load(struct kv_transaction *transaction, struct 
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    sweep_decode(&decoder, sweep);
-    bool whole = decoder_done(&decoder) && version == SWEEP_VERSION &&
-                 sweep->after_size <= sizeof sweep->after;
-    return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    code = sweep_unpack(value, SWEEP_VERSION, sweep);
+    return sweep->after_size <= sizeof sweep->after ? code : CONCLAVE_CORRUPT;
 }
 
 /* Saves the sweep, and sets its timer unless it is over. */
@@ -116,11 +112,11 @@ static enum conclave_code check_same_revision(struct machine_context *context,
                : code;
 }
 
-enum conclave_code workflow_place_again(const struct workflow *workflow,
-                                        const struct proposal *proposal, bool counted,
+enum conclave_code workflow_place_again(const struct workflow *workflow, bool counted,
                                         struct placement *placement)
 {
     struct machine_context *context = workflow->context;
+    const struct proposal *proposal = &workflow->proposal;
     struct replaces replaces;
     const struct placement_request request = {
         .proposal = proposal->id, .author = workflow->run.author, .replaces = &replaces};
@@ -133,11 +129,11 @@ enum conclave_code workflow_place_again(const struct workflow *workflow,
 }
 
 /* Starts the proposal again under the file in force, or returns it if that refuses it. */
-static enum conclave_code restart(struct workflow *workflow, const struct proposal *proposal)
+static enum conclave_code restart(struct workflow *workflow)
 {
     struct placement placement;
     placement_open(&placement);
-    enum conclave_code code = workflow_place_again(workflow, proposal, false, &placement);
+    enum conclave_code code = workflow_place_again(workflow, false, &placement);
     if (code == CONCLAVE_OK) {
         code = workflow_start(workflow, &placement, slice_of("", 0));
     } else if (!store_failed(code)) {
@@ -147,20 +143,9 @@ static enum conclave_code restart(struct workflow *workflow, const struct propos
     return code;
 }
 
-static enum conclave_code withdraw(struct workflow *workflow, enum refusal_reason reason)
+static enum conclave_code follow(struct workflow *workflow, bool *moved)
 {
-    struct machine_context *context = workflow->context;
-    refusal_pack(&workflow->run.why, reason,
-                 &(struct refusal_details){.track = workflow->run.track});
-    enum conclave_code code = proposal_put_stage(context, workflow->run.id, PROPOSAL_WITHDRAWN);
-    return code == CONCLAVE_OK
-               ? workflow_stop(workflow, &(struct departure){.end = END_WITHDRAWN}, RUN_WITHDRAWN)
-               : code;
-}
-
-static enum conclave_code follow(struct workflow *workflow, const struct proposal *proposal,
-                                 bool *moved)
-{
+    const struct proposal *proposal = &workflow->proposal;
     struct kv_transaction *transaction = workflow->context->transaction;
     struct workflow_run *run = &workflow->run;
     struct track_version version;
@@ -168,11 +153,12 @@ static enum conclave_code follow(struct workflow *workflow, const struct proposa
     enum conclave_code code = track_load(transaction, run->track, 0, NULL, &version);
     if (code == CONCLAVE_NOT_FOUND) {
         *moved = true;
-        return withdraw(workflow, REFUSAL_TRACK_NOT_IN_CONSTITUTION);
+        return workflow_halt_for(workflow, RUN_WITHDRAWN, REFUSAL_TRACK_NOT_IN_CONSTITUTION,
+                                 .track = run->track);
     }
     if (code != CONCLAVE_OK || proposal->stage == PROPOSAL_REVISION ||
         run->state == RUN_POSTPONED) {
-        return code; /* the file in force will place it when it goes on */
+        return code; /* the proposal is placed again when it is revised or resumed */
     }
     code =
         placement_policy_version(transaction, &version.track, proposal->category, &policy_version);
@@ -182,12 +168,13 @@ static enum conclave_code follow(struct workflow *workflow, const struct proposa
     *moved = run->constitution == 0 || run->version != version.version ||
              run->policy_version != policy_version;
     if (*moved && workflow_run_is_election(run)) { /* its seats and nominations may not fit */
-        return withdraw(workflow, REFUSAL_ELECTION_OUTDATED);
+        return workflow_halt_for(workflow, RUN_WITHDRAWN, REFUSAL_ELECTION_OUTDATED,
+                                 .track = run->track);
     }
     if (*moved) {
         /* A restart checks the proposal's effects, which cannot be done inside another effect. The
          * sweep has not reached the proposal, and will restart it. */
-        return workflow->context->in_effect ? CONCLAVE_OK : restart(workflow, proposal);
+        return workflow->context->in_effect ? CONCLAVE_OK : restart(workflow);
     }
     run->constitution = workflow->context->head.constitution;
     return workflow_run_save(workflow->context, run);
@@ -195,26 +182,20 @@ static enum conclave_code follow(struct workflow *workflow, const struct proposa
 
 enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool *moved)
 {
-    struct buffer copy;
-    struct proposal proposal;
     enum conclave_code code = attached_follow_main(workflow, moved);
     if (code != CONCLAVE_OK || *moved ||
         workflow->run.constitution == workflow->context->head.constitution) {
         return code;
     }
-    bool is_fixed = false; /* the vote on such an option has opened */
+    bool is_fixed = false; /* an option on a slate counts as being under vote */
     code = option_is_fixed(workflow->context->transaction, &workflow->run, &is_fixed);
     if (code != CONCLAVE_OK || is_fixed) {
         return code;
     }
-    buffer_init(&copy, KV_VALUE_BYTES);
-    code = workflow_proposal_copy(workflow, &copy, &proposal);
-    if (code == CONCLAVE_OK &&
-        (proposal.stage == PROPOSAL_SUBMITTED || proposal.stage == PROPOSAL_REVISION)) {
-        code = follow(workflow, &proposal, moved);
-    }
-    buffer_close(&copy);
-    return code;
+    code = workflow_copy_proposal(workflow);
+    bool is_open = code == CONCLAVE_OK && (workflow->proposal.stage == PROPOSAL_SUBMITTED ||
+                                           workflow->proposal.stage == PROPOSAL_REVISION);
+    return is_open ? follow(workflow, moved) : code;
 }
 
 /* --- The timer --- */

@@ -4,7 +4,7 @@
 #include "governance/poll/poll_request.h"
 #include "governance/state/timer.h"
 #include "governance/track/manager.h"
-#include "governance/track/attached/option.h"
+#include "governance/track/attached/slate.h"
 #include "governance/track/workflow_meeting.h"
 #include "governance/track/workflow_step.h"
 
@@ -147,16 +147,10 @@ static enum conclave_code queue_enter(struct workflow *workflow)
     return code == CONCLAVE_OK ? look_at_queue_soon(workflow->context) : code;
 }
 
-enum conclave_code workflow_vote_convene(struct workflow *workflow)
+enum conclave_code workflow_vote_enqueue(struct workflow *workflow)
 {
     enum conclave_code code = queue_enter(workflow);
     return code == CONCLAVE_OK ? workflow_run_save(workflow->context, &workflow->run) : code;
-}
-
-enum conclave_code workflow_vote_take_turn(struct workflow *workflow)
-{
-    workflow->run.has_turn = 1;
-    return workflow_vote_convene(workflow);
 }
 
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
@@ -177,8 +171,6 @@ enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
 static enum conclave_code open_bound(struct workflow *workflow, const struct track_step *step)
 {
     struct workflow_vote *vote = &workflow->vote;
-    struct buffer copy;
-    struct proposal proposal;
     struct poll_request request;
     enum conclave_code code =
         step->at_meeting ? workflow_meeting_find(workflow, step, &vote->sitting) : CONCLAVE_OK;
@@ -186,20 +178,18 @@ static enum conclave_code open_bound(struct workflow *workflow, const struct tra
     if (code != CONCLAVE_OK || vote->lacks_meeting) {
         return code;
     }
-    buffer_init(&copy, KV_VALUE_BYTES);
-    code = workflow_proposal_copy(workflow, &copy, &proposal);
+    code = workflow_copy_proposal(workflow);
     if (code == CONCLAVE_OK) {
-        code = make_request(workflow, step, &proposal, &request);
+        code = make_request(workflow, step, &workflow->proposal, &request);
     }
     if (code == CONCLAVE_OK) {
         code = poll_request_waits(workflow->context, &request, &vote->waits);
     }
     if (code == CONCLAVE_OK && !vote->waits) {
-        code = workflow_check_enact(workflow, &proposal);
+        code = workflow_check_enact(workflow);
         vote->returns = code != CONCLAVE_OK;
         code = code == CONCLAVE_OK ? slate_open_vote(workflow, step, &request) : code;
     }
-    buffer_close(&copy);
     if (code != CONCLAVE_OK && !store_failed(code)) {
         vote->why = workflow->context->error.refusal;
         return CONCLAVE_OK;
@@ -219,13 +209,14 @@ enum conclave_code workflow_vote_open(struct workflow *workflow, const struct tr
         workflow->vote.waits_turn = true;
         return CONCLAVE_OK;
     }
-    /* Many polls can close in one entry, and each new one would build a roll. */
+    /* A vote that follows a closing poll always waits in the queue. Otherwise one entry that closes
+     * many polls would build a roll for each of them. */
     enum conclave_code code = workflow->poll_closes ? CONCLAVE_OK
                                                     : queue_first(workflow->context->transaction,
                                                                   pool_of(workflow), &first);
     workflow->vote.waits = code == CONCLAVE_OK;
     code = code == CONCLAVE_NOT_FOUND ? open_bound(workflow, step) : code;
-    /* The command that begins a step never ends it, so the timer of the queue does that. */
+    /* A skipped vote is queued too, because the command that begins a step never ends it. */
     workflow->vote.waits = workflow->vote.waits || workflow->vote.is_skipped;
     return code;
 }
@@ -243,10 +234,8 @@ enum conclave_code workflow_vote_begin(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     run->poll = slice_of(vote->id, vote->id_size);
     run->due_ms = vote->closes_ms;
-    run->stuck = vote->id_size > 0 || vote->waits || vote->waits_turn || vote->lacks_meeting ||
-                         vote->returns
-                     ? STUCK_NOT
-                     : STUCK_NO_POLL;
+    bool waits = vote->waits || vote->waits_turn || vote->lacks_meeting;
+    run->stuck = vote->id_size > 0 || waits || vote->returns ? STUCK_NOT : STUCK_NO_POLL;
     run->why = vote->why;
     if (run->stuck == STUCK_NO_POLL && workflow->version.track.amends &&
         is_about_hiding(&run->why)) {

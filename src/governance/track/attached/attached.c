@@ -7,11 +7,11 @@
 #define DEBATE_VERSION 1u
 #define IN(list_)      (1u << (list_))
 
-/* Exists for each proposal to which something was ever attached. Proposals are numbered in the
- * order of submission, so one number closes any number of them. */
+/* The record of a proposal that has had attached proposals. Proposals are numbered in the order of
+ * submission, so writing one number closes the debate for all that were attached before. */
 struct debate {
     uint32_t closed_until; /* the number of the last proposal before the latest attached_close */
-    uint32_t spared;
+    uint32_t spared;       /* the number of an earlier proposal that goes on, or 0 */
 };
 
 #define DEBATE_FIELDS(FIELD) \
@@ -27,13 +27,7 @@ static enum conclave_code debate_load(struct kv_transaction *transaction, uint32
     *debate = (struct debate){0};
     key_of_u32(&key, KEY_DEBATE, main_number);
     enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    debate_decode(&decoder, debate);
-    return decoder_done(&decoder) && version == DEBATE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return code == CONCLAVE_OK ? debate_unpack(value, DEBATE_VERSION, debate) : code;
 }
 
 static enum conclave_code debate_save(struct machine_context *context, uint32_t main_number,
@@ -43,6 +37,12 @@ static enum conclave_code debate_save(struct machine_context *context, uint32_t 
     key_of_u32(&key, KEY_DEBATE, main_number);
     debate_encode(record_begin(context, DEBATE_VERSION), debate);
     return store_put(context->transaction, &key, &context->record);
+}
+
+/* Sets the timer of the main proposal to now. */
+static enum conclave_code look_soon(struct machine_context *context, uint32_t main_number)
+{
+    return timer_set(context, context->head.time_ms, TIMER_ATTACHED, main_number);
 }
 
 /* --- The lists --- */
@@ -153,17 +153,12 @@ enum conclave_code attached_index(struct machine_context *context, struct workfl
     if (code == CONCLAVE_OK) {
         code = move_to_lists(context, run, lists);
     }
-    return code == CONCLAVE_OK ? attached_look_soon(context, run->main) : code;
+    return code == CONCLAVE_OK ? look_soon(context, run->main) : code;
 }
 
 enum conclave_code attached_unindex(struct machine_context *context, struct workflow_run *run)
 {
     return move_to_lists(context, run, 0);
-}
-
-enum conclave_code attached_look_soon(struct machine_context *context, uint32_t main_number)
-{
-    return timer_set(context, context->head.time_ms, TIMER_ATTACHED, main_number);
 }
 
 /* --- The main proposal --- */
@@ -179,14 +174,14 @@ enum conclave_code attached_close(struct machine_context *context, uint32_t main
     bool is_closed = spared <= debate.closed_until && spared != debate.spared;
     debate = (struct debate){context->head.proposals, is_closed ? 0 : spared};
     code = debate_save(context, main_number, &debate);
-    return code == CONCLAVE_OK ? attached_look_soon(context, main_number) : code;
+    return code == CONCLAVE_OK ? look_soon(context, main_number) : code;
 }
 
 enum conclave_code attached_wake(struct machine_context *context, uint32_t main_number)
 {
     bool any = false;
     enum conclave_code code = attached_any(context->transaction, main_number, ATTACHED_OPEN, &any);
-    return any ? attached_look_soon(context, main_number) : code;
+    return any ? look_soon(context, main_number) : code;
 }
 
 enum conclave_code attached_is_closed(struct kv_transaction *transaction,

@@ -25,16 +25,16 @@ struct placement;
 struct placement_request;
 struct workflow;
 
-/* The lists of the index. Each is sorted by the key that its comment names, then oldest first. */
+/* The lists of the index. Each list is sorted as its comment says, and then oldest first. */
 enum attached_list {
     ATTACHED_ALL,
     ATTACHED_OPEN,       /* undecided, except those in an open poll or in ATTACHED_OPTIONS */
     ATTACHED_OF_AUTHOR,  /* undecided; by author, and by whether they are options */
-    ATTACHED_PENDING,    /* they have their sponsors, so the discussion waits for them */
-    ATTACHED_QUEUE,      /* their votes wait for their turn; motions come first */
-    ATTACHED_TURN,       /* the one whose turn it is, from its vote until it is enacted */
-    ATTACHED_AMENDMENTS, /* those that a revision would outdate; by the revision that they amend */
-    ATTACHED_OPTIONS,    /* qualified options (option.h); those with more sponsors come first */
+    ATTACHED_PENDING,    /* with their sponsors: the discussion waits for these */
+    ATTACHED_QUEUE,      /* waiting for their turn to be voted on; motions come first */
+    ATTACHED_TURN,       /* at most one, from its turn to be voted on until it is enacted */
+    ATTACHED_AMENDMENTS, /* active and not in a poll; by the revision that they amend */
+    ATTACHED_OPTIONS,    /* qualified options (option.h); most sponsors first */
     ATTACHED_LISTS
 };
 
@@ -65,51 +65,48 @@ static inline bool attached_is_in(const struct workflow_run *run, enum attached_
 enum conclave_code attached_index(struct machine_context *context, struct workflow_run *run)
     MUST_USE;
 
-/* Takes an attached proposal out of the index, before a field changes by which it is sorted. */
+/* Takes an attached proposal out of the index. Call this before changing a field of its keys. */
 enum conclave_code attached_unindex(struct machine_context *context, struct workflow_run *run)
     MUST_USE;
 
-/* Sets the timer of the main proposal to now. */
-enum conclave_code attached_look_soon(struct machine_context *context, uint32_t main_number)
-    MUST_USE;
-
-/* Ends the debate on a proposal: all that is attached to it now will be withdrawn, except qualified
- * options and the proposal with the number `spared` (0: none). Options are withdrawn when the main
- * proposal is decided or withdrawn. */
+/* Ends the debate on a proposal. Its timer then withdraws the proposals that are attached now,
+ * except qualified options and the proposal with the number `spared` (0: none). Qualified options
+ * are withdrawn when the main proposal is decided or withdrawn. */
 enum conclave_code attached_close(struct machine_context *context, uint32_t main_number,
                                   uint32_t spared) MUST_USE;
 
-/* Sets that timer only if something is attached. Call it after a revision, so that outdated
- * amendments return to their authors, and when a discussion begins at its meeting. */
+/* Sets the timer of the main proposal to now, if an undecided proposal is attached. Call this after
+ * a revision, so that outdated amendments return to their authors, and when a discussion begins at
+ * its meeting. */
 enum conclave_code attached_wake(struct machine_context *context, uint32_t main_number) MUST_USE;
 
 /* Sets `closed` to whether attached_close has ended the debate in which the run was attached. */
 enum conclave_code attached_is_closed(struct kv_transaction *transaction,
                                       const struct workflow_run *run, bool *closed) MUST_USE;
 
-/* Returns whether attached proposals can keep the author from revising or withdrawing this one.
- * After its discussion, only qualified options do so, because they would be lost with it. They do
- * not while it is stuck, because a revision may then be the only way forward. */
+/* Returns whether attached proposals can lock this main proposal, so that its author can neither
+ * revise nor withdraw it. After the discussion, only qualified options lock it, because they would
+ * be lost with it. They do not lock a stuck proposal, which may need a revision to go on. */
 static inline bool attached_can_lock(const struct workflow_run *run)
 {
     return run->state == RUN_ACTIVE && (run->kind == STEP_DISCUSSION || run->stuck == STUCK_NOT);
 }
 
-/* Refuses to revise or withdraw a proposal that is under way, if something that is attached to it
- * has its sponsors. */
+/* Refuses to revise or withdraw a main proposal that is locked. */
 enum conclave_code attached_check_unlocked(struct machine_context *context, uint32_t main_number)
     MUST_USE;
 
 /* --- attached_place.c --- */
 
-/* Returns whether proposals can be attached now to the one with this workflow run and track. */
+/* Returns whether the present step of the workflow run takes attached proposals now. */
 bool attached_are_taken(const struct workflow_run *run, const struct track *track, uint64_t now_ms);
 
-/* Finds the main proposal and the track of a request that has `main`, and notes them in the
- * placement. Refuses what the main proposal does not take now. */
+/* Notes the main proposal of a request in the placement, and sets `track` to the id of the attached
+ * proposal's track, which may point into the store. Refuses the request if the main proposal does
+ * not take that track now. */
 enum conclave_code attached_choose_track(struct machine_context *context,
                                          const struct placement_request *request,
-                                         struct placement *placement) MUST_USE;
+                                         struct placement *placement, struct slice *track) MUST_USE;
 
 /* Makes and checks the effects of a request that has passed attached_choose_track. `track` is the
  * chosen one, and `author` the id of the request's author. Neither may point into the store. */
@@ -122,9 +119,13 @@ enum conclave_code attached_make_effects(struct machine_context *context,
  * nothing if there are none. `packed` has all its effects. */
 enum conclave_code attached_carried(struct slice packed, struct buffer *carried) MUST_USE;
 
+/* Calls workflow_open and workflow_copy_proposal for a main proposal. */
+enum conclave_code attached_open_main(struct workflow *main_workflow,
+                                      struct machine_context *context, uint32_t number) MUST_USE;
+
 /* Refuses carried effects unless the main proposal could have them now. `carried` is packed, and
  * must not point into the store. */
-enum conclave_code attached_check_carried(struct machine_context *context, uint32_t main_number,
+enum conclave_code attached_check_carried(const struct workflow *main_workflow,
                                           struct slice carried) MUST_USE;
 
 /* --- attached_effect.c --- */
@@ -144,8 +145,9 @@ enum conclave_code attached_enact(struct workflow *workflow, const struct propos
  * main proposal has been revised. Sets `moved` in both cases. Does nothing for other proposals. */
 enum conclave_code attached_follow_main(struct workflow *workflow, bool *moved) MUST_USE;
 
-/* Sets `holds` to whether a discussion must go on, because of what is attached. If `is_late`, only
- * a vote that has opened holds it, and all else is withdrawn. The timer ends it later. */
+/* Sets `holds` to whether attached proposals keep the discussion from ending. If `is_late`, only a
+ * vote that has opened does so, and the other attached proposals are withdrawn. The timer of the
+ * main proposal ends the discussion later. */
 enum conclave_code attached_hold_discussion(struct workflow *workflow, bool is_late, bool *holds)
     MUST_USE;
 

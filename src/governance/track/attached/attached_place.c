@@ -7,29 +7,12 @@
 #include "governance/track/placement.h"
 #include "governance/track/workflow_step.h"
 
-/* Copies of the main proposal's records. Trying out effects writes to the store, which would make
- * pointers into it invalid. */
-struct main_proposal {
-    struct workflow workflow;
-    struct buffer bytes;
-    struct proposal proposal;
-};
-
-static enum conclave_code main_open(struct main_proposal *opened, struct machine_context *context,
-                                    uint32_t number)
+enum conclave_code attached_open_main(struct workflow *main_workflow,
+                                      struct machine_context *context, uint32_t number)
 {
-    buffer_init(&opened->bytes, KV_VALUE_BYTES);
-    enum conclave_code code = workflow_open(&opened->workflow, context, number);
-    if (code == CONCLAVE_OK) {
-        code = workflow_proposal_copy(&opened->workflow, &opened->bytes, &opened->proposal);
-    }
+    enum conclave_code code = workflow_open(main_workflow, context, number);
+    code = code == CONCLAVE_OK ? workflow_copy_proposal(main_workflow) : code;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
-static void main_close(struct main_proposal *opened)
-{
-    workflow_close(&opened->workflow);
-    buffer_close(&opened->bytes);
 }
 
 /* --- The track --- */
@@ -44,26 +27,9 @@ bool attached_are_taken(const struct workflow_run *run, const struct track *trac
     return !is_late || track_route(track, run->step, ROUTE_LATE) == ROUTE_DEFAULT;
 }
 
-static enum conclave_code refuse_track(struct machine_context *context, struct slice main_id,
-                                       const struct labels *takes)
-{
-    struct buffer names;
-    buffer_init(&names, KV_VALUE_BYTES);
-    for (uint32_t i = 0; i < takes->count; i++) {
-        buffer_append(&names, ", ", i == 0 ? 0 : 2);
-        buffer_append(&names, takes->items[i].data, takes->items[i].size);
-    }
-    enum conclave_code code = names.status != CONCLAVE_OK
-                                  ? store_buffer_failure(&names)
-                                  : refuse(context, REFUSAL_ATTACHED_TRACK, .proposal = main_id,
-                                           .value = buffer_slice(&names));
-    buffer_close(&names);
-    return code;
-}
-
 enum conclave_code attached_choose_track(struct machine_context *context,
                                          const struct placement_request *request,
-                                         struct placement *placement)
+                                         struct placement *placement, struct slice *track)
 {
     struct kv_transaction *transaction = context->transaction;
     struct proposal proposal;
@@ -88,14 +54,12 @@ enum conclave_code attached_choose_track(struct machine_context *context,
                       .expected = request->main_revision);
     }
     const struct labels *takes = &version.track.steps[run.step].takes;
-    struct slice id = request->track.size == 0 && takes->count == 1 ? takes->items[0]
-                                                                    : request->track;
-    if (!labels_have(takes, id) || request->category.size > 0) {
-        return refuse_track(context, request->main, takes);
+    *track = request->track.size == 0 && takes->count == 1 ? takes->items[0] : request->track;
+    if (!labels_have(takes, *track) || request->category.size > 0) {
+        char names[PLACEMENT_NAMES_BYTES];
+        return refuse(context, REFUSAL_ATTACHED_TRACK, .proposal = request->main,
+                      .value = placement_join_names(takes, names));
     }
-    ASSERT(id.size < sizeof placement->track);
-    memcpy(placement->track, id.data, id.size);
-    placement->track[id.size] = '\0';
     placement->main = proposal.number;
     placement->main_revision = proposal.revision;
     placement->recused = MUTANT(attached_forgets_recusal) ? 0 : run.recused;
@@ -138,56 +102,49 @@ enum conclave_code attached_carried(struct slice packed, struct buffer *carried)
     return carried->status == CONCLAVE_OK ? CONCLAVE_OK : store_buffer_failure(carried);
 }
 
-static enum conclave_code check_carried(const struct main_proposal *opened, struct slice carried)
-{
-    struct machine_context *context = opened->workflow.context;
-    const struct track *track = &opened->workflow.version.track;
-    const struct enactment enactment = {
-        .proposal = opened->proposal.id, .track = opened->workflow.run.track, .may = &track->may};
-    return effects_check(context, &enactment, opened->proposal.author, carried);
-}
-
-enum conclave_code attached_check_carried(struct machine_context *context, uint32_t main_number,
+enum conclave_code attached_check_carried(const struct workflow *main_workflow,
                                           struct slice carried)
 {
-    struct main_proposal opened;
-    enum conclave_code code = main_open(&opened, context, main_number);
-    if (code == CONCLAVE_OK) {
-        code = check_carried(&opened, carried);
-    }
-    main_close(&opened);
-    return code;
+    struct machine_context *context = main_workflow->context;
+    const struct track *track = &main_workflow->version.track;
+    const struct enactment enactment = {.proposal = main_workflow->proposal.id,
+                                        .track = main_workflow->run.track,
+                                        .may = &track->may};
+    return effects_check(context, &enactment, main_workflow->proposal.author, carried);
 }
 
 /* Packs the effects that the request carries. An amendment that names none keeps those of the main
  * proposal, so that a change of words never drops them by mistake. */
-static enum conclave_code make_carried(const struct main_proposal *opened,
+static enum conclave_code make_carried(const struct workflow *main_workflow,
                                        const struct placement_request *request,
                                        enum track_attaches attaches, struct buffer *carried)
 {
-    struct machine_context *context = opened->workflow.context;
-    const struct proposal *proposal = &opened->proposal;
-    const struct track *track = &opened->workflow.version.track;
+    struct machine_context *context = main_workflow->context;
+    const struct proposal *proposal = &main_workflow->proposal;
+    const struct track *track = &main_workflow->version.track;
     const struct slice none = slice_of("", 0);
     struct slice kept = none;
     enum conclave_code code = CONCLAVE_OK;
     if (request->effects != NULL && request->effects->via.array.size > 0) {
-        code = effects_make(context, opened->workflow.run.track, track, proposal->author, none,
+        code = effects_make(context, main_workflow->run.track, track, proposal->author, none,
                             request->effects, carried);
     } else if (request->effects == NULL && attaches == ATTACHES_AMEND && track->may.count > 0) {
         code = effects_load(context->transaction, proposal->id, proposal->revision, &kept);
         buffer_append(carried, kept.data, kept.size);
     }
     code = code == CONCLAVE_OK ? carried->status : code;
-    return code == CONCLAVE_OK ? check_carried(opened, buffer_slice(carried)) : code;
+    return code == CONCLAVE_OK ? attached_check_carried(main_workflow, buffer_slice(carried))
+                               : code;
 }
 
-/* Refuses an amendment that would leave a proposal without a category empty. */
-static enum conclave_code check_amendable(const struct main_proposal *opened, struct slice carried)
+/* Refuses to amend an election, which has no text. Also refuses an amendment after which a proposal
+ * without a category would have no effects and replace nothing. */
+static enum conclave_code check_amendable(const struct workflow *main_workflow,
+                                          struct slice carried)
 {
-    struct machine_context *context = opened->workflow.context;
-    const struct proposal *proposal = &opened->proposal;
-    const struct track *track = &opened->workflow.version.track;
+    struct machine_context *context = main_workflow->context;
+    const struct proposal *proposal = &main_workflow->proposal;
+    const struct track *track = &main_workflow->version.track;
     struct replaces replaces;
     if (track->elects_group.size > 0) {
         return refuse(context, REFUSAL_ATTACHED_NO_TEXT, .proposal = proposal->id);
@@ -197,13 +154,14 @@ static enum conclave_code check_amendable(const struct main_proposal *opened, st
     bool is_empty = code == CONCLAVE_OK && track->category_count == 0 && track->effects.size == 0 &&
                     carried.size == 0 && replaces.count == 0;
     return is_empty
-               ? refuse(context, REFUSAL_TRACK_NEEDS_EFFECTS, .track = opened->workflow.run.track)
+               ? refuse(context, REFUSAL_TRACK_NEEDS_EFFECTS, .track = main_workflow->run.track)
                : code;
 }
 
 /* --- All effects --- */
 
-/* Writes the track's fixed effect, with the main proposal among its fields. */
+/* Writes the track's fixed effect, and adds the id of the main proposal to its fields. For an
+ * amendment, also adds the revision that it amends. */
 static void write_attaching(struct buffer *packed, const msgpack_object *fixed,
                             const struct proposal *proposal, bool amends)
 {
@@ -224,6 +182,7 @@ static void write_attaching(struct buffer *packed, const msgpack_object *fixed,
     }
 }
 
+/* Packs the fixed effect, followed by the carried effects. */
 static enum conclave_code join(struct slice fixed, struct slice carried,
                                const struct proposal *proposal, bool amends, struct buffer *packed)
 {
@@ -266,13 +225,13 @@ enum conclave_code attached_make_effects(struct machine_context *context,
                                          const struct track *track, struct slice author,
                                          struct placement *placement)
 {
-    struct main_proposal opened;
+    struct workflow main_workflow;
     struct buffer fixed;
     struct buffer carried;
     bool amends = track->attaches == ATTACHES_AMEND;
     buffer_init(&fixed, KV_VALUE_BYTES);
     buffer_init(&carried, KV_VALUE_BYTES);
-    enum conclave_code code = main_open(&opened, context, placement->main);
+    enum conclave_code code = attached_open_main(&main_workflow, context, placement->main);
     if (code == CONCLAVE_OK) {
         code = effects_make(context, slice_of_text(placement->track), track, author,
                             request->member, NULL, &fixed);
@@ -281,19 +240,19 @@ enum conclave_code attached_make_effects(struct machine_context *context,
         code = check_request(context, request, track, buffer_slice(&fixed), placement);
     }
     if (code == CONCLAVE_OK) {
-        code = make_carried(&opened, request, track->attaches, &carried);
+        code = make_carried(&main_workflow, request, track->attaches, &carried);
     }
     if (code == CONCLAVE_OK && amends) {
-        code = check_amendable(&opened, buffer_slice(&carried));
+        code = check_amendable(&main_workflow, buffer_slice(&carried));
     }
     if (code == CONCLAVE_OK) {
-        code = join(buffer_slice(&fixed), buffer_slice(&carried), &opened.proposal, amends,
+        code = join(buffer_slice(&fixed), buffer_slice(&carried), &main_workflow.proposal, amends,
                     &placement->effects);
     }
     placement->is_heavy = placement->is_heavy && carried.size > 0;
     placement->is_rival_amendment = placement->is_heavy && track->attaches == ATTACHES_OPTION;
     buffer_close(&fixed);
     buffer_close(&carried);
-    main_close(&opened);
+    workflow_close(&main_workflow);
     return code;
 }

@@ -9,17 +9,6 @@
 
 /* --- An attached proposal --- */
 
-static enum conclave_code withdraw(struct workflow *workflow, struct slice main_id)
-{
-    refusal_pack(&workflow->run.why, REFUSAL_ATTACHED_TOO_LATE,
-                 &(struct refusal_details){.proposal = main_id});
-    enum conclave_code code =
-        proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_WITHDRAWN);
-    return code == CONCLAVE_OK
-               ? workflow_stop(workflow, &(struct departure){.end = END_WITHDRAWN}, RUN_WITHDRAWN)
-               : code;
-}
-
 static enum conclave_code load_main(const struct workflow *workflow, struct proposal *proposal)
 {
     struct kv_transaction *transaction = workflow->context->transaction;
@@ -38,7 +27,6 @@ enum conclave_code attached_follow_main(struct workflow *workflow, bool *moved)
 {
     const struct workflow_run *run = &workflow->run;
     struct proposal proposal;
-    struct refusal why;
     bool closed = false;
     *moved = false;
     if (run->attaches == ATTACHES_NONE ||
@@ -52,21 +40,19 @@ enum conclave_code attached_follow_main(struct workflow *workflow, bool *moved)
     }
     *moved = attached_is_in(run, ATTACHED_OPTIONS) ? has_ended(&proposal) : closed;
     if (*moved) {
-        return withdraw(workflow, proposal.id);
+        return workflow_halt_for(workflow, RUN_WITHDRAWN, REFUSAL_ATTACHED_TOO_LATE,
+                                 .proposal = proposal.id);
     }
     *moved = attached_is_in(run, ATTACHED_AMENDMENTS) && run->main_revision != proposal.revision &&
              !MUTANT(outdated_amendment_goes_on);
-    if (!*moved) {
-        return CONCLAVE_OK;
-    }
-    refusal_pack(
-        &why, REFUSAL_ATTACHED_OUTDATED,
-        &(struct refusal_details){.proposal = proposal.id, .expected = run->main_revision});
-    return workflow_send_back(workflow, &why);
+    return *moved ? workflow_halt_for(workflow, RUN_RETURNED, REFUSAL_ATTACHED_OUTDATED,
+                                      .proposal = proposal.id, .expected = run->main_revision)
+                  : CONCLAVE_OK;
 }
 
-/* Lets the proposals of a list follow their main proposal. Each list begins with those that must
- * move, apart from one that was spared, so this stops at the second that stays. */
+/* Calls attached_follow_main for the proposals of a list, and adds to `moves`. The proposals that
+ * must move come first in each list, except for at most one that attached_close has spared. So the
+ * scan can stop at the second proposal that stays. */
 static enum conclave_code follow_list(struct machine_context *context, uint32_t main_number,
                                       enum attached_list list, uint32_t *moves)
 {
@@ -91,8 +77,8 @@ static enum conclave_code follow_list(struct machine_context *context, uint32_t 
 
 /* --- The discussion --- */
 
-/* Finds the attached proposal whose vote has opened and is not carried out yet. `number` is 0 if
- * there is none. */
+/* Finds the attached proposal whose vote has opened, and which is not yet enacted or rejected. Sets
+ * `number` to 0 if there is none. */
 static enum conclave_code find_under_vote(const struct workflow *workflow, uint32_t *number)
 {
     struct kv_transaction *transaction = workflow->context->transaction;
@@ -126,11 +112,16 @@ enum conclave_code attached_hold_discussion(struct workflow *workflow, bool is_l
     return *holds ? attached_close(context, run->number, under_vote) : code;
 }
 
+static enum conclave_code take_turn(struct workflow *workflow)
+{
+    workflow->run.has_turn = 1;
+    return workflow_vote_enqueue(workflow);
+}
+
 /* Lets the first vote of the queue open, unless another proposal still has its turn. */
 static enum conclave_code give_turn(struct machine_context *context, uint32_t main_number)
 {
     struct workflow_run first;
-    struct workflow workflow;
     bool is_taken = false;
     enum conclave_code code =
         attached_any(context->transaction, main_number, ATTACHED_TURN, &is_taken);
@@ -141,22 +132,20 @@ static enum conclave_code give_turn(struct machine_context *context, uint32_t ma
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = workflow_open(&workflow, context, first.number);
-    code = code == CONCLAVE_OK ? workflow_vote_take_turn(&workflow) : code;
-    workflow_close(&workflow);
-    return code;
+    return workflow_with_run(context, first.number, take_turn);
 }
 
+/* Lets the next attached vote open, or ends the discussion if nothing holds it any more. */
 static enum conclave_code go_on(struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
-    bool holds = false;
+    bool moved = false;
     if (run->state != RUN_ACTIVE || run->kind != STEP_DISCUSSION) {
         return CONCLAVE_OK;
     }
     if (attached_are_taken(run, &workflow->version.track, workflow->context->head.time_ms)) {
         enum conclave_code code = give_turn(workflow->context, run->number);
-        return code == CONCLAVE_OK ? workflow_try(workflow, &holds) : code;
+        return code == CONCLAVE_OK ? workflow_try(workflow, &moved) : code;
     }
     if (run->late == 0 || workflow_target(workflow, ROUTE_LATE) == ROUTE_DEFAULT) {
         return CONCLAVE_OK; /* the timer of the step ends it */

@@ -33,7 +33,7 @@ static void candidate_key(struct key *key, enum option_part part, uint32_t main_
     key_bytes(key, slice_of_text(candidate));
 }
 
-/* --- What an option is --- */
+/* --- Reading an option --- */
 
 /* Reads the candidate from the first of an option's effects. */
 static enum conclave_code read_candidate(struct slice effects, char candidate[LIMIT_ID_BYTES + 1])
@@ -126,15 +126,11 @@ static enum conclave_code check_share(struct machine_context *context, uint32_t 
 {
     struct kv_transaction *transaction = context->transaction;
     struct workflow_run run;
-    struct track_version version;
     struct scan scan;
     uint32_t seats = 0;
-    enum conclave_code code = workflow_run_load(transaction, main_number, NULL, &run);
-    code = code == CONCLAVE_OK ? track_load(transaction, run.track, run.version, NULL, &version)
-                               : code;
-    code = code == CONCLAVE_OK ? election_seats(transaction, main_number, &seats) : code;
+    enum conclave_code code = election_seats(transaction, main_number, &seats);
     if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+        return code;
     }
     attached_scan_author(&scan, main_number, request->author, true);
     for (uint32_t count = 0; count < seats + (MUTANT(extra_option_allowed) ? 1u : 0u);) {
@@ -148,15 +144,14 @@ static enum conclave_code check_share(struct machine_context *context, uint32_t 
                   .limit = seats);
 }
 
-/* Refuses a candidate whom another nomination names. One that waits for a revision does not count,
+/* Refuses a candidate who already has an active nomination. A returned nomination does not count,
  * because its author might never revise it. */
 static enum conclave_code check_once(struct machine_context *context, uint32_t main_number,
-                                     struct slice own, const char *candidate)
+                                     struct slice own, const char *candidate, uint32_t member)
 {
     struct key key;
     struct workflow_run other;
     uint32_t number;
-    char named[LIMIT_ID_BYTES + 1];
     candidate_key(&key, OPTION_NOMINATION, main_number, candidate);
     enum conclave_code code = store_get_u32(context->transaction, &key, &number);
     code = code == CONCLAVE_OK ? workflow_run_load(context->transaction, number, NULL, &other)
@@ -164,8 +159,8 @@ static enum conclave_code check_once(struct machine_context *context, uint32_t m
     if (code != CONCLAVE_OK || other.state != RUN_ACTIVE || slice_equal(other.id, own)) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = option_candidate(context->transaction, other.id, named);
-    return code == CONCLAVE_OK && strcmp(named, candidate) == 0 && !MUTANT(candidate_stands_twice)
+    /* A revision of the other nomination may have named another candidate. */
+    return other.nominee == member && !MUTANT(candidate_stands_twice)
                ? refuse(context, REFUSAL_CANDIDATE_NOMINATED, .member = slice_of_text(candidate),
                         .proposal = other.id)
                : code;
@@ -192,8 +187,9 @@ static enum conclave_code check_candidate(struct machine_context *context, uint3
     if (code == CONCLAVE_OK && declined && number != request->author) {
         return refuse(context, REFUSAL_CANDIDATE_DECLINED, .member = id, .proposal = request->main);
     }
-    return code == CONCLAVE_OK ? check_once(context, main_number, request->proposal, candidate)
-                               : code;
+    return code == CONCLAVE_OK
+               ? check_once(context, main_number, request->proposal, candidate, number)
+               : code;
 }
 
 enum conclave_code option_check(struct machine_context *context, uint32_t main_number,
@@ -210,21 +206,16 @@ enum conclave_code option_check(struct machine_context *context, uint32_t main_n
 enum conclave_code option_check_replaces(struct machine_context *context, uint32_t main_number,
                                          const struct replaces *replaces)
 {
-    struct workflow_run run;
-    struct track_version version;
-    struct proposal proposal;
-    enum conclave_code code = workflow_run_load(context->transaction, main_number, NULL, &run);
-    if (code == CONCLAVE_OK) {
-        code = track_load(context->transaction, run.track, run.version, NULL, &version);
+    struct workflow_view view;
+    const struct track *track = &view.version.track;
+    enum conclave_code code = workflow_view_load(context->transaction, main_number, &view);
+    if (code != CONCLAVE_OK || replaces->count == 0) {
+        return code;
     }
-    code = code == CONCLAVE_OK ? proposal_load(context->transaction, run.id, &proposal) : code;
-    if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-    }
-    const struct track *track = &version.track;
-    return replaces->count > 0 && (track->effects.size > 0 || track->elects_group.size > 0)
-               ? refuse(context, REFUSAL_TRACK_REPLACES_NOTHING, .track = run.track)
-               : placement_check_replaces(context, run.track, proposal.category, replaces);
+    return track->effects.size > 0 || track->elects_group.size > 0
+               ? refuse(context, REFUSAL_TRACK_REPLACES_NOTHING, .track = view.run.track)
+               : placement_check_replaces(context, view.run.track, view.proposal.category,
+                                          replaces);
 }
 
 enum conclave_code option_set_sponsors(struct workflow *workflow, uint32_t sponsors)
@@ -287,7 +278,8 @@ enum conclave_code option_check_change(struct machine_context *context,
     bool is_candidate = slice_is_text(command->envelope->author, candidate);
     *declines = is_candidate && slice_is_text(command->envelope->kind, "proposal.withdraw");
     code = option_check_unfixed(context, &run);
-    /* Nobody else can nominate the candidate, so the author must not drop them at the end. */
+    /* Nobody else can nominate this candidate meanwhile. So the author could otherwise keep the
+     * candidate off the ballot, by withdrawing just before the vote. */
     if (code == CONCLAVE_OK && candidate[0] != '\0' && !is_candidate &&
         (run.sponsors > 0 || option_is_qualified(&run)) && run.state == RUN_ACTIVE &&
         run.author == command->author) {
@@ -394,11 +386,5 @@ enum conclave_code option_load_tie(struct kv_transaction *transaction, uint32_t 
     struct slice value;
     option_key(&key, OPTION_TIE, poll);
     enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    option_tie_decode(&decoder, tie);
-    return decoder_done(&decoder) && version == TIE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return code == CONCLAVE_OK ? option_tie_unpack(value, TIE_VERSION, tie) : code;
 }

@@ -24,22 +24,22 @@ static inline bool option_is_qualified(const struct workflow_run *run)
 enum conclave_code option_candidate(struct kv_transaction *transaction, struct slice option,
                                     char candidate[LIMIT_ID_BYTES + 1]) MUST_USE;
 
-/* Sets `is_fixed` to whether the proposal is an option on a slate. Only its main proposal can then
- * move it. */
+/* Sets `is_fixed` to whether the proposal is an option on a slate. Such an option changes only with
+ * its main proposal. */
 enum conclave_code option_is_fixed(struct kv_transaction *transaction,
                                    const struct workflow_run *run, bool *is_fixed) MUST_USE;
 
-/* Refuses a command about such an option. */
+/* Refuses a command about an option that is on a slate. */
 enum conclave_code option_check_unfixed(struct machine_context *context,
                                         const struct workflow_run *run) MUST_USE;
 
-/* Refuses a new or revised option if its author has added enough, or if its candidate cannot stand.
- * `effects` are its packed effects. */
+/* Refuses a new or revised option if its author already has one option for each seat, or if its
+ * candidate cannot stand. `effects` are its packed effects. */
 enum conclave_code option_check(struct machine_context *context, uint32_t main_number,
                                 const struct placement_request *request, struct slice effects)
     MUST_USE;
 
-/* Refuses what a rival text replaces, unless its main proposal could replace that too. */
+/* Refuses a rival text that replaces a proposal which its main proposal could not replace. */
 enum conclave_code option_check_replaces(struct machine_context *context, uint32_t main_number,
                                          const struct replaces *replaces) MUST_USE;
 
@@ -57,12 +57,12 @@ enum conclave_code option_check_change(struct machine_context *context,
                                        const struct command *command,
                                        const struct proposal *proposal, bool *declines) MUST_USE;
 
-/* Records that a proposal was withdrawn. If its candidate did that, others cannot nominate this
- * member again. */
+/* Records that a proposal was withdrawn. If a candidate has withdrawn their own nomination, no
+ * other member can nominate them again. */
 enum conclave_code option_withdrawn(struct machine_context *context, const struct command *command,
                                     const struct proposal *proposal) MUST_USE;
 
-/* Refuses a review of a qualified option, unless its author can sponsor the option now. */
+/* Refuses a review of a qualified option, unless the reviewer can sponsor the option now. */
 enum conclave_code option_check_sponsor(const struct workflow *workflow,
                                         const struct command *command) MUST_USE;
 
@@ -71,8 +71,8 @@ enum conclave_code option_check_sponsor(const struct workflow *workflow,
 enum conclave_code option_reviewed(struct workflow *workflow, uint32_t member, uint32_t revision,
                                    bool approves) MUST_USE;
 
-/* Appends the effects that run if this revision wins: those that an option carries, or all of the
- * main proposal's own. Appends nothing if there are none. */
+/* Appends the effects of a revision as a packed array, or nothing if there are none. Unless
+ * `is_main`, the proposal is attached, and only its carried effects are appended. */
 enum conclave_code option_effects(struct kv_transaction *transaction, struct slice proposal,
                                   uint32_t revision, bool is_main, struct buffer *effects) MUST_USE;
 
@@ -82,37 +82,12 @@ struct option_tie {
     struct slice step;
 };
 
-/* Records where the proposal is now, after the poll that is closing has ended in a tie. */
+/* Records the state and step of the proposal, after the closing poll has ended in a tie. */
 enum conclave_code option_record_tie(struct workflow *workflow) MUST_USE;
 
-/* Loads that record. Returns NOT_FOUND if the poll with this number was not tied. */
+/* Loads the record of a tie. Returns NOT_FOUND if the poll with this number was not tied. */
 enum conclave_code option_load_tie(struct kv_transaction *transaction, uint32_t poll,
                                    struct option_tie *tie) MUST_USE;
-
-/* --- slate_vote.c --- */
-
-/* Sets `places` to the most options that a proposal of this category can have on its slate. A
- * secret ballot holds fewer than others, and a surplus of options must not keep it from opening. */
-enum conclave_code slate_count_places(struct kv_transaction *transaction, const struct track *track,
-                                      struct slice category, uint32_t *places) MUST_USE;
-
-/* Opens the poll of a vote step, with options if the proposal has any. If the vote is not to be
- * held, only sets workflow->vote.is_skipped. A refusal writes nothing. */
-enum conclave_code slate_open_vote(struct workflow *workflow, const struct track_step *step,
-                                   struct poll_request *request) MUST_USE;
-
-/* Ends the present step, which is a vote that is not held: it is unopposed, or has no candidate. */
-enum conclave_code slate_skip_vote(struct workflow *workflow) MUST_USE;
-
-/* Ends the options on the slate of a proposal that is decided, and removes the slate. If
- * `is_enacted`, the chosen ones are accepted. All others are rejected. */
-enum conclave_code slate_end(struct workflow *workflow, bool is_enacted) MUST_USE;
-
-/* Removes the slate of a proposal that goes back before its vote. Its options can change again. */
-enum conclave_code slate_release(struct workflow *workflow) MUST_USE;
-
-/* Likewise if the step that has just begun takes options. Another vote must then choose. */
-enum conclave_code slate_reopen(struct workflow *workflow) MUST_USE;
 
 /* --- query_option.c --- */
 

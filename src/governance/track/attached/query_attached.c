@@ -31,18 +31,14 @@ static enum conclave_code write_attachment(struct kv_transaction *transaction,
                                            const struct workflow_run *run,
                                            const struct track *track, struct buffer *buffer)
 {
-    struct workflow_run main_run;
-    struct track_version version;
-    enum conclave_code code = workflow_run_load(transaction, run->main, NULL, &main_run);
-    if (code == CONCLAVE_OK) {
-        code = track_load(transaction, main_run.track, main_run.version, NULL, &version);
-    }
+    struct workflow_view view;
+    enum conclave_code code = workflow_view_load(transaction, run->main, &view);
     if (code != CONCLAVE_OK) {
         return code;
     }
     codec_write_map(buffer, 7);
-    pair_bool(buffer, "keeps_effects", version.track.effects.size > 0);
-    pair_string(buffer, "main", main_run.id);
+    pair_bool(buffer, "keeps_effects", view.version.track.effects.size > 0);
+    pair_string(buffer, "main", view.run.id);
     pair_u64(buffer, "revision", run->main_revision);
     pair_bool(buffer, "queued", attached_is_in(run, ATTACHED_QUEUE));
     pair_bool(buffer, "qualified", attached_is_in(run, ATTACHED_OPTIONS));

@@ -1,4 +1,4 @@
-/* Options and casting votes in answers. See option.h. */
+/* Writes options and casting votes in the answers to queries. See option.h. */
 #include "governance/effect/effect_store.h"
 #include "governance/proposal/query_standing.h"
 #include "governance/state/query.h"
@@ -22,33 +22,22 @@ enum conclave_code option_write_effects(const struct query *query, const struct 
                : code;
 }
 
-static enum conclave_code count_places(struct kv_transaction *transaction, uint32_t main_number,
-                                       uint32_t *places)
-{
-    struct workflow_run run;
-    struct proposal proposal;
-    struct track_version version;
-    enum conclave_code code = workflow_run_load(transaction, main_number, NULL, &run);
-    code = code == CONCLAVE_OK ? proposal_load(transaction, run.id, &proposal) : code;
-    code = code == CONCLAVE_OK ? track_load(transaction, run.track, run.version, NULL, &version)
-                               : code;
-    code = code == CONCLAVE_OK
-               ? slate_count_places(transaction, &version.track, proposal.category, places)
-               : code;
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
 /* Sets `fits` to whether a slate that is drawn up now would have the qualified option. */
 static enum conclave_code find_fits(struct kv_transaction *transaction,
-                                    const struct workflow_run *run, bool is_candidate, bool *fits)
+                                    const struct workflow_run *run, bool *fits)
 {
     struct scan scan;
     struct slice rest;
     uint32_t places = 0;
-    enum conclave_code code = count_places(transaction, run->main, &places);
+    struct workflow_view view;
+    enum conclave_code code = workflow_view_load(transaction, run->main, &view);
+    if (code == CONCLAVE_OK) {
+        code =
+            slate_count_places(transaction, &view.version.track, view.proposal.category, &places);
+    }
     *fits = false;
     attached_scan(&scan, run->main, ATTACHED_OPTIONS);
-    for (uint32_t place = is_candidate ? 0 : 1; !*fits && place < places; place++) {
+    for (uint32_t place = run->nominee != 0 ? 0 : 1; !*fits && place < places; place++) {
         code = scan_next(transaction, &scan, &rest, NULL);
         if (code != CONCLAVE_OK || rest.size < 4) {
             return code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
@@ -58,10 +47,10 @@ static enum conclave_code find_fits(struct kv_transaction *transaction,
     return code;
 }
 
-/* Sets `place` to where a qualified option stands, or to "" for any other. */
+/* Sets `place` to the word that says whether a qualified option is on the ballot. It is "" for an
+ * option that has not qualified. */
 static enum conclave_code find_place(struct kv_transaction *transaction,
-                                     const struct workflow_run *run, bool is_candidate,
-                                     const char **place)
+                                     const struct workflow_run *run, const char **place)
 {
     struct slate slate;
     bool fits = false;
@@ -74,7 +63,7 @@ static enum conclave_code find_place(struct kv_transaction *transaction,
         *place = slate_find(&slate, run->id) < slate.count ? "fixed" : "left_out";
         return code;
     }
-    code = find_fits(transaction, run, is_candidate, &fits);
+    code = find_fits(transaction, run, &fits);
     *place = fits ? "ready" : "outside";
     return code;
 }
@@ -85,7 +74,7 @@ static enum conclave_code write_option(struct kv_transaction *transaction,
     char candidate[LIMIT_ID_BYTES + 1];
     const char *place = "";
     enum conclave_code code = option_candidate(transaction, run->id, candidate);
-    code = code == CONCLAVE_OK ? find_place(transaction, run, candidate[0] != '\0', &place) : code;
+    code = code == CONCLAVE_OK ? find_place(transaction, run, &place) : code;
     codec_write_text(pairs, "option");
     codec_write_map(pairs, 3);
     pair_string_or_nil(pairs, "member", slice_of_text(candidate));

@@ -111,14 +111,14 @@ void slate_decide(struct slate *slate, uint32_t winners)
 
 /* --- A count --- */
 
-/* The ballot of a poll that has been counted. */
+/* A poll with its result. */
 struct counted {
     const struct poll *poll;
     const struct contest_result *result;
 };
 
-/* Returns whether one option did better than another in an stv count. That is decided by their
- * votes in the last stage in which these differed. */
+/* Returns whether one option did better than another in an stv count, by their votes in the last
+ * stage in which they differed. */
 static bool lasted_longer(const struct contest_result *result, uint32_t one, uint32_t other)
 {
     for (uint32_t stage = result->stage_count; stage-- > 0;) {
@@ -155,7 +155,8 @@ static uint32_t best_of(const struct counted *counted, contest_set options)
     return best;
 }
 
-/* Sorts the options of the ballot: first those with a seat, then the others that passed. */
+/* Sorts the options of the ballot: first the winners, then the others that passed, best first, and
+ * then the rest. */
 static void sort_ballot(struct slate *slate, const struct counted *counted)
 {
     const struct contest_result *result = counted->result;
@@ -176,7 +177,7 @@ static void apply_count(struct slate *slate, const struct counted *counted)
 {
     const struct contest_result *result = counted->result;
     sort_ballot(slate, counted);
-    if (slate->casting == 0) { /* the losers of a casting vote have passed before */
+    if (slate->casting == 0) { /* all options of a casting vote passed in an earlier vote */
         slate->ranked = (uint8_t)contest_set_count(&result->passes);
     }
     if (result->verdict.outcome == TALLY_PASSED) {

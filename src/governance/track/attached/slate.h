@@ -19,6 +19,11 @@
 #include "governance/poll/poll.h"
 #include "governance/proposal/proposal.h"
 
+struct poll_request;
+struct track;
+struct track_step;
+struct workflow;
+
 struct slate_option {
     char proposal[LIMIT_ID_BYTES + 1];
     char candidate[LIMIT_ID_BYTES + 1]; /* a member's id; empty for a text */
@@ -26,16 +31,16 @@ struct slate_option {
 
 struct slate {
     uint32_t constitution; /* the version in force when it was drawn up */
-    /* A cap counts the affiliations of that moment. Otherwise a holder could declare the
-     * affiliation of a winner afterwards, to keep the winner out. */
+    /* The result of affiliation_moment when the slate was drawn up. A cap counts the affiliations
+     * of this moment, so no holder can keep a winner out by declaring the same one later. */
     uint64_t moment;
     uint8_t count;
     uint8_t ranked;
     uint8_t from, to;
-    uint8_t seats;      /* those that the next ballot fills */
+    uint8_t seats;      /* how many seats the next ballot fills */
     uint8_t casting;    /* 1: the next ballot resolves a tie */
     uint8_t decided;    /* 1: the options before `to` have won, whatever later votes say */
-    contest_set chosen; /* those that are accepted if the proposal is enacted */
+    contest_set chosen; /* the options that are accepted if the proposal is enacted */
     struct slate_option options[LIMIT_OPTIONS];
 };
 
@@ -55,11 +60,37 @@ enum conclave_code slate_load_winner(struct kv_transaction *transaction, uint32_
 /* Returns the place of an option's proposal on the slate, or slate->count. */
 uint32_t slate_find(const struct slate *slate, struct slice proposal);
 
-/* Lets the first `winners` options of the present ballot win. */
+/* Makes the first `winners` options of the present ballot winners, beside any earlier ones. */
 void slate_decide(struct slate *slate, uint32_t winners);
 
 /* Records the count of a poll on a slate. Call it before the outcome moves the proposal. */
 enum conclave_code slate_counted(struct machine_context *context, const struct poll *poll,
                                  const struct contest_result *result) MUST_USE;
+
+/* --- slate_vote.c --- */
+
+/* Sets `places` to the most options that the slate of a proposal with this category can have. A
+ * secret ballot has room for fewer options, and too many would keep the vote from opening. */
+enum conclave_code slate_count_places(struct kv_transaction *transaction, const struct track *track,
+                                      struct slice category, uint32_t *places) MUST_USE;
+
+/* Opens the poll of a vote step, with options if the proposal has any. If the vote is not to be
+ * held, only sets workflow->vote.is_skipped. A refusal writes nothing. Call workflow_copy_proposal
+ * before this function and the next. */
+enum conclave_code slate_open_vote(struct workflow *workflow, const struct track_step *step,
+                                   struct poll_request *request) MUST_USE;
+
+/* Ends the present step, which is a vote that is not held: it is unopposed, or has no candidate. */
+enum conclave_code slate_skip_vote(struct workflow *workflow) MUST_USE;
+
+/* Decides the options on the slate of a proposal that has ended, and removes the slate. If
+ * `is_enacted`, the chosen options are accepted. All others are rejected. */
+enum conclave_code slate_end(struct workflow *workflow, bool is_enacted) MUST_USE;
+
+/* Removes the slate of a proposal that goes back before its vote. Its options can change again. */
+enum conclave_code slate_release(struct workflow *workflow) MUST_USE;
+
+/* Calls slate_release if the step that has just begun takes options. */
+enum conclave_code slate_reopen(struct workflow *workflow) MUST_USE;
 
 #endif

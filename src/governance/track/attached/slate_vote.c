@@ -13,11 +13,7 @@
 #include "governance/track/election/election.h"
 #include "governance/track/attached/option.h"
 #include "governance/track/attached/slate.h"
-
-static bool is_election(const struct track *track)
-{
-    return track->elects_group.size > 0;
-}
+#include "governance/track/placement.h"
 
 /* --- Drawing up --- */
 
@@ -57,15 +53,8 @@ enum conclave_code slate_count_places(struct kv_transaction *transaction, const 
     return CONCLAVE_OK;
 }
 
-static void copy_id(char to[LIMIT_ID_BYTES + 1], struct slice id)
-{
-    ASSERT(id.size <= LIMIT_ID_BYTES);
-    memcpy(to, id.data, id.size);
-    to[id.size] = '\0';
-}
-
-/* Adds an option to the slate, which stays in the order of submission. `numbers` has the numbers of
- * its proposals. */
+/* Inserts an option into the slate in the order of submission. `numbers` has the proposal number of
+ * each option on the slate. */
 static void insert(struct slate *slate, uint32_t *numbers, uint32_t number,
                    const struct slate_option *option)
 {
@@ -78,8 +67,8 @@ static void insert(struct slate *slate, uint32_t *numbers, uint32_t number,
     slate->options[place] = *option;
 }
 
-/* Sets `fits` to whether the proposal could still take this option. It may have got another track
- * or category since the option was attached. */
+/* Sets `fits` to whether the main proposal could still take this option. Its track or category may
+ * have changed since the option was attached. */
 static enum conclave_code check_fit(const struct workflow *workflow, const struct workflow_run *run,
                                     bool *fits)
 {
@@ -110,21 +99,19 @@ static enum conclave_code draw_up(const struct workflow *workflow, const struct 
     uint32_t numbers[LIMIT_OPTIONS];
     uint32_t seats = 1;
     uint32_t places = 0;
-    struct proposal proposal;
+    struct slice category = workflow->proposal.category;
     struct policy_version found;
     struct slate_option option = {.proposal = ""};
     struct workflow_run run;
     struct scan scan;
-    if (!is_election(track)) {
-        copy_id(option.proposal, workflow->run.id);
+    if (track->elects_group.size == 0) {
+        COPY_TEXT(option.proposal, workflow->run.id);
         insert(slate, numbers, workflow->run.number, &option);
     }
     enum conclave_code code = election_seats(transaction, workflow->run.number, &seats);
-    code = code == CONCLAVE_OK ? workflow_proposal(workflow, &proposal) : code;
-    code = code == CONCLAVE_OK ? slate_count_places(transaction, track, proposal.category, &places)
-                               : code;
+    code = code == CONCLAVE_OK ? slate_count_places(transaction, track, category, &places) : code;
     if (code == CONCLAVE_OK) {
-        code = policy_load(transaction, track_policy_for(step, proposal.category), 0, &found);
+        code = policy_load(transaction, track_policy_for(step, category), 0, &found);
     }
     /* A track that starts again keeps its qualified options, but they wait for a vote that can
      * choose among them. */
@@ -137,7 +124,7 @@ static enum conclave_code draw_up(const struct workflow *workflow, const struct 
         code = workflow_run_next(transaction, &scan, &run);
         code = code == CONCLAVE_OK ? check_fit(workflow, &run, &fits) : code;
         if (code == CONCLAVE_OK && fits) {
-            copy_id(option.proposal, run.id);
+            COPY_TEXT(option.proposal, run.id);
             code = option_candidate(transaction, run.id, option.candidate);
             insert(slate, numbers, run.number, &option);
         }
@@ -179,11 +166,11 @@ static bool is_taken(const struct slate *slate, const char *id)
     return taken;
 }
 
-/* Gives an option the id of its candidate or its proposal. An id that is an answer gets a number.
- */
+/* Chooses the id of an option on the ballot. It is `name`, with a number added if that is one of
+ * the reserved answers "none" and "abstain". */
 static void choose_id(const struct slate *slate, const char *name, char id[LIMIT_ID_BYTES + 1])
 {
-    copy_id(id, slice_of_text(name));
+    placement_copy_text(id, LIMIT_ID_BYTES + 1, slice_of_text(name));
     if (strcmp(name, "none") != 0 && strcmp(name, "abstain") != 0) {
         return;
     }
@@ -192,7 +179,7 @@ static void choose_id(const struct slate *slate, const char *name, char id[LIMIT
     }
 }
 
-/* Uses the candidate's name as the title, so that no nomination can disguise them. */
+/* Uses the candidate's name as the title, because the title of a nomination could mislead. */
 static enum conclave_code name_candidate(struct kv_transaction *transaction, struct slice id,
                                          struct poll_option *option)
 {
@@ -205,42 +192,32 @@ static enum conclave_code name_candidate(struct kv_transaction *transaction, str
     return code;
 }
 
-static enum conclave_code add_conditions(struct kv_transaction *transaction, uint32_t proposal,
-                                         struct poll_option *option)
-{
-    struct workflow_run run;
-    struct track_version version;
-    enum conclave_code code = workflow_run_load(transaction, proposal, NULL, &run);
-    code = code == CONCLAVE_OK ? track_load(transaction, run.track, run.version, NULL, &version)
-                               : code;
-    if (code == CONCLAVE_OK && !MUTANT(option_conditions_dropped)) {
-        _Static_assert(sizeof option->conditions.texts == sizeof version.track.conditions,
-                       "a track has as many conditions as an option");
-        option->conditions.count = version.track.condition_count;
-        memcpy(option->conditions.texts, version.track.conditions, sizeof option->conditions.texts);
-    }
-    return code;
-}
-
-/* Describes an option for the poll. The slices point into the store and into `from`. The options of
- * a casting vote have met their conditions already. */
+/* Describes an option for the poll. The slices point into the store and into `from`. A casting vote
+ * has no conditions from the tracks, because its options have already met them. */
 static enum conclave_code describe(struct kv_transaction *transaction,
                                    const struct slate_option *from, bool is_casting,
                                    struct poll_option *option)
 {
     struct proposal proposal;
+    struct workflow_view view;
+    const struct track *track = &view.version.track;
     enum conclave_code code = proposal_load(transaction, slice_of_text(from->proposal), &proposal);
+    code = code == CONCLAVE_OK ? workflow_view_load(transaction, proposal.number, &view) : code;
     if (code != CONCLAVE_OK) {
         return code;
     }
     option->title = proposal.title;
     option->proposal = proposal.id;
     option->proposal_revision = proposal.revision;
-    if (from->candidate[0] != '\0') {
-        code = name_candidate(transaction, slice_of_text(from->candidate), option);
+    if (!is_casting && !MUTANT(option_conditions_dropped)) {
+        _Static_assert(sizeof option->conditions.texts == sizeof track->conditions,
+                       "a track has as many conditions as an option");
+        option->conditions.count = track->condition_count;
+        memcpy(option->conditions.texts, track->conditions, sizeof track->conditions);
     }
-    return code == CONCLAVE_OK && !is_casting ? add_conditions(transaction, proposal.number, option)
-                                              : code;
+    return from->candidate[0] != '\0'
+               ? name_candidate(transaction, slice_of_text(from->candidate), option)
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code print_paper(struct kv_transaction *transaction, const struct slate *slate,
@@ -260,8 +237,8 @@ static enum conclave_code print_paper(struct kv_transaction *transaction, const 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-/* Sets `has` to whether the question needs options. A text without rivals needs none, if the policy
- * can decide about it alone. */
+/* Sets `has` to whether the question needs options. A text without rivals needs none, unless the
+ * method of the policy can only count options. */
 static enum conclave_code needs_options(const struct workflow *workflow, struct slice policy_id,
                                         const struct slate *slate, bool *has)
 {
@@ -313,9 +290,8 @@ enum conclave_code slate_skip_vote(struct workflow *workflow)
         return code;
     }
     if (slate.count == 0) {
-        refusal_pack(&run->why, REFUSAL_OPTIONS_NONE_STANDS,
-                     &(struct refusal_details){.proposal = run->id});
-        return workflow_route(workflow, ROUTE_REJECT, &(struct departure){.end = END_REJECTED});
+        return workflow_halt_for(workflow, RUN_REJECTED, REFUSAL_OPTIONS_NONE_STANDS,
+                                 .proposal = run->id);
     }
     slate_decide(&slate, (uint32_t)(slate.to - slate.from));
     code = slate_save(workflow->context, run->number, &slate);
@@ -324,33 +300,22 @@ enum conclave_code slate_skip_vote(struct workflow *workflow)
 
 /* --- The end --- */
 
-static enum conclave_code end_run(struct workflow *option, struct slice main_id, bool is_chosen)
-{
-    if (is_chosen) {
-        return workflow_stop(option, &(struct departure){.end = END_DONE}, RUN_DONE);
-    }
-    refusal_pack(&option->run.why, REFUSAL_OPTION_NOT_CHOSEN,
-                 &(struct refusal_details){.proposal = main_id});
-    return workflow_stop(option, &(struct departure){.end = END_REJECTED}, RUN_REJECTED);
-}
-
-/* Accepts or rejects an option. A rival text that has won is accepted already. */
+/* Accepts or rejects an option. */
 static enum conclave_code end_option(const struct workflow *workflow, struct slice id,
                                      bool is_chosen)
 {
-    struct machine_context *context = workflow->context;
-    enum proposal_stage stage = is_chosen ? PROPOSAL_ACCEPTED : PROPOSAL_REJECTED;
     struct proposal proposal;
     struct workflow option;
-    enum conclave_code code = proposal_load(context->transaction, id, &proposal);
-    if (code == CONCLAVE_OK && proposal.stage != stage) {
-        code = proposal_put_stage(context, id, stage);
-    }
+    enum conclave_code code = proposal_load(workflow->context->transaction, id, &proposal);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    code = workflow_open(&option, context, proposal.number);
-    code = code == CONCLAVE_OK ? end_run(&option, workflow->run.id, is_chosen) : code;
+    code = workflow_open(&option, workflow->context, proposal.number);
+    if (code == CONCLAVE_OK) {
+        code = is_chosen ? workflow_halt(&option, RUN_DONE, NULL)
+                         : workflow_halt_for(&option, RUN_REJECTED, REFUSAL_OPTION_NOT_CHOSEN,
+                                             .proposal = workflow->run.id);
+    }
     workflow_close(&option);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
@@ -384,7 +349,7 @@ enum conclave_code slate_release(struct workflow *workflow)
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     code = slate_remove(context, workflow->run.number);
-    /* The sweep has skipped the options if the constitution has changed meanwhile. */
+    /* If the constitution has changed meanwhile, the sweep has skipped these options. */
     return code == CONCLAVE_OK && slate.constitution != context->head.constitution
                ? workflow_sweep_again(context)
                : code;

@@ -218,13 +218,7 @@ static enum conclave_code supervise(struct workflow *workflow, struct election_p
         plan->last_ms = proposal.time_ms;
     }
     code = election_plan_save(context, election.group_number, plan);
-    if (code != CONCLAVE_OK || !is_undecided) {
-        return code;
-    }
-    code = proposal_put_stage(context, workflow->run.id, PROPOSAL_REJECTED);
-    return code == CONCLAVE_OK
-               ? workflow_stop(workflow, &(struct departure){.end = END_REJECTED}, RUN_REJECTED)
-               : code;
+    return code == CONCLAVE_OK && is_undecided ? workflow_halt(workflow, RUN_REJECTED, NULL) : code;
 }
 
 enum conclave_code election_timer(struct machine_context *context, uint32_t number)
