@@ -52,8 +52,10 @@ static int run_submit(struct cli *cli)
 static int run_revise(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
-    return submission_send(cli,
-                           &(struct submission){.id = id, .edited = wants_editor(cli) ? id : NULL});
+    struct submission submission = {.id = id, .edited = wants_editor(cli) ? id : NULL};
+    int status =
+        session_number(cli, "main-revision", 1, LIMIT_REVISIONS, 0, &submission.main_revision);
+    return status != 0 ? status : submission_send(cli, &submission);
 }
 
 static const char *stage_cell(struct answer proposal, void *cli)
@@ -245,6 +247,9 @@ static const struct args_option revise_options[] = {
     PROPOSAL_OPTIONS,
     EFFECT_OPTIONS,
     {.name = "no-effects", .help = "Remove the effects that you have written"},
+    {.name = "main-revision",
+     .argument = "N",
+     .help = "For an amendment: the main proposal's revision that you have read"},
     CONSENT_OPTION,
     ARGS_END};
 
