@@ -280,8 +280,13 @@ test('agents take part', { timeout: 600_000 }, async (t) => {
 
   // The last test, because a cluster cannot give up its constitution.
   await t.test('an agent and its person see an amendment before they sign', async (t) => {
+    const vote = { name: 'vote', kind: 'vote', policy: 'most', open_for: '7d' };
     const rules = (powers) => JSON.stringify({ title: 'Rules', powers, policies: { most: { method: 'yesno', pass: [1, 2, '>'] } },
-      tracks: { amend: { may: ['rules'], steps: [{ name: 'vote', kind: 'vote', policy: 'most', open_for: '7d' }] } } });
+      tracks: {
+        amend: { may: ['rules'], steps: [vote] },
+        motion: { categories: ['motion'], steps: [{ name: 'talk', kind: 'discussion', at_least: '7d', at_most: '14d', takes: ['change'] }, vote] },
+        change: { effects: [{ 'proposal.amend': {} }], steps: [{ name: 'second', kind: 'review', by: ['members'], approvals: 1, within: '7d' }, vote] },
+      } });
     const adopted = await cluster.conclave(['constitution', 'apply', '-', '--yes'], { input: rules({}) });
     assert.equal(adopted.status, 0, adopted.error);
     const asked = [];
@@ -307,5 +312,23 @@ test('agents take part', { timeout: 600_000 }, async (t) => {
     assert.match((await leo.call('notice_list')).items[1].what, /^leo proposed to amend the constitution: A-1/);
     await leo.call(notices.settle.tool, notices.settle.arguments);
     assert.deepEqual((await leo.call('notice_list')).items, []);
+
+    // An amendment of a text must name the revision that the agent has read.
+    const withSeen = async (name, given) => {
+      const { content } = await leo.client.callTool({ name, arguments: given });
+      return { ...given, seen: JSON.parse(content[1].text).seen };
+    };
+    await leo.call('proposal_submit', { id: 'M-1', title: 'Lunch', body: 'At noon.', category: 'motion' });
+    await leo.call('proposal_revise', { id: 'M-1', body: 'At noon, outside.', revision: 1 });
+    const change = { id: 'M-1a', title: 'Later', body: 'At one.', main: 'M-1', track: 'change' };
+    assert.match(await leo.refusal('proposal_submit', change), /`main_revision`/);
+    assert.match(await leo.refusal('proposal_submit', await withSeen('proposal_submit', { ...change, main_revision: 1 })), /has changed since/);
+    await leo.call('proposal_submit', await withSeen('proposal_submit', { ...change, main_revision: 2 }));
+    const revised = { id: 'M-1a', body: 'At one, outside.', revision: 1 };
+    assert.match(await leo.refusal('proposal_revise', revised), /`main_revision`/);
+    assert.equal((await leo.call('proposal_revise', await withSeen('proposal_revise', { ...revised, main_revision: 2 }))).revision, 2);
+    const stale = await run(path.join(binaryDirectory, 'conclave'), ['proposal', 'revise', 'M-1a', '--body', 'At two.', '--main-revision', '1', '--yes'],
+      { environment: environmentOf(cluster, 'leo') });
+    assert.match(stale.error, /has changed since/);
   });
 });

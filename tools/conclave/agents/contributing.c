@@ -180,10 +180,9 @@ static void add_contents(json_t *properties, json_t *required)
     add_argument(properties, "constitution",
                  "{\"type\": \"string\", \"description\": \"To amend it: the whole new file\"}");
     add_seen(properties);
-    add_argument(
-        properties, "replaces",
-        "{\"type\": \"array\", \"items\": {\"type\": \"string\"}, \"description\": \"Ids of "
-        "proposals in force that this one replaces if it is accepted\"}");
+    add_argument(properties, "replaces",
+                 "{\"type\": \"array\", \"items\": {\"type\": \"string\"}, \"description\": "
+                 "\"Proposals in force that it replaces\"}");
 }
 
 static void add_revision(json_t *properties, json_t *required)
@@ -191,7 +190,7 @@ static void add_revision(json_t *properties, json_t *required)
     add_contents(properties, required);
     add_argument(properties, "revision",
                  "{\"type\": \"integer\", \"minimum\": 1, \"description\": \"The revision that you "
-                 "have read and now replace, from proposal_get\"}");
+                 "have read and replace\"}");
     (void)json_array_append_new(required, json_string("revision"));
 }
 
@@ -212,17 +211,24 @@ static bool revision_stands(struct agent *agent, const struct outbox_call *call,
            has_number(answer_item(history, count - 1), "index", answer_u64(reply, "index"));
 }
 
-/* Checks that the agent has seen the effects that the proposal will have. `present` is the proposal
- * that is revised, or is missing. */
+/* Checks that the agent has seen the effects that the proposal will have, and that an amendment
+ * names the text that it replaces. `present` is the proposal that is revised, or is missing. */
 static bool check_effects(struct agent *agent, const struct outbox_call *call,
                           struct answer present, struct mcp_result *result)
 {
     struct answer file = effect_preview_file(agent_source(agent, result));
-    const char *author = agent->cli->author;
-    return result->outcome == MCP_DONE &&
-           (file.json == NULL ||
-            agent_effects_check_seen(agent, effect_preview(file, call->body, present, author),
-                                     answer_text(call->expected, "seen"), result));
+    if (result->outcome != MCP_DONE || file.json == NULL) {
+        return result->outcome == MCP_DONE;
+    }
+    struct answer effects = effect_preview(file, call->body, present, agent->cli->author);
+    if (answer_field(answer_item(effects, 0), "proposal.amend").json != NULL &&
+        !answer_has(call->body, "main_revision")) {
+        agent_fail(result, "nothing was sent: an amendment replaces the whole text of its main "
+                           "proposal. Read that with proposal_get, and give its `revision` as "
+                           "`main_revision`");
+        return false;
+    }
+    return agent_effects_check_seen(agent, effects, answer_text(call->expected, "seen"), result);
 }
 
 static bool check_submission(struct agent *agent, const struct outbox_call *call,
@@ -346,7 +352,7 @@ const struct agent_tool agent_contributing[] = {
      .run = run_comment},
     {.name = "comment_resolve",
      .title = "Resolve a question or concern",
-     .description = "Resolves your own question or concern, if the answer satisfies you.",
+     .description = "Resolves your own question or concern.",
      .source = "comment.resolve",
      .fields = "comment",
      .signs = true,
@@ -360,20 +366,20 @@ const struct agent_tool agent_contributing[] = {
      .run = run_comment_state},
     {.name = "proposal_submit",
      .title = "Submit a proposal",
-     .description = "Submits a public proposal, with an id that you choose, such as P-012. "
-                    "constitution_get shows the tracks. Without a constitution, `charter` has "
+     .description = "Submits a public proposal. constitution_get shows the tracks. Without a "
+                    "constitution, `charter` has "
                     "reviews and a vote, and `direct` waits for a chair. To amend, move or "
                     "nominate, give `main` and a `track` from `takes` in proposal_get.",
      .source = "proposal.submit",
-     .fields = "id title category body track member main",
+     .fields = "id title category body track member main main_revision",
      .add_arguments = add_contents,
      .signs = true,
      .run = run_submit},
     {.name = "proposal_revise",
      .title = "Revise a proposal",
-     .description = "Replaces the title, the category or the whole text of your proposal.",
+     .description = "Replaces your proposal's title, category or whole text.",
      .source = "proposal.revise",
-     .fields = "id title category body member",
+     .fields = "id title category body member main_revision",
      .add_arguments = add_revision,
      .signs = true,
      .replaces = true,
@@ -398,7 +404,7 @@ const struct agent_tool agent_contributing[] = {
      .run = run_attend},
     {.name = "task_add",
      .title = "Add a task",
-     .description = "Adds a task that carries out what was decided.",
+     .description = "Adds a task to carry out a decision.",
      .source = "task.add",
      .fields = "on title owner due note",
      .signs = true,
@@ -413,7 +419,7 @@ const struct agent_tool agent_contributing[] = {
      .run = run_withdraw},
     {.name = "task_update",
      .title = "Update a task",
-     .description = "Changes the status of a task, or adds a note on what happened.",
+     .description = "Changes the status of a task, or adds a note.",
      .source = "task.update",
      .fields = "task status note title owner due",
      .signs = true,
