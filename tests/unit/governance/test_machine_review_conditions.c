@@ -212,6 +212,18 @@ static void seats_include_vacant_ones(void **state)
     expect(IN_VOTE);
 }
 
+/* bob is the last holder of three seats. */
+static void a_group_with_half_its_seats_empty_has_no_reviewers(void **state)
+{
+    (void)state;
+    adopt(TEAM ",'board':{'seats':3,'initial':['bob']}",
+          CHECK("'conditions':['approve in board >= 1']"));
+    submit("ada");
+    review("bob", "approve");
+    expect(IN_CHECK);
+    expect_step("conditions.0.have", "0");
+}
+
 static void weights_and_groups_are_those_of_the_roll(void **state)
 {
     (void)state;
@@ -544,6 +556,7 @@ int main(void)
         TEST(heads_alone_need_no_roll),
         TEST(a_revoked_reviewer_is_missing),
         TEST(seats_include_vacant_ones),
+        TEST(a_group_with_half_its_seats_empty_has_no_reviewers),
         TEST(weights_and_groups_are_those_of_the_roll),
         TEST(a_thousand_reviews_shut_out_nobody),
         TEST(an_open_roll_follows_changed_and_revoked_reviews),

@@ -85,7 +85,8 @@ enum conclave_code review_roll_save(struct machine_context *context, uint32_t pr
     return store_put(context->transaction, &key, record);
 }
 
-/* Makes the row of a member who enters the roll now. */
+/* Makes the row of a member who enters the roll now. As in a vote, the member does not count in a
+ * group that has half of its seats empty. */
 static enum conclave_code make_row(struct kv_transaction *transaction, uint64_t now_ms,
                                    const struct review_rule *rule, const struct member *member,
                                    uint64_t moment, struct review_row *row)
@@ -97,9 +98,13 @@ static enum conclave_code make_row(struct kv_transaction *transaction, uint64_t 
                                .affiliation = code == CONCLAVE_OK ? affiliation.number : 0};
     for (uint32_t i = 0; code == CONCLAVE_OK && i < rule->group_count; i++) {
         const struct labels group = {.count = 1, .items = {rule->groups[i]}};
+        struct group_size size = {.can_vote = false};
         bool holds = false;
         code = groups_include(transaction, &group, member, now_ms, &holds);
-        row->groups |= (uint64_t)holds << i;
+        if (code == CONCLAVE_OK && holds) {
+            code = group_size(transaction, rule->groups[i], now_ms, &size);
+        }
+        row->groups |= (uint64_t)size.can_vote << i;
     }
     return code;
 }
@@ -216,7 +221,8 @@ static enum conclave_code save_heads(struct machine_context *context, const stru
     return store_put(context->transaction, key, record);
 }
 
-/* Changes the verdict of a row, and updates the sums. An affiliation counts while it has a head. */
+/* Changes the verdict of a row, and updates the sums. An affiliation counts as long as at least
+ * one of its members has that verdict. */
 static void change_verdict(struct review_roll *roll, struct heads *heads, struct review_row *row,
                            uint8_t verdict)
 {

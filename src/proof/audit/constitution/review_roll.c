@@ -86,7 +86,9 @@ static void describe(const struct audit *audit, const struct demands *demands,
     for (uint32_t i = 0; i < demands->places; i++) {
         struct slice group = demands->terms[i].term->group;
         if (group.size == 0 ||
-            audit_groups_include(&audit->constitution.groups, group, person, audit->times.now_ms)) {
+            (audit_groups_can_vote(&audit->constitution.groups, group, audit->times.now_ms) &&
+             audit_groups_include(&audit->constitution.groups, group, person,
+                                  audit->times.now_ms))) {
             reviewer->places |= UINT64_C(1) << i;
         }
     }
