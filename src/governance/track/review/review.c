@@ -6,6 +6,7 @@
 #include "governance/group/group.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
+#include "governance/state/query.h"
 #include "governance/state/timer.h"
 #include "governance/track/authors.h"
 #include "governance/track/attached/option.h"
@@ -39,10 +40,7 @@ void review_key(struct key *key, uint32_t proposal, uint32_t round, uint32_t mem
 
 enum conclave_code review_read(struct slice value, struct review *review)
 {
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    review_decode(&decoder, review);
-    bool whole = decoder_done(&decoder) && version == REVIEW_VERSION &&
+    bool whole = review_unpack(value, REVIEW_VERSION, review) == CONCLAVE_OK &&
                  (review->verdict == REVIEW_APPROVE || review->verdict == REVIEW_OBJECT);
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
@@ -172,8 +170,8 @@ static enum conclave_code count(struct workflow *workflow, bool *can_end)
     return code;
 }
 
-/* Writes the roll of a new round, if the step has one. With too many reviewers it stays empty, so
- * the step is stuck. */
+/* Writes the roll of a new round, if the step has one. If there are too many reviewers, the roll
+ * stays empty and the step is stuck. */
 static enum conclave_code begin_roll(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
@@ -212,7 +210,8 @@ enum conclave_code review_begin(struct workflow *workflow, uint32_t round)
     if (code == CONCLAVE_OK && workflow->context->head.state_version >= STATE_VERSION_5) {
         code = test(workflow, &result);
     }
-    /* The command that begins a review never ends it. So a timer ends one that is met already. */
+    /* The command that begins a review never ends it. If the conditions are met already, a timer
+     * ends the review. */
     if (result.met || step->at_least_ms > 0) {
         run->least_ms = run->since_ms + (MUTANT(silence_counts_at_once) ? 0 : step->at_least_ms);
     }
@@ -455,7 +454,7 @@ static enum conclave_code evaluate(struct workflow *workflow, uint8_t verdict)
 }
 
 /* Evaluates the reviews. If the step goes on, records whether it can end. Silence counts only while
- * there are reviewers, so a step with `at_least` that has lacked them starts again. */
+ * there are reviewers, so a step with `at_least` starts again when it gets reviewers back. */
 static enum conclave_code settle(struct workflow *workflow, uint8_t verdict, bool can_end)
 {
     struct workflow_run *run = &workflow->run;
@@ -508,14 +507,10 @@ static void write_result(struct workflow *workflow, const struct workflow_run *c
     const struct workflow_run *run = &workflow->run;
     struct buffer *result = &workflow->context->result;
     codec_write_map(result, 5);
-    codec_write_text(result, "approvals");
-    codec_write_u64(result, counted->approvals);
-    codec_write_text(result, "needed");
-    codec_write_u64(result, counted->needed);
-    codec_write_text(result, "objections");
-    codec_write_u64(result, counted->objections);
-    codec_write_text(result, "allowed");
-    codec_write_u64(result, counted->allowed);
+    pair_u64(result, "approvals", counted->approvals);
+    pair_u64(result, "needed", counted->needed);
+    pair_u64(result, "objections", counted->objections);
+    pair_u64(result, "allowed", counted->allowed);
     codec_write_text(result, "step");
     if (run->state == RUN_ACTIVE) {
         codec_write_string(result, run->name);

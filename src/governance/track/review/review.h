@@ -30,8 +30,7 @@ void review_key(struct key *key, uint32_t proposal, uint32_t round, uint32_t mem
 /* Decodes the value of a REVIEW key. */
 enum conclave_code review_read(struct slice value, struct review *review) MUST_USE;
 
-/* Finds the rule of a run's review step, and tests it with the reviews as they were last counted.
- */
+/* Finds the rule of a run's review step, and tests it with the run's stored counts. */
 enum conclave_code review_test(struct kv_transaction *transaction, const struct workflow_run *run,
                                const struct track_step *step, struct review_rule *rule,
                                struct review_result *result) MUST_USE;
@@ -49,8 +48,8 @@ enum conclave_code review_drop(struct workflow *workflow, uint32_t member) MUST_
  * stuck if the step cannot end. */
 enum conclave_code review_recount(struct workflow *workflow) MUST_USE;
 
-/* Handles a timer of an active review step. If the step's least time is over, counts it again, or
- * starts it again if the cluster was restored or down. */
+/* Handles a timer of an active review step. If the step's least time is over, recounts the
+ * reviews. Restarts the step instead if the cluster was restored or down. */
 enum conclave_code review_timer(struct workflow *workflow) MUST_USE;
 
 /* Sets `given` to whether the member has reviewed the proposal in any round. */

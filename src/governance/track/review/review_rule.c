@@ -25,41 +25,16 @@ void review_rule_of_numbers(uint32_t approvals, uint32_t objections, struct revi
     rule->conditions[rule->count++] = compare_heads(MEASURE_OBJECT, CONDITION_AT_MOST, objections);
 }
 
+/* Returns whether the condition counts members who have not reviewed. */
 static bool counts_the_silent(const struct condition *condition)
 {
-    return condition_counts(condition, MEASURE_MISSING) ||
-           condition_counts(condition, MEASURE_ROLL) || condition_counts(condition, MEASURE_SEATS);
+    return (condition_measures(condition) & ~(1u << MEASURE_APPROVE | 1u << MEASURE_OBJECT)) != 0;
 }
 
 static bool needs_roll(const struct condition *condition)
 {
-    const struct condition_term *term;
-    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
-        if (term->group.size > 0) {
-            return true;
-        }
-    }
-    return condition->unit != CONDITION_HEADS || counts_the_silent(condition);
-}
-
-/* Returns the index of the group in the rule, or group_count. */
-static uint32_t find_group(const struct review_rule *rule, struct slice group)
-{
-    uint32_t index = 0;
-    while (index < rule->group_count && !slice_equal(rule->groups[index], group)) {
-        index++;
-    }
-    return index;
-}
-
-static void add_groups(struct review_rule *rule, const struct condition *condition)
-{
-    const struct condition_term *term;
-    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
-        if (term->group.size > 0 && find_group(rule, term->group) == rule->group_count) {
-            rule->groups[rule->group_count++] = term->group;
-        }
-    }
+    return condition->unit != CONDITION_HEADS || condition_names_group(condition) ||
+           counts_the_silent(condition);
 }
 
 enum conclave_code review_rule_of_step(const struct track_step *step, struct review_rule *rule)
@@ -80,7 +55,9 @@ enum conclave_code review_rule_of_step(const struct track_step *step, struct rev
         }
         rule->has_roll = rule->has_roll || needs_roll(condition);
         rule->freezes = rule->freezes || counts_the_silent(condition);
-        add_groups(rule, condition);
+        bool fits =
+            condition_add_groups(condition, rule->groups, &rule->group_count, REVIEW_RULE_GROUPS);
+        ASSERT(fits);
     }
     return CONCLAVE_OK;
 }
@@ -94,12 +71,14 @@ static uint64_t measure(const void *context, const struct condition_term *term,
                         enum condition_unit unit)
 {
     const struct measuring *measuring = context;
+    const struct review_rule *rule = measuring->rule;
     const struct review_counts *counts = measuring->counts;
     if (counts->roll == NULL) {
         return term->measure == MEASURE_APPROVE ? counts->approvals : counts->objections;
     }
-    uint32_t group = term->group.size == 0 ? REVIEW_ROLL_WHOLE
-                                           : find_group(measuring->rule, term->group);
+    uint32_t group = term->group.size == 0
+                         ? REVIEW_ROLL_WHOLE
+                         : condition_find_group(rule->groups, rule->group_count, term->group);
     return review_roll_measure(counts->roll, term->measure, group, unit);
 }
 

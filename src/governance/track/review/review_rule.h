@@ -1,4 +1,4 @@
-/* What a review step demands, and whether its reviews meet that. The keys `approvals: N` and
+/* The conditions of a review step, and their test. The keys `approvals: N` and
  * `objections: M` are short for the conditions "approve >= N" and "object <= M". */
 #ifndef GOVERNANCE_REVIEW_RULE_H
 #define GOVERNANCE_REVIEW_RULE_H
@@ -14,15 +14,15 @@ struct review_roll;
 struct review_rule {
     uint32_t count;
     struct condition conditions[CONDITIONS_MOST];
-    bool written;        /* the step has `conditions`, and not their short form */
-    bool needs_approval; /* silence is no consent, whatever the conditions say */
-    bool has_roll;       /* it counts more than the heads of approvals and objections */
-    bool freezes;        /* it counts silent reviewers, so the roll is fixed at the start */
+    bool written;        /* the step has the key `conditions`, not the two numbers */
+    bool needs_approval; /* at least one approval is needed, whatever the conditions say */
+    bool has_roll;       /* a condition counts more than heads of approvals and objections */
+    bool freezes;        /* a condition counts silent reviewers, so the roll is frozen */
     uint32_t group_count;
-    struct slice groups[REVIEW_RULE_GROUPS]; /* those that follow `in`, each once */
+    struct slice groups[REVIEW_RULE_GROUPS]; /* the distinct groups after `in` */
 };
 
-/* Makes the rule of the short form. */
+/* Makes the rule for the keys `approvals` and `objections`. */
 void review_rule_of_numbers(uint32_t approvals, uint32_t objections, struct review_rule *rule);
 
 /* Makes the rule of a step of a constitution. Returns CORRUPT if a condition is invalid. */

@@ -28,10 +28,7 @@ static enum conclave_code load(struct kv_transaction *transaction, struct review
     if (code != CONCLAVE_OK) {
         return code;
     }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    review_sweep_decode(&decoder, sweep);
-    return decoder_done(&decoder) && version == SWEEP_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return review_sweep_unpack(value, SWEEP_VERSION, sweep);
 }
 
 static enum conclave_code save(struct machine_context *context, const struct review_sweep *sweep)

@@ -90,7 +90,7 @@ enum conclave_code reviewers_include(const struct reviewers *reviewers, const st
     return CONCLAVE_OK;
 }
 
-/* Like reviewers_admit, without asking the roll. */
+/* Like reviewers_admit, but ignores the roll. */
 static enum conclave_code is_eligible(const struct reviewers *reviewers,
                                       const struct workflow_run *run, const struct member *member,
                                       bool *eligible)
@@ -173,24 +173,6 @@ static enum conclave_code enrol_group(const struct enrolment *enrolment, struct 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Sums the seats of these groups. The sum is 0 unless all of them have seats. */
-static enum conclave_code count_seats(const struct reviewers *reviewers, const struct slice *names,
-                                      uint32_t count, uint32_t *seats)
-{
-    *seats = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        struct group_size size;
-        enum conclave_code code =
-            group_size(reviewers->transaction, names[i], reviewers->now_ms, &size);
-        if (code != CONCLAVE_OK || size.seats == 0) {
-            *seats = 0;
-            return code;
-        }
-        *seats += size.seats;
-    }
-    return CONCLAVE_OK;
-}
-
 enum conclave_code reviewers_enrol(const struct machine_context *context,
                                    const struct reviewers *reviewers,
                                    const struct workflow_run *run, struct review_roll *roll)
@@ -201,10 +183,11 @@ enum conclave_code reviewers_enrol(const struct machine_context *context,
     if (!rule->freezes) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        count_seats(reviewers, groups->items, groups->count, &roll->seats[REVIEW_ROLL_WHOLE]);
+    enum conclave_code code = groups_sum_seats(reviewers->transaction, groups->items, groups->count,
+                                               reviewers->now_ms, &roll->seats[REVIEW_ROLL_WHOLE]);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < rule->group_count; i++) {
-        code = count_seats(reviewers, &rule->groups[i], 1, &roll->seats[i]);
+        code = groups_sum_seats(reviewers->transaction, &rule->groups[i], 1, reviewers->now_ms,
+                                &roll->seats[i]);
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
         code = enrol_group(&(struct enrolment){reviewers, run, roll}, groups->items[i]);
@@ -325,8 +308,9 @@ static enum conclave_code count_excluded(const struct reviewers *reviewers,
     if (reviewers->self_review) {
         return run->recused == 0 ? CONCLAVE_OK : count_one(reviewers, run->recused, count);
     }
-    enum conclave_code code = /* an election has no author */
-        run->author == 0 ? CONCLAVE_OK : count_one(reviewers, run->author, count);
+    /* An election has no author. */
+    enum conclave_code code = run->author == 0 ? CONCLAVE_OK
+                                               : count_one(reviewers, run->author, count);
     if (code == CONCLAVE_OK && run->recused != 0 && run->recused != run->author) {
         code = count_one(reviewers, run->recused, count);
     }
@@ -394,8 +378,8 @@ static enum conclave_code count_round(const struct reviewers *reviewers, uint32_
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Sets `can_end` to whether the conditions are met if all on the frozen roll who can still review
- * approve. */
+/* Sets `can_end` to whether the conditions would be met if every member on the frozen roll who can
+ * still review approved. */
 static enum conclave_code try_roll(const struct reviewers *reviewers,
                                    const struct workflow_run *run, bool *can_end)
 {

@@ -31,8 +31,8 @@ enum conclave_code reviewers_find(struct kv_transaction *transaction, uint64_t n
 enum conclave_code reviewers_include(const struct reviewers *reviewers, const struct member *member,
                                      bool *included) MUST_USE;
 
-/* Sets `admitted` to whether the member may review the run's proposal now: is one of the reviewers,
- * is on the roll if that is frozen, and is neither recused nor an excluded author. */
+/* Sets `admitted` to whether the member may review the run's proposal now. The member must be a
+ * reviewer, be on the roll if it is frozen, and be neither recused nor an excluded author. */
 enum conclave_code reviewers_admit(const struct reviewers *reviewers,
                                    const struct workflow_run *run, const struct member *member,
                                    bool *admitted) MUST_USE;
@@ -66,7 +66,7 @@ struct review_tally {
 
 /* Counts the reviews of the run's round, and the members who may still review: the reviewers,
  * without the recused member, and without present and former authors unless `self_review` is set.
- * A step with `at_least` cannot end without one of them who has joined.
+ * A step with `at_least` cannot end unless at least one of these members has joined.
  *
  * From STATE_VERSION_5 on, the reviews of revoked members do not count. Other members who have
  * left keep their reviews, and cannot change them. `known` may be NULL. */
