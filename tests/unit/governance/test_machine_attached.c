@@ -9,7 +9,7 @@
     "{'effects':[" effect_ "],'max_open':200,'steps':[" SECOND "}," CONSTITUTION_VOTE "]}"
 #define TAKES "'takes':['change','rest','close','drop']"
 
-/* It lasts from two to five days. */
+/* The discussion lasts from two to five days. */
 #define TALK                                                                             \
     "{'name':'talk','kind':'discussion','at_least':172800000,'at_most':432000000," TAKES \
     ",'late':'next'}"
@@ -501,7 +501,7 @@ static void ten_thousand_are_withdrawn_in_bounded_work(void **state)
     assert_int_equal(count_attached("withdrawn"), 0);
     tracks_pass(&assembly, 1);
     assert_int_equal(count_attached("withdrawn"), 64);
-    assembly_review("bob", "m10000", "approve"); /* it does not wait for the timer */
+    assembly_review("bob", "m10000", "approve"); /* this withdraws it before the timer does */
     tracks_expect(&assembly, "m10000", "withdrawn: second 1 withdrawn");
     assembly_pass(1);
     tracks_expect(&assembly, "m9999", "withdrawn: second 1 withdrawn");
