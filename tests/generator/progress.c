@@ -121,7 +121,9 @@ void progress_check(struct history *history)
         history_expect(history, code, "reading the next deadline");
     }
     const struct names_topic *known = names_of(&history->names, "proposal");
-    for (uint32_t i = 0; next_ms > history->now_ms && known != NULL && i < known->count; i++) {
+    /* A timer that is set for the present moment is due one millisecond later. */
+    bool is_at_rest = next_ms > history->now_ms + 1;
+    for (uint32_t i = 0; is_at_rest && known != NULL && i < known->count; i++) {
         check_proposal(history, known->all[i].id, next_ms);
     }
 }
