@@ -159,6 +159,10 @@ static enum conclave_code load_shared_roll(const struct record *record)
 static enum conclave_code load_review_roll(const struct record *record)
 {
     struct review_roll roll;
+    if (record->rest.size > sizeof(uint32_t) + 1) { /* a row, or the heads of an affiliation */
+        return expect(record->value.size == 1 + 21 ||
+                      record->value.size == 1 + 8 * (REVIEW_ROLL_WHOLE + 1));
+    }
     return review_roll_load(record->transaction, load_be32(record->rest.data),
                             record->rest.data[sizeof(uint32_t)], &roll);
 }
