@@ -11,7 +11,7 @@ import test from 'node:test';
 import { Clock } from '../process/support/clock.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { byTier } from '../process/support/tier.mjs';
-import { choose, confirm, fillIn, inspect, launch, open, press, sees, waitFor } from './support/browser.mjs';
+import { confirm, fillIn, inspect, launch, open, press, sees, waitFor } from './support/browser.mjs';
 import { startMail } from './support/mail.mjs';
 import { addAuthenticator, clearStorage, lettersIn, linkIn, textOf } from './support/people.mjs';
 import { editRule, tick } from './support/rules.mjs';
@@ -191,9 +191,7 @@ const invite = (club) => club.visit(ada, '/', async (page) => {
 const adopt = (club) => club.visit(ada, '/', async (page) => {
   await press(page, 'Choose a constitution');
   await press(page, 'A club with a board');
-  await editRule(page, 'Board', 'nobody yet', async () => {
-    for (const { name } of [ada, ben]) await tick(page, name);
-  });
+  await editRule(page, 'Board', 'nobody yet', () => tick(page, ada.name)); // an election begins for the other two seats
   await press(page, 'Review the draft');
   await sees(page, 'Whoever is invited later is an applicant, and needs a vote to become a member.');
   await sees(page, '26 of them have not joined yet');
@@ -219,58 +217,48 @@ async function readFirstDecision(club) {
 
 // --- Election ---
 
-const rank = (club, person, candidates) => club.visit(person, '/', async (page) => {
+async function nominate(club) {
+  await club.visit(ada, '/people', async (page) => {
+    await press(page, 'Board');
+    await look(page, 'board');
+    await press(page, 'Go to the running election');
+    await sees(page, 'Nobody has been nominated.');
+    for (const { name } of [ben, cleo]) await nominateOn(page, name);
+    await look(page, 'nominations');
+  });
+  await club.visit(eva, '/proposals/election.board.1', async (page) => {
+    await nominateOn(page, dan.name);
+    await press(page, 'Proposals');
+    await sees(page, `Nomination of ${cleo.name}`);
+  });
+}
+
+async function nominateOn(page, name) {
+  await fillIn(page, 'Candidate', name);
+  await press(page, name);
+  await confirm(page, 'Nominate', `You nominate ${name} in this election.`);
+  await waitFor(page, `${name} in the list`, (wanted) => [...document.querySelectorAll('[aria-labelledby=attached] li a')].some((link) => link.innerText === wanted), name);
+}
+
+const approve = (club, person, candidates) => club.visit(person, '/', async (page) => {
   await press(page, 'Read and vote');
-  for (const { name } of candidates) await page.locator(`aria/${name}[role="button"]`).click();
+  await sees(page, 'Seats to fill: 2');
+  for (const { name } of candidates) await tick(page, name);
   await press(page, 'Review my ballot');
   await press(page, 'Cast my vote');
   await sees(page, 'Your vote is in.');
 });
 
-async function rankCandidates(club) {
-  await club.visit(ada, '/people', async (page) => {
-    await press(page, 'Board');
-    await sees(page, 'With more candidates than seats');
-    await look(page, 'board');
-    await press(page, 'Open a straw poll');
-    await fillIn(page, 'Question', 'Who shall join the board?');
-    await choose(page, 'How it is decided', 'ranking');
-    await press(page, 'Add members as candidates');
-    for (const { name } of [dan, cleo]) {
-      await fillIn(page, 'Candidate', name);
-      await press(page, name);
-    }
-    await confirm(page, 'Open the vote', 'The vote opens at once.');
-    await sees(page, 'A straw poll, which decides nothing.');
-  });
-  await rank(club, ben, [cleo, dan]);
-  await rank(club, cleo, [cleo]);
-  await rank(club, dan, [dan, cleo]);
-  await club.pass(7);
-  const { text } = await club.relay.next(ben.address, /^Result: Who shall join/);
-  assert.deepEqual([cleo, dan].map(({ name }) => text.includes(name)), [true, false], text);
-}
-
+// Cleo gets 8 votes, Ben 6 and Dan 2.
 async function elect(club) {
-  await club.visit(ada, '/people', async (page) => {
-    await press(page, 'Board');
-    await press(page, 'Elect to the board');
-    await fillIn(page, 'Title', 'Cleo for the board');
-    await fillIn(page, 'What do you propose, and why?', 'The third seat is vacant.');
-    await fillIn(page, 'The member that it is about', cleo.name);
-    await press(page, cleo.name);
-    await press(page, 'Submit the proposal');
-    await sees(page, 'Nothing is sent yet.');
-    await look(page, 'nomination');
-    await press(page, 'Submit it with these effects');
-    await sees(page, 'The vote is open until');
-  });
-  await voteFromMail(club, late, /^Cleo for the board/, 'Yes');
-  await voteAll(club, [ada, ...EARLY, ...AFTER_ADOPTION].slice(0, QUORUM - 1), 'Yes');
   await club.pass(7);
-  await club.relay.next(ben.address, /^Result: Cleo for the board/);
+  await club.relay.next(ben.address, /^Election: Board/);
+  for (const person of [ada, ...EARLY, ...AFTER_ADOPTION].slice(0, QUORUM)) await approve(club, person, [cleo, [dan, eva].includes(person) ? dan : ben]);
+  await club.pass(7);
+  const { text } = await club.relay.next(ben.address, /^Result: Election: Board/);
+  assert.deepEqual([ben, cleo, dan].map(({ name }) => text.includes(`“${name}”`)), [true, true, false], text);
   await club.visit(cleo, '/groups/board', async (page) => {
-    for (const text of [ada.name, ben.name, 'Resign']) await sees(page, text);
+    for (const shown of [ada.name, ben.name, 'Resign']) await sees(page, shown);
   });
 }
 
@@ -407,7 +395,8 @@ async function proposeNewcomers(club) {
     await confirm(page, 'Propose to admit them', 'they all become members');
     await sees(page, 'The vote is open until');
   });
-  await voteAll(club, [ada, late, ...EARLY, ...AFTER_ADOPTION.slice(1, 3)], 'Yes');
+  await voteFromMail(club, late, /^Admit 1 applicant/, 'Yes');
+  await voteAll(club, [ada, ...EARLY, ...AFTER_ADOPTION.slice(1, 3)], 'Yes');
   return noor;
 }
 
@@ -476,8 +465,8 @@ test('a club runs without a terminal', { timeout: 1_500_000 }, async (t) => {
     for (const { address } of OTHERS.filter((each) => !AFTER_ADOPTION.includes(each))) await club.relay.next(address, /^Ada Lind invites you/);
   });
   await step('the decision lists who joined during the vote', () => readFirstDecision(club));
-  await step('members rank two candidates for a seat', () => rankCandidates(club));
-  await step('the club elects the winner', () => elect(club));
+  await step('members nominate three candidates for two seats', () => nominate(club));
+  await step('the club elects two of them', () => elect(club));
   await step('a member returns by passkey', () => returnByPasskey(club));
   await step('a member returns by recovery code', () => returnByCode(club));
   const proposedMs = await step('the secretary proposes an amendment', () => proposeAmendment(club));

@@ -75,7 +75,7 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
   await t.test('a chair adopts a template', async () => {
     await chair.goto(`${site}/rules/start`);
     await press(chair, 'A club with a board');
-    for (const sentence of ['gives the member that it names a new term in the group', 'It is managed, and can be rejected, by its author.',
+    for (const sentence of ['Nominate a candidate', 'It is managed, and can be rejected, by its author.',
       'replace all devices of a member, or shut a member out for good']) await sees(chair, sentence);
     await editRule(chair, 'Board', '3 seats', () => fillIn(chair, 'Number', '1'));
     await editRule(chair, 'Board', 'nobody yet', async () => {

@@ -19,7 +19,9 @@ const FILES = new Map(Object.entries(templates).map(([name, text]) => [name, rul
 function translated(club: Rules): Rules {
   const titles = new Map([
     ['admit', t('Admit an applicant')],
-    ['elect', t('Elect to the board')],
+    ['election', t('Election##of a group')],
+    ['nominate', t('Nominate a candidate')],
+    ['vacancy', t('Fill a vacant seat')],
     ['recall', t('Recall from the board')],
     ['membership', t('Change a membership')],
     ['amend', t('Change the rules##the title of a track')],
