@@ -68,7 +68,7 @@ export type Group = {
   title?: string;
   seats?: number;
   term?: number;
-  cap?: number;
+  cap?: number | string;
   pause?: boolean;
   inactive_after?: number;
   initial?: (string | { id: string })[];

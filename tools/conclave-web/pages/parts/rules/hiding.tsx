@@ -67,14 +67,19 @@ export function StepHiding({ step, path }: { step: Step; path: Path }) {
   if (modes.length === 1 || !(step.hidden || step.second || isRestructuring)) return null;
   if (policies.some(({ hidden }) => hidden))
     modes[0] = [undefined, t('The way of counting says who sees the answers.')];
-  const withMode = (hidden?: string) =>
-    withValue(rules, path, {
+  // A hidden policy can override the step's mode. The step keeps the keys of the resulting mode.
+  const withMode = (hidden?: string) => {
+    const applied = policies.map((policy) =>
+      ['secret', 'sealed'].find((mode) => mode === hidden || mode === policy.hidden),
+    );
+    return withValue(rules, path, {
       ...step,
       hidden,
-      second: hidden === 'sealed' ? step.second : undefined,
-      least: hidden === 'secret' ? step.least : undefined,
-      open_within: hidden && step.open_within,
+      second: applied.every((mode) => mode === 'sealed') ? step.second : undefined,
+      least: applied.every((mode) => mode === 'secret') ? step.least : undefined,
+      open_within: applied.every(Boolean) ? step.open_within : undefined,
     });
+  };
   const second = (
     <DurationValue
       path={[...path, 'second']}

@@ -1,6 +1,15 @@
 // The groups of a constitution and their powers, as sentences.
 import { t, tx } from '../../lib/language.tsx';
-import { DAY_MS, freeName, isSame, withValue, type Group, type Rules } from '../../lib/rules.ts';
+import {
+  DAY_MS,
+  freeName,
+  isSame,
+  withValue,
+  type Group,
+  type Path,
+  type Rules,
+} from '../../lib/rules.ts';
+import { Input } from '../input.tsx';
 import { Listed } from '../listed.tsx';
 import { ChoiceValue, DurationValue, GroupsValue, NumberValue, Several } from './editors.tsx';
 import { FirstHolders } from './holders.tsx';
@@ -49,15 +58,70 @@ function Powers({ name }: { name: string }) {
   return tx('Without a vote, each of them can {powers}.', { powers: <Listed items={buttons} /> });
 }
 
-/** Says what limits the holders, apart from seats and terms. Only the file changes these rules. */
-function Limits({ group: { cap, pause, inactive_after: count } }: { group: Group }) {
-  const sentences = [
-    cap !== undefined && t('At most {most} can have the same affiliation.', { most: String(cap) }),
-    pause && t('They can take a break, and return at will.'),
-    count !== undefined &&
-      t('Missed votes in a row after which they become inactive: {number}.', { number: count }),
-  ];
-  return <>{sentences.map((sentence) => sentence && `${sentence} `)}</>;
+type GroupAt = { group: Group; path: Path };
+
+/** The most holders with one affiliation. The file has a number, or a fraction as a text. */
+function Cap({ group: { cap }, path }: GroupAt) {
+  const { rules } = useEditing();
+  const stored = (text: string) => (/^\d+$/.test(text) ? Number(text) : text || undefined);
+  return (
+    <Value
+      path={[...path, 'cap']}
+      question={t('How many can have the same affiliation?')}
+      words={
+        cap
+          ? t('At most {most} can have the same affiliation.', { most: String(cap) })
+          : t('Any number can have the same affiliation.')
+      }
+      start={String(cap ?? '')}
+      apply={(text) => withValue(rules, [...path, 'cap'], stored(text.trim()))}
+      editor={(text, set) => (
+        <Input
+          label={t('A number, or a fraction such as 1/3')}
+          help={t('Leave it empty for any number.')}
+          value={text}
+          change={set}
+        />
+      )}
+    />
+  );
+}
+
+/** Shows the cap and the rules on inactive holders. Unused ones appear only while restructuring. */
+function Limits({ group, path }: GroupAt) {
+  const { isRestructuring } = useEditing();
+  const { cap, pause = false, inactive_after: number } = group;
+  return (
+    <>
+      {(cap ?? isRestructuring) && <Cap group={group} path={path} />}{' '}
+      {(pause || isRestructuring) && (
+        <ChoiceValue
+          path={[...path, 'pause']}
+          question={t('Can they take a break?')}
+          value={pause || undefined}
+          options={[
+            [undefined, t('They cannot take a break.')],
+            [true, t('They can take a break, and return at will.')],
+          ]}
+        />
+      )}{' '}
+      {(number ?? isRestructuring) && (
+        <NumberValue
+          path={[...path, 'inactive_after']}
+          question={t('After how many missed votes in a row do they become inactive?')}
+          value={number}
+          words={
+            number
+              ? t('Missed votes in a row after which they become inactive: {number}.', { number })
+              : t('They stay active if they miss votes.')
+          }
+          empty={t('Leave it empty for: {none}', {
+            none: t('They stay active if they miss votes.'),
+          })}
+        />
+      )}
+    </>
+  );
 }
 
 function Office({ name, group, isNew }: { name: string; group: Group; isNew: boolean }) {
@@ -87,8 +151,9 @@ function Office({ name, group, isNew }: { name: string; group: Group; isNew: boo
   return (
     <Rule title={titleOf(name, group)} path={path}>
       <div class="rule-text">
-        {tx('It has {seats}, held for {term}.', { seats, term })} <Limits group={group} />
-        <Powers name={name} /> {isNew && <FirstHolders name={name} group={group} />}
+        {tx('It has {seats}, held for {term}.', { seats, term })}{' '}
+        <Limits group={group} path={path} /> <Powers name={name} />{' '}
+        {isNew && <FirstHolders name={name} group={group} />}
       </div>
     </Rule>
   );

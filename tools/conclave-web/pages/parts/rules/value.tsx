@@ -75,6 +75,8 @@ export function EditButton<T>({
 }: Edit<T> & { look: string; apply: (value: T) => Rules; children: ComponentChildren }) {
   const { change } = useEditing();
   const [held, hold] = useState<{ value: T } | null>(null);
+  // Saving an untouched value would write its default into the file, which counts as a change.
+  const save = (value: T) => isSame(value, start) || change?.(apply(value));
   return (
     <>
       <button
@@ -89,7 +91,7 @@ export function EditButton<T>({
         <Dialog
           title={question}
           confirm={t('Put it in the draft')}
-          save={() => change?.(apply(held.value))}
+          save={() => save(held.value)}
           close={() => hold(null)}
         >
           {editor(held.value, (value) => hold({ value }))}
