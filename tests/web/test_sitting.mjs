@@ -118,7 +118,7 @@ async function decide(world) {
   await move(world, 'ada', 'ben', { id: 'later', main: 'gate', track: 'postpone', title: 'Wait for dry weather' });
   await cast(world, 'later', ALL_YES);
   await stands(world, 'gate', 'postponed');
-  await sees(page, 'No motion is before the meeting.');
+  await sees(page, 'No motion is under way.');
   await team.submit('ben', 'comment.add', { on: 'meeting/spring', body: 'The work day is on 10 April.' });
   await cluster.json(['meeting', 'leave', 'spring']);
   await press(page, 'I am leaving');

@@ -10,7 +10,7 @@ export const concernsGroups = ({ type }: ClusterEvent) =>
   type === 'member.affiliated' ||
   type === 'constitution.adopted';
 
-/** The page of a group also shows its election, which begins with a notice. */
+/** The page of one group also reloads after a notice, which may announce its election. */
 export const concernsGroup = (event: ClusterEvent) =>
   concernsGroups(event) || event.type === 'notice.added';
 

@@ -4,7 +4,6 @@ import { get } from './api.ts';
 const FIRST_ID = 'P-001';
 const NUMBERED = /^(.*?)(\d+)$/;
 
-/** Attached proposals and elections have ids that are no part of the series. */
 type Listed = { id: string; attachment?: object | null; election?: object | null };
 
 /** Splits an id such as P-007 into its prefix, its number, and the number of digits. */
@@ -26,6 +25,7 @@ export async function nextId(
   ) => get('proposals', { after: after || undefined, limit }),
 ): Promise<string> {
   const { items, more } = await list('', 100);
+  // Attached proposals and elections have ids of their own, outside the numbered series.
   const known = items
     .filter(({ attachment, election }) => !attachment && !election)
     .map(({ id }) => partsOf(id))

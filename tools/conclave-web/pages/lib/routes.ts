@@ -5,7 +5,7 @@ type Steps = Api.TrackMap['steps'];
 
 const routesOf = (step: Steps[number]) => ('routes' in step ? step.routes : undefined);
 
-/** Returns true if a track is no straight line. */
+/** Returns whether any step has routes. */
 export const hasRoutes = (steps: Steps) => steps.some((step) => routesOf(step) !== undefined);
 
 /** Returns the index of the step that follows if a step succeeds, or -1 if none does. */
@@ -22,7 +22,7 @@ export function wayFrom(steps: Steps, from: number) {
   return way;
 }
 
-/** Returns the indexes of the other steps to which some route from the way can lead. */
+/** Returns the indexes of the steps that follow only if some step does not succeed. */
 export function detoursFrom(steps: Steps, from: number) {
   const reached = wayFrom(steps, from);
   const usual = reached.length;

@@ -21,9 +21,14 @@ export const phases = (): [string, string][] => [
   ['ended', t('Ended')],
 ];
 
+/** Returns whether attached proposals of this kind put a member on the ballot of an election. */
+export const isCandidacy = ({ kind }: Api.Attaches) =>
+  kind === 'nomination' || kind === 'candidacy';
+
 /** Returns the badge of a proposal. Its stage stays `voting` until it is enacted. */
 export function stageOf({ stage, step, attachment }: Api.Proposal): { tone: Tone; name: string } {
-  const isCandidate = attachment?.kind === 'nomination' || attachment?.kind === 'candidacy';
+  const isCandidate = attachment && isCandidacy(attachment);
+  if (isCandidate && stage === 'submitted') return { tone: 'accent', name: t('Nominated') };
   if (isCandidate && stage === 'accepted') return { tone: 'good', name: t('Elected') };
   if (isCandidate && stage === 'rejected') return { tone: '', name: t('Not elected') };
   if (step?.state === 'postponed') return { tone: '', name: t('Postponed') };

@@ -1,4 +1,4 @@
-// Declares one's own affiliation, which caps and conditions of a constitution count.
+// The form in which members declare their affiliation, for a constitution's caps and conditions.
 import { useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';

@@ -5,9 +5,9 @@ import { t } from '../lib/language.tsx';
 import { Diff } from './diff.tsx';
 import { Loaded } from './parts.tsx';
 
-/** Shows the changes. Shows nothing if the proposal is no amendment. */
+/** Shows how an amendment changes the text. Shows nothing for other proposals. */
 export function AmendedBy({ proposal: { effects, body } }: { proposal: Api.ProposalGetAnswer }) {
-  // The effects are those of the revision that is shown, and they are what voters sign.
+  // The effect names the amended revision. Voters sign the effect, so the page relies on it.
   const amends = effects.at(0)?.['proposal.amend'];
   const before = useAnswer(amends ? 'proposals/{id}' : null, {
     id: amends?.id ?? '',

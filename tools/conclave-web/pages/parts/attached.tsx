@@ -1,23 +1,24 @@
 // Amendments, motions, rival texts and nominations: the buttons that attach them to a proposal,
-// their list, and the way back from one of them to its main proposal.
+// their list, and the link from an attached proposal to its main proposal.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
+import { useNames } from '../lib/names.ts';
 import { newId } from '../lib/new_id.ts';
+import { usePages } from '../lib/pages.ts';
 import { isAmong, type Reader } from '../lib/reader.ts';
-import { nameWords, phaseOf, stageOf } from '../lib/steps.ts';
+import { isCandidacy, nameWords, phaseOf, stageOf } from '../lib/steps.ts';
 import { Act } from './act.tsx';
 import { Amended } from './amended.tsx';
-import { EffectsOf } from './effects.tsx';
+import { amends, EffectsOf } from './effects.tsx';
 import { ProposalLink } from './links.tsx';
 import { MemberPicker } from './member_picker.tsx';
-import { Badge, Loaded, Section } from './parts.tsx';
+import { Badge, Empty, Loaded, More, Section } from './parts.tsx';
 import { Name } from './person.tsx';
-
-const PAGE_ITEMS = 100;
+import { useTrack } from './way.tsx';
 
 /** Returns the name of a kind of attached proposal. */
 function kindWords({ kind, to }: Api.Attaches) {
@@ -43,7 +44,7 @@ export const AttachedTo = ({ proposal: { attachment } }: { proposal: Api.Proposa
 
 type Offer = { main: Api.Proposal; taken: Api.TakenTrack; reader: Reader };
 
-/** Returns the command. Its id is random, because members may send theirs together. */
+/** Returns the submission. Its id is random, because several members may submit at once. */
 const attaching = ({ main, taken }: Offer, title: string, member?: string) =>
   ({
     kind: 'proposal.submit',
@@ -68,9 +69,10 @@ function Nomination(offer: Offer) {
   const [chosen, setChosen] = useState('');
   const isOwn = taken.kind === 'candidacy';
   const member = isOwn ? reader.id : chosen;
+  const name = useNames(member ? [member] : [])(member);
   const command = () => {
     if (!member) throw new Error(t('Choose the member whom you nominate.'));
-    return attaching(offer, t('Nomination'), isOwn ? undefined : member);
+    return attaching(offer, t('Nomination of {name}', { name }), isOwn ? undefined : member);
   };
   return (
     <div class="stack grow">
@@ -90,7 +92,7 @@ function Nomination(offer: Offer) {
 function Offered(offer: Offer) {
   const { main, taken } = offer;
   if (taken.kind === 'motion') return <Motion {...offer} />;
-  if (taken.kind === 'nomination' || taken.kind === 'candidacy') return <Nomination {...offer} />;
+  if (isCandidacy(taken)) return <Nomination {...offer} />;
   const page = `/${pathOf('proposals', main.id, 'attach')}`;
   const label = taken.kind === 'amendment' ? t('Propose an amendment') : t('Add a rival text');
   const isOnlyOne = main.debate?.takes.filter(({ kind }) => kind === taken.kind).length === 1;
@@ -103,7 +105,7 @@ function Offered(offer: Offer) {
 
 // --- Seconding ---
 
-/** Returns whether an option that has qualified still takes sponsors. */
+/** Returns whether the reader can still sponsor an option that has qualified. */
 export const takesSponsors = ({ step, author }: Api.Proposal, reader: Reader) =>
   reader.active &&
   author !== reader.id &&
@@ -113,10 +115,11 @@ export const takesSponsors = ({ step, author }: Api.Proposal, reader: Reader) =>
 export function Second({ proposal }: { proposal: Api.Proposal }) {
   const { id, revision, step, effects } = proposal;
   const [isDone, setDone] = useState(false);
+  const steps = useTrack(proposal)?.track.steps ?? [];
+  const leadsToVote = step?.option ?? steps.some(({ kind }) => kind === 'vote');
   if (isDone) return <p role="status">{t('You support it.')}</p>;
-  // The plan of a new constitution is long, so its own page asks for the signature.
-  if (step?.kind === 'review' && effects.some((effect) => effect['constitution.apply']))
-    return null;
+  // Sponsors of a new constitution must first see its plan, which only the review form ensures.
+  if (step?.kind === 'review' && amends(effects)) return null;
   return (
     <Act
       label={step?.option ? t('Support it') : t('Second it')}
@@ -127,7 +130,7 @@ export function Second({ proposal }: { proposal: Api.Proposal }) {
       })}
       onDone={() => setDone(true)}
     >
-      <p>{t('You ask for a vote on it. You can still vote against it.')}</p>
+      {leadsToVote && <p>{t('You ask for a vote on it. You can still vote against it.')}</p>}
       <Amended id={id} revision={revision} />
       <EffectsOf proposal={proposal} />
     </Act>
@@ -175,67 +178,49 @@ function Item({ item, canSecond }: { item: Api.Proposal; canSecond: boolean }) {
 
 const changesProposals = (event: ClusterEvent) => event.type.startsWith('proposal.');
 
-/** Shows a page of the attached proposals. The reader is asked to review `awaited`. */
-function Items({
-  main,
-  after,
-  reader,
-  awaited,
-}: {
-  main: string;
-  after?: string;
-  reader: Reader;
-  awaited: string[];
-}) {
-  const page = useAnswer('proposals', { main, after, limit: PAGE_ITEMS }, changesProposals);
-  const [goesOn, setGoesOn] = useState(false);
+function Items({ main, reader }: { main: Api.Proposal; reader: Reader }) {
+  const { loaded, showMore } = usePages('proposals', { main: main.id }, 'id', changesProposals);
+  const todo = useAnswer(
+    reader.id ? 'todo' : null,
+    { member: reader.id, limit: 1000 },
+    changesProposals,
+  );
+  const isAsked = ({ id }: Api.Proposal) =>
+    todo.value?.items.some((item) => item.kind === 'review' && item.id === id);
+  // Sponsors of a qualified option matter only if the ballot has no room for all options.
+  const isCrowded = loaded.value?.items.some(({ step }) => step?.option?.place === 'outside');
   const canSecond = (item: Api.Proposal) =>
-    takesSponsors(item, reader) || (Boolean(item.step?.sponsors) && awaited.includes(item.id));
+    Boolean((isCrowded && takesSponsors(item, reader)) || (item.step?.sponsors && isAsked(item)));
   return (
-    <Loaded from={page}>
+    <Loaded from={loaded}>
       {({ items, more }) => (
         <>
-          {items.length > 0 && (
+          {items.length > 0 ? (
             <ul class="list bare">
               {items.map((item) => (
                 <Item key={item.id} item={item} canSecond={canSecond(item)} />
               ))}
             </ul>
+          ) : (
+            main.election && <Empty>{t('Nobody has been nominated.')}</Empty>
           )}
-          {more &&
-            (goesOn ? (
-              <Items main={main} after={items.at(-1)?.id} reader={reader} awaited={awaited} />
-            ) : (
-              <div>
-                <button type="button" onClick={() => setGoesOn(true)}>
-                  {t('Show more')}
-                </button>
-              </div>
-            ))}
+          {more && <More show={showMore} />}
         </>
       )}
     </Loaded>
   );
 }
 
-/** Shows what is attached to a proposal, and the buttons that attach more. */
+/** Shows the proposals that are attached to this one, and the buttons that attach more. */
 export function Debate({ proposal, reader }: { proposal: Api.Proposal; reader: Reader }) {
-  const { id, debate, author, election } = proposal;
-  const todo = useAnswer(
-    reader.id ? 'todo' : null,
-    { member: reader.id, limit: 1000 },
-    changesProposals,
-  );
-  const awaited = (todo.value?.items ?? [])
-    .filter(({ kind }) => kind === 'review')
-    .map((item) => item.id);
+  const { debate, author, election } = proposal;
   const offered = (debate?.takes ?? []).filter(({ from }) => isAmong(reader, from));
   return (
     <Section
       title={election ? t('Candidates') : t('Amendments, motions and rival texts')}
       id="attached"
     >
-      <Items main={id} reader={reader} awaited={awaited} />
+      <Items main={proposal} reader={reader} />
       {debate?.locked && author === reader.id && (
         <p class="small">
           {t('You cannot revise or withdraw your proposal now, because these have support.')}

@@ -1,7 +1,14 @@
 // The head of a decision: what we decided or whom we elected, the date, and a picture of the count.
 import type * as Api from '../lib/answers.d.ts';
 import { locale, t, tx } from '../lib/language.tsx';
-import { faceOf, hasOptions, isElection, titleOf, type OptionTally } from '../lib/options.ts';
+import {
+  faceOf,
+  hasOptions,
+  isElection,
+  seatedOf,
+  titleOf,
+  type OptionTally,
+} from '../lib/options.ts';
 import { averageOf } from '../lib/tally.ts';
 import { fullTime, longDate } from '../lib/time.tsx';
 import { Icon } from './icon.tsx';
@@ -20,7 +27,7 @@ function outcomeWords({ straw, verdict, options }: Api.Tally, date: string) {
 
 const Winners = ({ tally }: { tally: OptionTally }) => (
   <ul class={isElection(tally) ? 'winners' : 'winners chosen'} aria-label={t('Winners')}>
-    {(tally.election?.skipped.length ? tally.election.seated : tally.result.winners).map((id) => (
+    {(seatedOf(tally) ?? tally.result.winners).map((id) => (
       <li>
         {isElection(tally) && <Face id={faceOf(tally, id)} name={titleOf(tally, id)} size="l" />}
         <bdi>{titleOf(tally, id)}</bdi>

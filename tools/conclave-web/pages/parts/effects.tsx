@@ -15,7 +15,8 @@ export const EffectLines = ({ lines }: { lines: string[] }) => (
   </ul>
 );
 
-const amends = (effects: Api.Effect[] = []) =>
+/** Returns whether the effects replace the constitution. */
+export const amends = (effects: Api.Effect[] = []) =>
   effects.some((effect) => effect['constitution.apply']);
 
 /** Loads the plan of an amendment. All parts of a page that name the same revision share it. */
@@ -32,7 +33,7 @@ export function useLacksPlan(proposal: string, revision: string, effects?: Api.E
   return amends(effects) && plan.value === undefined;
 }
 
-/** Like useLacksPlan, for a question and all its options. */
+/** Returns true while the plan of a question, or of one of its options, is not shown. */
 export function useLacksPlans(question: Api.Tally) {
   const { proposal, proposal_revision, effects, options = [] } = question;
   const lacksOwn = useLacksPlan(proposal ?? '', proposal_revision, effects);
@@ -94,7 +95,7 @@ export const EffectsOf = ({ proposal }: { proposal: Api.Proposal }) => (
   />
 );
 
-/** Shows what each option of a track's vote does if it wins. */
+/** Shows the effects that each option has if it wins. */
 const OptionEffects = ({ question, showsPlan }: { question: Api.Tally; showsPlan: boolean }) => (
   <>
     {question.options?.map(({ id, title, proposal, proposal_revision, effects }) => {

@@ -6,6 +6,8 @@ import { t, tx } from '../lib/language.tsx';
 import { isManager, type Reader } from '../lib/reader.ts';
 import { Time } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
+import { Second } from './attached.tsx';
+import { amends } from './effects.tsx';
 import { Name } from './person.tsx';
 import { ReviewForm } from './reviews.tsx';
 
@@ -66,6 +68,20 @@ function What({ item }: { item: Api.TodoItem }) {
   return item.kind === 'reassign' ? t('A task needs another owner') : item.words?.what;
 }
 
+/** Shows the review form. If the step only counts sponsors, one button comes before the form. */
+const Reviewing = ({ proposal }: { proposal: Api.Proposal }) =>
+  proposal.step?.sponsors && !amends(proposal.effects) ? (
+    <>
+      <Second proposal={proposal} />
+      <details>
+        <summary>{t('Write a review instead')}</summary>
+        <ReviewForm proposal={proposal} />
+      </details>
+    </>
+  ) : (
+    <ReviewForm proposal={proposal} />
+  );
+
 export function NextAction({ proposal, reader }: { proposal: Api.Proposal; reader: Reader }) {
   const items = useTodo(proposal, reader.id);
   const review = items.some(({ kind }) => kind === 'review');
@@ -74,7 +90,7 @@ export function NextAction({ proposal, reader }: { proposal: Api.Proposal; reade
   return (
     <section class="card up" aria-labelledby="next">
       <h2 id="next">{t('Your turn')}</h2>
-      {review && <ReviewForm proposal={proposal} />}
+      {review && <Reviewing proposal={proposal} />}
       {others.map((item) => {
         const href = addressOf(item, proposal, reader) ?? '';
         return (

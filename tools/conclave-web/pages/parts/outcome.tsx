@@ -2,6 +2,7 @@
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { locale, t, tx } from '../lib/language.tsx';
+import { seatedOf } from '../lib/options.ts';
 import { votesOn } from '../lib/tally.ts';
 import { outcomeTone } from '../lib/tone.ts';
 import { capital } from '../lib/words.ts';
@@ -11,11 +12,11 @@ import { Item } from './parts.tsx';
 export const decisionPage = ({ poll, question }: Api.Decision) =>
   `/${pathOf('decisions', poll, question)}`;
 
-/** Returns the titles of the options that have won, or of those whom an election has seated. */
-const winnersOf = ({ result, election, options = [] }: Api.Tally) =>
-  (
-    (result?.winners.length && election?.skipped.length ? election.seated : result?.winners) ?? []
-  ).map((winner) => options.find(({ id }) => id === winner)?.title ?? winner);
+/** Returns the titles of the winning options. */
+const winnersOf = (tally: Api.Tally) =>
+  (seatedOf(tally) ?? tally.result?.winners ?? []).map(
+    (winner) => tally.options?.find(({ id }) => id === winner)?.title ?? winner,
+  );
 
 /** Returns the outcome and the count in a few words: "Adopted, 31 to 8". */
 export function outcomeText({ outcome, tally, straw, words }: Api.Decision) {

@@ -96,6 +96,15 @@ export const Heading = ({
   </header>
 );
 
+/** Shows the button that loads the next part of a list. */
+export const More = ({ show }: { show: () => void }) => (
+  <div>
+    <button type="button" onClick={show}>
+      {t('Show more')}
+    </button>
+  </div>
+);
+
 export const Badge = ({ tone = '', children }: { tone?: Tone; children?: ComponentChildren }) => (
   <span class={`tag ${tone}`}>{children}</span>
 );

@@ -86,7 +86,7 @@ function Ended({ proposal }: Props) {
   );
 }
 
-/** Says how the conditions of a review stand, and when it passes by silence. */
+/** Says which conditions of a review are met, or when it passes if nobody objects. */
 function ByConditions({ proposal, step }: Props & { step: Api.Step }) {
   const time = deadlineOf(Number(step.earliest ?? 0));
   return (
@@ -109,6 +109,7 @@ const Earliest = ({ step }: { step: Api.Step }) => (
   </>
 );
 
+/** Returns whether a review has all that it needs, and only waits for objections. */
 const passesBySilence = (step: Api.Step) =>
   step.earliest !== undefined &&
   !step.sponsors &&
@@ -159,10 +160,15 @@ function InReview({ proposal, reviews, reader, step }: Props & { step: Api.Step 
   return (
     <Status tone={step.late ? 'warn' : ''} icon="clock">
       <b>
-        {t(
-          { one: 'This needs {count} more approval.', other: 'This needs {count} more approvals.' },
-          { count },
-        )}
+        {step.sponsors && step.needed === '1'
+          ? t('Somebody must second this.')
+          : t(
+              {
+                one: 'This needs {count} more approval.',
+                other: 'This needs {count} more approvals.',
+              },
+              { count },
+            )}
       </b>{' '}
       {names && tx('We are waiting for {names}.', { names })} <Earliest step={step} />{' '}
       {step.late && t('The review is late.')}
@@ -238,7 +244,7 @@ function InVote({ id, children }: { id: string; children: ComponentChildren }) {
   );
 }
 
-/** Says that a discussion waits for an attached proposal, or that a vote waits for its turn. */
+/** Says that the proposal waits for the vote on another proposal of the same debate. */
 const InDebate = ({ proposal: { debate } }: Props) => (
   <Status icon="clock">
     <b>

@@ -79,6 +79,24 @@ function OptionProposal({ id, option }: { id: string; option: Api.Option }) {
   );
 }
 
+/** Offers the proposals of all options. Nominations are folded, because most have no text. */
+function OptionProposals({ question: { options = [], seats } }: { question: Api.Tally }) {
+  const proposals = options.map(
+    (option) =>
+      option.proposal && <OptionProposal key={option.id} id={option.proposal} option={option} />,
+  );
+  if (!options.some(({ member, proposal }) => member && proposal)) return <>{proposals}</>;
+  return (
+    <>
+      <p>{t('Seats to fill: {number}', { number: Number(seats ?? 1) })}</p>
+      <details>
+        <summary>{t('Read the nominations')}</summary>
+        {proposals}
+      </details>
+    </>
+  );
+}
+
 /** Shows the proposals and the effects of a question. `isWhole` unfolds a long text. */
 export function AboutQuestion({
   question,
@@ -93,12 +111,7 @@ export function AboutQuestion({
       {proposal && (options.length === 0 || question.chosen) && (
         <ProposalOf id={proposal} revision={question.proposal_revision} isWhole={isWhole} />
       )}
-      {options.map(
-        (option) =>
-          option.proposal && (
-            <OptionProposal key={option.id} id={option.proposal} option={option} />
-          ),
-      )}
+      <OptionProposals question={question} />
       <QuestionEffects question={question} />
       {supersedes && (
         <p>

@@ -2,7 +2,7 @@
 // tables of pairs and of rounds, with which anybody can recount it, are folded below.
 import type * as Api from '../lib/answers.d.ts';
 import { locale, t } from '../lib/language.tsx';
-import { faceOf, isElection, NONE, titleOf, type OptionTally } from '../lib/options.ts';
+import { faceOf, isElection, NONE, seatedOf, titleOf, type OptionTally } from '../lib/options.ts';
 import { own } from '../lib/own.ts';
 import { passingShare } from '../lib/tally.ts';
 import { outcomeTone } from '../lib/tone.ts';
@@ -114,10 +114,8 @@ const Race = ({
   </ol>
 );
 
-const toneOf = ({ result, election, verdict }: OptionTally, id: string) => {
-  const hasSkipped = verdict.outcome === 'passed' && election?.skipped.length;
-  return (hasSkipped ? election.seated : result.leading).includes(id) ? 'yes' : 'out';
-};
+const toneOf = (tally: OptionTally, id: string) =>
+  (seatedOf(tally) ?? tally.result.leading).includes(id) ? 'yes' : 'out';
 
 /** Shows the approvals, the average scores, or the first choices. */
 function Sums({ tally, open }: Props) {

@@ -14,7 +14,7 @@ type TrackStep = Api.TrackMap['steps'][number];
 type Props = { proposal: Api.Proposal };
 type Leg = { name: string; note?: string | false; state: 'done' | 'now' | 'later' | 'missed' };
 
-/** The most past steps that the line of a track with routes shows. */
+/** Routes can repeat steps, so the line of steps shows only this many past ones. */
 const PAST_MOST = 5;
 
 const ICONS: Record<TrackStep['kind'], IconName> = {
@@ -36,7 +36,7 @@ const useHistory = (id: string | null) =>
     (event) => event.type === 'proposal.step' && event.proposal === id,
   );
 
-/** The step `enact` of an option stands for the vote on its main proposal. */
+/** Returns whether a proposal is a rival text or a nomination. In `enact` it awaits the vote. */
 const isOption = ({ attachment }: Api.Proposal) =>
   attachment !== null && attachment.kind !== 'amendment' && attachment.kind !== 'motion';
 
@@ -54,7 +54,7 @@ function costOf(step: TrackStep) {
   return ms > 0 && exactLength(ms);
 }
 
-/** Returns the leg of the present step, or of one that is still to come. */
+/** Returns how the line shows the present step or a future step. */
 const legAhead = (each: TrackStep, step: Api.Step, isNow: boolean): Leg => ({
   name: nameWords(each.name),
   note:
@@ -64,7 +64,7 @@ const legAhead = (each: TrackStep, step: Api.Step, isNow: boolean): Leg => ({
   state: isNow ? 'now' : 'later',
 });
 
-/** Returns the steps that were taken, and then those that follow if all goes well. */
+/** Returns the past steps, and then the steps that follow if each succeeds. */
 function legsByRoutes(step: Api.Step, steps: TrackStep[], history: Api.PastStep[]): Leg[] {
   const past = history
     .filter(({ end }) => end !== '' && end !== 'restarted')
@@ -118,7 +118,7 @@ export function Steps({ proposal }: Props) {
   const steps = track?.track.steps ?? [];
   const history = useHistory(hasRoutes(steps) ? proposal.id : null).value?.items ?? [];
   const legs: Leg[] = [
-    { name: t('Proposed'), note, state: 'done' },
+    { name: proposal.election ? t('Begun') : t('Proposed'), note, state: 'done' },
     ...(proposal.step && hasRoutes(steps)
       ? legsByRoutes(proposal.step, steps, history)
       : legsOf(proposal, track)),

@@ -79,11 +79,11 @@ function Decision({ decision }: { decision: Api.Decision }) {
   );
 }
 
-/** Returns the proposals in force that passed no vote, and have all words in their title or id. */
+/** Returns the proposals that are in force without a vote, and match all search words. */
 function useUnvoted(words: string[]) {
   const { value } = useLoaded(
     'unvoted proposals',
-    // A cluster of an earlier release refuses the question, and has none.
+    // Earlier releases have no such proposals, and refuse the parameter.
     () => list('proposals', { unvoted: true, words: undefined }, 'id').catch(() => []),
     (event) => event.type === 'proposal.enacted',
   );

@@ -14,19 +14,11 @@ import { Act } from '../parts/act.tsx';
 import { Governed } from '../parts/governed.tsx';
 import { Input } from '../parts/input.tsx';
 import { MemberPicker } from '../parts/member_picker.tsx';
-import { Badge, Empty, Heading, Item, Loaded, Section } from '../parts/parts.tsx';
+import { Badge, Empty, Heading, Item, Loaded, More, Section } from '../parts/parts.tsx';
 import { Face, Faces, Name } from '../parts/person.tsx';
 
 const CARDS = 6;
 const FACES = 3;
-
-const More = ({ show }: { show: () => void }) => (
-  <div>
-    <button type="button" onClick={show}>
-      {t('Show more')}
-    </button>
-  </div>
-);
 
 function Card({ group }: { group: Api.Group }) {
   const holders =

@@ -93,7 +93,7 @@ function Circumstances({ meeting }: { meeting: Api.Meeting }) {
   );
 }
 
-/** Reloads an answer at the first of these times that is still to come. No event tells of them. */
+/** Reloads an answer at the next of these times, because no event announces them. */
 function useReloadAt(loading: Loading<unknown>, times: number[]) {
   useEffect(() => {
     const waits = times.map((time) => time - Date.now() + CLOCK_MARGIN_MS).filter((ms) => ms > 0);

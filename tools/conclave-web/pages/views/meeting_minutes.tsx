@@ -1,5 +1,5 @@
-// The minutes of one occurrence of a meeting. The gateway has made all sentences from the record,
-// and this page lays them out for the screen and for paper.
+// The minutes of one occurrence of a meeting. The gateway writes all their sentences, and this page
+// lays them out for the screen and for paper.
 import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';

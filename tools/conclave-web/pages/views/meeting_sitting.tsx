@@ -1,5 +1,5 @@
-// One occurrence of a meeting under a constitution, as members follow it on their phones: who is
-// present, what is before the meeting now, what still waits for it, and the results.
+// One occurrence of a meeting under a constitution: its attendance, the motions that are under way
+// or waiting, the results, and the links to the minutes.
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
@@ -10,10 +10,9 @@ import { isAmong, useReader } from '../lib/reader.ts';
 import { nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { exactLength, fullTime, Time } from '../lib/time.tsx';
-
-import { Glyph } from '../parts/icon.tsx';
+import { Glyph, Icon } from '../parts/icon.tsx';
 import { DecisionItem } from '../parts/outcome.tsx';
-import { Action, Badge, Empty, Item, Loaded, Section, Shortened } from '../parts/parts.tsx';
+import { Action, Badge, Empty, Item, Loaded, More, Section, Shortened } from '../parts/parts.tsx';
 import { Name, Person } from '../parts/person.tsx';
 
 type Props = { sitting: Api.Sitting };
@@ -32,7 +31,7 @@ export const useSitting = (id: string | null) =>
     (event) => event.meeting === id || movesProposals(event),
   );
 
-/** Returns whether members can say now that they are there. */
+/** Returns whether members can already record their attendance. */
 export const isOpen = ({ arrival }: Api.Sitting) =>
   arrival !== null && Number(arrival) <= Date.now();
 
@@ -111,7 +110,7 @@ export const Presence = ({ sitting }: Props) => (
 
 type Business = { now: Api.Proposal[]; attached: Api.Proposal[]; decisions: Api.Decision[] };
 
-/** Returns whether a track leads to a step that needs a meeting. */
+/** Returns whether the track of a proposal has a step that needs a meeting. */
 const needsMeeting = (file: Api.Paths['constitution']['file'], { track }: Api.Proposal) =>
   file.tracks?.[track]?.steps.some((step) => step.meeting !== undefined) ?? false;
 
@@ -125,14 +124,15 @@ async function loadBusiness({ meeting: id, at }: Api.Sitting): Promise<Business>
   const taken = new Set(business.items.map(({ proposal }) => proposal));
   const polls = business.items.map(({ poll }) => poll);
   const active = underway.items.filter(({ step }) => step?.state === 'active');
-  const isBefore = (proposal: Api.Proposal) =>
+  // A motion is current while it waits for a second, or once this meeting has taken it up.
+  const isCurrent = (proposal: Api.Proposal) =>
     proposal.step?.kind === 'review'
       ? proposal.step.number === '1' && needsMeeting(file, proposal)
       : taken.has(proposal.id) && !proposal.step?.meeting;
   const rank = ({ step }: Api.Proposal) => ['discussion', 'vote'].indexOf(step?.kind ?? '');
   return {
     now: active
-      .filter((proposal) => !proposal.attachment && isBefore(proposal))
+      .filter((proposal) => !proposal.attachment && isCurrent(proposal))
       .sort((a, b) => rank(b) - rank(a) || Number(a.number) - Number(b.number)),
     attached: active.filter(({ attachment }) => attachment),
     decisions: decided.items
@@ -141,7 +141,7 @@ async function loadBusiness({ meeting: id, at }: Api.Sitting): Promise<Business>
   };
 }
 
-/** Shows how a proposal stands, and leads to its open vote. */
+/** Shows what a proposal waits for, or the button for its open vote. */
 function Standing({ proposal: { id, step, words } }: { proposal: Api.Proposal }) {
   const reader = useReader();
   const poll = step?.kind === 'vote' && !step.stuck ? step.poll : null;
@@ -229,8 +229,8 @@ export function Business({ sitting }: Props) {
     <Loaded from={business}>
       {({ now, attached, decisions }) => (
         <>
-          <Section title={t('Before the meeting now')}>
-            {now.length === 0 && <Empty>{t('No motion is before the meeting.')}</Empty>}
+          <Section title={t('Current motions')}>
+            {now.length === 0 && <Empty>{t('No motion is under way.')}</Empty>}
             {now.length > 0 && (
               <ul class="stack motions">
                 {now.map((proposal) => (
@@ -300,6 +300,8 @@ export function PastMinutes({ id }: { id: string }) {
         {sittings.value.items.map(({ at, attended }) => (
           <Item
             key={at}
+            lead={<Glyph name="rules" />}
+            end={<Icon name="next" />}
             href={`/${pathOf('meetings', id)}/minutes?at=${at}`}
             title={fullTime(Number(at))}
           >
@@ -310,7 +312,7 @@ export function PastMinutes({ id }: { id: string }) {
           </Item>
         ))}
       </ul>
-      {sittings.value.more && <Action run={async () => showMore()}>{t('Show more')}</Action>}
+      {sittings.value.more && <More show={showMore} />}
     </Section>
   );
 }

@@ -43,7 +43,7 @@ static bool check_layout(struct api_job *job, const char *format, const char *zo
 
 typedef void document_writer(struct answer document, struct buffer *buffer);
 
-/* Answers with a document, which is missing if it could not be made. */
+/* Answers with `document` in this format. Fails the job if the document is missing. */
 static void answer_in_format(struct api_job *job, struct answer document, const char *format,
                              document_writer *write_html, document_writer *write_markdown)
 {
@@ -140,7 +140,7 @@ static void make_minutes(struct api_job *job, struct conclave_client *client)
         return;
     }
     struct source *source = job_source(job, client);
-    if (!words_have_names()) { /* minutes are for people, also if no language is named */
+    if (!words_have_names()) { /* minutes always show names instead of ids */
         words_use_names(&job->scope, source);
     }
     answer_in_format(job, meeting_minutes_make(source, &request), format,

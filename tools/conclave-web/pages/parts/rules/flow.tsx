@@ -1,18 +1,18 @@
-// Draws the steps of a track from top to bottom, with a line for each route that leaves this order.
+// Draws the steps of a track from top to bottom, with an arrow for each route that jumps.
 import type * as Api from '../../lib/answers.d.ts';
 import { t } from '../../lib/language.tsx';
 import { nameWords } from '../../lib/steps.ts';
 
 type Flow = Api.FlowStep[];
 
-/** A line from the row of an exit to the row of a step. Rows are counted from 1. */
+/** An arrow from the row of a route to the row of its target. Rows and lanes count from 1. */
 type Jump = { from: number; to: number; lane: number };
 
-/** Each step has a row, and so has each of its exits. */
+/** Returns the row of a step. Each step is followed by one row for each of its routes. */
 const rowOf = (flow: Flow, at: number) =>
   flow.slice(0, at).reduce((row, { exits }) => row + 1 + exits.length, 1);
 
-/** Returns the jumps. Those to the same step share a lane. */
+/** Returns the arrows of a track. Arrows to the same step share a lane, which is a grid column. */
 function jumpsOf(flow: Flow): Jump[] {
   const targets: number[] = [];
   return flow.flatMap(({ exits, goes_on }, at) =>
@@ -29,7 +29,7 @@ function jumpsOf(flow: Flow): Jump[] {
 /** Returns whether a route of the track leaves the order of its steps. */
 export const hasJumps = (flow: Flow) => jumpsOf(flow).length > 0;
 
-/** The exits say in words what the lines show, so these are hidden from screen readers. */
+/** Shows the diagram. Screen readers skip the arrows, because the text says the same. */
 export function TrackFlow({ flow }: { flow: Flow }) {
   const jumps = jumpsOf(flow);
   const lanes = Math.max(1, ...jumps.map(({ lane }) => lane));

@@ -49,7 +49,7 @@ function Passing({ path, policy }: { path: Path; policy: Policy }) {
   );
 }
 
-/** Shows the conditions as the file has them. The whole rule beside them explains each one. */
+/** Shows the conditions as they are written in the file. "In full" explains them in words. */
 function Conditions({ policy: { conditions, close_when } }: { policy: Policy }) {
   return (
     <>

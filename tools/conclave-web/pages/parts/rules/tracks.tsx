@@ -271,7 +271,7 @@ const purposeWords = (purpose: string) =>
     ],
   ]).get(purpose) ?? purpose;
 
-/** The pages cannot edit conditions or lazy consensus, so the gateway words such a review. */
+/** Shows a step. A review with conditions or lazy consensus is not editable here. */
 function StepSentences({ step, path, words }: StepAt & { words?: Api.FlowStep }) {
   const Sentence = SENTENCES[step.kind];
   const isFixed = step.kind === 'review' && !step.approvals;
