@@ -164,17 +164,14 @@ enum conclave_code query_constitution_list(const struct query *query)
 {
     struct constitution_list_params params;
     struct page page;
-    uint32_t after = 0;
+    uint64_t after = 0;
     enum conclave_code code = query_decode(query, &params);
+    code = code == CONCLAVE_OK ? query_read_after(query, params.after, UINT32_MAX, &after) : code;
     if (code != CONCLAVE_OK) {
         return code;
     }
-    if (query_read_number(params.after, &after) != params.after.size) {
-        return query_refuse(query, CONCLAVE_BAD_REQUEST, "after \"%.*s\" is not a number",
-                            TEXT_ARGUMENTS(params.after));
-    }
     page_open(&page, params.limit);
-    code = fill_page(query, after, &page);
+    code = fill_page(query, (uint32_t)after, &page);
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);
     }

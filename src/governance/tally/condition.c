@@ -63,8 +63,13 @@ uint32_t condition_measures(const struct condition *condition)
 
 bool condition_names_group(const struct condition *condition)
 {
-    uint32_t count = 0;
-    return !condition_add_groups(condition, NULL, &count, 0);
+    const struct condition_term *term;
+    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
+        if (term->group.size > 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 uint32_t condition_find_group(const struct slice *groups, uint32_t count, struct slice group)
