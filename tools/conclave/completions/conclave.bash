@@ -44,7 +44,7 @@ _conclave() {
     ballot/rankings) options+=" --limit --after" ;;
     proposal) words="submit revise diff review second amend motion rival nominate transfer withdraw move reject repeat reviews steps list show" ;;
     proposal/submit) options+=" --from --metadata --check --track --to --replaces --title --category --body --file --remove --add --effects --member --yes" ;;
-    proposal/revise) options+=" --replaces --title --category --body --file --remove --add --effects --member --no-effects --yes" ;;
+    proposal/revise) options+=" --replaces --title --category --body --file --remove --add --effects --member --no-effects --main-revision --yes" ;;
     proposal/review) options+=" --approve --object --reason --revision --yes" ;;
     proposal/second) options+=" --revision --yes" ;;
     proposal/amend) options+=" --body --revision --title --file --id --track --yes --remove --add --effects --no-effects" ;;

@@ -3407,6 +3407,8 @@ export type ProposalReviseBody = {
   effects?: Array<EffectInput>;
   /** The member whom the fixed effects of its track concern */
   member?: string;
+  /** The main proposal's revision that you have read */
+  main_revision?: number;
 };
 
 /** Submit a proposal */
@@ -3429,7 +3431,7 @@ export type ProposalSubmitBody = {
   member?: string;
   /** The proposal to which it is attached */
   main?: string;
-  /** The revision of `main` that it is written for; refused if that is not the newest */
+  /** The main proposal's revision that you have read */
   main_revision?: number;
 };
 
