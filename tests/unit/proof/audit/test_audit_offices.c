@@ -2,21 +2,23 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <cmocka.h>
 
 #include "proof/audit/core.h"
-#include "unit/support/audited.h"
+#include "unit/support/audited_hidden.h"
 #include "unit/support/tracks.h"
 
 /* --- Missed votes --- */
 
-/* The board of ann and bob votes for 30 days, which is just long enough to make a holder inactive.
- */
-#define ABSENCES(votes_)                                         \
-    "'groups':{'board':{'inactive_after':" #votes_ "}}," MOTION( \
-        "{'name':'vote','kind':'vote','by':['board'],'policy':'majority','open_for':2592000000}")
+/* clang-format off */
+/* The board is ann and bob. Its votes last 30 days, which is enough to make a holder inactive. */
+#define ABSENCES(votes_)                                 \
+    "'groups':{'board':{'inactive_after':" #votes_ "}}," \
+    MOTION("{'name':'vote','kind':'vote','by':['board'],'policy':'majority','open_for':2592000000}")
+/* clang-format on */
 
 static void let_bob_miss_a_vote(void)
 {
@@ -43,6 +45,63 @@ static void an_outage_makes_nobody_inactive(void **state)
     tracks_pass(&audited, 30 * DAY + HOUR + 1);
     tracks_run_until(&audited, audited.time_ms + DAY);
     audited_expect_totals(0, 0, 1);
+}
+
+static void expect_inactive_in(const char *member, const char *groups)
+{
+    json_t *answer = machine_ask(&audited, "member.get", "{'id':'%s'}", member);
+    machine_expect_at(answer, "inactive_in", "%s", groups);
+    json_decref(answer);
+}
+
+/* In the hidden vote of a jury, cy casts a void ballot and dee casts none. Only the first round has
+ * ballots, and the last round closes `late_ms` after its deadline. */
+static void miss_hidden_vote(const char *hiding, unsigned quorum, uint64_t late_ms)
+{
+    static const char *const voters[] = {"chair", "ann", "bob", "cy"};
+    char changes[1024];
+    (void)snprintf(changes, sizeof changes,
+                   "'trustees':['tr1','tr2','tr3'],'groups':{'jury':{'inactive_after':1,'initial':"
+                   "['chair','ann','bob','cy','dee']}},'policies':{'floor':{'method':'yesno',"
+                   "'conditions':['present >= %u else no_quorum','yes > no']}},'tracks':{'motion':{"
+                   "'steps':[{'name':'vote','kind':'vote','by':['jury'],'policy':'floor',"
+                   "'open_for':2592000000,%s}]}}",
+                   quorum, hiding);
+    audited_trustees();
+    audited_adopt(changes);
+    machine_ok(&audited, "cy", "proposal.submit", SUBMIT("q", ""));
+    audited_choose("q-vote");
+    audited_work("123");
+    for (size_t i = 0; i < 4; i++) {
+        audited_cast(voters[i], "[{'q':'q','a':'yes'}]",
+                     i < 3 ? HIDDEN_FLAWLESS : HIDDEN_FLAW_FOREIGN);
+    }
+    bool has_second = strstr(hiding, "second") != NULL;
+    audited_pass(30 * DAY + (has_second ? 1 : late_ms));
+    audited_work("123");
+    if (has_second) {
+        audited_pass(1);
+        audited_work("123");
+        audited_pass(HOUR + late_ms);
+    }
+    audited_pass(1);
+    audited_expect_decision("q", "outcome", quorum <= 3 ? "'passed'" : "'no_quorum'");
+    expect_inactive_in("cy", "[]");
+    expect_inactive_in("dee", late_ms <= HOUR ? "['jury']" : "[]");
+    machine_audit_finish(&audited);
+    audited_start_again();
+}
+
+static void a_hidden_vote_is_missed_unless_it_closed_late(void **state)
+{
+    static const char *const hidings[] = {"'hidden':'sealed'", "'hidden':'secret'",
+                                          "'hidden':'sealed','second':3600000"};
+    (void)state;
+    for (size_t i = 0; i < sizeof hidings / sizeof hidings[0]; i++) {
+        miss_hidden_vote(hidings[i], 3, 1);
+        miss_hidden_vote(hidings[i], 3, HOUR + 1);
+        miss_hidden_vote(hidings[i], 5, 1);
+    }
 }
 
 /* --- Elections --- */
@@ -94,6 +153,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         AUDITED_TEST(an_absent_holder_who_stays_active_is_disputed),
         AUDITED_TEST(an_outage_makes_nobody_inactive),
+        AUDITED_TEST(a_hidden_vote_is_missed_unless_it_closed_late),
         AUDITED_TEST(an_election_is_returned_after_an_amendment),
         AUDITED_TEST(an_election_repeats_its_silence_after_an_amendment_and_an_outage),
     };
