@@ -17,9 +17,11 @@ ATTACK(stop_an_election_by_hand_or_by_a_concern)
     wait_for_first_election();
     stand("m1", FIRST);
     REFUSED("track_without_managers", reject("ada", FIRST));
-    REFUSED("proposal_not_own", act("ada", "proposal.withdraw", "{'id':'" FIRST "'}"));
-    REFUSED("proposal_not_own", act("ada", "proposal.revise", "{'id':'" FIRST "','title':'Off'}"));
-    REFUSED("proposal_not_own", act("ada", "proposal.transfer", "{'id':'" FIRST "','to':'ada'}"));
+    REFUSED("election_without_author", act("ada", "proposal.withdraw", "{'id':'" FIRST "'}"));
+    REFUSED("election_without_author",
+            act("ada", "proposal.revise", "{'id':'" FIRST "','title':'Off'}"));
+    REFUSED("election_without_author",
+            act("ada", "proposal.transfer", "{'id':'" FIRST "','to':'ada'}"));
     comment("ada", "concern", FIRST);
     wait_for_step(FIRST);
     expect_status(FIRST, "voting at vote");

@@ -188,6 +188,7 @@ static uint64_t measure_narrow_loss(const void *context, const struct condition_
     }
 }
 
+/* Returns whether a yes/no policy lets no proposal pass with less than half of the votes. */
 static bool needs_majority(const struct policy *policy)
 {
     const struct tally_rule *rule = &policy->rule;
@@ -196,11 +197,8 @@ static bool needs_majority(const struct policy *policy)
         const struct condition condition =
             condition_of(policy->conditions.texts[i], CONDITION_OF_VOTE);
         struct condition_figures figures;
-        const struct condition_term *term;
-        bool is_of_all = condition.unit != CONDITION_AFFILIATIONS;
-        for (uint32_t j = 0; (term = condition_term_at(&condition, j)) != NULL; j++) {
-            is_of_all &= term->group.size == 0;
-        }
+        bool is_of_all = condition.unit != CONDITION_AFFILIATIONS &&
+                         !condition_names_group(&condition);
         condition_test(&condition, measure_narrow_loss, NULL, &figures);
         needs |= is_of_all && !figures.met;
     }

@@ -12,12 +12,11 @@ static enum conclave_code check_terms(struct machine_context *context, const str
                                       const struct condition *condition, bool is_of_option)
 {
     const struct condition_term *term;
-    bool narrows = condition->unit == CONDITION_AFFILIATIONS;
+    bool narrows = condition->unit == CONDITION_AFFILIATIONS || condition_names_group(condition);
     for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
         if (term->group.size > 0 && file_find(file->groups, term->group) == NULL) {
             return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = term->group);
         }
-        narrows |= term->group.size > 0;
     }
     return narrows && is_of_option
                ? refuse(context, REFUSAL_CONDITION_OF_OPTION, .value = condition->text)

@@ -155,9 +155,7 @@ static enum conclave_code read_taken(struct linking *linking, struct slice id, s
     }
     for (uint32_t i = 0; i < track->condition_count; i++) {
         const struct condition condition = condition_of(track->conditions[i], CONDITION_OF_VOTE);
-        for (enum condition_measure measure = 0; measure < CONDITION_MEASURES; measure++) {
-            taken->measures |= condition_counts(&condition, measure) ? 1u << measure : 0;
-        }
+        taken->measures |= condition_measures(&condition);
     }
     for (uint32_t i = 0; i < track->step_count; i++) {
         if (track->steps[i].kind == STEP_VOTE && track->steps[i].classes.count > 0) {

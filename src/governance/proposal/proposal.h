@@ -64,10 +64,12 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
 enum conclave_code proposal_load_copy(struct kv_transaction *transaction, struct slice id,
                                       struct buffer *copy, struct proposal *proposal) MUST_USE;
 
-/* Stores a proposal of the cluster itself, which has no author and an empty body. The caller has
- * set its free id and its title. Sets all other fields. */
-enum conclave_code proposal_insert_own(struct machine_context *context, struct proposal *proposal)
-    MUST_USE;
+struct placement;
+
+/* Stores an election, which has no author and an empty body. The caller has set an unused id and
+ * the title in `proposal`. Sets all other fields. */
+enum conclave_code proposal_insert_own(struct machine_context *context, struct proposal *proposal,
+                                       const struct placement *placement) MUST_USE;
 
 /* Adds all earlier proposals to the index RECENT, when version 4 comes into force. */
 enum conclave_code proposal_recent_begin(struct machine_context *context) MUST_USE;
@@ -90,7 +92,6 @@ enum conclave_code proposal_put_stage(struct machine_context *context, struct sl
 
 /* Makes the text of an attached amendment the next revision of the proposal, with the effects of
  * `placement`. No argument may point into the store. */
-struct placement;
 enum conclave_code proposal_amend(struct machine_context *context, struct proposal *proposal,
                                   const struct proposal *amendment,
                                   const struct placement *placement) MUST_USE;

@@ -102,8 +102,8 @@ static void hash_revision(struct proposal_revision *revision, struct slice effec
     crypto_hash_sha256_final(&state, revision->sha256);
 }
 
-/* Writes the newest revision of a proposal, and sets the proposal's hash. `revision` has its body
- * and its author. `placement` is empty without a constitution. */
+/* Writes the newest revision of a proposal, and sets the proposal's hash. The caller has set the
+ * body and the author in `revision`. `placement` is empty without a constitution. */
 static enum conclave_code save_revision(struct machine_context *context,
                                         const struct replaces *replaces,
                                         const struct placement *placement,
@@ -131,7 +131,8 @@ static enum conclave_code save_revision(struct machine_context *context,
                : code;
 }
 
-/* Like save_revision, for a command. If that has no body, `revision` has the one before. */
+/* Like save_revision, for a command. If the command has no body, `revision` keeps the body of the
+ * previous revision. */
 static enum conclave_code write_revision(struct machine_context *context,
                                          const struct command *command,
                                          const struct proposal_body *body,
@@ -161,20 +162,27 @@ static void write_result(struct machine_context *context, const struct proposal 
     codec_write_bytes(&context->result, slice_of(proposal->sha256, PROPOSAL_SHA256_BYTES));
 }
 
+/* Returns a new proposal with the next number. */
+static struct proposal proposal_new(struct machine_context *context, struct slice id,
+                                    struct slice title)
+{
+    return (struct proposal){.number = ++context->head.proposals,
+                             .id = id,
+                             .title = title,
+                             .stage = PROPOSAL_SUBMITTED,
+                             .stage_before = PROPOSAL_SUBMITTED,
+                             .revision = 1,
+                             .index = context->index,
+                             .time_ms = context->head.time_ms};
+}
+
 static enum conclave_code insert(struct machine_context *context, const struct command *command,
                                  const struct proposal_body *body, const struct replaces *replaces,
                                  const struct placement *placement)
 {
-    struct proposal proposal = {.number = ++context->head.proposals,
-                                .id = body->id,
-                                .author = command->envelope->author,
-                                .title = body->title,
-                                .category = body->category,
-                                .stage = PROPOSAL_SUBMITTED,
-                                .stage_before = PROPOSAL_SUBMITTED,
-                                .revision = 1,
-                                .index = context->index,
-                                .time_ms = context->head.time_ms};
+    struct proposal proposal = proposal_new(context, body->id, body->title);
+    proposal.author = command->envelope->author;
+    proposal.category = body->category;
     struct proposal_revision revision = {.index = 0};
     enum conclave_code code =
         write_revision(context, command, body, replaces, placement, &proposal, &revision);
@@ -193,30 +201,16 @@ static enum conclave_code insert(struct machine_context *context, const struct c
     return code;
 }
 
-enum conclave_code proposal_insert_own(struct machine_context *context, struct proposal *proposal)
+enum conclave_code proposal_insert_own(struct machine_context *context, struct proposal *proposal,
+                                       const struct placement *placement)
 {
     const struct slice none = slice_of("", 0);
-    *proposal = (struct proposal){.number = ++context->head.proposals,
-                                  .id = proposal->id,
-                                  .author = none,
-                                  .title = proposal->title,
-                                  .category = none,
-                                  .stage = PROPOSAL_SUBMITTED,
-                                  .stage_before = PROPOSAL_SUBMITTED,
-                                  .revision = 1,
-                                  .index = context->index,
-                                  .time_ms = context->head.time_ms,
-                                  .poll = none};
-    struct proposal_revision revision = {.title = proposal->title,
-                                         .category = none,
-                                         .author = none,
-                                         .member = none,
-                                         .index = proposal->index,
-                                         .time_ms = proposal->time_ms};
+    struct proposal_revision revision = {.author = none};
+    *proposal = proposal_new(context, proposal->id, proposal->title);
+    proposal->author = none;
     crypto_hash_sha256(revision.body_sha256, none.data, 0);
-    hash_revision(&revision, none);
-    memcpy(proposal->sha256, revision.sha256, PROPOSAL_SHA256_BYTES);
-    enum conclave_code code = proposal_revision_save(context, proposal->number, 1, &revision);
+    enum conclave_code code =
+        save_revision(context, &(struct replaces){0}, placement, proposal, &revision);
     return code == CONCLAVE_OK ? proposal_save(context, proposal, 0) : code;
 }
 
@@ -298,6 +292,9 @@ enum conclave_code proposal_load_editable(struct machine_context *context,
     }
     if (code != CONCLAVE_OK) {
         return code;
+    }
+    if (proposal->author.size == 0) {
+        return refuse(context, REFUSAL_ELECTION_WITHOUT_AUTHOR, .proposal = id);
     }
     bool declines = false;
     code = option_check_change(context, command, proposal, &declines);

@@ -65,7 +65,7 @@ static enum conclave_code write_body(const struct query *query,
         codec_write_nil(query->answer);
         return CONCLAVE_OK;
     }
-    if (revision->author.size == 0) { /* no command has submitted an election */
+    if (revision->author.size == 0) { /* an election has no author and no body */
         codec_write_text(query->answer, "");
         return CONCLAVE_OK;
     }

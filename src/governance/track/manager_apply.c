@@ -106,7 +106,8 @@ static enum conclave_code move(struct workflow *workflow, const struct command *
         return refuse(context, REFUSAL_MOVE_STEP_UNKNOWN, .track = run->track, .step = body->to);
     }
     if (to == track->step_count && bound && workflow_onward(workflow, run->step) > to) {
-        to = workflow_onward(workflow, run->step); /* `done`, for a route that leads to no step */
+        /* `done` also stands for a route to `author`, `reject` or `postpone`. */
+        to = workflow_onward(workflow, run->step);
     }
     if (code == CONCLAVE_OK && bound) {
         code = check_managers_move(workflow, proposal, to);

@@ -27,8 +27,8 @@ static enum conclave_code find_owner(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Loads an accepted proposal. For a rival text, loads the main proposal instead, whose track and
- * category have decided it. */
+/* Loads an accepted proposal. For a rival text, loads the main proposal instead, because the rival
+ * was decided on that track and in that category. */
 static enum conclave_code load_decided(struct kv_transaction *transaction, struct slice id,
                                        struct proposal *proposal)
 {

@@ -12,8 +12,8 @@
 #define STEP_PAIRS       19u
 #define STEP_BOUND_PAIRS 6u /* only on the track of a constitution */
 
-/* Writes the sentence of the check that stopped the proposal, or nil. With a sentence go its reason
- * and details, from which a client can word it in another language. */
+/* Writes the sentence of the check that stopped the proposal, or nil. Also writes its reason and
+ * details, so that a client can translate the sentence. */
 static enum conclave_code write_why(struct buffer *buffer, const struct refusal *why)
 {
     char text[REFUSAL_SENTENCE_BYTES] = "";
@@ -35,8 +35,8 @@ static enum conclave_code write_why(struct buffer *buffer, const struct refusal 
     return code == CONCLAVE_BAD_REQUEST ? CONCLAVE_CORRUPT : code;
 }
 
-/* Returns the time before which `at_least` of a review or `quiet` of a discussion holds the step,
- * or 0. */
+/* Returns the earliest time at which a review with `at_least` or a discussion with `quiet` can end.
+ * Returns 0 for other steps. */
 static uint64_t earliest_ms(const struct workflow_run *run, const struct track_step *step)
 {
     uint64_t least_ms = run->since_ms + step->at_least_ms;
@@ -182,7 +182,7 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
     struct step_counts counts;
     struct track_version version;
     const struct track_step *step = NULL; /* only on the track of a constitution */
-    bool is_older = false;                /* than the first constitution */
+    bool is_older = false;                /* the run predates the first constitution */
     enum conclave_code code = workflow_run_load(transaction, proposal->number, NULL, &run);
     if (code == CONCLAVE_NOT_FOUND) {
         pair_text(buffer, "track", TRACK_DIRECT);

@@ -63,7 +63,8 @@ static struct slice step_name(const struct history *history, uint8_t step)
                                                     : slice_of("", 0);
 }
 
-/* Finds the step that followed a past one on the same version of its track, or gives "". */
+/* Finds the name of the step to which a route or a motion led from a past step. Sets `name` to ""
+ * if the past step ended in another way. */
 static enum conclave_code find_next(const struct query *query, const struct history *history,
                                     uint32_t number, const struct past_step *past,
                                     struct slice *name)
@@ -80,7 +81,7 @@ static enum conclave_code find_next(const struct query *query, const struct hist
     enum conclave_code code =
         past_step_load(query->transaction, history->proposal, number + 1, &next);
     *name = step_name(history, next.step);
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* it is the present step */
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* the next step is the present one */
 }
 
 /* Writes the item of the step with this number in the history. */

@@ -70,7 +70,7 @@ enum step_late {
 };
 
 #define LIMIT_TRACK_CONDITIONS 8u  /* of a review, or of the track of an option */
-#define LIMIT_ATTEMPTS         20u /* beginnings of one step for one revision */
+#define LIMIT_ATTEMPTS         20u /* the largest value of `attempts` */
 #define DEFAULT_ATTEMPTS       3u
 
 /* How a step ends. An enum tally_outcome can be cast to it. */
@@ -98,7 +98,7 @@ enum route_end {
 #define ROUTE_POSTPONE 0xf2u
 #define ROUTE_DEFAULT  0xf3u /* there is no route */
 
-/* What the proposals of a track do to the main proposal to which they are attached. */
+/* The effect of a track's proposals on the main proposal to which they are attached. */
 enum track_attaches {
     ATTACHES_NONE,
     ATTACHES_OPTION, /* option.add */
@@ -137,7 +137,7 @@ struct track_step {
     struct labels takes;    /* the tracks whose proposals can be attached */
 
     /* Only under a constitution. */
-    uint8_t routes[ROUTE_ENDS]; /* each target plus 1, or 0: use track_route */
+    uint8_t routes[ROUTE_ENDS]; /* for each end: its target plus 1, or 0 if none is written */
     uint32_t attempts;          /* how often the step can begin for one revision */
     bool at_meeting;            /* a discussion or vote begins only during a meeting */
     uint64_t meeting_notice_ms;
@@ -179,14 +179,14 @@ struct track {
     struct slice effects;   /* the fixed effects as a packed array, with variables; empty: none */
     bool recuse;            /* `$member` neither reviews nor votes */
     bool amends;            /* it is the amending track */
-    bool elects;            /* it has the effect group.elect; not the key `elects` */
+    bool elects;            /* it has the effect group.elect (for the key `elects`, see below) */
     uint32_t max_open;      /* undecided proposals of one member */
     uint64_t min_weight;    /* the least weight of an author */
     enum track_attaches attaches;
     struct slice move_to; /* with ATTACHES_MOVE: a step of the main track, postpone or reject */
-    struct slice elects_group; /* of the key `elects`; then only the cluster submits */
+    struct slice elects_group; /* from the key `elects`: only the cluster submits proposals */
     uint64_t elects_before_ms;
-    uint32_t condition_count; /* with ATTACHES_OPTION: what the vote asks of its options */
+    uint32_t condition_count; /* with ATTACHES_OPTION: conditions that its options must meet */
     struct slice conditions[LIMIT_TRACK_CONDITIONS];
 
     uint32_t step_count; /* 0 only for the preset track "direct" */
@@ -228,8 +228,8 @@ void track_decode(struct decoder *decoder, bool of_constitution, struct track *t
 uint32_t track_find_step(const struct track *track, struct slice name);
 uint32_t track_find_vote(const struct track *track);
 
-/* Returns the index of the step `enact`, which every track of a constitution has once. The steps
- * before it concern an undecided proposal, and no route leads across it in either direction. */
+/* Returns the index of the step `enact`, which every track of a constitution has exactly once. A
+ * proposal is undecided in the steps before it. No route skips this step, or leads back over it. */
 uint32_t track_find_enact(const struct track *track);
 
 /* Returns where a proposal goes if the step ends in this way: by its route, by its key `late`, or

@@ -118,7 +118,7 @@ static enum conclave_code submit(struct machine_context *context, const struct g
         code = notice_add(context, &notice);
     }
     if (code == CONCLAVE_OK) {
-        code = proposal_insert_own(context, &proposal);
+        code = proposal_insert_own(context, &proposal, &placement);
     }
     if (code == CONCLAVE_OK) {
         code = workflow_begin_placed(context, &proposal, 0, &placement);
