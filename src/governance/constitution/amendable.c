@@ -4,7 +4,7 @@
 #include "common/base/mutant.h"
 #include "governance/constitution/file_step.h"
 #include "governance/constitution/file_track.h"
-#include "governance/constitution/ways.h"
+#include "governance/constitution/file_ways.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/policy/policy_conditions.h"

@@ -5,7 +5,7 @@
 #include "governance/constitution/file_election.h"
 #include "governance/constitution/file_step.h"
 #include "governance/constitution/file_track.h"
-#include "governance/constitution/ways.h"
+#include "governance/constitution/file_ways.h"
 #include "governance/group/group.h"
 #include "governance/policy/policy_conditions.h"
 #include "governance/policy/policy_store.h"

@@ -3,7 +3,7 @@
 
 #include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_track.h"
-#include "governance/constitution/ways.h"
+#include "governance/constitution/file_ways.h"
 #include "governance/group/group.h"
 
 /* The keys of a step. track_parse_step has already refused a key that does not fit its kind. */

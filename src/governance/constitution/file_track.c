@@ -4,7 +4,7 @@
 #include "common/codec/object.h"
 #include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_step.h"
-#include "governance/constitution/ways.h"
+#include "governance/constitution/file_ways.h"
 #include "governance/effect/effect.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"

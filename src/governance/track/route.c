@@ -1,5 +1,6 @@
-/* Finds where a proposal goes when a step ends. See track_route in track.h. */
-#include "governance/track/track.h"
+/* Finds where a proposal goes when a step ends. See track_route in track.h, and ways.h. */
+#include "governance/policy/condition_map.h"
+#include "governance/track/ways.h"
 
 const char *route_end_name(enum route_end end)
 {
@@ -97,4 +98,61 @@ uint32_t track_find_enact(const struct track *track)
         i++;
     }
     return i;
+}
+
+/* --- The graph --- */
+
+static bool counts_objections(const struct track_step *step)
+{
+    bool counts = !step->sponsors && step->condition_count == 0;
+    for (uint32_t i = 0; !step->sponsors && i < step->condition_count; i++) {
+        const struct condition condition = condition_of(step->conditions[i], CONDITION_OF_REVIEW);
+        counts |= condition_counts(&condition, MEASURE_OBJECT);
+    }
+    return counts;
+}
+
+bool ways_has_end(const struct track_step *step, enum route_end end)
+{
+    switch (end) {
+    case ROUTE_DONE:
+        return step->kind != STEP_VOTE;
+    case ROUTE_LATE:
+        return step->kind != STEP_VOTE && step->kind != STEP_ENACT;
+    case ROUTE_OBJECTED:
+        return step->kind == STEP_REVIEW && counts_objections(step);
+    case ROUTE_CANCELLED: /* a manager who cancels a poll must not choose the next step */
+        return false;
+    default:
+        return step->kind == STEP_VOTE;
+    }
+}
+
+uint32_t ways_next(const struct track *track, uint32_t step, enum route_end end)
+{
+    uint32_t target = track_route(track, step, end);
+    return target < track->step_count && ways_has_end(&track->steps[step], end) ? target
+                                                                                : track->step_count;
+}
+
+void ways_init(struct ways *ways, const struct track *track)
+{
+    *ways = (struct ways){.track = track, .enact = track_find_enact(track)};
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
+            uint32_t next = ways_next(track, i, end);
+            ways->routed[i] |= next < track->step_count ? WAYS_STEP(next) : 0;
+        }
+    }
+}
+
+uint32_t ways_reach(const struct ways *ways, uint32_t from, uint32_t avoided)
+{
+    uint32_t reached = 0;
+    for (uint32_t found = from & ~avoided; found != reached;) {
+        uint32_t step = (uint32_t)__builtin_ctz(found & ~reached);
+        reached |= WAYS_STEP(step);
+        found |= ways->routed[step] & ~avoided;
+    }
+    return reached;
 }

@@ -4,7 +4,7 @@
  * loop runs within one log entry: the command or timer that begins a step never ends it, and a vote
  * that follows another one waits in the queue. */
 #include "common/base/mutant.h"
-#include "governance/constitution/ways.h"
+#include "governance/track/ways.h"
 #include "governance/track/workflow_step.h"
 
 uint32_t workflow_target(const struct workflow *workflow, enum route_end end)

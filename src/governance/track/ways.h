@@ -3,7 +3,7 @@
 #ifndef GOVERNANCE_WAYS_H
 #define GOVERNANCE_WAYS_H
 
-#include "governance/constitution/file.h"
+#include "governance/track/track.h"
 
 #define WAYS_STEP(index_) (1u << (index_))
 
@@ -21,21 +21,11 @@ void ways_init(struct ways *ways, const struct track *track);
 /* Returns whether a step can end in this way, judged by its kind and its own keys. */
 bool ways_has_end(const struct track_step *step, enum route_end end);
 
+/* Returns the step to which an end leads, or step_count if it leads to none. */
+uint32_t ways_next(const struct track *track, uint32_t step, enum route_end end);
+
 /* Returns the set `from`, and all steps that routes reach from there without entering a step of the
  * set `avoided`. */
 uint32_t ways_reach(const struct ways *ways, uint32_t from, uint32_t avoided);
-
-/* Refuses a route that skips the step `enact`, or that leads back or rejects after that step. The
- * other functions assume that this check has passed. `file->place` must be within the track. */
-enum conclave_code ways_check_routes(struct machine_context *context, struct file *file,
-                                     const struct track *track) MUST_USE;
-
-/* Refuses a way to `enact` without a passed vote or an approved review, a step that no way reaches,
- * and a vote whose policies or routes do not fit the options that it can have. */
-enum conclave_code ways_check(struct machine_context *context, struct file *file,
-                              const struct ways *ways) MUST_USE;
-
-/* Sets `file->place` to the route of this end, or to the nearest key that the step has. */
-void ways_place_end(struct file *file, const struct track_step *step, enum route_end end);
 
 #endif

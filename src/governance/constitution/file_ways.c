@@ -1,69 +1,10 @@
-/* See ways.h. */
-#include "governance/constitution/ways.h"
+/* See file_ways.h. */
+#include "governance/constitution/file_ways.h"
 
 #include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_step.h"
 #include "governance/constitution/file_track.h"
-#include "governance/policy/condition_map.h"
 #include "governance/policy/policy_store.h"
-
-/* --- The graph --- */
-
-static bool counts_objections(const struct track_step *step)
-{
-    bool counts = !step->sponsors && step->condition_count == 0;
-    for (uint32_t i = 0; !step->sponsors && i < step->condition_count; i++) {
-        const struct condition condition = condition_of(step->conditions[i], CONDITION_OF_REVIEW);
-        counts |= condition_counts(&condition, MEASURE_OBJECT);
-    }
-    return counts;
-}
-
-bool ways_has_end(const struct track_step *step, enum route_end end)
-{
-    switch (end) {
-    case ROUTE_DONE:
-        return step->kind != STEP_VOTE;
-    case ROUTE_LATE:
-        return step->kind != STEP_VOTE && step->kind != STEP_ENACT;
-    case ROUTE_OBJECTED:
-        return step->kind == STEP_REVIEW && counts_objections(step);
-    case ROUTE_CANCELLED: /* a manager who cancels a poll must not choose the next step */
-        return false;
-    default:
-        return step->kind == STEP_VOTE;
-    }
-}
-
-/* Returns the step to which an end leads, or step_count if it leads to none. */
-static uint32_t next_step(const struct track *track, uint32_t step, enum route_end end)
-{
-    uint32_t target = track_route(track, step, end);
-    return target < track->step_count && ways_has_end(&track->steps[step], end) ? target
-                                                                                : track->step_count;
-}
-
-void ways_init(struct ways *ways, const struct track *track)
-{
-    *ways = (struct ways){.track = track, .enact = track_find_enact(track)};
-    for (uint32_t i = 0; i < track->step_count; i++) {
-        for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
-            uint32_t next = next_step(track, i, end);
-            ways->routed[i] |= next < track->step_count ? WAYS_STEP(next) : 0;
-        }
-    }
-}
-
-uint32_t ways_reach(const struct ways *ways, uint32_t from, uint32_t avoided)
-{
-    uint32_t reached = 0;
-    for (uint32_t found = from & ~avoided; found != reached;) {
-        uint32_t step = (uint32_t)__builtin_ctz(found & ~reached);
-        reached |= WAYS_STEP(step);
-        found |= ways->routed[step] & ~avoided;
-    }
-    return reached;
-}
 
 void ways_place_end(struct file *file, const struct track_step *step, enum route_end end)
 {
@@ -185,7 +126,7 @@ static void follow_routes(struct walk *walk, uint32_t index, struct arrival arri
     const struct track_step *step = &track->steps[index];
     bool decides = step->kind == STEP_REVIEW || step->kind == STEP_VOTE;
     for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
-        uint32_t next = next_step(track, index, end);
+        uint32_t next = ways_next(track, index, end);
         struct arrival after = arrival;
         after.support = support_after(track, step, end, arrival.support);
         after.has_options &= end != ROUTE_UNOPPOSED || track->elects_group.size > 0;
