@@ -137,8 +137,10 @@ function ReviewSection({
   if (reviews.length === 0) return null;
   if (!['review', 'revision', 'ended'].includes(phaseOf(proposal))) {
     const count = reviews.length;
+    // An objection may be the reason for the vote, so voters should see it.
+    const hasObjection = reviews.some(({ verdict, outdated }) => verdict === 'object' && !outdated);
     return (
-      <details id="reviews">
+      <details id="reviews" open={hasObjection || undefined}>
         <summary>{t({ one: '{count} review', other: '{count} reviews' }, { count })}</summary>
         <Reviews reviews={reviews} compare={compare} />
       </details>
@@ -224,6 +226,7 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
   };
   const { id, author, category, time, effects = [] } = proposal;
   const manages = isManager(reader, proposal);
+  const candidate = proposal.step?.option?.member;
   return (
     <>
       <header class="stack proposed">
@@ -263,9 +266,16 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
       <div class="beside">
         <div class="stack wide" ref={top}>
           {!from && <AmendedBy proposal={proposal} />}
-          {!proposal.election && <Text proposal={proposal} from={from} compare={compare} />}
+          {!proposal.election && (proposal.body || !candidate) && (
+            <Text proposal={proposal} from={from} compare={compare} />
+          )}
           <Replaces proposal={proposal} />
-          {effects.length > 0 && (
+          {candidate && (
+            <p>
+              {t('Candidate')}: <Name id={candidate} link />
+            </p>
+          )}
+          {effects.length > 0 && !candidate && (
             <Section title={t('Effects')}>
               <EffectsOf proposal={proposal} />
               {!category && !proposal.attachment && (

@@ -73,6 +73,7 @@ static void describe(struct preview *preview, struct source *source)
         return;
     }
     struct answer present = answer_borrow(&job->scope, NULL);
+    /* The words also need the proposal that the command revises, or attaches a new one to. */
     const char *field = preview->subject == SUBJECT_REVISION ? "id" : "main";
     if (preview->subject == SUBJECT_REVISION || answer_has(body, "main")) {
         present =
