@@ -72,7 +72,7 @@ test('each id in the sources has a message, which gets all its values', () => {
   const isOtherName = (text) => described.has(text) || text.split('.').every((key) => described.has(key) || /^\d+$/.test(key));
   const problems = [];
   for (const { file, code } of sources) {
-    const literals = literalsOf(withoutPaths(code));
+    const literals = [...literalsOf(withoutPaths(code)), ...(code.includes('words_with_length(') ? ['length'] : [])];
     const check = (id, given) => messages.get(id).values.filter((name) => !given.includes(name)).forEach((name) => problems.push(`${file}: ${id} lacks {${name}}`));
     for (const { name, args } of callsOf(code, 'words_say|words_count')) {
       const isCount = name === 'words_count';

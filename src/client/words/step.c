@@ -91,6 +91,11 @@ const char *words_stuck(struct answer step)
     return words_lookup(step.scope, "step.stuck.", stuck, words_label(stuck));
 }
 
+static const char *detail_number(struct answer details, const char *key)
+{
+    return words_number(answer_field(details, key), "");
+}
+
 const char *words_step_why(struct answer step)
 {
     struct scope *scope = step.scope;
@@ -107,9 +112,9 @@ const char *words_step_why(struct answer step)
     return words_say(
         scope, id, "proposal", words_name(scope, WORDS_PROPOSAL, answer_text(details, "proposal")),
         "step", words_of_name(scope, words_label(answer_text(details, "step"))), "track",
-        words_label(answer_text(details, "track")), "expected", words_number(details, "expected"),
-        "entry", words_number(details, "entry"), "got", words_number(details, "got"), "least",
-        words_number(details, "least"), "limit", words_number(details, "limit"));
+        words_label(answer_text(details, "track")), "expected", detail_number(details, "expected"),
+        "entry", detail_number(details, "entry"), "got", detail_number(details, "got"), "least",
+        detail_number(details, "least"), "limit", detail_number(details, "limit"));
 }
 
 static const char *active_step(struct answer step, uint64_t now_ms)

@@ -20,7 +20,7 @@ static enum conclave_code write_decision(const struct query *query, struct buffe
 {
     struct slice poll_id;
     struct slice question_id;
-    struct decision decision;
+    struct decision decision = {0};
     if (!decision_id_split(id, &poll_id, &question_id)) {
         return CONCLAVE_CORRUPT;
     }
