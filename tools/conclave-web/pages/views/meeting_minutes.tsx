@@ -13,7 +13,9 @@ const Quote = ({ lines }: { lines: string[] }) =>
   lines.length === 0 ? null : (
     <blockquote>
       {lines.map((line) => (
-        <p dir="auto">{line}</p>
+        <p>
+          <bdi>{line}</bdi>
+        </p>
       ))}
     </blockquote>
   );
