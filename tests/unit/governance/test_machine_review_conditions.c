@@ -241,13 +241,9 @@ static void weights_and_groups_are_those_of_the_roll(void **state)
     expect(IN_VOTE);
 }
 
-/* m0 to m999 object first, and are not on the team. */
-static void a_thousand_reviews_shut_out_nobody(void **state)
+/* Admits m0 to m999, who are not on the team, and lets each of them object. */
+static void let_a_thousand_object(void)
 {
-    (void)state;
-    adopt(TEAM, "{'name':'check','kind':'review','by':['members'],'within':86400000,'conditions':["
-                "'approve in team >= 2','object in team < 1','object <= 2000 by weight']}");
-    submit("ada");
     for (unsigned i = 0; i < 1000; i++) {
         char id[8];
         (void)snprintf(id, sizeof id, "m%u", i);
@@ -255,11 +251,36 @@ static void a_thousand_reviews_shut_out_nobody(void **state)
         review(id, "object");
         assembly.signer_count--; /* the fixture has room for only a few keys */
     }
+}
+
+static void a_thousand_reviews_shut_out_nobody(void **state)
+{
+    (void)state;
+    adopt(TEAM, "{'name':'check','kind':'review','by':['members'],'within':86400000,'conditions':["
+                "'approve in team >= 2','object in team < 1','object <= 2000 by weight']}");
+    submit("ada");
+    let_a_thousand_object();
     review("bob", "approve");
     expect_step("conditions.0.have", "1");
     expect_step("conditions.2.have", "1000");
     review("cy", "object");
     expect(RETURNED);
+}
+
+/* The timers of a and b are due together. The first reads 1,000 reviews, so the second waits. */
+static void recounting_many_reviews_uses_up_an_entry(void **state)
+{
+    (void)state;
+    adopt(TEAM, "{'name':'check','kind':'review','by':['members'],'at_least':36000000,"
+                "'conditions':['object <= 2000 by weight']}," TALK("'late':'next'"));
+    submit("ada");
+    machine_ok(&assembly, "ada", "proposal.submit", "{'id':'b','title':'B','body':''}");
+    let_a_thousand_object();
+    tracks_pass(&assembly, 36000001);
+    expect("submitted: talk 2 active");
+    tracks_expect(&assembly, "b", IN_CHECK);
+    tracks_pass(&assembly, 1);
+    tracks_expect(&assembly, "b", "submitted: talk 2 active");
 }
 
 /* bob (weight 2) and cy (4) work for Acme, and dee (8) has no affiliation. */
@@ -559,6 +580,7 @@ int main(void)
         TEST(a_group_with_half_its_seats_empty_has_no_reviewers),
         TEST(weights_and_groups_are_those_of_the_roll),
         TEST(a_thousand_reviews_shut_out_nobody),
+        TEST(recounting_many_reviews_uses_up_an_entry),
         TEST(an_open_roll_follows_changed_and_revoked_reviews),
         TEST(affiliations_count_once),
         TEST(the_author_is_on_the_roll_only_with_self_review),

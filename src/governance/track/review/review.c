@@ -167,6 +167,9 @@ static enum conclave_code count(struct workflow *workflow, bool *can_end)
         run->needed = tally.needed;
         *can_end = tally.can_end;
     }
+    if (workflow->context->head.state_version >= STATE_VERSION_5) {
+        timer_add_load(workflow->context, run->approvals + run->objections);
+    }
     return code;
 }
 

@@ -116,7 +116,7 @@ static enum conclave_code recount(struct machine_context *context, uint32_t prop
     struct workflow workflow;
     enum conclave_code code = workflow_open(&workflow, context, proposal);
     if (code == CONCLAVE_OK) {
-        timer_add_load(context, 1u + workflow.run.approvals + workflow.run.objections);
+        timer_add_load(context, 1);
         code = review_recount(&workflow);
     }
     workflow_close(&workflow);
