@@ -24,7 +24,8 @@ static enum conclave_code check_route(struct machine_context *context, const str
     uint32_t enact = track_find_enact(track);
     uint32_t target = track_route(track, index, end);
     bool is_step = target < track->step_count;
-    if (step_route_written(step, end) == ROUTE_DEFAULT) {
+    bool is_late_return = end == ROUTE_LATE && target == ROUTE_AUTHOR;
+    if (step_route_written(step, end) == ROUTE_DEFAULT && !is_late_return) {
         return index > enact && end == ROUTE_LATE && target == ROUTE_REJECT
                    ? refuse(context, REFUSAL_FILE_REJECT_ENACTED, .step = step->name)
                    : CONCLAVE_OK;
@@ -75,6 +76,7 @@ enum support {
 struct arrival {
     enum support support;
     bool has_options;
+    bool has_winner; /* a vote with options has passed, so a rival may be the only one left */
     /* For the refusal: the step and the end at which the proposal was left without support. `cause`
      * is step_count until one is known. The end ROUTE_ENDS stands for a motion. */
     uint32_t cause;
@@ -84,7 +86,7 @@ struct arrival {
 /* A depth-first search that visits each step at most once in each state. */
 struct walk {
     const struct ways *ways;
-    bool is_visited[LIMIT_STEPS][SUPPORTS][2];
+    bool is_visited[LIMIT_STEPS][SUPPORTS][2][2];
     uint32_t reached;
     uint32_t with_options; /* the steps at which a proposal can have options */
     bool has_fault;
@@ -129,7 +131,9 @@ static void follow_routes(struct walk *walk, uint32_t index, struct arrival arri
         uint32_t next = ways_next(track, index, end);
         struct arrival after = arrival;
         after.support = support_after(track, step, end, arrival.support);
-        after.has_options &= end != ROUTE_UNOPPOSED || track->elects_group.size > 0;
+        after.has_winner |= arrival.has_options && end == ROUTE_PASSED;
+        after.has_options &= end != ROUTE_UNOPPOSED || after.has_winner ||
+                             track->elects_group.size > 0;
         if (after.support == SUPPORT_NONE && (decides || arrival.cause == track->step_count)) {
             after.cause = decides || next == walk->ways->enact ? index : arrival.cause;
             after.cause_end = end;
@@ -144,9 +148,10 @@ static void visit(struct walk *walk, uint32_t index, struct arrival arrival)
 {
     const struct ways *ways = walk->ways;
     if ((ways->optioned & WAYS_STEP(index)) != 0) {
-        arrival = (struct arrival){SUPPORT_UNCHOSEN, true, index, ROUTE_DONE};
+        arrival = (struct arrival){SUPPORT_UNCHOSEN, true, false, index, ROUTE_DONE};
     }
-    bool *is_visited = &walk->is_visited[index][arrival.support][arrival.has_options];
+    bool *is_visited =
+        &walk->is_visited[index][arrival.support][arrival.has_options][arrival.has_winner];
     if (*is_visited) {
         return;
     }

@@ -87,6 +87,9 @@ static void no_route_crosses_enact(void **state)
          MOTION(VOTE("v", "") "," WORK("w", ROUTE("done", "enact")))},
         {"!file_route_back", M "1.routes.late",
          MOTION(VOTE("v", "") "," WORK("w", ROUTE("late", "reject")))},
+        {"!file_route_back", M "1.routes.late",
+         MOTION(VOTE("v", "") "," WORK("w", ROUTE("late", "author")))},
+        {"!file_route_back", M "1.late", MOTION(VOTE("v", "") "," WORK("w", ",'late':'return'"))},
         {"file_route_back", M "1.routes.late",
          MOTION(VOTE("v", "") "," WORK("w", ROUTE("late", "w")))},
         {NULL, NULL,
@@ -218,6 +221,9 @@ static void policies_fit_the_options(void **state)
     static const struct file_case cases[] = {
         {NULL, NULL, RIVALS(TALK(TAKES) "," CHOICE("v", ""))},
         {"file_policy_single", M "1.policy", RIVALS(DEBATE)},
+        {"file_policy_single", M "3.policy", /* a rival may have won the first vote */
+         RIVALS(TALK(TAKES) "," CHOICE("u", "") "," CHOICE(
+             "v", ",'routes':{'passed':'enact','unopposed':'w'}") "," VOTE("w", ""))},
         {"file_policy_options", M "0.policy",
          RIVALS(CHOICE("u", "") "," TALK(TAKES) "," CHOICE("v", ""))},
         {"file_way_unchosen", M "0.takes", RIVALS(TALK(TAKES) "," REVIEW("r", ""))},

@@ -118,7 +118,10 @@ static const char *object_to_routes(const struct graph *graph, uint32_t place, u
             return "a route crosses the step `enact`";
         }
     }
-    return NULL;
+    uint32_t if_late = audit_route(steps, place, "late");
+    return place > enact && (if_late == AUDIT_TO_AUTHOR || if_late == AUDIT_TO_REJECT)
+               ? "a late step returns or rejects a proposal that is in force"
+               : NULL;
 }
 
 /* Returns true if `enact` can be reached without the steps in `closed` from `to`, but not from
