@@ -593,6 +593,9 @@ static enum conclave_code revoke(struct machine_context *context, const struct m
     if (code == CONCLAVE_OK) {
         code = delegation_end_all(context, after.number);
     }
+    if (code == CONCLAVE_OK) {
+        code = reviews_revoked_member(context, after.number);
+    }
     return code == CONCLAVE_OK ? member_replace(context, before, &after) : code;
 }
 

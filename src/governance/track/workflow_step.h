@@ -215,6 +215,9 @@ enum conclave_code workflow_vote_enqueue(struct workflow *workflow) MUST_USE;
 /* Takes the vote out of its queue, if it waits. The caller saves the workflow run. */
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow) MUST_USE;
 
+/* Sets the timer of the queues, if a vote waits in any of them. */
+enum conclave_code workflow_votes_wake(struct machine_context *context) MUST_USE;
+
 /* --- workflow_enact.c --- */
 
 /* Refuses the proposal if it could not be enacted now. Call workflow_copy_proposal first. */
@@ -238,6 +241,9 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
  * would change. `counted` says that `max_open` applies. Call workflow_copy_proposal first. */
 enum conclave_code workflow_place_again(const struct workflow *workflow, bool counted,
                                         struct placement *placement) MUST_USE;
+
+/* Sets `holds` to whether the proposal has qualified options that the sweep may still change. */
+enum conclave_code workflow_sweep_holds_vote(const struct workflow *workflow, bool *holds) MUST_USE;
 
 /* Starts the sweep from its beginning. */
 enum conclave_code workflow_sweep_again(struct machine_context *context) MUST_USE;

@@ -1,8 +1,10 @@
-/* Brings undecided proposals under a new constitution, and restarts waits after a restore.
+/* Brings undecided proposals under a new constitution, restarts waits after a restore, and takes
+ * revoked members off the sponsors of options.
  *
  * There can be too many proposals for one log entry, so a timer sweeps them, a few in each entry.
  * The rules do not depend on its speed: whatever would move a proposal that the sweep has not
- * reached calls workflow_follow_constitution or workflow_wait_is_void first. */
+ * reached calls workflow_follow_constitution or workflow_wait_is_void first. A vote with options
+ * waits until the sweep is over. */
 #include "governance/effect/effect_store.h"
 #include "governance/state/timer.h"
 #include "governance/track/attached/attached.h"
@@ -48,15 +50,28 @@ static enum conclave_code sweep_load(struct kv_transaction *transaction, struct 
     return sweep->after_size <= sizeof sweep->after ? code : CONCLAVE_CORRUPT;
 }
 
-/* Saves the sweep, and sets its timer unless it is over. */
+/* Saves the sweep, and sets its timer. If the sweep is over, wakes the votes instead. */
 static enum conclave_code sweep_save(struct machine_context *context, const struct sweep *sweep)
 {
     struct key key;
     key_begin(&key, KEY_SWEEP);
     sweep_encode(record_begin(context, SWEEP_VERSION), sweep);
     enum conclave_code code = store_put(context->transaction, &key, &context->record);
-    return code == CONCLAVE_OK && sweep->stage < SWEPT_STAGES
-               ? timer_set(context, context->head.time_ms, TIMER_SWEEP, 0)
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    return sweep->stage < SWEPT_STAGES ? timer_set(context, context->head.time_ms, TIMER_SWEEP, 0)
+                                       : workflow_votes_wake(context);
+}
+
+enum conclave_code workflow_sweep_holds_vote(const struct workflow *workflow, bool *holds)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    struct sweep sweep;
+    enum conclave_code code = sweep_load(transaction, &sweep);
+    *holds = false;
+    return code == CONCLAVE_OK && sweep.stage < SWEPT_STAGES
+               ? attached_any(transaction, workflow->run.number, ATTACHED_OPTIONS, holds)
                : code;
 }
 
@@ -202,7 +217,8 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
 
 static enum conclave_code sweep_run(struct workflow *workflow, bool *moved)
 {
-    enum conclave_code code = workflow_wait_is_void(workflow, moved);
+    enum conclave_code code = option_drop_revoked(workflow);
+    code = code == CONCLAVE_OK ? workflow_wait_is_void(workflow, moved) : code;
     if (code == CONCLAVE_OK && *moved) {
         return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
     }

@@ -136,6 +136,18 @@ static enum conclave_code look_at_queue_soon(struct machine_context *context)
     return timer_set(context, context->head.time_ms, TIMER_VOTES, 0);
 }
 
+enum conclave_code workflow_votes_wake(struct machine_context *context)
+{
+    struct key prefix;
+    struct scan scan;
+    key_begin(&prefix, KEY_VOTE_QUEUE);
+    scan_begin(&scan, &prefix);
+    enum conclave_code code = scan_next(context->transaction, &scan, NULL, NULL);
+    return code == CONCLAVE_OK          ? look_at_queue_soon(context)
+           : code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK
+                                        : code;
+}
+
 static enum conclave_code queue_enter(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
@@ -184,6 +196,9 @@ static enum conclave_code open_bound(struct workflow *workflow, const struct tra
     }
     if (code == CONCLAVE_OK) {
         code = poll_request_waits(workflow->context, &request, &vote->waits);
+    }
+    if (code == CONCLAVE_OK && !vote->waits) {
+        code = workflow_sweep_holds_vote(workflow, &vote->waits);
     }
     if (code == CONCLAVE_OK && !vote->waits) {
         code = workflow_check_enact(workflow);

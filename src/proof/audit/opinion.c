@@ -1,5 +1,6 @@
 /* The second opinion: passes entries and commands to the auditor's own records of members, rights,
  * polls and steps, which report a fault if the state machine has decided otherwise. */
+#include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/joining.h"
 #include "proof/audit/poll_change.h"
@@ -116,10 +117,12 @@ enum conclave_code audit_record_member(struct audit_case *command)
         const struct audit_action action = audit_case_action(command);
         return audit_action_wrong(&action, "older keys could still stop the author's recovery");
     }
+    enum conclave_code code = CONCLAVE_OK;
     if (person != NULL) {
         audit_delegations_revoke(&audit->polls.delegations, person->number);
+        code = audit_option_revoke(audit, person->number);
     }
-    return audit_people_revoke(&audit->people, envelope->body);
+    return code == CONCLAVE_OK ? audit_people_revoke(&audit->people, envelope->body) : code;
 }
 
 static enum conclave_code record_keys(struct audit_case *command)

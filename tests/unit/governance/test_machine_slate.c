@@ -350,23 +350,106 @@ static void the_author_repeats_a_tie_as_long_as_attempts_are_left(void **state)
     assembly_expect("b", "stage", "'accepted'");
 }
 
+/* Amendments are enacted a day after their vote. `rival` has the keys of that track. */
+static json_t *file_with_rivals(const char *rival)
+{
+    return constitution_file(
+        "{'policies':{'choice':" APPROVAL "},'tracks':{'amend':{'steps':[%s]},"
+        "'motion':{'steps':[%s]},'rival':{'effects':[{'option.add':{}}],%s}}}",
+        "{'name':'vote','kind':'vote','policy':'majority','open_for':86400000}," ASSEMBLY_WAIT,
+        TALK("'rival'") "," VOTE(""), rival);
+}
+
+static void an_option_does_not_stand_under_rules_that_were_just_amended(void **state)
+{
+    (void)state;
+    constitution_put(&assembly, "chair", file_with_rivals("'steps':[]"));
+    assembly_propose("ada", "stricter", file_with_rivals("'conditions':['yes >= 4'],'steps':[]"));
+    assembly_carry("stricter");
+    assembly_pass(1000);
+    assembly_submit("bob", "a", "'category':'motion'");
+    assembly_submit("cy", "b", ON_A);
+    next_day(); /* one entry enacts the amendment and ends the discussion */
+    assembly_expect("stricter", "stage", "'accepted'");
+    expect_ballot("a", "a");
+    assembly_expect("b", "stage", "'withdrawn'");
+}
+
 /* --- Sponsors --- */
+
+#define FIRST_30                                                                              \
+    "m1 m2 m3 m4 m5 m6 m7 m8 m9 m10 m11 m12 m13 m14 m15 m16 m17 m18 m19 m20 m21 m22 m23 m24 " \
+    "m25 m26 m27 m28 m29 m30"
+
+/* Calls the function for the members m1, m2 and so on. */
+static void for_members(unsigned count, void (*function)(const char *member))
+{
+    static char id[16]; /* the fixture keeps the name of its signer */
+    for (unsigned i = 1; i <= count; i++) {
+        snprintf(id, sizeof id, "m%u", i);
+        function(id);
+    }
+}
+
+/* Adds a rival to "a" that has the id of its author. */
+static void add_rival(const char *member)
+{
+    sign_as(member);
+    assembly_submit(member, member, ON_A);
+}
+
+static void a_revoked_member_is_no_sponsor(void **state)
+{
+    (void)state;
+    for_members(32, admit);
+    adopt_motions(APPROVAL, VOTE(""), "'steps':[]");
+    assembly_submit("bob", "a", "'category':'motion'");
+    for_members(32, add_rival);
+    assembly_review("cy", "m32", "approve");
+    assembly_review("cy", "m1", "approve");
+    assembly_review("ada", "m1", "approve");
+    assembly_expect("m31", "step.option.place", "'outside'");
+    assembly.time_ms += DAY + 1; /* the discussion ends before the sponsors are counted again */
+    machine_ok(&assembly, "cy", "member.revoke", "{'id':'cy'}");
+    assembly_pass(0);
+    expect_ballot("a", "a " FIRST_30 " m31");
+    assembly_expect("m1", "step.option.sponsors", "1");
+}
+
+static void options_that_no_longer_fit_take_no_places(void **state)
+{
+    (void)state;
+    for_members(31, admit);
+    constitution_put(&assembly, "chair",
+                     constitution_file(
+                         "{'policies':{'choice':" APPROVAL "},'tracks':{'motion':{'steps':[%s]},"
+                         "'remark':{'categories':['remark'],'steps':[%s]},'rival':%s,'other':%s}}",
+                         TALK("'rival'") "," VOTE(",'routes':{'failed':'author'}"),
+                         TALK("'other'") "," VOTE(""), "{'effects':[{'option.add':{}}],'steps':[]}",
+                         "{'effects':[{'option.add':{}}],'steps':[]}"));
+    assembly_submit("bob", "a", "'category':'motion'");
+    for_members(31, add_rival);
+    next_day();
+    next_day();
+    machine_ok(&assembly, "bob", "proposal.revise", "{'id':'a','category':'remark'}");
+    assembly_submit("cy", "b", "'main':'a','track':'other'");
+    assembly_expect("b", "step.option.place", "'ready'");
+    assembly_expect("m1", "step.option.place", "'outside'");
+    next_day();
+    expect_ballot("a", "a b");
+}
 
 static void those_with_the_most_sponsors_fill_the_ballot(void **state)
 {
     (void)state;
     char id[16];
-    for (unsigned i = 1; i <= 33; i++) {
-        snprintf(id, sizeof id, "m%u", i);
-        admit(id);
-    }
+    for_members(33, admit);
     adopt_motions(APPROVAL, VOTE(""),
                   "'steps':[" ASSEMBLY_REVIEW("second") ",'objections':'ignore'}]");
     assembly_submit("bob", "a", "'category':'motion'");
+    for_members(33, add_rival);
     for (unsigned i = 1; i <= 33; i++) {
         snprintf(id, sizeof id, "m%u", i);
-        sign_as(id);
-        assembly_submit(id, id, ON_A);
         assembly_review("ada", id, "approve");
     }
     assembly_expect("m31", "step.option.place", "'ready'");
@@ -378,8 +461,7 @@ static void those_with_the_most_sponsors_fill_the_ballot(void **state)
     assembly_review("cy", "m33", "approve");
     assembly_refused("review_own", "m33", "proposal.review", "{'id':'m33','verdict':'approve'}");
     next_day();
-    expect_ballot("a", "a m1 m2 m3 m4 m5 m6 m7 m8 m9 m10 m11 m12 m13 m14 m15 m16 m17 m18 m19 m20 "
-                       "m21 m22 m23 m24 m25 m26 m27 m28 m29 m30 m33");
+    expect_ballot("a", "a " FIRST_30 " m33");
     assembly_expect("m31", "step.option.place", "'left_out'");
     assembly_vote("a", "ada", "['m33']");
     next_day();
@@ -594,6 +676,9 @@ int main(void)
         AUDITED_ASSEMBLY_TEST(a_tally_says_that_its_tie_has_postponed_the_proposal),
         AUDITED_ASSEMBLY_TEST(a_further_call_of_an_amendment_keeps_its_rivals),
         AUDITED_ASSEMBLY_TEST(the_author_repeats_a_tie_as_long_as_attempts_are_left),
+        AUDITED_ASSEMBLY_TEST(an_option_does_not_stand_under_rules_that_were_just_amended),
+        AUDITED_ASSEMBLY_TEST(a_revoked_member_is_no_sponsor),
+        AUDITED_ASSEMBLY_TEST(options_that_no_longer_fit_take_no_places),
         AUDITED_ASSEMBLY_TEST(those_with_the_most_sponsors_fill_the_ballot),
         AUDITED_ASSEMBLY_TEST(a_nomination_by_another_is_on_the_list_until_the_vote_opens),
         AUDITED_ASSEMBLY_TEST(a_candidate_stands_once_and_can_decline),

@@ -6,6 +6,7 @@
 #include "governance/member/member.h"
 #include "governance/poll/poll.h"
 #include "governance/state/query.h"
+#include "governance/state/timer.h"
 #include "governance/track/attached/attached.h"
 #include "governance/track/election/election.h"
 #include "governance/track/placement.h"
@@ -16,7 +17,8 @@ enum option_part {
     OPTION_SPONSOR = 1, /* option u32, revision u32, member u32: empty */
     OPTION_NOMINATION,  /* main proposal u32, member id: number of the latest nomination u32 */
     OPTION_DECLINED,    /* main proposal u32, member id: empty */
-    OPTION_TIE          /* poll u32: struct option_tie */
+    OPTION_TIE,         /* poll u32: struct option_tie */
+    OPTION_SPONSORED    /* member u32: empty; this member has been a sponsor */
 };
 
 static void option_key(struct key *key, enum option_part part, uint32_t number)
@@ -351,9 +353,59 @@ enum conclave_code option_reviewed(struct workflow *workflow, uint32_t member, u
         return code;
     }
     code = approves ? store_put_empty(transaction, &key) : store_remove(transaction, &key);
+    option_key(&key, OPTION_SPONSORED, member);
+    code = code == CONCLAVE_OK ? store_put_empty(transaction, &key) : code;
     return code == CONCLAVE_OK
                ? option_set_sponsors(workflow, approves ? run->sponsors + 1 : run->sponsors - 1)
                : code;
+}
+
+enum conclave_code option_has_sponsored(struct kv_transaction *transaction, uint32_t member,
+                                        bool *has)
+{
+    struct key key;
+    option_key(&key, OPTION_SPONSORED, member);
+    return store_has(transaction, &key, has);
+}
+
+/* Counts the sponsors of the newest revision of an option who are not revoked. */
+static enum conclave_code count_sponsors(const struct workflow *workflow, uint32_t *sponsors)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    struct proposal proposal;
+    struct member member;
+    struct key prefix;
+    struct scan scan;
+    struct slice rest;
+    enum conclave_code code = workflow_proposal(workflow, &proposal);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    option_key(&prefix, OPTION_SPONSOR, proposal.number);
+    key_u32(&prefix, proposal.revision);
+    scan_begin(&scan, &prefix);
+    while ((code = scan_next(transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
+        code = rest.size == 4 ? member_load(transaction, load_be32(rest.data), &member)
+                              : CONCLAVE_CORRUPT;
+        if (code != CONCLAVE_OK) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+        }
+        *sponsors += member.status != MEMBER_REVOKED ? 1 : 0;
+        timer_add_load(workflow->context, 1);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code option_drop_revoked(struct workflow *workflow)
+{
+    struct workflow_run *run = &workflow->run;
+    uint32_t sponsors = 0;
+    enum conclave_code code = run->sponsors > 0 ? count_sponsors(workflow, &sponsors) : CONCLAVE_OK;
+    if (code != CONCLAVE_OK || sponsors == run->sponsors) {
+        return code;
+    }
+    code = option_set_sponsors(workflow, sponsors);
+    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
 }
 
 /* --- Ties --- */

@@ -71,6 +71,13 @@ enum conclave_code option_check_sponsor(const struct workflow *workflow,
 enum conclave_code option_reviewed(struct workflow *workflow, uint32_t member, uint32_t revision,
                                    bool approves) MUST_USE;
 
+/* Sets `has` to whether the member has ever sponsored an option. */
+enum conclave_code option_has_sponsored(struct kv_transaction *transaction, uint32_t member,
+                                        bool *has) MUST_USE;
+
+/* Counts the sponsors of an option again, without revoked members, and saves any change. */
+enum conclave_code option_drop_revoked(struct workflow *workflow) MUST_USE;
+
 /* Appends the effects of a revision as a packed array, or nothing if there are none. Unless
  * `is_main`, the proposal is attached, and only its carried effects are appended. */
 enum conclave_code option_effects(struct kv_transaction *transaction, struct slice proposal,

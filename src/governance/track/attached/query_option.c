@@ -26,9 +26,11 @@ enum conclave_code option_write_effects(const struct query *query, const struct 
 static enum conclave_code find_fits(struct kv_transaction *transaction,
                                     const struct workflow_run *run, bool *fits)
 {
+    struct machine_context context = {.transaction = transaction};
     struct scan scan;
-    struct slice rest;
+    struct workflow_run next;
     uint32_t places = 0;
+    uint32_t reads = 0;
     struct workflow_view view;
     enum conclave_code code = workflow_view_load(transaction, run->main, &view);
     if (code == CONCLAVE_OK) {
@@ -38,11 +40,11 @@ static enum conclave_code find_fits(struct kv_transaction *transaction,
     *fits = false;
     attached_scan(&scan, run->main, ATTACHED_OPTIONS);
     for (uint32_t place = run->nominee != 0 ? 0 : 1; !*fits && place < places; place++) {
-        code = scan_next(transaction, &scan, &rest, NULL);
-        if (code != CONCLAVE_OK || rest.size < 4) {
-            return code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+        code = slate_next_option(&context, &view.version.track, &scan, &reads, &next);
+        if (code != CONCLAVE_OK) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
         }
-        *fits = load_be32(rest.data + rest.size - 4) == run->number;
+        *fits = next.number == run->number;
     }
     return code;
 }

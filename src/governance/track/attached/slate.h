@@ -23,6 +23,7 @@ struct poll_request;
 struct track;
 struct track_step;
 struct workflow;
+struct workflow_run;
 
 struct slate_option {
     char proposal[LIMIT_ID_BYTES + 1];
@@ -73,6 +74,13 @@ enum conclave_code slate_counted(struct machine_context *context, const struct p
  * secret ballot has room for fewer options, and too many would keep the vote from opening. */
 enum conclave_code slate_count_places(struct kv_transaction *transaction, const struct track *track,
                                       struct slice category, uint32_t *places) MUST_USE;
+
+/* Reads the next option that a main proposal on this track could still take, from a scan of its
+ * list ATTACHED_OPTIONS. `reads` counts the options read, and starts at 0. Returns NOT_FOUND at the
+ * end of the list, or when too many have been read. */
+enum conclave_code slate_next_option(struct machine_context *context, const struct track *track,
+                                     struct scan *scan, uint32_t *reads, struct workflow_run *run)
+    MUST_USE;
 
 /* Opens the poll of a vote step, with options if the proposal has any. If the vote is not to be
  * held, only sets workflow->vote.is_skipped. A refusal writes nothing. Call workflow_copy_proposal

@@ -17,6 +17,8 @@
 
 /* --- Drawing up --- */
 
+#define OPTIONS_READ_MOST 256u /* the most qualified options that are considered for one slate */
+
 /* Returns how many options a secret ballot can have under this rule. */
 static uint32_t count_secret_places(const struct tally_rule *rule)
 {
@@ -69,11 +71,9 @@ static void insert(struct slate *slate, uint32_t *numbers, uint32_t number,
 
 /* Sets `fits` to whether the main proposal could still take this option. Its track or category may
  * have changed since the option was attached. */
-static enum conclave_code check_fit(const struct workflow *workflow, const struct workflow_run *run,
-                                    bool *fits)
+static enum conclave_code check_fit(struct machine_context *context, const struct track *track,
+                                    const struct workflow_run *run, bool *fits)
 {
-    struct machine_context *context = workflow->context;
-    const struct track *track = &workflow->version.track;
     struct proposal option;
     struct replaces replaces;
     enum conclave_code code = proposal_load(context->transaction, run->id, &option);
@@ -88,6 +88,18 @@ static enum conclave_code check_fit(const struct workflow *workflow, const struc
         *fits = *fits || labels_have(&track->steps[i].takes, run->track);
     }
     return store_failed(code) ? code : CONCLAVE_OK;
+}
+
+enum conclave_code slate_next_option(struct machine_context *context, const struct track *track,
+                                     struct scan *scan, uint32_t *reads, struct workflow_run *run)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (bool fits = false; code == CONCLAVE_OK && !fits; ++*reads) {
+        code = *reads < OPTIONS_READ_MOST ? workflow_run_next(context->transaction, scan, run)
+                                          : CONCLAVE_NOT_FOUND;
+        code = code == CONCLAVE_OK ? check_fit(context, track, run, &fits) : code;
+    }
+    return code;
 }
 
 /* Draws up the slate from the proposal's own text and the options with the most sponsors. */
@@ -119,11 +131,9 @@ static enum conclave_code draw_up(const struct workflow *workflow, const struct 
         places = 0;
     }
     attached_scan(&scan, workflow->run.number, ATTACHED_OPTIONS);
-    for (uint32_t place = slate->count; code == CONCLAVE_OK && place < places; place++) {
-        bool fits = false;
-        code = workflow_run_next(transaction, &scan, &run);
-        code = code == CONCLAVE_OK ? check_fit(workflow, &run, &fits) : code;
-        if (code == CONCLAVE_OK && fits) {
+    for (uint32_t reads = 0; code == CONCLAVE_OK && slate->count < places;) {
+        code = slate_next_option(workflow->context, track, &scan, &reads, &run);
+        if (code == CONCLAVE_OK) {
             COPY_TEXT(option.proposal, run.id);
             code = option_candidate(transaction, run.id, option.candidate);
             insert(slate, numbers, run.number, &option);

@@ -4,6 +4,7 @@
 
 #include "common/base/state_version.h"
 #include "governance/state/timer.h"
+#include "governance/track/attached/option.h"
 #include "governance/track/review/review.h"
 #include "governance/track/workflow_step.h"
 
@@ -102,6 +103,13 @@ enum conclave_code reviews_gained_member(struct machine_context *context)
     return code == CONCLAVE_OK          ? reviews_changed(context)
            : code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK
                                         : code;
+}
+
+enum conclave_code reviews_revoked_member(struct machine_context *context, uint32_t member)
+{
+    bool sponsored = false;
+    enum conclave_code code = option_has_sponsored(context->transaction, member, &sponsored);
+    return code == CONCLAVE_OK && sponsored ? workflow_sweep_again(context) : code;
 }
 
 enum conclave_code reviews_pending(struct kv_transaction *transaction, bool *pending)

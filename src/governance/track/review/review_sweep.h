@@ -12,6 +12,11 @@ enum conclave_code reviews_changed(struct machine_context *context) MUST_USE;
  * proposal is stuck, because a review with `at_least` begins again when it has reviewers. */
 enum conclave_code reviews_gained_member(struct machine_context *context) MUST_USE;
 
+/* Reports that a member was revoked. If the member has ever sponsored an option, the sponsors of
+ * all options are counted again (workflow_sweep.c). */
+enum conclave_code reviews_revoked_member(struct machine_context *context, uint32_t member)
+    MUST_USE;
+
 /* Sets `pending` to whether a sweep has begun and not ended. */
 enum conclave_code reviews_pending(struct kv_transaction *transaction, bool *pending) MUST_USE;
 

@@ -98,25 +98,48 @@ enum conclave_code audit_option_check_command(struct audit_case *command)
                              SHOWN(kind), option->id, command->author->id, objection);
 }
 
+/* Returns the key of the note which is not empty if the member sponsors the newest revision. */
+static struct audit_note_key sponsor_key(const struct audit_authorship *option, uint32_t member)
+{
+    const uint32_t revision[] = {option->number, option->revision};
+    return audit_note_key_of(AUDIT_SPACE_REVIEWER, slice_of(revision, sizeof revision), member);
+}
+
+static enum conclave_code set_sponsor(struct kv *store, struct audit_authorship *option,
+                                      uint32_t member, bool approves)
+{
+    struct buffer earlier;
+    buffer_init(&earlier, 1);
+    enum conclave_code code = audit_note_read(store, sponsor_key(option, member), &earlier);
+    bool approved = earlier.size > 0;
+    buffer_close(&earlier);
+    if ((code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) || approves == approved) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    option->attachment.sponsors += approves;
+    option->attachment.sponsors -= approved;
+    return audit_note_write(store, sponsor_key(option, member), slice_of("y", approves));
+}
+
+enum conclave_code audit_option_revoke(struct audit *audit, uint32_t member)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (struct audit_authorship *each = audit->rights.first_proposal;
+         code == CONCLAVE_OK && each != NULL; each = each->next) {
+        paged_enforce_limit(audit->rights.heap);
+        if (each->attachment.sponsors > 0 && audit_attached_is_open(each)) {
+            code = set_sponsor(audit->replay.kv, each, member, false);
+        }
+    }
+    return code;
+}
+
 enum conclave_code audit_option_review(struct audit_case *command,
                                        struct audit_authorship *proposal)
 {
-    struct kv *store = command->audit->replay.kv;
-    const uint32_t revision[] = {proposal->number, proposal->revision};
-    const struct audit_note_key key = audit_note_key_of(
-        AUDIT_SPACE_REVIEWER, slice_of(revision, sizeof revision), command->author->number);
     bool approves = value_is(value_get(command->envelope->body, "verdict"), "approve");
-    struct buffer earlier;
-    if (proposal->attachment.kind != AUDIT_ATTACHES_OPTION ||
-        proposal->author == command->author->number) {
-        return CONCLAVE_OK;
-    }
-    buffer_init(&earlier, 1);
-    enum conclave_code code = audit_note_read(store, key, &earlier);
-    proposal->attachment.sponsors += approves;
-    proposal->attachment.sponsors -= earlier.size > 0;
-    buffer_close(&earlier);
-    return code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND
-               ? audit_note_write(store, key, slice_of("y", approves))
-               : code;
+    uint32_t member = command->author->number;
+    return proposal->attachment.kind == AUDIT_ATTACHES_OPTION && proposal->author != member
+               ? set_sponsor(command->audit->replay.kv, proposal, member, approves)
+               : CONCLAVE_OK;
 }

@@ -88,6 +88,7 @@ bool audit_place_is_outdated(const struct audit_constitution *constitution,
     bool same = run->file != NULL && audit_file_steps(own, &before) &&
                 audit_file_steps(current, &after) && before.count == after.count &&
                 value_true(value_get(own, "recuse")) == value_true(value_get(current, "recuse")) &&
+                same_names(value_get(own, "conditions"), value_get(current, "conditions")) &&
                 fits_category(constitution->file, proposal, run->track);
     for (uint32_t i = 0; same && i < before.count; i++) {
         same = same_step(&before.all[i], &after.all[i]) && audit_routes_equal(&before, &after, i) &&

@@ -17,6 +17,8 @@ uint32_t audit_slate_seats(const struct audit_authorship *proposal)
 
 /* --- Choosing the options --- */
 
+#define CONSIDERED_MOST 256u /* how many of the options with the most sponsors can stand */
+
 /* Returns how many options fit into a secret ballot. A score takes one cell for each binary digit,
  * and one more cell says whether the voter abstains. */
 static uint32_t secret_room(const struct audit_rule *rule)
@@ -59,24 +61,34 @@ bool audit_slate_has(const struct audit_slate *slate, const struct audit_authors
     return has;
 }
 
-/* Returns the qualified option with the most sponsors that the slate lacks, or NULL. */
+/* Returns true if the first option has more sponsors, or as many and was submitted earlier. */
+static bool precedes(const struct audit_authorship *one, const struct audit_authorship *other)
+{
+    return one->attachment.sponsors != other->attachment.sponsors
+               ? one->attachment.sponsors > other->attachment.sponsors
+               : one->number < other->number;
+}
+
+/* Returns the qualified option that follows `last`, or the first if that is NULL. Returns NULL if
+ * there is none. */
 static struct audit_authorship *find_next(const struct audit *audit,
                                           const struct audit_authorship *proposal,
-                                          const struct audit_slate *slate)
+                                          const struct audit_authorship *last)
 {
     struct audit_authorship *best = NULL;
     for (struct audit_authorship *each = proposal->debate.newest; each != NULL;
          each = each->attachment.earlier) {
         paged_enforce_limit(audit->rights.heap);
-        if (audit_attached_is_qualified(each) && !audit_slate_has(slate, each) &&
-            (best == NULL || each->attachment.sponsors >= best->attachment.sponsors)) {
+        if (audit_attached_is_qualified(each) && (last == NULL || precedes(last, each)) &&
+            (best == NULL || precedes(each, best))) {
             best = each;
         }
     }
     return best;
 }
 
-/* Returns true if the present track and category of its main proposal still allow the option. */
+/* Returns true if the present track and category of its main proposal still allow the option,
+ * and no amendment has changed the option's own track since it qualified. */
 static bool fits(const struct audit *audit, const struct audit_authorship *option)
 {
     const msgpack_object *steps = value_get(audit_steps_track(option->attachment.main), "steps");
@@ -84,7 +96,8 @@ static bool fits(const struct audit *audit, const struct audit_authorship *optio
     for (uint32_t i = 0; i < value_count(steps); i++) {
         is_taken |= value_lists_text(value_get(value_item(steps, i), "takes"), option->run.track);
     }
-    return is_taken && audit_place_find_irreplaceable(audit, option, option->run.track) == NULL;
+    return is_taken && !audit_place_is_outdated(&audit->constitution, option) &&
+           audit_place_find_irreplaceable(audit, option, option->run.track) == NULL;
 }
 
 /* Returns the proposal's slate. Before the first vote, returns the slate that this vote must
@@ -99,19 +112,18 @@ static struct audit_slate slate_of(const struct audit *audit, struct audit_autho
         audit_votes_rule(audit->constitution.file, proposal, proposal->run.step.map);
     bool takes_options = rule == NULL || rule->method != AUDIT_METHOD_YESNO;
     uint32_t room = takes_options ? room_of(audit, proposal) : 0;
-    struct audit_authorship *next;
-    while (slate.count < room && (next = find_next(audit, proposal, &slate)) != NULL) {
+    struct audit_authorship *next = NULL;
+    for (uint32_t i = 0; i < CONSIDERED_MOST && slate.count < room &&
+                         (next = find_next(audit, proposal, next)) != NULL;
+         i++) {
+        if (!fits(audit, next)) {
+            continue;
+        }
         uint32_t place = slate.count++;
         for (; place > 0 && slate.options[place - 1]->number > next->number; place--) {
             slate.options[place] = slate.options[place - 1];
         }
         slate.options[place] = next;
-    }
-    const uint32_t listed = slate.count;
-    slate.count = 0;
-    for (uint32_t i = 0; i < listed; i++) {
-        slate.options[slate.count] = slate.options[i];
-        slate.count += slate.options[i] == proposal || fits(audit, slate.options[i]);
     }
     uint32_t seats = audit_slate_seats(proposal);
     slate.moment = audit->people.declarations;

@@ -42,6 +42,9 @@ enum conclave_code audit_option_check_command(struct audit_case *command) MUST_U
 enum conclave_code audit_option_review(struct audit_case *command,
                                        struct audit_authorship *proposal) MUST_USE;
 
+/* Takes a member who is revoked off the sponsors of all undecided options. */
+enum conclave_code audit_option_revoke(struct audit *audit, uint32_t member) MUST_USE;
+
 /* --- slate.c --- */
 
 /* Returns true if the option is on the slate, which may be NULL. */
