@@ -539,8 +539,9 @@ static enum conclave_code is_count_outdated(const struct workflow *workflow, boo
     if (code == CONCLAVE_OK && !*outdated && run->constitution != 0 && track->amends) {
         struct reviewers reviewers;
         code = find_reviewers(workflow, &reviewers);
-        *outdated = code == CONCLAVE_OK &&
-                    (run->approvals >= run->needed || !slice_equal(reviewers.by, run->by));
+        bool may_need_more = run->approvals >= run->needed &&
+                             run->needed < step_of(workflow)->approvals;
+        *outdated = code == CONCLAVE_OK && (may_need_more || !slice_equal(reviewers.by, run->by));
     }
     if (code == CONCLAVE_OK && !*outdated && run->constitution != 0) {
         code = groups_lapsed(context->transaction, &track->steps[run->step].classes,
