@@ -266,7 +266,7 @@ static enum conclave_code choose_track(struct search *search)
         return choose_attached(search);
     }
     if (request->main_revision != 0) {
-        return refuse(search->context, REFUSAL_FIELD_MISSING, .field = slice_of_text("main"));
+        return refuse(search->context, REFUSAL_NOT_ATTACHED, .proposal = request->proposal);
     }
     if (request->category.size > 0) {
         return choose_by_category(search, request->category);

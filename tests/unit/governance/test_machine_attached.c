@@ -437,14 +437,14 @@ static void an_amendment_can_name_the_revision_that_its_author_read(void **state
     begin();
     machine_ok(&assembly, "ada", "proposal.revise", "{'id':'main','body':'Newer'}");
     expect_refused("attached_outdated", "bob", "'track':'change','main_revision':1");
-    assembly_submit_refused("field_missing", "bob", "'main_revision':2");
+    assembly_submit_refused("not_attached", "bob", "'main_revision':2");
     attach_with("bob", "a", "change", "'main_revision':2");
     machine_ok(&assembly, "ada", "proposal.revise", "{'id':'main','body':'Newest'}");
     assembly_refused("attached_outdated", "bob", "proposal.revise",
                      "{'id':'a','body':'For the newer text','main_revision':2}");
     machine_ok(&assembly, "bob", "proposal.revise", "{'id':'a','body':'A','main_revision':3}");
     assembly_expect("a", "attachment.revision", "3");
-    assembly_refused("field_missing", "ada", "proposal.revise",
+    assembly_refused("not_attached", "ada", "proposal.revise",
                      "{'id':'main','body':'Not attached','main_revision':1}");
 }
 
