@@ -301,6 +301,23 @@ static enum conclave_code add_postponed(const struct todo *todo, const struct wo
                : code;
 }
 
+/* Adds the member's proposal if its late review has conditions. They can stay unmet although every
+ * reviewer has approved, and then no reviewer is reminded. */
+static enum conclave_code add_late_review(const struct todo *todo, const struct workflow_run *run,
+                                          struct slice title)
+{
+    struct reviewers reviewers;
+    char detail[DETAIL_BYTES];
+    enum conclave_code code =
+        reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers);
+    if (code != CONCLAVE_OK || !reviewers.rule.written) {
+        return code;
+    }
+    snprintf(detail, sizeof detail, "%.*s: it is late", (int)run->name.size,
+             (const char *)run->name.data);
+    return add(todo, "stuck", run, title, detail);
+}
+
 /* Adds the member's own proposal if it was returned for revision, or is stuck, or needs a report or
  * tasks. Applicants cannot add tasks, so add_of_other lists their proposals for the managers. */
 static enum conclave_code add_own(const struct todo *todo, const struct workflow_run *run)
@@ -310,6 +327,9 @@ static enum conclave_code add_own(const struct todo *todo, const struct workflow
     enum conclave_code code = load_proposal(todo, run, &proposal);
     if (code != CONCLAVE_OK || run->state == RUN_RETURNED) {
         return code == CONCLAVE_OK ? add(todo, "revise", run, proposal.title, NULL) : code;
+    }
+    if (run->kind == STEP_REVIEW && run->stuck == STUCK_NOT) {
+        return add_late_review(todo, run, proposal.title);
     }
     if (run->constitution != 0) {
         code = add_stuck(todo, NULL, workflow_run_author_repeats(run) ? "repeat" : "stuck", run);

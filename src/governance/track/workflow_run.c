@@ -196,7 +196,8 @@ static uint8_t lists_of(const struct workflow_run *run, bool is_5)
                      ? 1u << LIST_DISCUSSIONS
                      : 0u;
         lists |= run->stuck != STUCK_NOT ? 1u << LIST_STUCK : 0u;
-        lists |= run->stuck != STUCK_NOT && run->constitution != 0 ? 1u << LIST_AUTHOR : 0u;
+        bool is_held_up = run->stuck != STUCK_NOT || (run->kind == STEP_REVIEW && run->late != 0);
+        lists |= is_held_up && run->constitution != 0 ? 1u << LIST_AUTHOR : 0u;
         lists |= run->attaches == ATTACHES_OPTION && run->nominee != 0 &&
                          run->nominee != run->author
                      ? 1u << LIST_NOMINEE

@@ -212,7 +212,7 @@ enum workflow_run_list {
     LIST_REVIEWS = 1, /* active workflow runs in a review */
     LIST_STUCK,       /* active workflow runs that wait for a chair */
     LIST_AUTHOR, /* for each author: workflow runs that wait for a revision, are postponed, are in a
-                    work step, or are stuck on the track of a constitution */
+                    work step, or are stuck or in a late review under a constitution */
     LIST_APPLICATIONS, /* for each author: open applications */
     LIST_OPEN,         /* active and returned workflow runs, by id; read by proposal/underway.c */
     LIST_DISCUSSIONS,  /* active workflow runs in a discussion, if saved under STATE_VERSION_5 */

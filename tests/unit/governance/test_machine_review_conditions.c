@@ -241,6 +241,20 @@ static void weights_and_groups_are_those_of_the_roll(void **state)
     expect(IN_VOTE);
 }
 
+/* The chair is the only holder of root, and is no reviewer. */
+static void the_author_hears_of_conditions_that_stay_unmet(void **state)
+{
+    (void)state;
+    adopt("'team':{'initial':['bob']}", CHECK("'conditions':['approve in root >= 1']"));
+    submit("ada");
+    review("bob", "approve");
+    tracks_expect_todo(&assembly, "ada", "");
+    tracks_pass(&assembly, 24 * HOUR + 1);
+    tracks_expect_todo(&assembly, "ada", "stuck a");
+    revise();
+    tracks_expect_todo(&assembly, "ada", "");
+}
+
 /* Admits m0 to m999, who are not on the team, and lets each of them object. */
 static void let_a_thousand_object(void)
 {
@@ -579,6 +593,7 @@ int main(void)
         TEST(seats_include_vacant_ones),
         TEST(a_group_with_half_its_seats_empty_has_no_reviewers),
         TEST(weights_and_groups_are_those_of_the_roll),
+        TEST(the_author_hears_of_conditions_that_stay_unmet),
         TEST(a_thousand_reviews_shut_out_nobody),
         TEST(recounting_many_reviews_uses_up_an_entry),
         TEST(an_open_roll_follows_changed_and_revoked_reviews),
