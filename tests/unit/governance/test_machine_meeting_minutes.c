@@ -54,16 +54,18 @@ static void move(const char *id, const char *fields)
     machine_ok(&audited, "dee", "proposal.review", "{'id':'%s','verdict':'approve'}", id);
 }
 
+#define MAIN_TRACK                                                                                 \
+    "{'steps':[" SECOND "," DEBATE(",'takes':['change','later','quick']") "," MEETING_VOTE("") "]" \
+                                                                                               "}"
+#define CHANGE     ATTACHED("{'proposal.amend':{}}")
+#define LATER      ATTACHED("{'proposal.move':{'to':'postpone'}}")
+#define SHORT_VOTE "{'name':'vote','kind':'vote','policy':'majority','open_for':300000}"
+#define QUICK      "{'effects':[{'proposal.amend':{}}],'steps':[" SECOND "," SHORT_VOTE "]}"
+
 static void found(void)
 {
-    sittings_adopt(
-        "'tracks':{'motion':{'steps':[" SECOND
-        "," DEBATE(",'takes':['change','later']") "," MEETING_VOTE(
-            "") "]},"
-                "'change':" ATTACHED(
-                    "{'proposal.amend':{}}") ","
-                                             "'later':" ATTACHED(
-                                                 "{'proposal.move':{'to':'postpone'}}") "}");
+    sittings_adopt("'tracks':{'motion':" MAIN_TRACK ",'change':" CHANGE ",'later':" LATER
+                   ",'quick':" QUICK "}");
     sittings_call("m", FIRST, ",'repeat':'weekly','place':'The shed','agenda':['Welcome']");
 }
 
@@ -137,6 +139,20 @@ static void a_vote_without_a_quorum_decides_nothing(void **state)
     EXPECT("Vote on the motion: no quorum.", "has 2", "**Not decided at this meeting.**");
 }
 
+static void an_amendment_whose_vote_needs_no_meeting_has_its_result(void **state)
+{
+    (void)state;
+    found();
+    move("bees", "'title':'Keep bees','body':''");
+    sittings_run_until(FIRST + MINUTE);
+    move("three", "'title':'Three hives','body':'Three.','main':'bees','track':'quick'");
+    sittings_run_until(FIRST + 2 * MINUTE);
+    tracks_cast(&audited, "three", "ann bob cy", "'a':'yes'");
+    sittings_run_until(FIRST + DAY);
+    write_minutes(0, meeting_minutes_write_markdown);
+    EXPECT("Amendment “Three hives”: passed.", "Yes 3, no 0, abstentions 0.");
+}
+
 static void texts_of_members_stay_texts(void **state)
 {
     (void)state;
@@ -155,6 +171,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         AUDITED_TEST(minutes_tell_the_meeting_and_stay_as_they_are),
         AUDITED_TEST(a_vote_without_a_quorum_decides_nothing),
+        AUDITED_TEST(an_amendment_whose_vote_needs_no_meeting_has_its_result),
         AUDITED_TEST(texts_of_members_stay_texts),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -128,16 +128,22 @@ static void add_figures(struct answer lines, struct answer poll)
     }
 }
 
-static struct answer ask_poll(struct motion *motion, struct answer item)
+static struct answer ask_poll(struct minute_taker *taker, struct answer item)
 {
-    struct minute_taker *taker = motion->taker;
-    if (taker->has_failed) {
+    if (taker->has_failed || answer_is(item, "poll", "")) {
         return answer_borrow(taker->scope, NULL);
     }
     struct answer poll =
         source_ask(taker->source, "poll.get", PARAMS(param_text("id", answer_text(item, "poll"))));
-    uint64_t end_ms = answer_u64(poll, "closed_at") + CONSEQUENCE_MS;
     taker->has_failed = poll.json == NULL;
+    return poll;
+}
+
+/* Returns the poll of an item of the sitting, which lasts until that poll has ended. */
+static struct answer follow_poll(struct motion *motion, struct answer item)
+{
+    struct answer poll = ask_poll(motion->taker, item);
+    uint64_t end_ms = answer_u64(poll, "closed_at") + CONSEQUENCE_MS;
     motion->end_ms = end_ms > motion->end_ms ? end_ms : motion->end_ms;
     return poll;
 }
@@ -167,7 +173,7 @@ static struct answer add_attached(struct motion *motion, struct answer attached,
 
 static void add_attached_vote(struct motion *motion, struct answer item, struct answer attached)
 {
-    struct answer poll = ask_poll(motion, item);
+    struct answer poll = follow_poll(motion, item);
     uint64_t time_ms = answer_u64(item, "time");
     add_figures(add_attached(motion, attached, time_ms, time_ms, verdict_of(poll)), poll);
     words_add(motion->voted, answer_text(attached, "id"));
@@ -181,7 +187,7 @@ static void add_own_step(struct motion *motion, struct answer item, struct answe
     bool is_changed = answer_u64(item, "revision") != motion->revision;
     motion->revision = answer_u64(item, "revision");
     motion->step = answer_u64(item, "step");
-    struct answer poll = is_vote ? ask_poll(motion, item) : answer_borrow(scope, NULL);
+    struct answer poll = follow_poll(motion, item);
     const char *text =
         !is_vote ? words_say(scope, is_changed ? "minutes.debate_revised" : "minutes.debate")
                  : words_say(scope, is_changed ? "minutes.vote_amended" : "minutes.vote", "verdict",
@@ -191,8 +197,9 @@ static void add_own_step(struct motion *motion, struct answer item, struct answe
                 poll);
 }
 
-/* Adds the proposals that were attached during the sitting, and had no vote in it. */
-static void add_unvoted(struct motion *motion)
+/* Adds the other proposals that were attached during the sitting. If the vote on one needed no
+ * meeting, it can still have ended during the sitting. */
+static void add_other_attached(struct motion *motion)
 {
     struct minute_taker *taker = motion->taker;
     struct answer all = minute_taker_list(
@@ -206,10 +213,13 @@ static void add_unvoted(struct motion *motion)
             continue;
         }
         struct answer attached = ask_proposal(taker, answer_text(listed, "id"), 1);
-        const char *verdict = words_say(taker->scope, answer_is(listed, "poll", "")
-                                                          ? "minutes.not_voted"
-                                                          : "minutes.undecided");
-        (void)add_attached(motion, attached, time_ms, until_ms, verdict);
+        struct answer poll = ask_poll(taker, listed);
+        if (answer_is(poll, "state", "closed") && answer_u64(poll, "closed_at") < until_ms) {
+            add_figures(add_attached(motion, attached, time_ms, until_ms, verdict_of(poll)), poll);
+        } else {
+            const char *id = poll.json == NULL ? "minutes.not_voted" : "minutes.undecided";
+            (void)add_attached(motion, attached, time_ms, until_ms, words_say(taker->scope, id));
+        }
     }
 }
 
@@ -293,7 +303,7 @@ static struct answer motion_of(struct minute_taker *taker, const char *id, struc
             add_attached_vote(&motion, item, answer_at(item, "shown"));
         }
     }
-    add_unvoted(&motion);
+    add_other_attached(&motion);
     compose_sort(motion.entries, "time", "");
     const char *tone;
     const char *result = words_sentence(scope, result_of(&motion, &tone));
