@@ -94,6 +94,7 @@ struct audit_person {
     struct audit_labels groups;
     const struct audit_declaration *declared;   /* the latest affiliation, or NULL */
     const struct audit_authorship *application; /* the latest proposal as an applicant, or NULL */
+    bool has_sponsored;                         /* the member has ever sponsored an option */
     bool touched;                               /* in the list audit_constitution.first_touched */
     struct audit_person *next_touched;
 };

@@ -124,6 +124,9 @@ static enum conclave_code set_sponsor(struct kv *store, struct audit_authorship 
 enum conclave_code audit_option_revoke(struct audit *audit, uint32_t member)
 {
     enum conclave_code code = CONCLAVE_OK;
+    if (!audit->people.all[member]->has_sponsored) {
+        return CONCLAVE_OK;
+    }
     for (struct audit_authorship *each = audit->rights.first_proposal;
          code == CONCLAVE_OK && each != NULL; each = each->next) {
         paged_enforce_limit(audit->rights.heap);
@@ -139,7 +142,9 @@ enum conclave_code audit_option_review(struct audit_case *command,
 {
     bool approves = value_is(value_get(command->envelope->body, "verdict"), "approve");
     uint32_t member = command->author->number;
-    return proposal->attachment.kind == AUDIT_ATTACHES_OPTION && proposal->author != member
-               ? set_sponsor(command->audit->replay.kv, proposal, member, approves)
-               : CONCLAVE_OK;
+    if (proposal->attachment.kind != AUDIT_ATTACHES_OPTION || proposal->author == member) {
+        return CONCLAVE_OK;
+    }
+    command->audit->people.all[member]->has_sponsored = true;
+    return set_sponsor(command->audit->replay.kv, proposal, member, approves);
 }
