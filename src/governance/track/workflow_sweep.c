@@ -24,6 +24,7 @@ static const enum proposal_stage swept[] = {PROPOSAL_SUBMITTED, PROPOSAL_REVISIO
 
 struct sweep {
     uint32_t restores; /* how often the cluster was restored under a constitution */
+    uint32_t starts;   /* how often the sweep has begun */
     uint8_t stage;     /* index in `swept`; SWEPT_STAGES when the sweep is over */
     uint8_t after_size;
     uint8_t after[LIMIT_ID_BYTES]; /* the id of the last proposal that was swept in this stage */
@@ -31,6 +32,7 @@ struct sweep {
 
 #define SWEEP_FIELDS(FIELD) \
     FIELD(U32, restores)    \
+    FIELD(U32, starts)      \
     FIELD(U8, stage)        \
     FIELD(U8, after_size)   \
     FIELD(BYTES, after)
@@ -83,11 +85,17 @@ enum conclave_code workflow_count_restores(struct kv_transaction *transaction, u
     return code;
 }
 
+static enum conclave_code sweep_begin(struct machine_context *context, uint32_t new_restores)
+{
+    struct sweep last;
+    enum conclave_code code = sweep_load(context->transaction, &last);
+    const struct sweep next = {.restores = last.restores + new_restores, .starts = last.starts + 1};
+    return code == CONCLAVE_OK ? sweep_save(context, &next) : code;
+}
+
 enum conclave_code workflow_sweep_again(struct machine_context *context)
 {
-    struct sweep sweep = {.stage = 0};
-    enum conclave_code code = workflow_count_restores(context->transaction, &sweep.restores);
-    return code == CONCLAVE_OK ? sweep_save(context, &sweep) : code;
+    return sweep_begin(context, 0);
 }
 
 enum conclave_code workflow_constitution_changed(struct machine_context *context)
@@ -98,13 +106,7 @@ enum conclave_code workflow_constitution_changed(struct machine_context *context
 
 enum conclave_code workflow_restored(struct machine_context *context)
 {
-    struct sweep sweep = {.stage = 0};
-    if (!has_constitution(context)) {
-        return CONCLAVE_OK;
-    }
-    enum conclave_code code = workflow_count_restores(context->transaction, &sweep.restores);
-    sweep.restores++;
-    return code == CONCLAVE_OK ? sweep_save(context, &sweep) : code;
+    return has_constitution(context) ? sweep_begin(context, 1) : CONCLAVE_OK;
 }
 
 /* --- One proposal --- */
@@ -289,5 +291,12 @@ enum conclave_code track_timer_sweep(struct machine_context *context, uint32_t n
         }
         moves += moved ? 1 : 0;
     }
-    return store_failed(code) ? code : sweep_save(context, &sweep);
+    if (store_failed(code)) {
+        return code;
+    }
+    /* A proposal that frees its options begins the sweep again, and that must not be undone. */
+    struct sweep stored;
+    code = sweep_load(context->transaction, &stored);
+    return code == CONCLAVE_OK && stored.starts == sweep.starts ? sweep_save(context, &sweep)
+                                                                : code;
 }
