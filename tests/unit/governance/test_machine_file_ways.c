@@ -204,7 +204,7 @@ static void a_move_skips_no_review_or_vote(void **state)
         {"!file_move_skips", M "0.takes.0",
          MOVED("r", TALK(TAKES) "," VOTE("v", ROUTE("passed", "enact")) "," REVIEW("r", "") ","
                ENACT)},
-        /* Each way to `enact` has the review or the vote, and the move would skip both. */
+        /* Every path to `enact` passes the review or the vote, but this motion would skip both. */
         {"!file_move_skips", M "0.takes.0",
          MOVED("enact", TALK(TAKES ROUTE("done", "v")) "," REVIEW("r", ROUTE("done", "enact")) ","
                VOTE("v", ""))},

@@ -81,8 +81,8 @@ static int refuse_kind(struct cli *cli, struct answer proposal, const char *kind
                      "%s takes no such %s now", id, kind);
 }
 
-/* Finds the track in `debate.takes` that the command means. `to` is NULL except for a motion.
- * Returns 0 or the exit status. */
+/* Chooses the track for a new attached proposal of this `kind`, among those that the main proposal
+ * accepts now. `to` is the target of a motion, and otherwise NULL. Returns 0 or the exit status. */
 static int find_taken(struct cli *cli, struct answer proposal, const char *kind, const char *to,
                       struct answer *found)
 {

@@ -85,8 +85,8 @@ static uint32_t follow(const struct graph *graph, uint32_t place, unsigned meani
     return found;
 }
 
-/* Returns `set` and all steps that are reachable from it by ends with these `meanings`. Paths stop
- * at the steps in `closed`. */
+/* Returns the steps that are reachable from the steps in `set`, including those. Follows only the
+ * routes whose meaning is in the bit set `meanings`, and leaves no step that is in `closed`. */
 static uint32_t spread(const struct graph *graph, uint32_t set, unsigned meanings, uint32_t closed)
 {
     uint32_t followed = closed;
