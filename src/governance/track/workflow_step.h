@@ -242,9 +242,8 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
 enum conclave_code workflow_place_again(const struct workflow *workflow, bool counted,
                                         struct placement *placement) MUST_USE;
 
-/* Sets `holds` to whether the proposal's vote must wait for the sweep (workflow_sweep.c). It must
- * if the sweep is running and options are ready for the ballot, because the sweep may change them.
- */
+/* Sets `holds` to whether the proposal's vote must wait, because a running sweep
+ * (workflow_sweep.c) may still change the options for its ballot. */
 enum conclave_code workflow_sweep_holds_vote(const struct workflow *workflow, bool *holds) MUST_USE;
 
 /* Starts the sweep from its beginning. */
