@@ -193,22 +193,34 @@ static void ask(const struct confirm_words *words, const char *message, json_t *
                                  words->description, "required", FIELD);
 }
 
-/* Returns whether the person has confirmed the command. If not, sets `result` to a failure. */
+/* Returns whether the person has confirmed the command. If not, sets `result` to a failure.
+ *
+ * Only a form that was filled in with "no" is known to come from a person. Headless clients
+ * announce that they can show forms, and then decline or cancel each one by themselves. */
 static bool read_answer(const struct confirm_words *words, const json_t *inputs,
                         struct mcp_result *result)
 {
     const json_t *answer = json_object_get(inputs, REQUEST);
     const char *action = convert_text(answer, "action");
-    if (strcmp(action, "accept") == 0 &&
-        json_is_true(json_object_get(json_object_get(answer, "content"), FIELD))) {
-        return true;
+    const json_t *field = strcmp(action, "accept") == 0
+                              ? json_object_get(json_object_get(answer, "content"), FIELD)
+                              : NULL;
+    if (json_is_false(field)) {
+        agent_fail(result, "%s: the person who was asked said no", words->nothing);
+    } else if (!json_is_true(field)) {
+        agent_fail(result,
+                   "%s: the client %s the form that confirms it. If a person did that, their "
+                   "decision stands. Do not try again or in another way, and change no settings. "
+                   "Pass this on to your operator: clients that run without a person, such as "
+                   "`claude -p` and `codex exec`, refuse every form by themselves. To allow "
+                   "unattended votes, the operator registers `conclave mcp --confirm never`, or "
+                   "starts the client with `conclave agent`",
+                   words->nothing,
+                   strcmp(action, "decline") == 0  ? "declined"
+                   : strcmp(action, "cancel") == 0 ? "cancelled"
+                                                   : "did not fill in");
     }
-    agent_fail(result, "%s: %s", words->nothing,
-               strcmp(action, "accept") == 0 || strcmp(action, "decline") == 0
-                   ? "the person who was asked said no"
-               : strcmp(action, "cancel") == 0 ? "the person who was asked closed the question"
-                                               : "the client gave no answer of a person");
-    return false;
+    return json_is_true(field);
 }
 
 bool confirm_needed(const struct agent *agent, const struct mcp_call *call)

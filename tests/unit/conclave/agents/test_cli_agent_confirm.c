@@ -97,11 +97,13 @@ static void only_a_yes_to_the_same_ballot_counts(void **state)
     (void)state;
     static const char *const others[][2] = {
         {"{\"confirm\": {\"action\": \"accept\", \"content\": {\"cast\": false}}}", "said no"},
-        {"{\"confirm\": {\"action\": \"accept\", \"content\": {\"cast\": \"yes\"}}}", "said no"},
-        {"{\"confirm\": {\"action\": \"accept\"}}", "said no"},
-        {"{\"confirm\": {\"action\": \"decline\", \"content\": {\"cast\": true}}}", "said no"},
-        {"{\"confirm\": {\"action\": \"cancel\"}}", "closed the question"},
-        {"{}", "gave no answer"}};
+        {"{\"confirm\": {\"action\": \"accept\", \"content\": {\"cast\": \"yes\"}}}",
+         "client did not fill in"},
+        {"{\"confirm\": {\"action\": \"accept\"}}", "client did not fill in"},
+        {"{\"confirm\": {\"action\": \"decline\", \"content\": {\"cast\": true}}}",
+         "client declined"},
+        {"{\"confirm\": {\"action\": \"cancel\"}}", "client cancelled"},
+        {"{}", "conclave mcp --confirm never"}};
     assert_false(confirm(AGENT_CONFIRM_ALWAYS, form, "I like it.", &first));
     json_t *asked = json_incref(result.state);
     assert_true(json_is_object(asked));
