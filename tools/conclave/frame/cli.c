@@ -617,7 +617,7 @@ void cli_release(struct cli *cli)
 
 int cli_main(int argc, char **argv)
 {
-    struct cli cli = {0};
+    struct cli cli = {.program = argv[0]};
     /* Lock the key in memory if the system allows it, so that it is never swapped out. */
     (void)sodium_mlock(&cli.key, sizeof cli.key);
     output_start(&cli.output);

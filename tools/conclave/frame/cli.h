@@ -58,6 +58,7 @@ struct cli {
     /* `group` and `command` are NULL until find_command has run */
     const struct command_group *group;
     const struct command *command;
+    const char *program; /* argv[0] */
     struct args args;
     struct output output;
     struct scope scope;    /* owns answers and texts until the command or the tool call ends */
