@@ -1,7 +1,7 @@
 /* Implements the handling of idle connections described in rate_limit.h. */
 #include "node/rpc/answer.h"
 #include "node/rpc/rate_limit.h"
-#include "node/rpc/rpc_message.h"
+#include "common/codec/rpc_message.h"
 #include "node/rpc/session.h"
 #include "common/base/logger.h"
 

@@ -11,7 +11,7 @@
 #include "node/rpc/prove.h"
 #include "node/rpc/query.h"
 #include "node/rpc/rate_limit.h"
-#include "node/rpc/rpc_message.h"
+#include "common/codec/rpc_message.h"
 #include "node/rpc/session.h"
 #include "node/rpc/status.h"
 #include "node/rpc/submit.h"

@@ -13,7 +13,7 @@
 #include "node/rpc/pending.h"
 #include "node/rpc/rate_limit.h"
 #include "node/rpc/request.h"
-#include "node/rpc/rpc_message.h"
+#include "common/codec/rpc_message.h"
 #include "node/rpc/watch.h"
 #include "common/base/logger.h"
 #include "common/base/memory.h"

@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "node/rpc/rpc_message.h"
+#include "common/codec/rpc_message.h"
 #include "support/rpc_fixture.h"
 
 static int setup(void **state)

@@ -1,6 +1,6 @@
 /* Checks the shape of a request, and reads as much as possible of an incomplete or malformed
  * one. */
-#include "node/rpc/rpc_message.h"
+#include "common/codec/rpc_message.h"
 
 #define MESSAGE_ELEMENTS     4u
 #define MESSAGE_TYPE_REQUEST 0u

@@ -2,8 +2,8 @@
  *
  * Source: https://github.com/msgpack-rpc/msgpack-rpc/blob/master/spec.md, "Request Message".
  */
-#ifndef RPC_MESSAGE_H
-#define RPC_MESSAGE_H
+#ifndef CODEC_RPC_MESSAGE_H
+#define CODEC_RPC_MESSAGE_H
 
 #include "common/codec/reader.h"
 
