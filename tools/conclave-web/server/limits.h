@@ -65,5 +65,9 @@
 
 /* How long the gateway tries to get an answer from the cluster. */
 #define LIMIT_WEB_CLUSTER_MS 10000u
+/* The callers of POST rpc choose a time of their own, up to that one. The default is a node's. The
+ * minimum leaves time to connect to a node, and to check it for a fork. */
+#define LIMIT_WEB_RPC_DEFAULT_MS 5000u
+#define LIMIT_WEB_RPC_LEAST_MS   500u
 
 #endif

@@ -48,6 +48,7 @@ struct worker {
 
 struct upstream {
     struct known_nodes *nodes;
+    uint64_t timeout_ms;  /* with which each job begins */
     pthread_mutex_t lock; /* protects the queues and `stopping` */
     struct lane lanes[UPSTREAM_LANES];
     struct queue finished;
@@ -100,6 +101,7 @@ static void *work(void *context)
         lane->waiting_count--;
         (void)pthread_mutex_unlock(&upstream->lock);
         known_nodes_give(upstream->nodes, worker->client);
+        conclave_set_timeout(worker->client, upstream->timeout_ms);
         job->run(job, worker->client);
         (void)pthread_mutex_lock(&upstream->lock);
         bool first = upstream->finished.first == NULL;
@@ -202,6 +204,7 @@ enum conclave_code upstream_open(struct event_base *base, const struct conclave_
     }
     (void)pthread_mutex_init(&made->lock, NULL);
     made->nodes = nodes;
+    made->timeout_ms = options->timeout_ms;
     made->finished.end = &made->finished.first;
     made->wakeup = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     made->finished_event = event_new(base, made->wakeup, EV_READ | EV_PERSIST, finish_jobs, made);

@@ -8,6 +8,7 @@
 #include "server/api/openapi.h"
 #include "server/api/preview.h"
 #include "server/api/reads.h"
+#include "server/api/rpc.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
 #include "server/live/feed.h"
@@ -31,17 +32,20 @@ void api_handle(struct gateway *gateway, struct http_request *request)
     path += path[0] == '/';
     bool is_command = strcmp(path, "commands") == 0;
     bool is_preview = strcmp(path, "preview") == 0;
+    bool is_rpc = strcmp(path, "rpc") == 0;
     bool is_mail = strncmp(path, "mail", 4) == 0 && (path[4] == '\0' || path[4] == '/');
     /* The link for unsubscribing can also be opened. */
     bool posts_mail = is_mail && path[4] == '/' &&
                       (strcmp(path, "mail/unsubscribe") != 0 || http_method(request) != HTTP_GET);
-    if (!check_method(request, is_command || is_preview || posts_mail)) {
+    if (!check_method(request, is_command || is_preview || is_rpc || posts_mail)) {
         return;
     }
     if (is_mail) {
         mail_answer(gateway, request, path + 4);
     } else if (is_command) {
         commands_answer(gateway, request);
+    } else if (is_rpc) {
+        rpc_answer(gateway, request);
     } else if (is_preview) {
         preview_answer(gateway, request);
     } else if (strcmp(path, "openapi.json") == 0) {

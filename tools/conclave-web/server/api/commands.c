@@ -14,7 +14,9 @@
 
 struct command {
     struct api_job job; /* its params are the command's bytes */
-    struct http_request *request;
+    /* The caller of POST rpc. For POST commands only its `request` is set. */
+    struct rpc_caller caller;
+    bool is_rpc; /* the job's answer is the reply in MessagePack, not in JSON */
     /* The command's signed envelope, and the cluster id that it names. */
     struct slice envelope, cluster;
     /* Points into the command. NULL: the command is malformed or too large, so nodes refuse it
@@ -110,12 +112,18 @@ static bool check_signature(struct command *command, struct conclave_client *cli
     return true;
 }
 
+static bool has_time(struct command *command, struct conclave_client *client)
+{
+    return !command->is_rpc || job_limit_time(&command->job, client, command->caller.deadline_ms);
+}
+
 static void run(struct upstream_job *job, struct conclave_client *client)
 {
     struct command *command = (struct command *)job;
     struct api_job *this = &command->job;
     struct conclave_bytes packed;
-    command->passed = check_signature(command, client);
+    command->passed = has_time(command, client) && check_signature(command, client) &&
+                      has_time(command, client);
     if (!command->passed) {
         return;
     }
@@ -123,23 +131,50 @@ static void run(struct upstream_job *job, struct conclave_client *client)
     if (this->code != CONCLAVE_OK) {
         this->failure = *conclave_last_failure(client);
     }
-    if (packed.size > 0) {
-        struct answer reply =
-            answer_own(&this->scope, convert_packed_to_json(slice_of(packed.data, packed.size)));
-        this->index = answer_u64(reply, "index");
+    if (packed.size == 0) {
+        return;
+    }
+    struct answer reply =
+        answer_own(&this->scope, convert_packed_to_json(slice_of(packed.data, packed.size)));
+    this->index = answer_u64(reply, "index");
+    if (command->is_rpc) {
+        buffer_append(&this->answer, packed.data, packed.size);
+    } else {
         job_answer_json(this, reply);
     }
 }
 
-/* Answers a refused command: the problem contains the reply, with its code and its sentence. */
-static void answer_refused(const struct command *command)
+static void answer_json(const struct command *command)
 {
-    const struct buffer *answer = &command->job.answer;
-    struct answer reply =
-        answer_own(http_scope(command->request),
-                   json_loadb((const char *)answer->data, answer->size, JSON_ALLOW_NUL, NULL));
-    problem_answer_with(command->request, command->job.code, answer_text(reply, "message"),
-                        json_pack("{s:O?}", "reply", reply.json));
+    const struct api_job *job = &command->job;
+    struct http_request *request = command->caller.request;
+    if (job->code == CONCLAVE_OK) {
+        http_add_header(request, "Cache-Control", "private, no-cache");
+        http_add_header(request, "Conclave-Index", scope_number(http_scope(request), job->index));
+        http_answer(request, 200, job->type, buffer_slice(&job->answer));
+    } else if (job->answer.size > 0) {
+        /* The problem of a refused command contains the reply, with its code and its sentence. */
+        struct answer reply = answer_own(
+            http_scope(request),
+            json_loadb((const char *)job->answer.data, job->answer.size, JSON_ALLOW_NUL, NULL));
+        problem_answer_with(request, job->code, answer_text(reply, "message"),
+                            json_pack("{s:O?}", "reply", reply.json));
+    } else {
+        job_answer_failure(request, job->code, &job->failure);
+    }
+}
+
+static void answer_rpc(const struct command *command)
+{
+    const struct api_job *job = &command->job;
+    if (job->answer.size > 0) {
+        rpc_caller_answer(&command->caller, buffer_slice(&job->answer), job->index);
+    } else if (job->answer.status != CONCLAVE_OK) { /* the command was decided */
+        rpc_caller_refuse(&command->caller, CONCLAVE_UNKNOWN_OUTCOME,
+                          "the gateway had no memory for the reply: send the same bytes again");
+    } else {
+        rpc_caller_fail(&command->caller, job);
+    }
 }
 
 /* Returns whether a command may change a member or the settings. */
@@ -161,7 +196,7 @@ static void charge(const struct command *command)
      * they cost little here. */
     bool ended = command->named_key != NULL && code != CONCLAVE_OK && !problem_is_retryable(code);
     if (refused || ended || command->signer.result == SIGNER_NONE) {
-        http_charge(command->job.gateway->http, command->request,
+        http_charge(command->job.gateway->http, command->caller.request,
                     refused ? LIMIT_WEB_COST_PASSED : LIMIT_WEB_COST_WRONG);
     }
 }
@@ -173,10 +208,7 @@ static void done(struct upstream_job *job)
     struct api *api = this->gateway->api;
     charge(command);
     (void)access_learn(&api->access, &command->signer, command->generation);
-    if (this->resets == api->resets) {
-        /* Record the index before the client gets the answer (see cache.h). */
-        cache_know(api->cache, this->index);
-    }
+    job_know_index(this);
     if (command->passed && changes_access(buffer_slice(&this->params))) {
         access_changed(&api->access);
     }
@@ -185,48 +217,60 @@ static void done(struct upstream_job *job)
     }
     if (this->code == CONCLAVE_OK) {
         forks_refresh_soon(this->gateway->forks);
-        const char *index = scope_number(http_scope(command->request), this->index);
-        http_add_header(command->request, "Cache-Control", "private, no-cache");
-        http_add_header(command->request, "Conclave-Index", index);
-        http_answer(command->request, 200, this->type, buffer_slice(&this->answer));
-    } else if (this->answer.size > 0) {
-        answer_refused(command);
+    }
+    if (command->is_rpc) {
+        answer_rpc(command);
     } else {
-        job_answer_failure(command->request, this->code, &this->failure);
+        answer_json(command);
     }
     job_close(this);
     memory_free(command);
 }
 
-void commands_answer(struct gateway *gateway, struct http_request *request)
+static void start(struct gateway *gateway, const struct rpc_caller *caller, bool is_rpc,
+                  struct slice bytes)
 {
-    struct slice body = http_body(request);
-    struct buffer params;
-    if (body.size > LIMIT_COMMAND_BYTES) {
-        problem_answer(request, CONCLAVE_TOO_LARGE, NULL);
+    if (bytes.size > LIMIT_COMMAND_BYTES) {
+        problem_answer(caller->request, CONCLAVE_TOO_LARGE, NULL);
         return;
     }
-    if (body.size == 0 || envelope_kind(body).size == 0) {
+    if (bytes.size == 0 || envelope_kind(bytes).size == 0) {
         problem_answer(
-            request, CONCLAVE_BAD_REQUEST,
+            caller->request, CONCLAVE_BAD_REQUEST,
             "the body must be a signed command; docs/reference/HTTP.md shows how to make one");
         return;
     }
     struct command *command = memory_allocate_zeroed(1, sizeof *command);
-    buffer_init(&params, body.size);
-    buffer_append(&params, body.data, body.size);
+    struct buffer params;
+    buffer_init(&params, bytes.size);
+    buffer_append(&params, bytes.data, bytes.size);
     if (command == NULL || params.status != CONCLAVE_OK) {
-        problem_answer(request, CONCLAVE_NO_MEMORY, NULL);
+        problem_answer(caller->request, CONCLAVE_NO_MEMORY, NULL);
         buffer_close(&params);
         memory_free(command);
         return;
     }
     job_open(&command->job, gateway, &params);
     command->job.job = (struct upstream_job){.run = run, .done = done};
-    command->request = request;
+    command->caller = *caller;
+    command->is_rpc = is_rpc;
     prepare(command);
-    if (!upstream_start(gateway->upstream, UPSTREAM_COMMANDS, &command->job.job)) {
-        job_refuse(&command->job, CONCLAVE_BUSY, "the gateway has too many requests in progress");
-        done(&command->job.job);
+    job_start(&command->job, UPSTREAM_COMMANDS);
+}
+
+void commands_answer(struct gateway *gateway, struct http_request *request)
+{
+    start(gateway, &(const struct rpc_caller){.request = request}, false, http_body(request));
+}
+
+void commands_answer_rpc(struct gateway *gateway, const struct rpc_caller *caller,
+                         struct slice command)
+{
+    if (envelope_kind(command).size == 0) {
+        rpc_caller_refuse(caller, CONCLAVE_BAD_REQUEST,
+                          "`command` is no signed command: see \"Commands\" in "
+                          "docs/reference/PROTOCOL.md");
+    } else {
+        start(gateway, caller, true, command);
     }
 }

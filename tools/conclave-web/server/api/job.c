@@ -7,6 +7,7 @@
 
 #include "client/words/catalogue.h"
 #include "client/words/name.h"
+#include "common/base/clock.h"
 #include "common/json/convert.h"
 #include "server/api/api.h"
 #include "server/client_source.h"
@@ -30,6 +31,22 @@ void job_close(struct api_job *job)
     scope_clear(&job->scope);
     buffer_close(&job->params);
     buffer_close(&job->answer);
+}
+
+void job_start(struct api_job *job, enum upstream_lane lane)
+{
+    if (!upstream_start(job->gateway->upstream, lane, &job->job)) {
+        job_refuse(job, CONCLAVE_BUSY, "the gateway has too many requests in progress");
+        job->job.done(&job->job);
+    }
+}
+
+void job_know_index(const struct api_job *job)
+{
+    struct api *api = job->gateway->api;
+    if (job->resets == api->resets) {
+        cache_know(api->cache, job->index);
+    }
 }
 
 void job_answer_failure(struct http_request *request, enum conclave_code code,
@@ -63,6 +80,23 @@ void job_answer_json(struct api_job *job, struct answer value)
     } else if (job->code == CONCLAVE_OK) {
         job->code = CONCLAVE_NO_MEMORY;
     }
+}
+
+uint64_t job_time_left_ms(uint64_t deadline_ms)
+{
+    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    return deadline_ms > now_ms ? deadline_ms - now_ms : 0;
+}
+
+bool job_limit_time(struct api_job *job, struct conclave_client *client, uint64_t deadline_ms)
+{
+    uint64_t left_ms = job_time_left_ms(deadline_ms);
+    if (left_ms == 0) {
+        job_refuse(job, CONCLAVE_BUSY, "the request's time ran out while it waited at the gateway");
+        return false;
+    }
+    conclave_set_timeout(client, left_ms);
+    return true;
 }
 
 void job_fail(struct api_job *job, enum conclave_code code, const struct conclave_client *client)

@@ -32,6 +32,12 @@ struct api_job {
 void job_open(struct api_job *job, struct gateway *gateway, const struct buffer *params);
 void job_close(struct api_job *job);
 
+/* Starts a job whose `run` and `done` are set. If its lane is full, calls `done` with BUSY. */
+void job_start(struct api_job *job, enum upstream_lane lane);
+
+/* Tells the cache about the job's index. Call it before the client gets the answer (cache.h). */
+void job_know_index(const struct api_job *job);
+
 /* Answers a request with the error of a call of libconclave. */
 void job_answer_failure(struct http_request *request, enum conclave_code code,
                         const struct conclave_failure *failure);
@@ -41,6 +47,14 @@ void job_answer_failure(struct http_request *request, enum conclave_code code,
 /* Appends JSON to the job's answer. If `value` is missing, the job fails with NO_MEMORY, unless it
  * has already failed. */
 void job_answer_json(struct api_job *job, struct answer value);
+
+/* Returns the time until a deadline of the monotonic clock, or 0 if it has passed. */
+uint64_t job_time_left_ms(uint64_t deadline_ms);
+
+/* Makes the time until the deadline the client's timeout. If no time is left, refuses the job with
+ * BUSY and returns false. */
+bool job_limit_time(struct api_job *job, struct conclave_client *client, uint64_t deadline_ms)
+    MUST_USE;
 
 /* Sets the code and the client's failure. */
 void job_fail(struct api_job *job, enum conclave_code code, const struct conclave_client *client);

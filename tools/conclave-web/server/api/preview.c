@@ -141,10 +141,7 @@ static void start(struct gateway *gateway, struct http_request *request, const c
     memcpy(preview->author, author, strlen(author) + 1);
     /* A plan reads all members. */
     enum upstream_lane lane = subject == SUBJECT_CONSTITUTION ? UPSTREAM_REPORTS : UPSTREAM_QUERIES;
-    if (!upstream_start(gateway->upstream, lane, &preview->job.job)) {
-        job_refuse(&preview->job, CONCLAVE_BUSY, "the gateway has too many requests in progress");
-        done(&preview->job.job);
-    }
+    job_start(&preview->job, lane);
 }
 
 void preview_answer(struct gateway *gateway, struct http_request *request)

@@ -202,14 +202,13 @@ static void unlink_read(struct api *api, const struct read *read)
 
 static void done(struct upstream_job *job);
 
-static enum upstream_lane lane_of(const struct read *read)
+enum upstream_lane reads_lane(const char *method)
 {
-    if (read->source.document != NULL) {
-        return read->source.document->lane;
+    if (strcmp(method, "constitution.check") == 0) { /* costs a node as much as an adoption */
+        return UPSTREAM_REPORTS;
     }
     /* A receipt may wait for the next checkpoint. */
-    return strcmp(read->source.rule->name, "record.receipt") == 0 ? UPSTREAM_WAITS
-                                                                  : UPSTREAM_QUERIES;
+    return strcmp(method, "record.receipt") == 0 ? UPSTREAM_WAITS : UPSTREAM_QUERIES;
 }
 
 /* Asks the cluster on behalf of the waiters. */
@@ -221,19 +220,16 @@ static void start(struct read *read)
     read->since_ms = now_ms();
     read->next = api->reads;
     api->reads = read;
-    if (!upstream_start(read->job.gateway->upstream, lane_of(read), &read->job.job)) {
-        job_refuse(&read->job, CONCLAVE_BUSY, "the gateway has too many requests in progress");
-        done(&read->job.job);
-    }
+    const struct document *document = read->source.document;
+    job_start(&read->job, document != NULL ? document->lane : reads_lane(read->source.rule->name));
 }
 
-/* Counts a key.whose that has failed towards the rate limit of the client's address. */
-static void charge(const struct read *read, struct http_request *request)
+void reads_charge(const struct api_job *job, const char *method, struct http_request *request)
 {
-    enum conclave_code code = read->job.code;
-    if (strcmp(read->source.rule->name, "key.whose") == 0 && !problem_is_retryable(code)) {
-        http_charge(read->job.gateway->http, request,
-                    code == CONCLAVE_BAD_SIGNATURE ? LIMIT_WEB_COST_PASSED : LIMIT_WEB_COST_WRONG);
+    if (strcmp(method, "key.whose") == 0 && !problem_is_retryable(job->code)) {
+        http_charge(job->gateway->http, request,
+                    job->code == CONCLAVE_BAD_SIGNATURE ? LIMIT_WEB_COST_PASSED
+                                                        : LIMIT_WEB_COST_WRONG);
     }
 }
 
@@ -251,7 +247,7 @@ static struct waiter *answer_waiters(struct read *read, uint64_t shown)
             if (read->job.code == CONCLAVE_OK) {
                 answer_with(waiter->request, read->answer);
             } else {
-                charge(read, waiter->request);
+                reads_charge(&read->job, read->source.rule->name, waiter->request);
                 job_answer_failure(waiter->request, read->job.code, &read->job.failure);
             }
             memory_free(waiter);
@@ -375,17 +371,28 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
     start(read);
 }
 
+bool reads_needed_index(const struct gateway *gateway, struct http_request *request,
+                        uint64_t *needed)
+{
+    const char *header = http_header(request, "Conclave-Index");
+    uint64_t known = cache_known(gateway->api->cache);
+    *needed = 0;
+    if (header != NULL && !decimal_parse_u64(header, needed)) {
+        problem_answer(request, CONCLAVE_BAD_REQUEST, "Conclave-Index is no log index");
+        return false;
+    }
+    *needed = *needed > known ? *needed : known;
+    return true;
+}
+
 void reads_answer(struct gateway *gateway, struct http_request *request, const char *path)
 {
     struct api *api = gateway->api;
     struct read_target source;
-    const char *header = http_header(request, "Conclave-Index");
-    uint64_t needed = 0;
-    if (header != NULL && !decimal_parse_u64(header, &needed)) {
-        problem_answer(request, CONCLAVE_BAD_REQUEST, "Conclave-Index is no log index");
+    uint64_t needed;
+    if (!reads_needed_index(gateway, request, &needed)) {
         return;
     }
-    needed = needed > cache_known(api->cache) ? needed : cache_known(api->cache);
     const struct cache_answer *answer =
         cache_find(api->cache, http_target(request), needed, now_ms());
     if (answer == NULL && !find_source(request, path, &source)) {

@@ -1,0 +1,181 @@
+/* See rpc_read.h. */
+#include "server/api/rpc_read.h"
+
+#include "common/base/memory.h"
+#include "common/codec/object.h"
+#include "common/codec/writer.h"
+#include "server/api/api.h"
+#include "server/api/reads.h"
+#include "server/client_source.h"
+#include "server/http/problem.h"
+#include "server/limits.h"
+
+struct rpc_read {
+    struct api_job job; /* its params are a packed map, and its answer is the packed result */
+    struct rpc_caller caller;
+    const char *method;
+    uint64_t needed; /* the least log index that the answer must show; 0: any */
+};
+
+static bool is_key(const msgpack_object *key, const char *name)
+{
+    struct slice text;
+    return codec_get_string(key, &text) == CONCLAVE_OK && slice_is_text(text, name);
+}
+
+/* Writes a map without the field `name`, and with room for `more` fields of the caller. */
+static void write_without(struct buffer *buffer, const msgpack_object_map *map, const char *name,
+                          uint32_t more)
+{
+    uint32_t count = more;
+    for (uint32_t i = 0; i < map->size; i++) {
+        count += !is_key(&map->ptr[i].key, name);
+    }
+    codec_write_map(buffer, count);
+    for (uint32_t i = 0; i < map->size; i++) {
+        if (!is_key(&map->ptr[i].key, name)) {
+            codec_write_object(buffer, &map->ptr[i].key);
+            codec_write_object(buffer, &map->ptr[i].val);
+        }
+    }
+}
+
+/* --- On a thread --- */
+
+/* Returns the log index of the state that a result shows, as job_set_index does, or 0. */
+static uint64_t index_of(const msgpack_object_map *result)
+{
+    uint64_t index = 0;
+    for (uint32_t i = 0; i < result->size; i++) {
+        const msgpack_object_kv *field = &result->ptr[i];
+        bool is_number = field->val.type == MSGPACK_OBJECT_POSITIVE_INTEGER;
+        if (is_number && is_key(&field->key, "applied")) {
+            return field->val.via.u64;
+        }
+        index = is_number && is_key(&field->key, "index") ? field->val.via.u64 : index;
+    }
+    return index;
+}
+
+static void keep_result(struct rpc_read *read, struct slice result)
+{
+    struct api_job *job = &read->job;
+    struct codec_tree tree;
+    job->code = codec_parse(&tree, result);
+    if (job->code != CONCLAVE_OK) {
+        return;
+    }
+    if (tree.root.type != MSGPACK_OBJECT_MAP) {
+        job_refuse(job, CONCLAVE_INTERNAL, "the node's answer is not a map");
+    } else if (strcmp(read->method, "hello") == 0) {
+        /* The challenge is for the gateway's own session. */
+        write_without(&job->answer, &tree.root.via.map, "challenge", 1);
+        codec_write_text(&job->answer, "gateway_key");
+        codec_write_bool(&job->answer, job->gateway->cluster->identify != NULL);
+    } else {
+        job->index = index_of(&tree.root.via.map);
+        codec_write_raw(&job->answer, result);
+    }
+    job->code = job->code == CONCLAVE_OK ? job->answer.status : job->code;
+    codec_tree_close(&tree);
+}
+
+/* Sends the query. libconclave gives a node only a share of the time, so a query that waits for a
+ * final checkpoint is repeated until the deadline. */
+static void ask(struct rpc_read *read, struct conclave_client *client)
+{
+    struct api_job *job = &read->job;
+    struct conclave_bytes result;
+    buffer_clear(&job->answer);
+    job->index = 0;
+    if (!job_limit_time(job, client, read->caller.deadline_ms)) {
+        return;
+    }
+    enum conclave_code code;
+    uint64_t left_ms;
+    do {
+        uint64_t before_ms = job_time_left_ms(read->caller.deadline_ms);
+        code = conclave_query(client, read->method, job->params.data, job->params.size, &result);
+        left_ms = job_time_left_ms(read->caller.deadline_ms);
+        /* If the node has not waited, asking again would only make a busy loop. */
+        left_ms = before_ms - left_ms < LIMIT_WEB_RPC_LEAST_MS / 4 ? 0 : left_ms;
+        conclave_set_timeout(client, left_ms);
+    } while (code == CONCLAVE_NOT_FINAL && left_ms >= LIMIT_WEB_RPC_LEAST_MS);
+    if (code == CONCLAVE_OK) {
+        keep_result(read, slice_of(result.data, result.size));
+    } else {
+        job_fail(job, code, client);
+    }
+}
+
+/* Makes sure that the client's node has the needed index. That takes a leader only if the node
+ * lags. Returns false after setting the job's error. */
+static bool catch_up(struct rpc_read *read, struct conclave_client *client)
+{
+    struct api_job *job = &read->job;
+    struct source source = client_source(client, &job->scope);
+    if (!job_limit_time(job, client, read->caller.deadline_ms)) {
+        return false;
+    }
+    if (source_ask(&source, "cluster.get", .since_index = read->needed).json == NULL) {
+        job_fail(job, source.code, client);
+        return false;
+    }
+    return true;
+}
+
+static void run(struct upstream_job *job, struct conclave_client *client)
+{
+    struct rpc_read *read = (struct rpc_read *)job;
+    ask(read, client);
+    /* An error has no index, and may be due to the lag: `not_found`, for example. */
+    if (read->job.index < read->needed && !problem_is_retryable(read->job.code) &&
+        catch_up(read, client)) {
+        ask(read, client);
+    }
+    scope_clear(&read->job.scope);
+}
+
+/* --- On the event loop --- */
+
+static void done(struct upstream_job *job)
+{
+    struct rpc_read *read = (struct rpc_read *)job;
+    struct api_job *this = &read->job;
+    if (this->code == CONCLAVE_OK) {
+        job_know_index(this);
+        rpc_caller_answer(&read->caller, buffer_slice(&this->answer), this->index);
+    } else {
+        reads_charge(this, read->method, read->caller.request);
+        rpc_caller_fail(&read->caller, this);
+    }
+    job_close(this);
+    memory_free(read);
+}
+
+void rpc_read_answer(struct gateway *gateway, const struct rpc_caller *caller, const char *method,
+                     const msgpack_object *params, bool stale)
+{
+    uint64_t needed;
+    if (!reads_needed_index(gateway, caller->request, &needed)) {
+        return;
+    }
+    struct rpc_read *read = memory_allocate_zeroed(1, sizeof *read);
+    struct buffer packed;
+    buffer_init(&packed, LIMIT_FRAME_BYTES);
+    write_without(&packed, &params->via.map, "timeout_ms", 0); /* libconclave adds its own */
+    if (read == NULL || packed.status != CONCLAVE_OK) {
+        problem_answer(caller->request, CONCLAVE_NO_MEMORY, NULL);
+        buffer_close(&packed);
+        memory_free(read);
+        return;
+    }
+    job_open(&read->job, gateway, &packed);
+    read->job.job = (struct upstream_job){.run = run, .done = done};
+    read->caller = *caller;
+    read->method = method;
+    bool shows_node = strcmp(method, "hello") == 0 || strcmp(method, "status") == 0;
+    bool may_lag = stale || strcmp(method, "record.checkpoint") == 0;
+    read->needed = may_lag && !shows_node ? needed : 0;
+    job_start(&read->job, reads_lane(method));
+}

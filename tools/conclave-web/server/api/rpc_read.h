@@ -1,0 +1,19 @@
+/* Passes a query of POST rpc on to the cluster, and its result back. No answer is cached or shared,
+ * so a linearizable read stays linearizable.
+ *
+ * On a connection to one node, a stale read never shows an older state than an earlier answer.
+ * Clients rely on that: the fork check (client/history/history.h) would otherwise take a lagging
+ * node for a fork. The gateway's threads use different nodes. So a stale read must reach the index
+ * that its request needs (cache.h), and is repeated after a linearizable read if its node lags. */
+#ifndef WEB_API_RPC_READ_H
+#define WEB_API_RPC_READ_H
+
+#include "common/codec/reader.h"
+#include "server/api/rpc_caller.h"
+
+/* Answers a query that access_check has allowed. `method` must be a constant, and `params` a
+ * map. */
+void rpc_read_answer(struct gateway *gateway, const struct rpc_caller *caller, const char *method,
+                     const msgpack_object *params, bool stale);
+
+#endif
