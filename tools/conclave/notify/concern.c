@@ -5,6 +5,8 @@
 
 #include "frame/session.h"
 
+#define AUTHORS_MAX 4096u
+
 enum concerned {
     NOBODY,
     NAMED,
@@ -22,6 +24,7 @@ static const struct {
     {"comment.", NAMED},
     {"delegation.", NOBODY}, /* to-do lists do not depend on delegations */
     {"leader.", NOBODY},
+    {"meeting.attendance", NOBODY}, /* a step that it starts has an event of its own */
     {"member.affiliated", NOBODY},
     {"member.changed", NAMED},   /* EVERYBODY if the member is not active; see classify */
     {"member.disputed", NOBODY}, /* its notice has an event of its own */
@@ -64,17 +67,44 @@ static bool add_id(struct answer ids, const char *id)
     return json_array_append_new(ids.json, json_string(id)) == 0;
 }
 
-/* Sends a query, and appends the `author` of its answer to `ids`. Returns false on failure. */
-static bool add_author(struct cli *cli, const char *method, struct param param, struct answer ids)
+void concern_forget(struct concern_memory *memory)
 {
+    json_decref(memory->authors);
+    memory->authors = NULL;
+}
+
+/* If memory runs out, the author is only asked for again. */
+static void remember(struct concern_memory *memory, const char *key, const char *author)
+{
+    if (json_object_size(memory->authors) >= AUTHORS_MAX) {
+        concern_forget(memory);
+    }
+    memory->authors = memory->authors == NULL ? json_object() : memory->authors;
+    (void)json_object_set_new(memory->authors, key, json_string(author));
+}
+
+/* Appends the author of `key` to `ids`. Sends the query if the author is not known. Returns false
+ * on failure. */
+static bool add_author(struct cli *cli, struct concern_memory *memory, const char *key,
+                       const char *method, struct param param, struct answer ids)
+{
+    const char *known = json_string_value(json_object_get(memory->authors, key));
+    if (known != NULL) {
+        return add_id(ids, known);
+    }
     struct answer answer =
         cli_ask(cli, method, PARAMS(param), .scope = ids.scope, .is_fresh = true, .is_quiet = true);
-    return answer.json != NULL && add_id(ids, answer_text(answer, "author"));
+    if (answer.json == NULL) {
+        return false;
+    }
+    remember(memory, key, answer_text(answer, "author"));
+    return add_id(ids, answer_text(answer, "author"));
 }
 
 /* Adds the owner of a subject's thread (docs/guides/DISCUSSION.md). The subject is "proposal/ID",
  * "poll/ID", "decision/POLL/QUESTION" or "meeting/ID". */
-static bool add_owner(struct cli *cli, const char *subject, struct answer ids)
+static bool add_owner(struct cli *cli, struct concern_memory *memory, const char *subject,
+                      struct answer ids)
 {
     static const struct {
         const char *prefix, *method;
@@ -87,18 +117,23 @@ static bool add_owner(struct cli *cli, const char *subject, struct answer ids)
         if (strncmp(subject, subjects[i].prefix, size) == 0) {
             const char *id =
                 scope_copy(ids.scope, slice_of(subject + size, strcspn(subject + size, "/")));
-            return add_author(cli, subjects[i].method, param_text("id", id), ids);
+            return add_author(cli, memory, subject, subjects[i].method, param_text("id", id), ids);
         }
     }
     return subject[0] == '\0';
 }
 
-struct answer concern_members(struct cli *cli, struct answer event)
+struct answer concern_members(struct cli *cli, struct concern_memory *memory, struct answer event)
 {
     static const char *const named[] = {"member", "owner", "author", "to"};
     const struct answer everybody = answer_borrow(event.scope, NULL);
     enum concerned concerned = classify(event);
     struct answer ids = concerned == EVERYBODY ? everybody : answer_own(event.scope, json_array());
+    if (answer_is(event, "type", "comment.added")) {
+        remember(memory, answer_format(event, "comment/{comment}"), answer_text(event, "author"));
+    } else if (answer_is(event, "type", "proposal.transferred")) {
+        concern_forget(memory);
+    }
     if (concerned != NAMED || ids.json == NULL) {
         return ids;
     }
@@ -111,8 +146,8 @@ struct answer concern_members(struct cli *cli, struct answer event)
         complete = complete && add_id(ids, answer_text(mention, ""));
     }
     uint64_t reply_to = answer_u64(event, "reply_to");
-    complete =
-        complete && add_owner(cli, answer_text(event, "on"), ids) &&
-        (reply_to == 0 || add_author(cli, "comment.get", param_number("comment", reply_to), ids));
+    complete = complete && add_owner(cli, memory, answer_text(event, "on"), ids) &&
+               (reply_to == 0 || add_author(cli, memory, answer_format(event, "comment/{reply_to}"),
+                                            "comment.get", param_number("comment", reply_to), ids));
     return complete ? ids : everybody;
 }

@@ -6,9 +6,20 @@
 
 #include "frame/cli.h"
 
+/* The authors of recent subjects and comments, so that a comment rarely costs a query. A struct of
+ * zeros is empty. */
+struct concern_memory {
+    json_t *authors; /* by the subject, or by "comment/NUMBER" */
+};
+
+/* Empties the memory. Call it at the end, and if events were missed. */
+void concern_forget(struct concern_memory *memory);
+
 /* Returns an array with the ids of these members, in the event's scope. It may contain an id twice.
- * The result is missing if the event may concern everybody. For a comment, queries the cluster for
- * the author of the thread's subject, and for the author of the comment that it replies to. */
-struct answer concern_members(struct cli *cli, struct answer event) MUST_USE;
+ * The result is missing if the event may concern everybody. For a comment, needs the author of the
+ * thread's subject and of the comment that it replies to, and asks the cluster for those that
+ * `memory` lacks. */
+struct answer concern_members(struct cli *cli, struct concern_memory *memory, struct answer event)
+    MUST_USE;
 
 #endif

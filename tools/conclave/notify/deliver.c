@@ -98,13 +98,11 @@ static void delay_others(struct delivery *delivery, const struct served *member)
     }
 }
 
-/* Sends the stored message once, and stores the outcome. */
-static int send_stored(struct delivery *delivery, struct scope *scope, struct served *member)
+/* Stores the outcome of an attempt to send the stored message. */
+static int store_outcome(struct delivery *delivery, struct served *member,
+                         struct send_result result)
 {
     struct state_member *stored = &member->stored;
-    struct send_result result;
-    uint64_t now_ms = delivery_now_ms(delivery);
-    send_message(member->recipient, answer_borrow(scope, stored->message), now_ms, &result);
     if (result.outcome == SEND_DONE) {
         say_sent(delivery, member);
         /* After a crash the message may also be among the undelivered ones. */
@@ -114,7 +112,7 @@ static int send_stored(struct delivery *delivery, struct scope *scope, struct se
     }
     delivery->failed++;
     stored->attempts++;
-    now_ms = delivery_now_ms(delivery);
+    uint64_t now_ms = delivery_now_ms(delivery);
     stored->pause_ms = result.wait_ms > 0 ? now_ms + result.wait_ms : 0;
     recipient_mark(member->recipient, stored->receiver);
     uint64_t wait_ms =
@@ -136,6 +134,42 @@ static int send_stored(struct delivery *delivery, struct scope *scope, struct se
         }
     }
     return save(delivery, member);
+}
+
+/* Sends the stored message once. Stores the outcome, unless a command is still running. */
+static int send_stored(struct delivery *delivery, struct scope *scope, struct served *member)
+{
+    struct send_result result;
+    send_begin(member->recipient, answer_borrow(scope, member->stored.message),
+               delivery_now_ms(delivery), &member->command, &result);
+    if (member->command.id != 0) {
+        delivery->running++;
+        return 0;
+    }
+    return store_outcome(delivery, member, result);
+}
+
+int deliver_collect(struct delivery *delivery)
+{
+    int status = 0;
+    for (size_t i = 0; i < delivery->count && delivery->running > 0 && status == 0; i++) {
+        struct served *member = &delivery->members[i];
+        if (member->command.id != 0 && program_enforce_timeout(&member->command)) {
+            struct scope scope = {.parent = &delivery->cli->scope};
+            struct send_result result;
+            send_finish(&scope, &member->command, &result);
+            delivery->running--;
+            status = store_outcome(delivery, member, result);
+            scope_clear(&scope);
+        }
+    }
+    return status;
+}
+
+bool deliver_is_possible(const struct delivery *delivery, const struct served *member)
+{
+    return member->command.id == 0 && (delivery->running < DELIVER_COMMANDS_MAX ||
+                                       member->recipient->channel != RECIPIENT_COMMAND);
 }
 
 static bool has_item(struct answer items, struct answer wanted)
@@ -267,6 +301,10 @@ static int deliver_list(struct delivery *delivery, struct served *member, struct
         (int64_t)(own_clock_cluster_ms(delivery->cli) - clock_wall_ms(&clock_system));
     member->concerned_at_ms = 0;
     member->missing = false;
+    if (delivery->take_list != NULL) {
+        return delivery->take_list(delivery->context, answer, delivery_now_ms(delivery),
+                                   &stored->wake_ms);
+    }
     if (!hours_use_zone(member->recipient->zone)) {
         status = cli_error(delivery->cli, CONCLAVE_CONFIG, "", "the time zone %s is unknown",
                            member->recipient->zone);
@@ -278,6 +316,10 @@ static int deliver_list(struct delivery *delivery, struct served *member, struct
      * id. */
     if (status == 0 && is_ready(delivery, member)) {
         status = send_stored(delivery, answer.scope, member);
+    }
+    if (member->command.id != 0) {
+        member->concerned_at_ms = member->read_at_ms; /* plan when the command has ended */
+        return status;
     }
     if (status == 0) {
         status = plan_next(delivery, member, answer);
@@ -291,6 +333,7 @@ static int deliver_list(struct delivery *delivery, struct served *member, struct
 int deliver_to(struct delivery *delivery, struct served *member, enum conclave_code *code)
 {
     ASSERT(delivery != NULL && member != NULL && code != NULL);
+    ASSERT(deliver_is_possible(delivery, member));
     struct cli *cli = delivery->cli;
     struct scope round = {.parent = &cli->scope}; /* the service runs for months */
     struct answer list = refresh_ask_list(cli, &round, member->recipient->member);

@@ -71,15 +71,18 @@ static const char *decide(struct planning *planning, struct answer item, bool is
     return is_known ? "reminder" : "new";
 }
 
+uint64_t plan_since_ms(struct answer item)
+{
+    return answer_u64(item, todo_is_meeting(item) ? "due" : "since");
+}
+
 /* Adds an item to the message if the member should be told of it now. Also records what the member
  * was told. Returns false if there is no memory. */
 static bool plan_item(struct planning *planning, struct answer item, const struct plan_told *told)
 {
     struct plan *plan = planning->plan;
     const char *key = answer_format(item, "{kind} {on} {id}");
-    /* For a meeting, `since` is the time of its next occurrence. So each occurrence counts as a new
-     * item, and so does a meeting that was moved. */
-    uint64_t since_ms = answer_u64(item, todo_is_meeting(item) ? "due" : "since");
+    uint64_t since_ms = plan_since_ms(item);
     struct answer former = answer_field(answer_borrow(item.scope, told->items), key);
     bool is_known = former.json != NULL && answer_u64(former, "0") == since_ms;
     uint64_t told_ms = is_known ? answer_u64(former, "1") : 0;

@@ -33,4 +33,8 @@ bool plan_make(const struct recipient *recipient, struct answer answer,
                const struct plan_told *told, uint64_t now_ms, struct plan *plan) MUST_USE;
 void plan_close(struct plan *plan);
 
+/* Returns the time that tells an item from an earlier one about the same thing. For a meeting it is
+ * the beginning, so each occurrence counts as a new item, and so does a meeting that was moved. */
+uint64_t plan_since_ms(struct answer item);
+
 #endif

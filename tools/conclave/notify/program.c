@@ -8,7 +8,6 @@
 #include <spawn.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -70,11 +69,10 @@ static const char **join_variables(struct scope *scope, const char *const *varia
     return joined;
 }
 
-/* Starts the program with the default handling of signals. If `output` is -1, the program shares
- * our standard output, and gets a process group of its own, so that Ctrl-C does not end it. Returns
- * 0 or an errno. */
-static int start(const char *const *words, const char *const *variables, int input, int output,
-                 pid_t *child)
+/* Starts the program with the default handling of signals. In the background, it gets a process
+ * group of its own, so that Ctrl-C does not end it. Returns 0 or an errno. */
+static int start(const char *const *words, const char *const *variables,
+                 const int files[PROGRAM_FILES], bool is_background, pid_t *child)
 {
     posix_spawnattr_t attributes;
     posix_spawn_file_actions_t actions;
@@ -93,12 +91,12 @@ static int start(const char *const *words, const char *const *variables, int inp
         (void)posix_spawnattr_setsigdefault(&attributes, &handled);
         (void)posix_spawnattr_setsigmask(&attributes, &none);
         (void)posix_spawnattr_setpgroup(&attributes, 0);
-        int group = output < 0 ? POSIX_SPAWN_SETPGROUP : 0;
+        int group = is_background ? POSIX_SPAWN_SETPGROUP : 0;
         (void)posix_spawnattr_setflags(
             &attributes, (short)(POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK | group));
-        cause = posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO);
-        if (cause == 0 && output >= 0) {
-            cause = posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO);
+        cause = posix_spawn_file_actions_adddup2(&actions, files[0], STDIN_FILENO);
+        for (int i = 1; i < (int)PROGRAM_FILES && cause == 0; i++) {
+            cause = files[i] > 0 ? posix_spawn_file_actions_adddup2(&actions, files[i], i) : 0;
         }
         if (cause == 0) {
             cause = posix_spawnp(child, words[0], &actions, &attributes, (char **)(uintptr_t)words,
@@ -108,34 +106,6 @@ static int start(const char *const *words, const char *const *variables, int inp
     }
     (void)posix_spawnattr_destroy(&attributes);
     return cause;
-}
-
-/* Waits until the program has ended, and kills it after the timeout. Returns its status as waitpid
- * does. `killed` is set if it ran for too long. If the process has no file descriptor left to watch
- * the program, there is no timeout. */
-static int await(pid_t child, uint64_t timeout_ms, bool *killed)
-{
-    uint64_t end_ms = clock_monotonic_ms(&clock_system) + timeout_ms;
-    struct pollfd ended = {.fd = pidfd_open(child, 0), .events = POLLIN};
-    int status = 0;
-    *killed = false;
-    while (ended.fd >= 0 && !*killed) {
-        uint64_t now_ms = clock_monotonic_ms(&clock_system);
-        int ready = poll(&ended, 1, now_ms < end_ms ? (int)(end_ms - now_ms) : 0);
-        if (ready > 0) {
-            break;
-        }
-        *killed = ready == 0 && now_ms >= end_ms;
-    }
-    if (*killed) {
-        (void)kill(-child, SIGKILL);
-    }
-    while (waitpid(child, &status, 0) < 0 && errno == EINTR) {
-    }
-    if (ended.fd >= 0) {
-        (void)close(ended.fd);
-    }
-    return status;
 }
 
 /* Returns why a program failed, or NULL. `cause` is the errno of its start, and `status` comes from
@@ -154,29 +124,88 @@ static const char *explain(struct scope *scope, const char *program, int cause, 
                               WEXITSTATUS(status) == 127 ? ", as if a program was not found" : "");
 }
 
+const char *program_start(struct scope *scope, const struct program_options *options,
+                          struct program *program)
+{
+    ASSERT(options->words != NULL && options->words[0] != NULL && options->variables != NULL);
+    int files[PROGRAM_FILES];
+    pid_t child = 0;
+    bool has_input = options->files[0] <= 0;
+    memcpy(files, options->files, sizeof files);
+    files[0] = has_input ? make_input(options->input) : files[0];
+    int cause = files[0] < 0 ? errno : 0;
+    if (cause == 0) {
+        const char **joined = join_variables(scope, options->variables);
+        cause = joined == NULL ? ENOMEM : start(options->words, joined, files, true, &child);
+    }
+    if (has_input && files[0] >= 0) {
+        (void)close(files[0]);
+    }
+    *program = (struct program){.id = cause == 0 ? child : 0,
+                                .timeout_ms = options->timeout_ms,
+                                .end_ms = clock_monotonic_ms(&clock_system) + options->timeout_ms};
+    return explain(scope, options->words[0], cause, 0);
+}
+
+bool program_has_ended(struct program *program)
+{
+    ASSERT(program->id > 0);
+    program->has_ended = program->has_ended || waitpid(program->id, &program->status, WNOHANG) != 0;
+    return program->has_ended;
+}
+
+void program_kill(struct program *program)
+{
+    if (!program_has_ended(program)) {
+        (void)kill(-program->id, SIGKILL);
+        (void)kill(program->id, SIGKILL); /* it may have left its group */
+        while (waitpid(program->id, &program->status, 0) < 0 && errno == EINTR) {
+        }
+        program->has_ended = true;
+    }
+}
+
+bool program_enforce_timeout(struct program *program)
+{
+    if (!program_has_ended(program) && clock_monotonic_ms(&clock_system) >= program->end_ms) {
+        program->was_late = true;
+        program_kill(program);
+    }
+    return program->has_ended;
+}
+
+void program_pause(unsigned round)
+{
+    (void)poll(NULL, 0, round < 100 ? (int)round + 1 : 100);
+}
+
+void program_wait(struct program *program)
+{
+    for (unsigned round = 0; !program_enforce_timeout(program); round++) {
+        program_pause(round);
+    }
+}
+
+const char *program_problem(struct scope *scope, const struct program *program)
+{
+    ASSERT(program->has_ended);
+    return program->was_late ? scope_format(scope, "it did not end within %s",
+                                            scope_duration(scope, program->timeout_ms))
+                             : explain(scope, "", 0, program->status);
+}
+
 const char *program_run(struct scope *scope, const char *const *words, const char *const *variables,
                         struct slice input, uint64_t timeout_ms)
 {
-    ASSERT(words != NULL && words[0] != NULL && variables != NULL);
-    ASSERT(timeout_ms <= INT32_MAX);
-    pid_t child = 0;
-    bool killed = false;
-    int status = 0;
-    int fd = make_input(input);
-    int cause = fd < 0 ? errno : 0;
-    const char **joined = fd < 0 ? NULL : join_variables(scope, variables);
-    if (cause == 0) {
-        cause = joined == NULL ? ENOMEM : start(words, joined, fd, -1, &child);
+    const struct program_options options = {
+        .words = words, .variables = variables, .input = input, .timeout_ms = timeout_ms};
+    struct program program;
+    const char *problem = program_start(scope, &options, &program);
+    if (problem != NULL) {
+        return problem;
     }
-    if (cause == 0) {
-        status = await(child, timeout_ms, &killed);
-    }
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-    return killed
-               ? scope_format(scope, "it did not end within %s", scope_duration(scope, timeout_ms))
-               : explain(scope, words[0], cause, status);
+    program_wait(&program);
+    return program_problem(scope, &program);
 }
 
 static const char *read_output(struct scope *scope, int fd)
@@ -194,9 +223,9 @@ const char *program_ask(struct scope *scope, const char *const *words, struct sl
     int status = 0;
     int input_fd = make_input(input);
     int output_fd = input_fd < 0 ? -1 : memfd_create("output", MFD_CLOEXEC);
-    int cause = output_fd < 0
-                    ? errno
-                    : start(words, (const char *const *)environ, input_fd, output_fd, &child);
+    const int files[PROGRAM_FILES] = {input_fd, output_fd};
+    int cause = output_fd < 0 ? errno
+                              : start(words, (const char *const *)environ, files, false, &child);
     while (cause == 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) {
     }
     *output = "";

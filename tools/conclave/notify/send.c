@@ -7,7 +7,6 @@
 
 #include "client/fetch/fetch.h"
 #include "notify/message.h"
-#include "notify/program.h"
 
 #define PROGRAM_TIMEOUT_MS 60000u
 #define WEBHOOK_TIMEOUT_MS 20000u
@@ -31,9 +30,10 @@ static const char *dump(struct answer value)
     return scope_own(value.scope, json_dumps(value.json, JSON_COMPACT), free);
 }
 
-/* Runs the user's command by the shell, because it may have arguments. The message is not part of
+/* Starts the user's command by the shell, because it may have arguments. The message is not part of
  * the command line. Returns the problem, or NULL. */
-static const char *run_command(const char *command, struct answer message)
+static const char *start_command(const char *command, struct answer message,
+                                 struct program *program)
 {
     struct scope *scope = message.scope;
     const char *text = message_text(message, TEXT_ITEMS);
@@ -54,9 +54,11 @@ static const char *run_command(const char *command, struct answer message)
         answer_format(first, "CONCLAVE_ITEM_DUE={due}"),
         answer_format(first, "CONCLAVE_ITEM_COMMAND={command}"),
         NULL};
-    return scope->failed
-               ? NO_MEMORY
-               : program_run(scope, words, variables, slice_of_text(input), PROGRAM_TIMEOUT_MS);
+    const struct program_options options = {.words = words,
+                                            .variables = variables,
+                                            .input = slice_of_text(input),
+                                            .timeout_ms = PROGRAM_TIMEOUT_MS};
+    return scope->failed ? NO_MEMORY : program_start(scope, &options, program);
 }
 
 /* Returns the problem, or NULL. */
@@ -134,14 +136,15 @@ static void post(const struct recipient *recipient, struct answer message, uint6
     }
 }
 
-void send_message(const struct recipient *recipient, struct answer message, uint64_t now_ms,
-                  struct send_result *result)
+void send_begin(const struct recipient *recipient, struct answer message, uint64_t now_ms,
+                struct program *command, struct send_result *result)
 {
     ASSERT(recipient != NULL && message.json != NULL && result != NULL);
     *result = (struct send_result){.outcome = SEND_FAILED};
+    *command = (struct program){.id = 0};
     switch (recipient->channel) {
     case RECIPIENT_COMMAND:
-        result->problem = run_command(recipient->target, message);
+        result->problem = start_command(recipient->target, message, command);
         break;
     case RECIPIENT_MAIL:
         result->problem = send_mail(recipient, message, now_ms);
@@ -154,6 +157,25 @@ void send_message(const struct recipient *recipient, struct answer message, uint
     }
     if (result->problem == NULL) {
         result->outcome = SEND_DONE;
+    }
+}
+
+void send_finish(struct scope *scope, struct program *command, struct send_result *result)
+{
+    const char *problem = program_problem(scope, command);
+    *result = (struct send_result){.outcome = problem == NULL ? SEND_DONE : SEND_FAILED,
+                                   .problem = problem};
+    command->id = 0;
+}
+
+void send_message(const struct recipient *recipient, struct answer message, uint64_t now_ms,
+                  struct send_result *result)
+{
+    struct program command;
+    send_begin(recipient, message, now_ms, &command, result);
+    if (command.id != 0) {
+        program_wait(&command);
+        send_finish(message.scope, &command, result);
     }
 }
 

@@ -4,6 +4,7 @@
 #define NOTIFY_SEND_H
 
 #include "client/answer/answer.h"
+#include "notify/program.h"
 #include "notify/recipient.h"
 
 enum send_outcome {
@@ -22,6 +23,12 @@ struct send_result {
 /* Sends the message at `now_ms`. Uses the time zone of hours_use_zone in texts. */
 void send_message(const struct recipient *recipient, struct answer message, uint64_t now_ms,
                   struct send_result *result);
+
+/* Like send_message, but does not wait for a recipient's command. If `command->id` is then set, the
+ * command runs, and send_finish gives the result once it has ended. */
+void send_begin(const struct recipient *recipient, struct answer message, uint64_t now_ms,
+                struct program *command, struct send_result *result);
+void send_finish(struct scope *scope, struct program *command, struct send_result *result);
 
 /* Returns whether two recipients have webhooks at the same server. */
 bool send_same_server(const struct recipient *a, const struct recipient *b);

@@ -33,11 +33,13 @@
 #define WAIT_MOST_MS   500u /* longest wait for an event, so that a signal is noticed soon */
 #define EVENTS_MS      100u /* the longest time for reading events before members are served */
 #define WORK_MS        100u /* the longest wait of the hook `work`, which an event cannot end */
+#define COMMANDS_MS    50u  /* the longest wait for an event while commands run */
 #define PLACE_GAP_MS   5000u
 
 struct service {
     struct delivery delivery;
-    const struct service_hooks *hooks; /* NULL: none */
+    const struct service_hooks *hooks; /* all NULL for service_run */
+    struct concern_memory concerns;
     struct conclave_place stored_place;
     bool lost;                /* no node answers, and the user was told */
     uint64_t read_next_ms;    /* no list is read before this monotonic time */
@@ -53,18 +55,27 @@ static void stop(int number)
     stopping = 1;
 }
 
+bool service_is_stopping(void)
+{
+    return stopping != 0;
+}
+
 static uint64_t clock_ms(void)
 {
     return clock_monotonic_ms(&clock_system);
+}
+
+bool service_is_outage(enum conclave_code code)
+{
+    return code == CONCLAVE_UNKNOWN_OUTCOME ||
+           conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE);
 }
 
 /* Returns whether a failure is temporary. Reports only the first one until a node answers again. */
 static bool is_temporary(struct service *service, enum conclave_code code)
 {
     struct cli *cli = service->delivery.cli;
-    bool is_outage = code == CONCLAVE_UNKNOWN_OUTCOME ||
-                     conclave_code_exit_status(code) ==
-                         conclave_code_exit_status(CONCLAVE_UNREACHABLE);
+    bool is_outage = service_is_outage(code);
     if (is_outage && !service->lost) {
         fprintf(cli->output.error, "conclave: the cluster does not answer: %s; trying again\n",
                 conclave_last_failure(cli->client)->message);
@@ -117,7 +128,8 @@ static int handle_event(struct service *service, const struct conclave_event *ev
     struct scope scope = {.parent = &delivery->cli->scope};
     struct answer object = answer_own(
         &scope, convert_packed_to_json(slice_of(event->packed.data, event->packed.size)));
-    struct answer ids = object.json == NULL ? object : concern_members(delivery->cli, object);
+    struct answer ids =
+        object.json == NULL ? object : concern_members(delivery->cli, &service->concerns, object);
     if (ids.json == NULL) {
         mark_all(service);
     }
@@ -128,7 +140,7 @@ static int handle_event(struct service *service, const struct conclave_event *ev
         }
     }
     int status = 0;
-    if (service->hooks != NULL) {
+    if (service->hooks->event != NULL) {
         struct conclave_place after = conclave_follow_place(delivery->cli->client);
         status = object.json == NULL
                      ? cli_no_memory(delivery->cli)
@@ -149,6 +161,7 @@ static enum conclave_code follow_from(struct service *service, const struct conc
     }
     if (code == CONCLAVE_NOT_FOUND || code == CONCLAVE_BAD_REQUEST) {
         code = conclave_follow(client, NULL, false);
+        concern_forget(&service->concerns);
         mark_all(service);
     }
     return code;
@@ -186,11 +199,11 @@ static int store_place(struct service *service)
 {
     struct delivery *delivery = &service->delivery;
     struct conclave_place place = conclave_follow_place(delivery->cli->client);
-    if (place.index == service->stored_place.index &&
-        place.position == service->stored_place.position) {
+    if (delivery->state == NULL || (place.index == service->stored_place.index &&
+                                    place.position == service->stored_place.position)) {
         return 0;
     }
-    if (service->hooks != NULL && !service->hooks->is_stored(service->hooks->context)) {
+    if (service->hooks->is_stored != NULL && !service->hooks->is_stored(service->hooks->context)) {
         return 0;
     }
     for (size_t i = 0; i < delivery->count; i++) {
@@ -225,17 +238,21 @@ static struct served *choose(struct service *service)
     uint64_t now_ms = clock_ms();
     uint64_t cluster_ms = delivery_now_ms(delivery);
     struct served *due = NULL;
-    struct served *oldest = &delivery->members[0];
+    struct served *oldest = NULL;
     for (size_t i = 0; i < delivery->count; i++) {
         struct served *member = &delivery->members[i];
+        if (!deliver_is_possible(delivery, member)) {
+            continue;
+        }
         if ((due == NULL || member->read_at_ms < due->read_at_ms) &&
             is_due(member, now_ms, cluster_ms)) {
             due = member;
         }
-        oldest = member->read_at_ms < oldest->read_at_ms ? member : oldest;
+        oldest = oldest == NULL || member->read_at_ms < oldest->read_at_ms ? member : oldest;
     }
-    if (due != NULL || now_ms < service->refresh_next_ms ||
-        now_ms < oldest->read_at_ms + REFRESH_MS) {
+    uint64_t refresh_ms = service->hooks->refresh_ms > 0 ? service->hooks->refresh_ms : REFRESH_MS;
+    if (due != NULL || oldest == NULL || now_ms < service->refresh_next_ms ||
+        now_ms < oldest->read_at_ms + refresh_ms) {
         return due;
     }
     service->refresh_next_ms = now_ms + REFRESH_GAP_MS;
@@ -276,6 +293,17 @@ static int serve(struct service *service, struct served *member)
     return is_temporary(service, code) ? 0 : cli_query_failure(cli, code);
 }
 
+/* Waits until all commands have ended. Returns 0 or the exit status. */
+static int await_commands(struct delivery *delivery)
+{
+    int status = deliver_collect(delivery);
+    for (unsigned round = 0; status == 0 && delivery->running > 0; round++) {
+        program_pause(round);
+        status = deliver_collect(delivery);
+    }
+    return status;
+}
+
 static int follow(struct service *service)
 {
     int status = 0;
@@ -288,7 +316,10 @@ static int follow(struct service *service)
         }
         uint64_t wait_ms = service->read_next_ms > now_ms ? service->read_next_ms - now_ms
                                                           : JOIN_MS;
-        if (status == 0 && service->hooks != NULL) {
+        if (service->delivery.running > 0 && wait_ms > COMMANDS_MS) {
+            wait_ms = COMMANDS_MS;
+        }
+        if (status == 0 && service->hooks->work != NULL) {
             status = service->hooks->work(service->hooks->context,
                                           wait_ms < WORK_MS ? wait_ms : WORK_MS);
             wait_ms = 0;
@@ -296,10 +327,15 @@ static int follow(struct service *service)
         if (status == 0) {
             status = handle_events(service, wait_ms < WAIT_MOST_MS ? wait_ms : WAIT_MOST_MS);
         }
+        if (status == 0) {
+            status = deliver_collect(&service->delivery);
+        }
         if (status == 0 && clock_ms() >= service->place_next_ms) {
             status = store_place(service);
         }
     }
+    int last = await_commands(&service->delivery);
+    status = status == 0 ? last : status;
     return status == 0 ? store_place(service) : status;
 }
 
@@ -318,8 +354,10 @@ static int begin(struct service *service, bool once)
             if (delivery->cluster == NULL) {
                 delivery->cluster = scope_hex(&cli->scope, slice_of(id, sizeof id));
             }
-            int status =
-                state_read_place(cli, delivery->state, delivery->cluster, &service->stored_place);
+            int status = delivery->state == NULL
+                             ? 0
+                             : state_read_place(cli, delivery->state, delivery->cluster,
+                                                &service->stored_place);
             if (status != 0 || once) {
                 return status;
             }
@@ -337,28 +375,55 @@ static int begin(struct service *service, bool once)
     return 0;
 }
 
-/* Serves each member once. */
+/* Serves a member for serve_all. Returns 0 or the exit status. */
+static int serve_once(struct service *service, struct served *member)
+{
+    struct delivery *delivery = &service->delivery;
+    enum conclave_code code = CONCLAVE_OK;
+    int status = deliver_to(delivery, member, &code);
+    if (code == CONCLAVE_UNKNOWN_MEMBER) {
+        report_missing(service, member);
+        member->concerned_at_ms = 0;
+        delivery->failed++;
+    } else if (code != CONCLAVE_OK) {
+        status = cli_query_failure(delivery->cli, code);
+    }
+    return status;
+}
+
+/* Serves each member once. A member whose command first gets a stored message stays marked, and is
+ * served again when that command has ended. */
 static int serve_all(struct service *service)
 {
     struct delivery *delivery = &service->delivery;
     int status = 0;
-    for (size_t i = 0; i < delivery->count && status == 0 && !stopping; i++) {
-        enum conclave_code code = CONCLAVE_OK;
-        status = deliver_to(delivery, &delivery->members[i], &code);
-        if (code == CONCLAVE_UNKNOWN_MEMBER) {
-            report_missing(service, &delivery->members[i]);
-            delivery->failed++;
-        } else if (code != CONCLAVE_OK) {
-            status = cli_query_failure(delivery->cli, code);
+    bool is_left = true;
+    mark_all(service);
+    for (unsigned round = 0; is_left && status == 0 && !stopping; round++) {
+        is_left = false;
+        for (size_t i = 0; i < delivery->count && status == 0 && !stopping; i++) {
+            struct served *member = &delivery->members[i];
+            if (member->concerned_at_ms != 0 && deliver_is_possible(delivery, member)) {
+                status = serve_once(service, member);
+                status = status == 0 ? deliver_collect(delivery) : status;
+                round = 0;
+            }
+            is_left = is_left || member->concerned_at_ms != 0;
+        }
+        if (is_left && status == 0) {
+            program_pause(round);
+            status = deliver_collect(delivery);
         }
     }
+    int last = await_commands(delivery);
+    status = status == 0 ? last : status;
     if (status == 0 && delivery->failed > 0) {
         status = conclave_code_exit_status(CONCLAVE_UNREACHABLE);
     }
     return status;
 }
 
-/* The first signal ends the program after the attempt under way, which may take a minute. The
+/* The first signal ends the program after the attempts under way, which may take a minute. The
  * second one ends it at once, which is as safe as a crash. */
 static void handle_signals(void)
 {
@@ -411,7 +476,9 @@ static int resolve_id(struct delivery *delivery, struct served *member, struct r
 int service_run(struct cli *cli, const struct state *state, const struct config *config, bool once)
 {
     ASSERT(cli != NULL && cli->client != NULL && config->count > 0);
-    struct service service = {.delivery = {.cli = cli, .state = state, .count = config->count}};
+    static const struct service_hooks no_hooks = {.context = NULL};
+    struct service service = {.delivery = {.cli = cli, .state = state, .count = config->count},
+                              .hooks = &no_hooks};
     struct delivery *delivery = &service.delivery;
     int status = 0;
     delivery->members = scope_allocate(&cli->scope, config->count, sizeof *delivery->members);
@@ -438,6 +505,7 @@ int service_run(struct cli *cli, const struct state *state, const struct config 
     for (size_t i = 0; i < config->count; i++) {
         state_member_close(&delivery->members[i].stored);
     }
+    concern_forget(&service.concerns);
     return status;
 }
 
@@ -446,7 +514,7 @@ int service_run(struct cli *cli, const struct state *state, const struct config 
 int service_add(struct service *service, const struct recipient *recipient)
 {
     struct delivery *delivery = &service->delivery;
-    ASSERT(service->hooks != NULL && find(delivery, recipient->member) == NULL);
+    ASSERT(service->hooks->begin != NULL && find(delivery, recipient->member) == NULL);
     struct served *members =
         memory_resize(delivery->members, (delivery->count + 1) * sizeof *members);
     if (members == NULL) {
@@ -458,15 +526,16 @@ int service_add(struct service *service, const struct recipient *recipient)
         members[at] = members[at - 1];
     }
     members[at] = (struct served){.recipient = recipient};
-    return state_read_member(delivery->cli, delivery->state, recipient->member,
-                             &members[at].stored);
+    return delivery->state == NULL ? 0
+                                   : state_read_member(delivery->cli, delivery->state,
+                                                       recipient->member, &members[at].stored);
 }
 
 int service_remove(struct service *service, const char *member)
 {
     struct delivery *delivery = &service->delivery;
     struct served *served = find(delivery, member);
-    ASSERT(service->hooks != NULL && served != NULL);
+    ASSERT(service->hooks->begin != NULL && served != NULL);
     state_member_close(&served->stored);
     delivery->count--;
     memmove(served, served + 1,
@@ -478,22 +547,27 @@ int service_run_hooked(struct cli *cli, const struct state *state,
                        const struct service_hooks *hooks)
 {
     ASSERT(cli != NULL && cli->client != NULL && hooks != NULL);
+    ASSERT((state == NULL) == (hooks->take_list != NULL));
     struct service service = {.delivery = {.cli = cli,
                                            .state = state,
                                            .hand_over = hooks->hand_over,
+                                           .take_list = hooks->take_list,
                                            .context = hooks->context},
                               .hooks = hooks};
     struct delivery *delivery = &service.delivery;
     handle_signals();
-    int status = begin(&service, false);
+    int status = begin(&service, hooks->once);
     if (status == 0 && !stopping) {
         status = hooks->begin(hooks->context, &service, delivery->cluster);
         mark_all(&service); /* the stored place may have been lost */
-        status = status == 0 ? follow(&service) : status;
+        if (status == 0) {
+            status = hooks->once ? serve_all(&service) : follow(&service);
+        }
     }
     for (size_t i = 0; i < delivery->count; i++) {
         state_member_close(&delivery->members[i].stored);
     }
+    concern_forget(&service.concerns);
     memory_free(delivery->members);
     return status;
 }

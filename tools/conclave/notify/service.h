@@ -9,11 +9,12 @@
  * open. Returns the exit status. */
 int service_run(struct cli *cli, const struct state *state, const struct config *config, bool once);
 
-/* --- For the mailer, whose recipients change while the service runs --- */
+/* --- For the mailer, whose recipients change while the service runs, and for `conclave agent` ---
+ */
 
 struct service;
 
-/* The functions that return an int return 0 or the exit status. */
+/* The functions that return an int return 0 or the exit status. All but `begin` may be NULL. */
 struct service_hooks {
     void *context;
     /* Is called once, when the cluster is known. `cluster` is its id in hexadecimal digits. */
@@ -24,11 +25,15 @@ struct service_hooks {
     bool (*is_stored)(void *context);
     /* Does other work, and waits for it up to `wait_ms`. */
     int (*work)(void *context, uint64_t wait_ms);
-    /* See struct delivery. */
+    /* One of these two is set; see struct delivery. */
+    int (*take_list)(void *context, struct answer list, uint64_t now_ms, uint64_t *wake_ms);
     int (*hand_over)(void *context, const char *member, struct answer items, uint64_t notice);
+    uint64_t refresh_ms; /* a list is read after this time even without an event; 0: a minute */
+    bool once;           /* as for service_run */
 };
 
-/* Like service_run, but begins without recipients. */
+/* Like service_run, but begins without recipients. With the hook `take_list`, `state` is NULL,
+ * and the service starts with the next event. */
 int service_run_hooked(struct cli *cli, const struct state *state,
                        const struct service_hooks *hooks);
 
@@ -36,5 +41,11 @@ int service_run_hooked(struct cli *cli, const struct state *state,
  * what the member was told. Only the hooks `begin`, `event` and `work` may call them. */
 int service_add(struct service *service, const struct recipient *recipient) MUST_USE;
 int service_remove(struct service *service, const char *member) MUST_USE;
+
+/* Returns whether SIGTERM or SIGINT has asked the service to end. */
+bool service_is_stopping(void);
+
+/* Returns whether a query that has failed with this code may succeed later. */
+bool service_is_outage(enum conclave_code code);
 
 #endif

@@ -20,7 +20,7 @@
 _Static_assert(MESSAGE_ID_BYTES <= LIMIT_ID_BYTES + 1,
                "ids of messages fit where ids of members do");
 
-#define DAMAGE_HINT "delete the file; some notifications may then be sent again"
+#define DAMAGE_HINT "delete the file; some items may then count as new again"
 
 #define MEMBERS     "member"
 #define UNDELIVERED "undelivered"
@@ -35,12 +35,13 @@ int state_find(struct cli *cli, struct state *state)
     if (given != NULL) {
         state->directory = given;
     } else if (base != NULL && base[0] == '/') {
-        state->directory = scope_format(&cli->scope, "%s/conclave/notify", base);
+        state->directory = scope_format(&cli->scope, "%s/conclave/%s", base, cli->group->name);
     } else if (home != NULL && home[0] == '/') {
-        state->directory = scope_format(&cli->scope, "%s/.local/state/conclave/notify", home);
+        state->directory =
+            scope_format(&cli->scope, "%s/.local/state/conclave/%s", home, cli->group->name);
     }
     if (state->directory[0] == '\0' || strlen(state->directory) >= CLI_PATH_BYTES) {
-        return cli_usage(cli, "name a directory for what was sent: --state DIR");
+        return cli_usage(cli, "name a directory for the state: --state DIR");
     }
     return 0;
 }
@@ -121,27 +122,42 @@ int state_delete(struct cli *cli, const struct state *state, const char *folder,
     return status;
 }
 
-int state_open(struct cli *cli, struct state *state)
+static int make_directory(struct cli *cli, const char *path)
 {
-    static const char *const folders[] = {MEMBERS, UNDELIVERED};
-    for (size_t i = 0; i < sizeof folders / sizeof folders[0]; i++) {
-        const char *path = scope_format(&cli->scope, "%s/%s", state->directory, folders[i]);
-        enum conclave_code code = cli->scope.failed ? CONCLAVE_NO_MEMORY
-                                                    : kept_directory_make(path);
-        if (code != CONCLAVE_OK) {
-            return report(cli, code, path);
-        }
-    }
+    enum conclave_code code = cli->scope.failed ? CONCLAVE_NO_MEMORY : kept_directory_make(path);
+    return code == CONCLAVE_OK ? 0 : report(cli, code, path);
+}
+
+int state_lock(struct cli *cli, struct state *state, const char *busy, const char *hint)
+{
     const char *path = scope_format(&cli->scope, "%s/LOCK", state->directory);
+    int status = make_directory(cli, state->directory);
+    if (status != 0) {
+        return status;
+    }
     state->lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (state->lock < 0) {
         return report(cli, CONCLAVE_IO, path);
     }
-    if (flock(state->lock, LOCK_EX | LOCK_NB) != 0) {
-        return cli_error(cli, CONCLAVE_CONFIG, "stop it, or use another directory: --state DIR",
-                         "another `conclave notify` is using %s", state->directory);
+    return flock(state->lock, LOCK_EX | LOCK_NB) == 0
+               ? 0
+               : cli_error(cli, CONCLAVE_CONFIG, hint, "%s", busy);
+}
+
+int state_open(struct cli *cli, struct state *state)
+{
+    static const char *const folders[] = {MEMBERS, UNDELIVERED};
+    for (size_t i = 0; i < sizeof folders / sizeof folders[0]; i++) {
+        int status =
+            make_directory(cli, scope_format(&cli->scope, "%s/%s", state->directory, folders[i]));
+        if (status != 0) {
+            return status;
+        }
     }
-    return 0;
+    return state_lock(
+        cli, state,
+        scope_format(&cli->scope, "another `conclave notify` is using %s", state->directory),
+        "stop it, or use another directory: --state DIR");
 }
 
 void state_close(struct state *state)

@@ -32,12 +32,16 @@ struct state_member {
     char receiver[RECIPIENT_MARK_BYTES];
 };
 
-/* Finds the directory: --state, or $XDG_STATE_HOME/conclave/notify, or
- * ~/.local/state/conclave/notify. Returns 0 or the exit status. */
+/* Finds the directory: --state, or $XDG_STATE_HOME/conclave/COMMAND, or
+ * ~/.local/state/conclave/COMMAND. Returns 0 or the exit status. */
 int state_find(struct cli *cli, struct state *state) MUST_USE;
 
 /* Creates and locks the directory. Returns 0 or the exit status. */
 int state_open(struct cli *cli, struct state *state) MUST_USE;
+
+/* Likewise without the folders for messages, as `conclave agent` needs it. If another process has
+ * the lock, reports the error `busy` with `hint`. */
+int state_lock(struct cli *cli, struct state *state, const char *busy, const char *hint) MUST_USE;
 void state_close(struct state *state);
 
 /* Write, read and delete the JSON object in FOLDER/NAME.json. `folder` may be "". state_write

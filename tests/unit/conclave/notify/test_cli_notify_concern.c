@@ -18,7 +18,9 @@ static void expect(json_t *event, const char *expected)
 {
     struct cli cli = {.client = NULL};
     char text[256] = "";
-    json_t *ids = concern_members(&cli, answer_borrow(&cli.scope, event)).json;
+    struct concern_memory memory = {NULL};
+    json_t *ids = concern_members(&cli, &memory, answer_borrow(&cli.scope, event)).json;
+    concern_forget(&memory);
     size_t i;
     json_t *id;
     json_array_foreach(ids, i, id)
@@ -82,10 +84,11 @@ static void comments_concern_the_owner_of_the_thread(void **state)
                  {"meeting/weekly", "meeting.get"}};
     struct fake_node *node = fake_node_start(SCRIPT(script));
     struct cli cli = {.client = client_of_one(node, ENOUGH_MS)};
+    struct concern_memory memory = {NULL};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         json_t *event = json_pack("{s:s, s:s, s:s}", "type", "comment.added", "author", "ada", "on",
                                   cases[i].on);
-        json_t *ids = concern_members(&cli, answer_borrow(&cli.scope, event)).json;
+        json_t *ids = concern_members(&cli, &memory, answer_borrow(&cli.scope, event)).json;
         assert_int_equal(json_array_size(ids), 2);
         assert_string_equal(json_string_value(json_array_get(ids, 1)), "eve");
         assert_true(slice_equal(fake_node_method(node, i), slice_of_text(cases[i].method)));
@@ -95,6 +98,43 @@ static void comments_concern_the_owner_of_the_thread(void **state)
         cli_release(&cli);
         json_decref(event);
     }
+    concern_forget(&memory);
+    conclave_close(cli.client);
+    fake_node_stop(node);
+}
+
+/* Returns the last member whom the event concerns, or "". */
+static const char *last_concerned(struct cli *cli, struct concern_memory *memory, json_t *event)
+{
+    struct answer ids = concern_members(cli, memory, answer_own(&cli->scope, event));
+    return answer_text(answer_item(ids, answer_count(ids, "") - 1), "");
+}
+
+static json_t *comment(const char *number, const char *author, const char *reply_to)
+{
+    return json_pack("{s:s, s:s, s:s, s:s, s:s}", "type", "comment.added", "on", "proposal/P-1",
+                     "comment", number, "author", author, "reply_to", reply_to);
+}
+
+/* The node answers "eve" once, and then "zoe". So each further query would show. */
+static void a_discussion_costs_one_query_until_a_transfer(void **state)
+{
+    (void)state;
+    static const uint8_t eve[] = {0x81, 0xa6, 'a', 'u', 't', 'h', 'o', 'r', 0xa3, 'e', 'v', 'e'};
+    static const uint8_t zoe[] = {0x81, 0xa6, 'a', 'u', 't', 'h', 'o', 'r', 0xa3, 'z', 'o', 'e'};
+    static const struct fake_script script[] = {{.step = FAKE_ANSWER, .result = PACKED(eve)},
+                                                {.step = FAKE_ANSWER, .result = PACKED(zoe)}};
+    struct fake_node *node = fake_node_start(SCRIPT(script));
+    struct cli cli = {.client = client_of_one(node, ENOUGH_MS)};
+    struct concern_memory memory = {NULL};
+    assert_string_equal(last_concerned(&cli, &memory, comment("1", "ada", "0")), "eve");
+    assert_string_equal(last_concerned(&cli, &memory, comment("2", "bob", "0")), "eve");
+    assert_string_equal(last_concerned(&cli, &memory, comment("3", "cyd", "1")), "ada");
+    json_t *transfer = json_pack("{s:s, s:s}", "type", "proposal.transferred", "to", "zoe");
+    assert_string_equal(last_concerned(&cli, &memory, transfer), "zoe");
+    assert_string_equal(last_concerned(&cli, &memory, comment("4", "bob", "0")), "zoe");
+    concern_forget(&memory);
+    cli_release(&cli);
     conclave_close(cli.client);
     fake_node_stop(node);
 }
@@ -105,6 +145,7 @@ int main(void)
         cmocka_unit_test(events_concern_few_members),
         cmocka_unit_test(other_events_concern_everybody),
         cmocka_unit_test(comments_concern_the_owner_of_the_thread),
+        cmocka_unit_test(a_discussion_costs_one_query_until_a_transfer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
