@@ -19,7 +19,7 @@ static const struct {
     {"discussion", {&cli_group_comment, &cli_group_meeting, &cli_group_text}},
     {"overview",
      {&cli_group_search, &cli_group_report, &cli_group_insight, &cli_group_notify,
-      &cli_group_calendar, &cli_group_mcp}},
+      &cli_group_calendar, &cli_group_mcp, &cli_group_agent}},
     {"people",
      {&cli_group_invite, &cli_group_join, &cli_group_link, &cli_group_member, &cli_group_group,
       &cli_group_notice, &cli_group_key, &cli_group_recovery}},

@@ -36,6 +36,7 @@ extern const struct command_group cli_group_notify;
 extern const struct command_group cli_group_decision;
 extern const struct command_group cli_group_ballot;
 extern const struct command_group cli_group_mcp;
+extern const struct command_group cli_group_agent;
 extern const struct command_group cli_group_report;
 extern const struct command_group cli_group_insight;
 extern const struct command_group cli_group_request;

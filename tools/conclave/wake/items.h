@@ -1,0 +1,32 @@
+/* Turns a member's to-do list into the items for which an agent runs. They have ids, kinds and
+ * times, but no text that a member wrote, so that nobody can put orders into an agent's task. */
+#ifndef WAKE_ITEMS_H
+#define WAKE_ITEMS_H
+
+#include "frame/cli.h"
+
+struct items_source {
+    const char *polls;         /* the pattern of --polls; NULL: all */
+    const char *kinds;         /* the list of --kinds; NULL: all */
+    json_t *revisions;         /* a cache of the proposals' revisions; NULL: empty */
+    uint64_t revisions_end_ms; /* when the cache expires */
+};
+
+/* Returns the first word of a comma-separated list that is no kind of to-do item, or NULL. */
+const char *items_unknown_kind(struct scope *scope, const char *kinds);
+
+/* Returns the list for ledger_plan. Lowers `wake_ms` to the beginning of the next meeting, which is
+ * then a new item. The result is missing if a query fails, with the reason in cli_source. */
+struct answer items_read(struct cli *cli, struct items_source *source, struct answer todo,
+                         uint64_t now_ms, uint64_t *wake_ms) MUST_USE;
+
+/* Empties the cache. Call it when a proposal may have been revised, and at the end. */
+void items_forget(struct items_source *source);
+
+/* Returns the items in a few words for a log: "vote lunch, review P-001". */
+const char *items_summary(struct answer items);
+
+/* Returns the task for the agent of `member`, in plain English. */
+const char *items_task(struct answer items, const char *member, uint64_t time_limit_ms);
+
+#endif

@@ -1,0 +1,65 @@
+/* Decides when `conclave agent` runs its command, and for which items. Pure functions of the to-do
+ * list, of the earlier runs, and of the time.
+ *
+ * An item is due if it is new, or if its last run failed, it has attempts left, and its pause is
+ * over. A run is for all items that are new or have attempts left. An item is forgotten when it
+ * leaves the list, so it is new if it comes back.
+ *
+ * The budget limits the runs in any period of its length. Other members can cause items at will, so
+ * a part of it is reserved: runs for talk alone get half of the budget, and all runs without a vote
+ * three quarters. */
+#ifndef WAKE_LEDGER_H
+#define WAKE_LEDGER_H
+
+#include "client/answer/answer.h"
+
+/* What a run is for. A run has the highest rank of its items. The values are stored. */
+enum ledger_rank {
+    LEDGER_TALK,     /* comments, tasks, notices, and all else */
+    LEDGER_PROPOSAL, /* a step of a proposal waits for the member */
+    LEDGER_VOTE
+};
+
+enum ledger_outcome {
+    LEDGER_DONE,   /* the items cause no further run, even if they still wait */
+    LEDGER_FAILED, /* they are due again after a pause, if they have attempts left */
+    LEDGER_STOPPED /* the user ended the run, which does not count as an attempt */
+};
+
+struct ledger_rules {
+    uint64_t runs, period_ms; /* the budget */
+    uint64_t attempts;        /* the most runs for one item */
+    uint64_t retry_ms; /* the pause after the first failure; it doubles with each further one */
+};
+
+/* The ledger is a JSON object, which is stored as it is. An empty one is valid:
+ *
+ *     {count: the number of runs so far,
+ *      runs: [[start, rank]] in the present period, the oldest first,
+ *      items: {KEY: {attempts, retry: time, done}},
+ *      running: {run: its number, started, items}, from ledger_begin to ledger_end}
+ *
+ * If memory runs out, the functions mark the ledger's scope as failed. */
+
+struct ledger_plan {
+    bool has_changed; /* the ledger has forgotten something */
+    /* The items for a run, each with the added field `attempt`, from 1. Empty: nothing is due. */
+    struct answer items;
+    bool is_allowed;  /* items are due, and the budget allows a run now */
+    bool is_reserved; /* if it does not: runs are left, but reserved for a higher rank */
+    /* When the budget allows the run, or when the next item is due. UINT64_MAX: never. */
+    uint64_t wake_ms;
+};
+
+/* Plans with the to-do list, {items, more}. An item is {kind, id, on, since, due}, and may have
+ * `revision`, and `begun` for a meeting. All but `due` are part of its identity. */
+struct ledger_plan ledger_plan(struct answer ledger, const struct ledger_rules *rules,
+                               struct answer list, uint64_t now_ms);
+
+/* Charges a run for the planned items to the budget, and counts their attempt. If the process
+ * crashes before ledger_end, they are due again at once. */
+void ledger_begin(struct answer ledger, struct answer items, uint64_t now_ms);
+void ledger_end(struct answer ledger, const struct ledger_rules *rules, enum ledger_outcome outcome,
+                uint64_t now_ms);
+
+#endif

@@ -1,0 +1,205 @@
+/* See run.h.
+ *
+ * The happy path is: create and lock the run's file -> start the guard -> start the command -> wait
+ * for it -> end its process group -> kill the guard -> delete the file.
+ *
+ * The failure modes are:
+ * - This process is killed. The guard, a shell in another process group, then reads the end of its
+ *   pipe, and ends the command's group. Unlike a signal for the parent's death, this is portable
+ *   and reaches grandchildren.
+ * - A successor starts before the guard has finished, or the guard was killed too. The command and
+ *   the guard have inherited the lock, so the successor finds the file locked, and ends the group
+ *   whose number is in it. If the file is not locked, that number may belong to another program by
+ *   now, and is ignored. */
+#include "wake/run.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "common/base/clock.h"
+#include "notify/service.h"
+
+#define GRACE_MS 5000u /* between SIGTERM and SIGKILL; the guard's script has it too */
+
+/* The descriptors of the child processes, as in the scripts. */
+#define PIPE_FD 3
+#define LOCK_FD 4
+
+static const char guard_script[] =
+    "trap '' HUP INT TERM; read -r group || exit; read -r _\n"
+    "kill -s TERM -- \"-$group\" 2>/dev/null || exit\n"
+    "for _ in 1 2 3 4 5; do sleep 1; kill -s 0 -- \"-$group\" 2>/dev/null || exit; done\n"
+    "kill -s KILL -- \"-$group\"";
+
+/* The command's process reports its own number before it becomes the command, so there is no moment
+ * at which it runs unguarded. The shell does not interpret the command's words. */
+static const char start_script[] = "echo $$ >&4 && echo $$ >&3 && exec \"$@\" 3>&-";
+
+/* Sends a signal to a process group, and waits up to GRACE_MS until the group is empty. `leader` is
+ * our child in the group, or NULL. Returns whether the group is empty. */
+static bool signal_group(pid_t group, struct program *leader, int number)
+{
+    uint64_t end_ms = clock_monotonic_ms(&clock_system) + GRACE_MS;
+    (void)kill(-group, number);
+    for (unsigned round = 0; clock_monotonic_ms(&clock_system) < end_ms; round++) {
+        if (leader != NULL) {
+            (void)program_has_ended(leader); /* a zombie would count as a member of the group */
+        }
+        if (kill(-group, 0) != 0) {
+            return true;
+        }
+        program_pause(round);
+    }
+    return false;
+}
+
+static void end_group(pid_t group, struct program *leader)
+{
+    ASSERT(group > 1);
+    if (!signal_group(group, leader, SIGTERM)) {
+        (void)signal_group(group, leader, SIGKILL);
+    }
+}
+
+/* Returns the process group in the run's file, or 0. */
+static pid_t read_group(int fd)
+{
+    char text[16] = "";
+    long number = pread(fd, text, sizeof text - 1, 0) > 0 ? strtol(text, NULL, 10) : 0;
+    return number > 1 && number <= INT32_MAX ? (pid_t)number : 0;
+}
+
+void run_end_orphans(const char *path)
+{
+    uint64_t end_ms = clock_monotonic_ms(&clock_system) + GRACE_MS;
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) {
+        return;
+    }
+    for (unsigned round = 0; flock(fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK &&
+                             clock_monotonic_ms(&clock_system) < end_ms;
+         round++) {
+        pid_t group = read_group(fd);
+        if (group != 0) {
+            end_group(group, NULL);
+            break;
+        }
+        program_pause(round); /* the command is just starting */
+    }
+    (void)close(fd);
+    (void)unlink(path);
+}
+
+/* Moves a descriptor above those that a child gets, and closes it on exec. Returns it, or -1. */
+static int move_up(int fd)
+{
+    int moved = fd < 0 ? -1 : fcntl(fd, F_DUPFD_CLOEXEC, (int)PROGRAM_FILES);
+    int cause = errno;
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    errno = cause;
+    return moved;
+}
+
+struct run_files {
+    int lock;
+    int pipe[2];
+};
+
+/* Returns the problem, or NULL. */
+static const char *open_files(struct scope *scope, const char *path, struct run_files *files)
+{
+    files->lock = move_up(open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+    if (files->lock < 0 || flock(files->lock, LOCK_EX | LOCK_NB) != 0) {
+        return scope_format(scope, "%s: %s", path, strerror(errno));
+    }
+    if (pipe(files->pipe) == 0) {
+        files->pipe[0] = move_up(files->pipe[0]);
+        files->pipe[1] = move_up(files->pipe[1]);
+    }
+    return files->pipe[0] < 0 || files->pipe[1] < 0
+               ? scope_format(scope, "no pipe can be made: %s", strerror(errno))
+               : NULL;
+}
+
+static const char *start_guard(struct scope *scope, const struct run_files *files,
+                               struct program *guard)
+{
+    const struct program_options options = {
+        .words = (const char *const[]){"/bin/sh", "-c", guard_script, NULL},
+        .variables = (const char *const[]){NULL},
+        .files = {files->pipe[0], STDERR_FILENO, [LOCK_FD] = files->lock}};
+    return program_start(scope, &options, guard);
+}
+
+static const char *start_command(struct scope *scope, const struct program_options *command,
+                                 const struct run_files *files, struct program *program)
+{
+    static const char *const shell[] = {"/bin/sh", "-c", start_script, "conclave agent"};
+    const size_t first = sizeof shell / sizeof shell[0];
+    size_t count = 0;
+    while (command->words[count] != NULL) {
+        count++;
+    }
+    const char **words = scope_allocate(scope, first + count + 1, sizeof *words);
+    if (words == NULL) {
+        return "out of memory";
+    }
+    memcpy(words, shell, sizeof shell);
+    memcpy(words + first, command->words, count * sizeof *words);
+    struct program_options options = *command;
+    options.words = words;
+    options.files[STDOUT_FILENO] = STDERR_FILENO;
+    options.files[PIPE_FD] = files->pipe[1];
+    options.files[LOCK_FD] = files->lock;
+    return program_start(scope, &options, program);
+}
+
+static struct run_result await(struct scope *scope, struct program *program)
+{
+    struct run_result result = {.problem = NULL};
+    for (unsigned round = 0; !program_has_ended(program); round++) {
+        result.was_stopped = service_is_stopping();
+        result.was_late = clock_monotonic_ms(&clock_system) >= program->end_ms;
+        if (result.was_stopped || result.was_late) {
+            break;
+        }
+        program_pause(round);
+    }
+    end_group(program->id, program);
+    program_kill(program);
+    program->was_late = result.was_late;
+    result.problem = result.was_stopped ? "`conclave agent` was stopped"
+                                        : program_problem(scope, program);
+    return result;
+}
+
+struct run_result run_command(struct scope *scope, const struct program_options *command,
+                              const char *path)
+{
+    struct run_files files = {-1, {-1, -1}};
+    struct program guard = {.id = 0};
+    struct program program = {.id = 0};
+    const char *problem = open_files(scope, path, &files);
+    problem = problem != NULL ? problem : start_guard(scope, &files, &guard);
+    problem = problem != NULL ? problem : start_command(scope, command, &files, &program);
+    struct run_result result = problem != NULL ? (struct run_result){.problem = problem}
+                                               : await(scope, &program);
+    if (guard.id != 0) {
+        program_kill(&guard);
+    }
+    const int opened[] = {files.lock, files.pipe[0], files.pipe[1]};
+    for (size_t i = 0; i < sizeof opened / sizeof opened[0]; i++) {
+        if (opened[i] >= 0) {
+            (void)close(opened[i]);
+        }
+    }
+    (void)unlink(path);
+    return result;
+}

@@ -1,0 +1,301 @@
+/* See wake.h.
+ *
+ * The happy path is: read the list -> plan -> store the run in the ledger -> run the command ->
+ * store the outcome -> read the list again. The run is stored first, so that no crash can exceed
+ * the budget. During a run the process does nothing else, and events wait for it.
+ *
+ * The member's folder has these files:
+ *
+ *     LOCK          locked by the process
+ *     RUN           see run.h
+ *     ledger.json   see ledger.h
+ *     mcp.json      for CONCLAVE_MCP_CONFIG
+ *     items.json    for CONCLAVE_ITEMS, if the items are too many for a variable
+ */
+#include "wake/wake.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/clock.h"
+#include "files/kept_file.h"
+#include "frame/session.h"
+#include "notify/service.h"
+#include "wake/run.h"
+
+/* Only a few items appear without an event, such as a meeting a week before it begins. */
+#define REFRESH_MS     300000u
+#define QUERY_RETRY_MS 2000u
+#define VARIABLE_BYTES 16384u
+#define CLUSTER_DIGITS 16 /* of the cluster's id in the name of a folder */
+
+struct wake {
+    struct cli *cli;
+    const struct wake_settings *settings;
+    struct recipient recipient;
+    struct state state;
+    struct state exclusion; /* only a lock; see lock_member */
+    struct items_source source;
+    json_t *ledger;
+    uint64_t resumes_ms; /* the user was told that the budget allows no run before this time */
+    bool has_failed;     /* the last run did */
+};
+
+static const char *path_of(const struct wake *wake, struct scope *scope, const char *name)
+{
+    return scope_format(scope, "%s/%s", wake->state.directory, name);
+}
+
+static int save(struct wake *wake)
+{
+    return wake->cli->scope.failed
+               ? cli_no_memory(wake->cli)
+               : state_write(wake->cli, &wake->state, "", "ledger", json_incref(wake->ledger));
+}
+
+/* --- The log --- */
+
+/* Prints a line: `text`, or with --json the object. Takes the reference to the object. */
+static void say(const struct wake *wake, const char *schema, json_t *object, const char *text)
+{
+    const struct output *output = &wake->cli->output;
+    if (output->json) {
+        output_json_line(output, schema, object);
+    } else {
+        json_decref(object);
+        if (!output->quiet) {
+            output_print(output, OUTPUT_PLAIN, "%s: %s\n", wake->settings->member, text);
+        }
+    }
+    (void)fflush(output->file);
+}
+
+/* Reports the ledger's `running`. `duration_ms` is NULL if it is unknown. */
+static void say_run(const struct wake *wake, struct answer run, const char *outcome,
+                    const char *problem, const uint64_t *duration_ms)
+{
+    struct scope *scope = run.scope;
+    size_t given_up = 0;
+    answer_foreach (item, run, "items") {
+        given_up += answer_u64(item, "attempt") >= wake->settings->rules.attempts ? 1 : 0;
+    }
+    given_up = problem == NULL || strcmp(outcome, "stopped") == 0 ? 0 : given_up;
+    struct builder text = builder_begin(scope);
+    builder_format(&text, "run %s at %s for %s: %s", answer_text(run, "run"),
+                   scope_time(scope, answer_u64(run, "started")),
+                   items_summary(answer_at(run, "items")), problem == NULL ? "done" : "failed");
+    if (duration_ms != NULL) {
+        builder_format(&text, " after %.1f s", (double)*duration_ms / 1000);
+    }
+    if (problem != NULL) {
+        builder_format(&text, ": %s", problem);
+    }
+    if (given_up > 0) {
+        builder_format(&text, "; %zu item%s no attempt left", given_up,
+                       given_up == 1 ? " has" : "s have");
+    }
+    say(wake, "agent.run",
+        json_pack("{s:s, s:s, s:s, s:s?, s:s, s:s?, s:s, s:O?}", "member", wake->settings->member,
+                  "run", answer_text(run, "run"), "started", answer_text(run, "started"),
+                  "duration_ms", duration_ms == NULL ? NULL : scope_number(scope, *duration_ms),
+                  "outcome", outcome, "problem", problem, "given_up", scope_number(scope, given_up),
+                  "items", answer_at(run, "items").json),
+        text.text);
+}
+
+static void say_budget(struct wake *wake, const struct ledger_plan *plan)
+{
+    struct scope *scope = plan->items.scope;
+    if (wake->resumes_ms == plan->wake_ms) {
+        return;
+    }
+    wake->resumes_ms = plan->wake_ms;
+    say(wake, "agent.budget",
+        json_pack("{s:s, s:s, s:b, s:s}", "member", wake->settings->member, "resumes",
+                  scope_number(scope, plan->wake_ms), "reserved", plan->is_reserved, "waiting",
+                  scope_number(scope, answer_count(plan->items, ""))),
+        scope_format(scope, "the budget of %s is used up%s; it resumes at %s for %s",
+                     wake->settings->budget,
+                     plan->is_reserved ? ", except for the runs reserved for decisions" : "",
+                     scope_time(scope, plan->wake_ms), items_summary(plan->items)));
+}
+
+/* --- Runs --- */
+
+/* Writes the files for the command, and sets the value of CONCLAVE_ITEMS. Returns 0 or the exit
+ * status. */
+static int prepare(struct wake *wake, struct answer items, const char **value)
+{
+    struct cli *cli = wake->cli;
+    *value = scope_own(items.scope, json_dumps(items.json, JSON_COMPACT), free);
+    if (*value == NULL) {
+        return cli_no_memory(cli);
+    }
+    int status = state_write(cli, &wake->state, "", "mcp", json_incref(wake->settings->server));
+    if (status != 0 || strlen(*value) < VARIABLE_BYTES) {
+        return status;
+    }
+    *value = path_of(wake, items.scope, "items.json");
+    return state_write(cli, &wake->state, "", "items", json_incref(items.json));
+}
+
+/* Runs the command for the items. Returns 0 or the exit status. */
+static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
+{
+    const struct wake_settings *settings = wake->settings;
+    struct scope *scope = items.scope;
+    struct answer ledger = answer_borrow(scope, wake->ledger);
+    const char *value = NULL;
+    int status = prepare(wake, items, &value);
+    if (status != 0) {
+        return status;
+    }
+    const char *const variables[] = {
+        scope_format(scope, "CONCLAVE_MEMBER=%s", settings->member),
+        scope_format(scope, "CONCLAVE_ITEMS=%s", value),
+        scope_format(scope, "CONCLAVE_MCP_CONFIG=%s", path_of(wake, scope, "mcp.json")), NULL};
+    const struct program_options command = {
+        .words = settings->words,
+        .variables = variables,
+        .input = slice_of_text(items_task(items, settings->member, settings->time_limit_ms)),
+        .timeout_ms = settings->time_limit_ms};
+    ledger_begin(ledger, items, now_ms);
+    status = save(wake);
+    if (status != 0) {
+        return status;
+    }
+    uint64_t start_ms = clock_monotonic_ms(&clock_system);
+    struct run_result result = run_command(scope, &command, path_of(wake, scope, "RUN"));
+    uint64_t duration_ms = clock_monotonic_ms(&clock_system) - start_ms;
+    struct answer run = answer_keep(scope, answer_at(ledger, "running"));
+    wake->has_failed = result.problem != NULL && !result.was_stopped;
+    ledger_end(ledger, &settings->rules,
+               result.was_stopped ? LEDGER_STOPPED
+               : wake->has_failed ? LEDGER_FAILED
+                                  : LEDGER_DONE,
+               now_ms + duration_ms);
+    status = save(wake);
+    say_run(wake, run,
+            result.was_stopped ? "stopped"
+            : result.was_late  ? "time_limit"
+            : wake->has_failed ? "failed"
+                               : "done",
+            result.problem, &duration_ms);
+    return status;
+}
+
+/* --- The hooks of the service --- */
+
+static int take_list(void *context, struct answer todo, uint64_t now_ms, uint64_t *wake_ms)
+{
+    struct wake *wake = context;
+    *wake_ms = UINT64_MAX;
+    struct answer list = items_read(wake->cli, &wake->source, todo, now_ms, wake_ms);
+    if (list.json == NULL) {
+        enum conclave_code code = cli_source(wake->cli)->code;
+        *wake_ms = now_ms + QUERY_RETRY_MS;
+        return code == CONCLAVE_OK ? cli_no_memory(wake->cli)
+               : service_is_outage(code) && !wake->settings->once
+                   ? 0
+                   : cli_query_failure(wake->cli, code);
+    }
+    struct ledger_plan plan =
+        ledger_plan(answer_borrow(todo.scope, wake->ledger), &wake->settings->rules, list, now_ms);
+    if (plan.is_allowed && !service_is_stopping()) {
+        *wake_ms = 0; /* the run changes the list, and events that waited may be out of date */
+        int status = run_for(wake, plan.items, now_ms);
+        items_forget(&wake->source);
+        return status;
+    }
+    if (!plan.is_allowed && answer_count(plan.items, "") > 0) {
+        say_budget(wake, &plan);
+    }
+    *wake_ms = plan.wake_ms < *wake_ms ? plan.wake_ms : *wake_ms;
+    return plan.has_changed ? save(wake) : 0;
+}
+
+static int take_event(void *context, struct answer event, const struct conclave_place *after)
+{
+    struct wake *wake = context;
+    (void)after;
+    if (answer_is(event, "type", "proposal.changed") && answer_u64(event, "revision") > 1) {
+        items_forget(&wake->source);
+    }
+    return 0;
+}
+
+/* Locks the member's folder. Also takes a lock in the user's data directory, so that a process with
+ * another --state is excluded too. Returns 0 or the exit status. */
+static int lock_member(struct wake *wake, const char *folder)
+{
+    struct cli *cli = wake->cli;
+    char path[CLI_PATH_BYTES];
+    const char *busy = scope_format(&cli->scope, "another `conclave agent` is running for %s",
+                                    wake->settings->member);
+    const char *hint = "stop it first, because two agents would act as one member";
+    wake->state.directory = scope_format(&cli->scope, "%s/%s", wake->settings->directory, folder);
+    int status = state_lock(cli, &wake->state, busy, hint);
+    if (status != 0 || kept_path(scope_format(&cli->scope, "agent-locks/%s", folder), path,
+                                 sizeof path) != CONCLAVE_OK) {
+        return status;
+    }
+    wake->exclusion.directory = scope_copy(&cli->scope, slice_of_text(path));
+    return state_lock(cli, &wake->exclusion, busy, hint);
+}
+
+/* Reads the ledger, and ends a run that a crash has interrupted. Returns 0 or the exit status. */
+static int recover(struct wake *wake)
+{
+    struct cli *cli = wake->cli;
+    struct answer ledger = answer_borrow(&cli->scope, NULL);
+    run_end_orphans(path_of(wake, &cli->scope, "RUN"));
+    int status = state_read(cli, &wake->state, "", "ledger", &ledger);
+    wake->ledger = ledger.json == NULL ? json_object() : json_deep_copy(ledger.json);
+    if (status != 0 || wake->ledger == NULL) {
+        return status != 0 ? status : cli_no_memory(cli);
+    }
+    if (json_object_del(wake->ledger, "running") == 0) {
+        say_run(wake, answer_at(ledger, "running"), "crashed",
+                "`conclave agent` ended during the run", NULL);
+        status = save(wake);
+    }
+    return status;
+}
+
+static int begin(void *context, struct service *service, const char *cluster)
+{
+    struct wake *wake = context;
+    const struct wake_settings *settings = wake->settings;
+    struct scope *scope = &wake->cli->scope;
+    int status = lock_member(
+        wake, scope_format(scope, "%.*s-%s", CLUSTER_DIGITS, cluster, settings->member));
+    status = status == 0 ? recover(wake) : status;
+    if (status == 0 && !settings->once) {
+        say(wake, "agent.ready", json_pack("{s:s}", "member", settings->member),
+            scope_format(scope, "waiting for work, with a budget of %s", settings->budget));
+    }
+    return status == 0 ? service_add(service, &wake->recipient) : status;
+}
+
+int wake_serve(struct cli *cli, const struct wake_settings *settings)
+{
+    struct wake wake = {.cli = cli,
+                        .settings = settings,
+                        .state = {.lock = -1},
+                        .exclusion = {.lock = -1},
+                        .source = {.polls = settings->polls, .kinds = settings->kinds}};
+    const struct service_hooks hooks = {.context = &wake,
+                                        .begin = begin,
+                                        .event = take_event,
+                                        .take_list = take_list,
+                                        .refresh_ms = REFRESH_MS,
+                                        .once = settings->once};
+    recipient_init(&wake.recipient);
+    (void)snprintf(wake.recipient.member, sizeof wake.recipient.member, "%s", settings->member);
+    int status = service_run_hooked(cli, NULL, &hooks);
+    items_forget(&wake.source);
+    json_decref(wake.ledger);
+    state_close(&wake.exclusion);
+    state_close(&wake.state);
+    return status == 0 && settings->once && wake.has_failed ? EXIT_FAILURE : status;
+}
