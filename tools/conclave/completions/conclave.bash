@@ -15,7 +15,7 @@ _conclave() {
     done
     path=${found[0]:-}${found[1]:+/${found[1]}}
     case ${found[0]:-} in
-    todo|vote|delegate|tally|search|report|insight|notify|calendar|mcp|invite|join|status|top|watch|init|restore|receipt|verify|audit|witness|request|log|export|help|version|completion) path=${found[0]} ;;
+    todo|vote|delegate|tally|search|report|insight|notify|calendar|mcp|agent|invite|join|status|top|watch|init|restore|receipt|verify|audit|witness|request|log|export|help|version|completion) path=${found[0]} ;;
     esac
     case $previous in
     --key|-k|--file|--out|--ca|--cert|--cert-key|--dir)
@@ -24,7 +24,7 @@ _conclave() {
     esac
     options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
-    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp invite join link member group notice key recovery status top watch cluster host init certs backup restore trustee receipt verify audit witness request log export help version completion" ;;
+    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp agent invite join link member group notice key recovery status top watch cluster host init certs backup restore trustee receipt verify audit witness request log export help version completion" ;;
     poll) words="open extend close cancel withdraw waiting list show key roll" ;;
     poll/open) options+=" --title --description --question --proposal --option --candidate --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --sealed --secret --second --least --open-within --file" ;;
     poll/extend) options+=" --for --until --reason" ;;
@@ -112,6 +112,7 @@ _conclave() {
     notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --from --site --config --state --once --undelivered --resend --serve --relay --relay-login --relay-ca --reply-to --listen --invitations" ;;
     calendar) options+=" --mine --all --out --remind --site" ;;
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
+    agent) options+=" --time-limit --budget --attempts --retry-after --kinds --once --state --polls --rate --read-only --model-version" ;;
     invite) options+=" --name --id --mail --kind --status --for --site --again --check" ;;
     join) options+=" --name --device --dispute --passphrase" ;;
     link) words="open asks answer close list" ;;
