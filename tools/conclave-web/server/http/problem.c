@@ -1,7 +1,10 @@
 /* See problem.h. */
 #include "server/http/problem.h"
 
+#include <conclave/limits.h>
 #include <stdlib.h>
+
+#include "common/codec/writer.h"
 
 int problem_status(enum conclave_code code)
 {
@@ -51,8 +54,27 @@ const char *problem_text(struct scope *scope, int status, enum conclave_code cod
     return text_of(scope, make(scope, status, code, detail));
 }
 
+/* Answers with the problem as an error of the nodes' protocol, for clients without JSON. */
+static void answer_packed(struct http_request *request, int status, const json_t *problem)
+{
+    struct buffer error;
+    buffer_init(&error, LIMIT_FRAME_BYTES);
+    codec_write_array(&error, 3);
+    codec_write_text(&error, json_string_value(json_object_get(problem, "code")));
+    codec_write_text(&error, json_string_value(json_object_get(problem, "detail")));
+    codec_write_map(&error, 0);
+    http_answer(request, status, PROBLEM_PACKED_TYPE,
+                error.status == CONCLAVE_OK ? buffer_slice(&error) : slice_of_text(""));
+    buffer_close(&error);
+}
+
 static void answer(struct http_request *request, int status, const json_t *problem)
 {
+    const char *accept = http_header(request, "Accept");
+    if (problem != NULL && accept != NULL && strstr(accept, PROBLEM_PACKED_TYPE) != NULL) {
+        answer_packed(request, status, problem);
+        return;
+    }
     const char *text = text_of(http_scope(request), problem);
     http_answer(request, status, PROBLEM_TYPE, slice_of_text(text == NULL ? "" : text));
 }

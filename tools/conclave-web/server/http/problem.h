@@ -7,6 +7,8 @@
 #include "server/http/http.h"
 
 #define PROBLEM_TYPE "application/problem+json"
+/* A request that accepts this type gets a problem as the packed array [code, detail, {}]. */
+#define PROBLEM_PACKED_TYPE "application/vnd.msgpack"
 
 /* Answers with the status of the code and
  *
