@@ -67,7 +67,7 @@ conclave_layer(client/history
     DEPENDS conclave_answer conclave_audit conclave_record conclave_json conclave_library conclave_codec conclave_base
             PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(client/mcp DEPENDS conclave_answer conclave_json conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
-conclave_layer(client/fetch DEPENDS conclave_answer conclave_base ${CMAKE_DL_LIBS})
+conclave_layer(client/fetch DEPENDS conclave_answer conclave_library conclave_base ${CMAKE_DL_LIBS})
 conclave_layer(client/calendar DEPENDS conclave_answer conclave_words conclave_json conclave_codec conclave_base PkgConfig::JANSSON ${CMAKE_DL_LIBS})
 conclave_layer(client/view DEPENDS conclave_answer conclave_json conclave_library conclave_codec conclave_base PkgConfig::JANSSON)
 conclave_layer(client/constitution DEPENDS conclave_answer conclave_words conclave_tally conclave_base PkgConfig::JANSSON)

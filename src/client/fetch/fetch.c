@@ -1,11 +1,11 @@
 /* See fetch.h. */
 #include "client/fetch/fetch.h"
 
-#include "client/fetch/libcurl.h"
+#include "client/library/libcurl.h"
 
 const char *fetch_check_url(struct scope *scope, const char *url)
 {
-    const char *problem = libcurl_start(scope);
+    const char *problem = libcurl_start();
     if (problem != NULL) {
         return problem;
     }
@@ -29,10 +29,9 @@ const char *fetch_check_url(struct scope *scope, const char *url)
     return problem;
 }
 
-const char *fetch_form_add(struct scope *scope, struct buffer *form, const char *name,
-                           const char *value)
+const char *fetch_form_add(struct buffer *form, const char *name, const char *value)
 {
-    const char *problem = libcurl_start(scope);
+    const char *problem = libcurl_start();
     if (problem != NULL) {
         return problem;
     }
@@ -47,27 +46,6 @@ const char *fetch_form_add(struct scope *scope, struct buffer *form, const char 
     buffer_append(form, encoded, strlen(encoded));
     libcurl.curl_free(encoded);
     return NULL;
-}
-
-static size_t keep_body(char *data, size_t size, size_t count, void *context)
-{
-    struct buffer *body = context;
-    buffer_append(body, data, size * count);
-    return body->status == CONCLAVE_OK ? size * count : 0; /* 0 ends the transfer */
-}
-
-/* Is called for each header line. Sets `header_complete` when the empty line after the header
- * arrives, because libcurl also accepts an answer that is cut off before this line. */
-static size_t check_header(char *line, size_t size, size_t count, void *context)
-{
-    bool *header_complete = context;
-    size_t bytes = size * count;
-    if (bytes >= 5 && memcmp(line, "HTTP/", 5) == 0) {
-        *header_complete = false; /* a status line begins a new header, also after "100 Continue" */
-    } else if (bytes > 0 && (line[0] == '\r' || line[0] == '\n')) {
-        *header_complete = true;
-    }
-    return bytes;
 }
 
 /* The data that libcurl writes during a transfer. */
@@ -90,9 +68,9 @@ static CURLcode set_options(CURL *handle, const struct fetch_request *request,
     SET(CURLOPT_TIMEOUT_MS, (long)request->timeout_ms);
     SET(CURLOPT_NOSIGNAL, 1L);
     SET(CURLOPT_ERRORBUFFER, transfer->error);
-    SET(CURLOPT_HEADERFUNCTION, check_header);
+    SET(CURLOPT_HEADERFUNCTION, libcurl_check_header);
     SET(CURLOPT_HEADERDATA, &transfer->header_complete);
-    SET(CURLOPT_WRITEFUNCTION, keep_body);
+    SET(CURLOPT_WRITEFUNCTION, libcurl_keep_body);
     SET(CURLOPT_WRITEDATA, transfer->body);
     if (request->body.data != NULL) {
         SET(CURLOPT_POST, 1L);
@@ -103,40 +81,17 @@ static CURLcode set_options(CURL *handle, const struct fetch_request *request,
     return code;
 }
 
-static bool add_header(struct curl_slist **list, const char *header)
-{
-    struct curl_slist *longer = libcurl.curl_slist_append(*list, header);
-    if (longer == NULL) {
-        return false;
-    }
-    *list = longer;
-    return true;
-}
-
 /* Converts the headers to a list of libcurl. Returns false if there is no memory. */
 static bool add_headers(const struct fetch_request *request, struct curl_slist **list)
 {
     /* Suppress "Expect: 100-continue", which libcurl adds to bodies above 1 MiB. Servers that do
      * not support it delay the request by a second. */
-    bool added = add_header(list, "Expect:");
+    bool added = libcurl_add_header(list, "Expect:");
     for (const char *const *header = request->headers; added && header != NULL && *header != NULL;
          header++) {
-        added = add_header(list, *header);
+        added = libcurl_add_header(list, *header);
     }
     return added;
-}
-
-/* Returns the time in the header Retry-After, or 0. If the header has a date, libcurl converts it
- * to seconds from now, which are negative if the date has passed. */
-static uint64_t retry_after_ms(CURL *handle)
-{
-    curl_off_t seconds = 0;
-    if (libcurl.curl_easy_getinfo(handle, CURLINFO_RETRY_AFTER, &seconds) != CURLE_OK ||
-        seconds <= 0) {
-        return 0;
-    }
-    return (uint64_t)seconds < FETCH_RETRY_AFTER_MS / 1000 ? (uint64_t)seconds * 1000
-                                                           : FETCH_RETRY_AFTER_MS;
 }
 
 /* Returns why there is no complete answer, or NULL if there is one. */
@@ -183,7 +138,7 @@ const char *fetch(struct scope *scope, const struct fetch_request *request,
     problem = problem_of(scope, code, &transfer);
     if (problem == NULL) {
         answer->status = (unsigned)status;
-        answer->retry_after_ms = retry_after_ms(handle);
+        answer->retry_after_ms = libcurl_retry_after_ms(handle, FETCH_RETRY_AFTER_MS);
     } else {
         fetch_close(answer);
     }

@@ -34,8 +34,7 @@ const char *fetch_check_url(struct scope *scope, const char *url) MUST_USE;
 
 /* Appends "name=value" to a form, such as the body of a POST request. Encodes the value, and
  * separates pairs with "&". The status of `form` shows whether memory ran out. */
-const char *fetch_form_add(struct scope *scope, struct buffer *form, const char *name,
-                           const char *value) MUST_USE;
+const char *fetch_form_add(struct buffer *form, const char *name, const char *value) MUST_USE;
 
 /* Sends the request. Succeeds if a complete answer arrives, even with an HTTP error status. The
  * caller then frees the answer with fetch_close, because a body can be large. */

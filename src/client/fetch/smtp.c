@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "client/fetch/libcurl.h"
+#include "client/library/libcurl.h"
 
 #define CONNECT_MS 20000L
 #define MAIL_MS    60000L
@@ -77,7 +77,7 @@ static bool is_relay_url(const char *url)
 const char *smtp_open(struct scope *scope, const struct smtp_options *options, struct smtp **smtp)
 {
     ASSERT(options != NULL && options->url != NULL && options->from != NULL && smtp != NULL);
-    const char *problem = libcurl_start(scope);
+    const char *problem = libcurl_start();
     if (problem != NULL) {
         return problem;
     }

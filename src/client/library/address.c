@@ -2,7 +2,7 @@
 #include "client/library/address.h"
 
 #include <ctype.h>
-#include <stdbool.h>
+#include <stdio.h>
 #include <string.h>
 
 #define PORT_MAX 65535u
@@ -62,4 +62,28 @@ enum conclave_code client_address_parse(struct client_address *address, const ch
     memcpy(address->host, host, host_size);
     memcpy(address->port, colon + 1, strlen(colon + 1));
     return CONCLAVE_OK;
+}
+
+bool client_endpoint_is_url(const char *endpoint)
+{
+    return strstr(endpoint, "://") != NULL;
+}
+
+const char *client_endpoint_shown(const char *endpoint, char shown[CLIENT_ADDRESS_TEXT_BYTES])
+{
+    ASSERT(endpoint != NULL && shown != NULL);
+    const char *scheme_end = strstr(endpoint, "://");
+    const char *user = scheme_end == NULL ? endpoint : scheme_end + strlen("://");
+    /* Take the last "@", because a password may wrongly contain "/" or "@". */
+    const char *at = strrchr(user, '@');
+    int size = snprintf(shown, CLIENT_ADDRESS_TEXT_BYTES, "%.*s%s", (int)(user - endpoint),
+                        endpoint, at == NULL ? user : at + 1);
+    if (size >= (int)CLIENT_ADDRESS_TEXT_BYTES) {
+        size_t end = CLIENT_ADDRESS_TEXT_BYTES - sizeof "...";
+        while (end > 0 && ((unsigned char)shown[end] & 0xc0u) == 0x80u) {
+            end--; /* do not split a character of UTF-8 */
+        }
+        memcpy(shown + end, "...", sizeof "...");
+    }
+    return shown;
 }

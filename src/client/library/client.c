@@ -3,15 +3,18 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-#include "common/auth/auth.h"
+#include "client/library/gateway.h"
+#include "common/base/bounded_file.h"
 #include "common/base/memory.h"
 
 #define DEFAULT_TIMEOUT_MS 10000u
+#define PEM_BEGIN          "-----BEGIN "
 
 static const uint8_t empty_map[] = {0x80};
 const struct slice client_no_params = {empty_map, sizeof empty_map};
@@ -30,6 +33,48 @@ static enum conclave_code refuse(const struct conclave_options *options, enum co
     return code;
 }
 
+/* Reads a TLS file for libcurl. `path` may be NULL. */
+static enum conclave_code read_tls_file(const struct conclave_options *options, const char *path,
+                                        struct buffer *contents)
+{
+    buffer_init(contents, BOUNDED_FILE_SETTINGS_BYTES);
+    if (path == NULL) {
+        return CONCLAVE_OK;
+    }
+    char why[FILE_OWNER_TEXT_BYTES];
+    enum conclave_code rv;
+    FILE *file = bounded_file_open(path, BOUNDED_FILE_SETTINGS_BYTES, NULL, &rv, why);
+    if (file != NULL) {
+        rv = bounded_file_read(file, BOUNDED_FILE_SETTINGS_BYTES, contents);
+        (void)fclose(file);
+        if (rv == CONCLAVE_OK &&
+            (contents->size == 0 ||
+             memmem(contents->data, contents->size, PEM_BEGIN, strlen(PEM_BEGIN)) == NULL)) {
+            rv = CONCLAVE_CONFIG;
+        }
+        snprintf(why, sizeof why, "%s",
+                 rv == CONCLAVE_CONFIG ? "it is not in the format PEM" : conclave_code_text(rv));
+    }
+    if (rv == CONCLAVE_OK) {
+        return rv;
+    }
+    char message[sizeof options->failure->message];
+    snprintf(message, sizeof message, "%.200s cannot be read: %.290s", path, why);
+    return refuse(options, rv, "", message);
+}
+
+static enum conclave_code read_trust(const struct conclave_options *options,
+                                     struct client_http_trust *trust)
+{
+    enum conclave_code rv = read_tls_file(options, options->ca_file, &trust->ca);
+    if (rv == CONCLAVE_OK) {
+        rv = read_tls_file(options, options->certificate_file, &trust->certificate);
+    }
+    return rv == CONCLAVE_OK ? read_tls_file(options, options->certificate_key_file, &trust->key)
+                             : rv;
+}
+
+/* Reads the TLS files. Nodes need a CA; gateways also accept a self-signed certificate. */
 static enum conclave_code open_tls(const struct conclave_options *options,
                                    struct conclave_client *client)
 {
@@ -37,15 +82,48 @@ static enum conclave_code open_tls(const struct conclave_options *options,
                                     .certificate = options->certificate_file,
                                     .key = options->certificate_key_file};
     struct tls_error error;
+    size_t gateways = 0;
+    for (size_t i = 0; i < client->endpoint_count; i++) {
+        gateways += client->endpoints[i].gateway != NULL;
+    }
+    bool has_node = gateways < client->endpoint_count;
     if ((files.certificate == NULL) != (files.key == NULL) ||
-        (files.certificate != NULL && files.ca == NULL)) {
+        (has_node && files.certificate != NULL && files.ca == NULL)) {
         return refuse(options, CONCLAVE_USAGE, "", "a client certificate needs its key and the CA");
     }
-    if (files.ca == NULL) {
-        return CONCLAVE_OK;
+    enum conclave_code rv = CONCLAVE_OK;
+    if (has_node && files.ca != NULL) {
+        rv = tls_context_open(&files, &client->tls, &error);
+    } else if (files.certificate != NULL) {
+        rv = tls_files_check_own(&files, &error);
     }
-    enum conclave_code rv = tls_context_open(&files, &client->tls, &error);
-    return rv == CONCLAVE_OK ? rv : refuse(options, rv, "", error.text);
+    if (rv != CONCLAVE_OK) {
+        return refuse(options, rv, "", error.text);
+    }
+    return gateways > 0 ? read_trust(options, &client->trust) : CONCLAVE_OK;
+}
+
+static enum conclave_code add_endpoint(const struct conclave_options *options,
+                                       struct conclave_client *client, const char *text)
+{
+    struct client_endpoint *endpoint = &client->endpoints[client->endpoint_count++];
+    const char *problem = "the endpoint is not HOST:PORT or a URL";
+    enum conclave_code rv;
+    client_connection_init(&endpoint->connection);
+    endpoint->connection.interrupt = client->interrupt;
+    if (!client_endpoint_is_url(text)) {
+        endpoint->transport = &client_node_transport;
+        rv = client_address_parse(&endpoint->address, text);
+    } else if ((endpoint->gateway = memory_allocate_zeroed(1, sizeof *endpoint->gateway)) == NULL) {
+        rv = CONCLAVE_NO_MEMORY;
+        problem = conclave_code_text(rv);
+    } else {
+        endpoint->transport = &client_gateway_transport;
+        endpoint->gateway->server.trust = &client->trust;
+        rv = client_http_parse(&endpoint->gateway->server, text, &problem);
+    }
+    const char *shown = client_endpoint_shown(text, endpoint->address.text);
+    return rv == CONCLAVE_OK ? rv : refuse(options, rv, shown, problem);
 }
 
 enum conclave_code conclave_open(const struct conclave_options *options,
@@ -67,22 +145,10 @@ enum conclave_code conclave_open(const struct conclave_options *options,
     opened->interrupt = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     if (opened->interrupt < 0) {
         rv = refuse(options, CONCLAVE_NO_MEMORY, "", strerror(errno));
-        goto err_after_allocate;
+        memory_free(opened);
+        return rv;
     }
-    rv = open_tls(options, opened);
-    if (rv != CONCLAVE_OK) {
-        goto err_after_interrupt;
-    }
-    for (size_t i = 0; i < options->endpoint_count; i++) {
-        rv = client_address_parse(&opened->endpoints[i].address, options->endpoints[i]);
-        if (rv != CONCLAVE_OK) {
-            (void)refuse(options, rv, options->endpoints[i], "the endpoint is not HOST:PORT");
-            goto err_after_tls;
-        }
-        client_connection_init(&opened->endpoints[i].connection);
-        opened->endpoints[i].connection.interrupt = opened->interrupt;
-    }
-    opened->endpoint_count = opened->given_endpoint_count = options->endpoint_count;
+    opened->given_endpoint_count = options->endpoint_count;
     opened->clock = &clock_system;
     opened->nonce_count = (uint16_t)random_next(&random_system);
     opened->timeout_ms = options->timeout_ms == 0 ? DEFAULT_TIMEOUT_MS : options->timeout_ms;
@@ -92,18 +158,17 @@ enum conclave_code conclave_open(const struct conclave_options *options,
     buffer_init(&opened->ballot, LIMIT_FRAME_BYTES);
     client_connection_init(&opened->watch);
     opened->watch.interrupt = opened->interrupt;
-    buffer_init(&opened->follow.page, LIMIT_ANSWER_BYTES);
+    client_page_init(&opened->follow.page);
+    for (size_t i = 0; i < options->endpoint_count && rv == CONCLAVE_OK; i++) {
+        rv = add_endpoint(options, opened, options->endpoints[i]);
+    }
+    rv = rv == CONCLAVE_OK ? open_tls(options, opened) : rv;
+    if (rv != CONCLAVE_OK) {
+        conclave_close(opened);
+        return rv;
+    }
     *client = opened;
     return CONCLAVE_OK;
-
-err_after_tls:
-    tls_context_release(opened->tls);
-err_after_interrupt:
-    (void)close(opened->interrupt);
-err_after_allocate:
-    ASSERT(rv != CONCLAVE_OK);
-    memory_free(opened);
-    return rv;
 }
 
 void conclave_close(struct conclave_client *client)
@@ -113,6 +178,7 @@ void conclave_close(struct conclave_client *client)
     }
     for (size_t i = 0; i < client->endpoint_count; i++) {
         client_connection_close(&client->endpoints[i].connection);
+        memory_free(client->endpoints[i].gateway);
     }
     if (client->guard.close != NULL) {
         client->guard.close(client->guard.context);
@@ -120,7 +186,13 @@ void conclave_close(struct conclave_client *client)
     client_connection_close(&client->watch);
     buffer_close(&client->command);
     buffer_close(&client->ballot);
-    buffer_close(&client->follow.page);
+    buffer_close(&client->follow.page.events);
+    if (client->trust.key.size > 0) {
+        sodium_memzero(client->trust.key.data, client->trust.key.size);
+    }
+    buffer_close(&client->trust.key);
+    buffer_close(&client->trust.certificate);
+    buffer_close(&client->trust.ca);
     tls_context_release(client->tls);
     (void)close(client->interrupt);
     memory_free(client);

@@ -13,16 +13,21 @@
 #include <conclave/limits.h>
 #include <conclave/voting.h>
 
+#include "client/library/event_page.h"
 #include "client/library/guard.h"
+#include "client/library/http.h"
 #include "client/library/poll_view.h"
-#include "client/library/rpc.h"
 #include "client/library/time.h"
+#include "client/library/transport.h"
+#include "common/auth/auth.h"
 
 #define CLIENT_EPOCH_BYTES   6u
 #define CLIENT_TRUSTEE_LISTS 8u
 
 struct client_endpoint {
-    struct client_address address;
+    struct client_address address; /* a gateway has only its `text` */
+    const struct client_transport *transport;
+    struct client_gateway *gateway; /* NULL: the endpoint is a node */
     struct client_connection connection;
     char why[CLIENT_WHY_BYTES]; /* reason of its last failure in the current call */
     enum conclave_code refused; /* its temporary refusal in the current call, or OK */
@@ -34,18 +39,16 @@ struct client_follow {
     bool leader_changes;
     bool live;            /* caught up: events come from the watch, not from pages */
     uint64_t watch_index; /* the watch delivers all events after this log index */
-    bool at_end;          /* the last page reached the end of the log */
-    struct buffer page;   /* the packed events of the last answer to event.list */
-    size_t page_offset;
-    struct conclave_place page_end; /* where the next page begins */
+    struct client_page page;
 };
 
 struct conclave_client {
     struct client_endpoint endpoints[LIMIT_ENDPOINTS];
     size_t endpoint_count;
-    size_t given_endpoint_count; /* those of conclave_open; see further_endpoints.h */
-    struct tls_context *tls;     /* NULL: connections are not encrypted */
-    size_t current;              /* the endpoint that answered last */
+    size_t given_endpoint_count;    /* those of conclave_open; see further_endpoints.h */
+    struct tls_context *tls;        /* NULL: connections are not encrypted */
+    struct client_http_trust trust; /* the same files, for gateways */
+    size_t current;                 /* the endpoint that answered last */
     uint64_t timeout_ms;
     uint32_t last_msgid;
     const struct clock *clock; /* the machine's clock; tests replace it */
@@ -110,11 +113,26 @@ void client_guard_try(struct conclave_client *client, struct client_endpoint *en
  * but only the first time. */
 bool client_identify(struct conclave_client *client) MUST_USE;
 
-/* Proves the identity found by client_identify on this connection. Fails as client_rpc_call does
- * for `hello` or `prove`. */
-enum conclave_code client_prove(struct conclave_client *client,
-                                struct client_connection *connection, uint64_t deadline_ms,
-                                struct client_rpc_outcome *outcome) MUST_USE;
+/* Signs a statement with the key that client_identify has found. */
+void client_sign_statement(const struct conclave_client *client, struct slice text,
+                           uint8_t signature[AUTH_SIGNATURE_BYTES]);
+
+/* The answer to `hello`. Missing fields are empty or 0. */
+struct client_hello {
+    struct slice cluster, epoch, challenge; /* point into the answer */
+    uint64_t time_ms, clock_ms, node_id;
+};
+
+enum conclave_code client_read_hello(struct slice answer, struct client_hello *hello) MUST_USE;
+
+/* Reads the answer to `hello` in `outcome`, and checks that it is from the client's cluster. Turns
+ * the outcome into a failure otherwise. */
+enum conclave_code client_read_hello_for_proof(const struct conclave_client *client,
+                                               struct client_hello *hello,
+                                               struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Returns true for a temporary refusal: the node did not decide the request. */
+bool client_is_temporary_refusal(enum conclave_code code);
 
 /* Sends `hello` unless the cluster's id and time are known. */
 enum conclave_code client_need_time(struct conclave_client *client, uint64_t deadline_ms) MUST_USE;

@@ -13,6 +13,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "client/library/gateway.h"
 #include "common/base/clock.h"
 #include "common/base/lookup.h"
 
@@ -42,6 +43,10 @@ void client_connection_close(struct client_connection *connection)
         close(connection->fd);
     }
     connection->fd = -1;
+    if (connection->session != NULL) {
+        gateway_session_close(connection->session);
+        connection->session = NULL;
+    }
     tls_close(connection->tls);
     connection->tls = NULL;
     connection->answered = false;
@@ -57,7 +62,7 @@ void client_connection_close(struct client_connection *connection)
 bool client_connection_is_open(const struct client_connection *connection)
 {
     ASSERT(connection != NULL);
-    return connection->fd >= 0;
+    return connection->fd >= 0 || connection->session != NULL;
 }
 
 bool client_connection_binding(const struct client_connection *connection, uint8_t binding[32])
@@ -71,6 +76,9 @@ static enum conclave_code read_some(struct client_connection *connection);
 void client_connection_check(struct client_connection *connection)
 {
     ASSERT(connection != NULL);
+    if (connection->session != NULL) {
+        gateway_session_check(connection);
+    }
     if (connection->fd < 0) {
         return;
     }

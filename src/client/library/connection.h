@@ -23,11 +23,14 @@
 #define CLIENT_WHY_BYTES 256u
 
 struct client_connection {
-    int fd;               /* -1: closed */
+    int fd; /* of the connection to a node; -1: none */
+    /* Takes the place of the socket if the endpoint is a gateway (gateway.h); NULL: none. */
+    struct gateway_session *session;
     struct tls *tls;      /* NULL: no TLS */
     struct buffer output; /* encrypted bytes to send */
     bool answered;        /* the node has answered at least once */
     bool checked;         /* the node has passed the fork check (guard.h) */
+    uint64_t checked_ms;  /* when it passed */
     bool distrusted;      /* a certificate of the node or of the client was refused */
     bool unread;          /* the connection failed before the node had read any request */
     struct buffer input;

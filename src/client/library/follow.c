@@ -13,11 +13,9 @@
  * The query is linearizable, so its answer is never behind an event that any node has already
  * sent. */
 #include "client/library/client.h"
-#include "common/codec/writer.h"
 
-#define PAGE_EVENTS 1000u
-#define LEAST_MS    1000u /* minimum time allowed for resuming after a lost connection */
-#define RETRY_MS    100u
+#define LEAST_MS 1000u /* minimum time allowed for resuming after a lost connection */
+#define RETRY_MS 100u
 
 static bool is_before(struct conclave_place a, struct conclave_place b)
 {
@@ -26,98 +24,13 @@ static bool is_before(struct conclave_place a, struct conclave_place b)
 
 /* --- Pages --- */
 
-/* Reads the first value in `rest`, and removes it from there. */
-static bool consume_value(struct slice *rest, struct slice *value)
-{
-    struct codec_scan scan = {0};
-    if (rest->size == 0 || codec_scan(&scan, *rest) != CODEC_SCAN_COMPLETE) {
-        return false;
-    }
-    *value = slice_of(rest->data, scan.offset);
-    *rest = slice_of(rest->data + scan.offset, rest->size - scan.offset);
-    return true;
-}
-
-/* Reads a place: the packed array [index, position]. */
-static enum conclave_code read_place(struct slice packed, struct conclave_place *place)
-{
-    const msgpack_object *numbers;
-    uint32_t count;
-    struct codec_tree tree;
-    enum conclave_code rv = codec_parse(&tree, packed);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = codec_get_array(&tree.root, 2, 2, &numbers, &count);
-    if (rv == CONCLAVE_OK) {
-        rv = codec_get_u64(&numbers[0], &place->index);
-    }
-    if (rv == CONCLAVE_OK) {
-        rv = codec_get_u64(&numbers[1], &place->position);
-    }
-    codec_tree_close(&tree);
-    return rv;
-}
-
-/* Copies the events in the answer {index, items, more, next}. */
-static enum conclave_code read_page(struct client_follow *follow, struct slice answer)
-{
-    static const uint8_t items_key[] = {0xa5, 'i', 't', 'e', 'm', 's'};
-    static const uint8_t more_key[] = {0xa4, 'm', 'o', 'r', 'e'};
-    static const uint8_t next_key[] = {0xa4, 'n', 'e', 'x', 't'};
-    static const uint8_t packed_false[] = {0xc2};
-    struct slice items = {0};
-    struct slice more = {0};
-    struct slice next = {0};
-    struct slice first;
-    uint32_t pairs;
-    size_t head_bytes;
-    if (!client_read_map_head(answer, &pairs, &head_bytes)) {
-        return CONCLAVE_BAD_REQUEST;
-    }
-    struct slice rest = slice_of(answer.data + head_bytes, answer.size - head_bytes);
-    for (uint32_t i = 0; i < pairs; i++) {
-        struct slice key;
-        struct slice value;
-        if (!consume_value(&rest, &key) || !consume_value(&rest, &value)) {
-            return CONCLAVE_BAD_REQUEST;
-        }
-        if (slice_equal(key, slice_of(items_key, sizeof items_key))) {
-            items = value;
-        } else if (slice_equal(key, slice_of(more_key, sizeof more_key))) {
-            more = value;
-        } else if (slice_equal(key, slice_of(next_key, sizeof next_key))) {
-            next = value;
-        }
-    }
-    if (items.size == 0 || next.size == 0) {
-        return CONCLAVE_BAD_REQUEST;
-    }
-    buffer_clear(&follow->page);
-    follow->page_offset = 0;
-    if (client_rpc_element(items, 0, &first)) { /* the other items follow it */
-        buffer_append(&follow->page, first.data, items.size - (size_t)(first.data - items.data));
-    }
-    follow->at_end = slice_equal(more, slice_of(packed_false, sizeof packed_false));
-    return follow->page.status == CONCLAVE_OK ? read_place(next, &follow->page_end)
-                                              : follow->page.status;
-}
-
 /* Asks for the events from follow->next on. */
 static enum conclave_code fetch_page(struct conclave_client *client, uint64_t deadline_ms)
 {
     struct client_follow *follow = &client->follow;
     struct slice answer;
     struct buffer params;
-    buffer_init(&params, LIMIT_QUERY_BYTES);
-    codec_write_map(&params, 3);
-    codec_write_text(&params, "from");
-    codec_write_u64(&params, follow->next.index);
-    codec_write_text(&params, "position");
-    codec_write_u64(&params, follow->next.position);
-    codec_write_text(&params, "limit");
-    codec_write_u64(&params, PAGE_EVENTS);
-    enum conclave_code rv = params.status;
+    enum conclave_code rv = client_page_params(follow->next, &params);
     if (rv == CONCLAVE_OK) {
         const struct client_call call = {
             .method = "event.list", .params = buffer_slice(&params), .deadline_ms = deadline_ms};
@@ -131,7 +44,7 @@ static enum conclave_code fetch_page(struct conclave_client *client, uint64_t de
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    rv = read_page(follow, answer);
+    rv = client_page_read(&follow->page, answer);
     if (rv != CONCLAVE_OK) {
         return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
                            "the answer to event.list was not understood");
@@ -186,20 +99,17 @@ static bool accept_event(struct client_follow *follow, const struct conclave_eve
     return true;
 }
 
-/* Returns the next event of the page. */
-static enum conclave_code next_of_page(struct conclave_client *client, struct conclave_event *event)
+/* Returns an event of the page. If it cannot be read, it stays in the page. */
+static enum conclave_code take_stored(struct conclave_client *client, struct slice packed,
+                                      struct conclave_event *event)
 {
     struct client_follow *follow = &client->follow;
-    struct slice packed;
-    struct slice rest =
-        slice_of(follow->page.data + follow->page_offset, follow->page.size - follow->page_offset);
-    enum conclave_code rv = consume_value(&rest, &packed) ? read_event(follow, packed, event)
-                                                          : CONCLAVE_BAD_REQUEST;
+    enum conclave_code rv = read_event(follow, packed, event);
     if (rv != CONCLAVE_OK) {
+        follow->page.offset -= packed.size;
         return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
                            "a stored event was not understood");
     }
-    follow->page_offset += packed.size;
     (void)accept_event(follow, event);
     return CONCLAVE_OK;
 }
@@ -248,7 +158,7 @@ static enum conclave_code catch_up(struct conclave_client *client, uint64_t dead
         follow->live = follow->next.index > follow->watch_index;
         return follow->live ? CONCLAVE_OK : fetch_page(client, deadline_ms);
     }
-    return follow->at_end ? join(client, deadline_ms) : fetch_page(client, deadline_ms);
+    return follow->page.at_end ? join(client, deadline_ms) : fetch_page(client, deadline_ms);
 }
 
 enum conclave_code conclave_follow(struct conclave_client *client,
@@ -258,15 +168,16 @@ enum conclave_code conclave_follow(struct conclave_client *client,
     struct client_follow *follow = &client->follow;
     client_clear_failure(client);
     client_connection_close(&client->watch);
-    buffer_clear(&follow->page);
-    *follow = (struct client_follow){.page = follow->page, .leader_changes = leader_changes};
+    buffer_clear(&follow->page.events);
+    *follow = (struct client_follow){.page.events = follow->page.events,
+                                     .leader_changes = leader_changes};
     if (from != NULL) {
-        follow->next = follow->page_end = *from;
+        follow->next = follow->page.end = *from;
         return fetch_page(client, client_now_ms() + client->timeout_ms);
     }
     enum conclave_code rv = conclave_watch(client, &follow->watch_index);
     if (rv == CONCLAVE_OK) {
-        follow->next = follow->page_end = (struct conclave_place){follow->watch_index + 1, 0};
+        follow->next = follow->page.end = (struct conclave_place){follow->watch_index + 1, 0};
     }
     return rv;
 }
@@ -283,11 +194,12 @@ enum conclave_code conclave_follow_next(struct conclave_client *client, uint64_t
         return client_fail(client, CONCLAVE_BAD_REQUEST, NULL, "nothing is being followed");
     }
     for (;;) {
-        if (follow->page_offset < follow->page.size) {
-            return next_of_page(client, event);
+        struct slice packed;
+        if (client_page_next(&follow->page, &packed)) {
+            return take_stored(client, packed, event);
         }
-        if (is_before(follow->next, follow->page_end)) {
-            follow->next = follow->page_end;
+        if (is_before(follow->next, follow->page.end)) {
+            follow->next = follow->page.end;
         }
         enum conclave_code rv;
         if (follow->live) {
@@ -296,11 +208,12 @@ enum conclave_code conclave_follow_next(struct conclave_client *client, uint64_t
                 return rv;
             }
             follow->live = false;
-            follow->at_end = false;
+            follow->page.at_end = false;
         } else {
             uint64_t deadline_ms = start_ms + (timeout_ms > LEAST_MS ? timeout_ms : LEAST_MS);
             rv = catch_up(client, deadline_ms);
-            if (rv == CONCLAVE_OK && follow->page.size == 0 && client_now_ms() > deadline_ms) {
+            if (rv == CONCLAVE_OK && follow->page.events.size == 0 &&
+                client_now_ms() > deadline_ms) {
                 rv = client_fail(client, CONCLAVE_UNKNOWN_OUTCOME, NULL, "no event came in time");
             }
             if (rv != CONCLAVE_OK) {

@@ -25,7 +25,7 @@ static void put_endpoint(struct conclave_client *client, size_t place,
         }
         client_connection_close(&endpoint->connection);
     }
-    *endpoint = (struct client_endpoint){.address = *address};
+    *endpoint = (struct client_endpoint){.address = *address, .transport = &client_node_transport};
     client_connection_init(&endpoint->connection);
     endpoint->connection.interrupt = client->interrupt;
 }

@@ -86,6 +86,7 @@ void client_guard_try(struct conclave_client *client, struct client_endpoint *en
     outcome->code = client->guard.check(client->guard.context, &probe);
     endpoint->connection.checked = outcome->code == CONCLAVE_OK &&
                                    client_connection_is_open(&endpoint->connection);
+    endpoint->connection.checked_ms = client_now_ms();
     /* The command was not sent, so a timeout does not make its outcome unknown. */
     outcome->sent_any = false;
     if (outcome->code == CONCLAVE_UNKNOWN_OUTCOME) {

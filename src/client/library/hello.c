@@ -4,26 +4,24 @@
 #define BELIEVED_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS
 #define TRY_MS            1000u
 
-struct hello {
-    struct slice cluster, epoch; /* point into the answer */
-    uint64_t time_ms, clock_ms;
-};
-
-static enum conclave_code read_hello(struct slice answer, struct hello *hello)
+enum conclave_code client_read_hello(struct slice answer, struct client_hello *hello)
 {
     static const struct codec_field fields[] = {
-        {"cluster", CODEC_BYTES, true, offsetof(struct hello, cluster), CONCLAVE_CLUSTER_ID_BYTES,
-         CONCLAVE_CLUSTER_ID_BYTES},
-        {"time", CODEC_U64, false, offsetof(struct hello, time_ms), 0, INT64_MAX},
-        {"clock", CODEC_U64, false, offsetof(struct hello, clock_ms), 0, INT64_MAX},
-        {"epoch", CODEC_BYTES, false, offsetof(struct hello, epoch), 0, CLIENT_EPOCH_BYTES},
+        {"cluster", CODEC_BYTES, true, offsetof(struct client_hello, cluster),
+         CONCLAVE_CLUSTER_ID_BYTES, CONCLAVE_CLUSTER_ID_BYTES},
+        {"time", CODEC_U64, false, offsetof(struct client_hello, time_ms), 0, INT64_MAX},
+        {"clock", CODEC_U64, false, offsetof(struct client_hello, clock_ms), 0, INT64_MAX},
+        {"epoch", CODEC_BYTES, false, offsetof(struct client_hello, epoch), 0, CLIENT_EPOCH_BYTES},
+        {"challenge", CODEC_BYTES, false, offsetof(struct client_hello, challenge), 0, 0},
+        {"node", CODEC_U64, false, offsetof(struct client_hello, node_id), 0, 0},
     };
     struct codec_tree tree;
     struct codec_error error;
-    *hello = (struct hello){.time_ms = 0};
+    *hello = (struct client_hello){.time_ms = 0};
     enum conclave_code rv = codec_parse(&tree, answer);
     if (rv == CONCLAVE_OK) {
-        rv = codec_decode_map(&tree.root, fields, 4, false, hello, &error);
+        rv = codec_decode_map(&tree.root, fields, sizeof fields / sizeof fields[0], false, hello,
+                              &error);
         codec_tree_close(&tree);
     }
     return rv;
@@ -39,14 +37,15 @@ static bool most_report(struct conclave_client *client, uint64_t time_ms, uint64
         struct client_endpoint *endpoint = &client->endpoints[i];
         uint64_t now_ms = client_now_ms();
         struct client_rpc_outcome outcome;
-        struct hello hello;
+        struct client_hello hello;
         if (i == client->current || now_ms >= deadline_ms) {
             continue;
         }
         uint64_t left_ms = deadline_ms - now_ms;
         client_try(client, endpoint, &endpoint->connection, &call,
                    left_ms < TRY_MS ? left_ms : TRY_MS, &outcome);
-        agree += outcome.code == CONCLAVE_OK && read_hello(outcome.result, &hello) == CONCLAVE_OK &&
+        agree += outcome.code == CONCLAVE_OK &&
+                 client_read_hello(outcome.result, &hello) == CONCLAVE_OK &&
                  hello.time_ms + BELIEVED_AHEAD_MS > time_ms;
     }
     return agree * 2 > client->endpoint_count;
@@ -62,13 +61,13 @@ static enum conclave_code ask_hello(struct conclave_client *client, uint64_t dea
     const struct client_call call = {
         .method = "hello", .params = client_no_params, .deadline_ms = deadline_ms};
     struct slice result;
-    struct hello hello;
+    struct client_hello hello;
     enum conclave_code rv = client_run(client, &call, &result);
     if (rv != CONCLAVE_OK) {
         return rv;
     }
     const char *endpoint = client->endpoints[client->current].address.text;
-    rv = read_hello(result, &hello);
+    rv = client_read_hello(result, &hello);
     if (rv != CONCLAVE_OK) {
         return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, endpoint,
                            "the node's answer to hello has no cluster id");

@@ -35,7 +35,8 @@ struct seen {
     enum conclave_code refused; /* code of the last temporary refusal; OK: none */
     size_t failures;            /* failed tries in a row */
     size_t ill;                 /* number of answers with an internal error */
-    size_t distrusted;          /* refused certificates in a row */
+    size_t hopeless;            /* failures in a row that a retry does not cure */
+    enum conclave_code lasting; /* the code for the last of them */
     uint64_t backoff_ms;
     uint64_t retry_after_ms; /* delay that a rate-limited answer asked for */
     /* the first node that failed the fork check (guard.h), and its outcome; NULL: none */
@@ -89,8 +90,7 @@ static uint64_t least(uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
-/* Returns true for a temporary refusal: the node did not decide the request. */
-static bool is_temporary_refusal(enum conclave_code code)
+bool client_is_temporary_refusal(enum conclave_code code)
 {
     return code == CONCLAVE_NO_LEADER || code == CONCLAVE_NOT_LEADER || code == CONCLAVE_BUSY ||
            code == CONCLAVE_SHUTTING_DOWN || code == CONCLAVE_RATE_LIMITED ||
@@ -104,11 +104,12 @@ void client_try(struct conclave_client *client, struct client_endpoint *endpoint
     ASSERT(client != NULL && endpoint != NULL && connection != NULL);
     ASSERT(call != NULL && outcome != NULL);
     *outcome = (struct client_rpc_outcome){.code = CONCLAVE_INTERNAL};
+    const struct client_transport *transport = endpoint->transport;
+    const struct client_route route = {client, endpoint, connection};
     uint64_t start_ms = client_now_ms();
     client_connection_check(connection);
     if (!client_connection_is_open(connection)) {
-        enum conclave_code rv = client_connection_open(connection, &endpoint->address, client->tls,
-                                                       start_ms + least(wait_ms, CONNECT_MOST_MS));
+        enum conclave_code rv = transport->open(route, start_ms + least(wait_ms, CONNECT_MOST_MS));
         if (rv != CONCLAVE_OK) {
             outcome->code = rv;
             snprintf(outcome->message, sizeof outcome->message, "%s", connection->why);
@@ -124,27 +125,26 @@ void client_try(struct conclave_client *client, struct client_endpoint *endpoint
         snprintf(outcome->message, sizeof outcome->message, "%s",
                  conclave_code_text(params.status));
     } else {
-        uint64_t deadline_ms = start_ms + wait_ms;
-        client->last_msgid++;
-        outcome->code = client_rpc_call(connection, client->last_msgid, call->method,
-                                        buffer_slice(&params), deadline_ms, outcome);
+        outcome->code = transport->call(route, call->method, buffer_slice(&params),
+                                        start_ms + wait_ms, outcome);
         for (unsigned i = 0;
              i < PROOFS_MOST && outcome->code == CONCLAVE_PROOF_NEEDED && client_identify(client) &&
-             client_prove(client, connection, client_now_ms() + wait_ms, outcome) == CONCLAVE_OK;
+             transport->prove(route, client_now_ms() + wait_ms, outcome) == CONCLAVE_OK;
              i++) {
-            client->last_msgid++;
-            outcome->code = client_rpc_call(connection, client->last_msgid, call->method,
-                                            buffer_slice(&params), client_now_ms() + wait_ms,
-                                            outcome);
+            outcome->code = transport->call(route, call->method, buffer_slice(&params),
+                                            client_now_ms() + wait_ms, outcome);
         }
     }
     buffer_close(&params);
 done:
-    outcome->distrusted = !outcome->answered && connection->distrusted;
+    if (!outcome->answered && endpoint->gateway == NULL && connection->distrusted) {
+        outcome->lasting = CONCLAVE_UNAUTHORISED;
+    }
     snprintf(endpoint->why, sizeof endpoint->why, "%.*s", (int)sizeof endpoint->why - 1,
              outcome->code == CONCLAVE_OK ? "" : outcome->message);
-    endpoint->refused = outcome->answered && is_temporary_refusal(outcome->code) ? outcome->code
-                                                                                 : CONCLAVE_OK;
+    endpoint->refused = outcome->answered && client_is_temporary_refusal(outcome->code)
+                            ? outcome->code
+                            : CONCLAVE_OK;
 }
 
 /* Returns true if the node failed or ran out of time, so that the request's outcome is unknown. */
@@ -172,7 +172,8 @@ static bool record_outcome(const struct conclave_client *client, const struct cl
     if (outcome->code == CONCLAVE_OK) {
         return true;
     }
-    seen->distrusted = outcome->distrusted ? seen->distrusted + 1 : 0;
+    seen->hopeless = outcome->lasting != CONCLAVE_OK ? seen->hopeless + 1 : 0;
+    seen->lasting = outcome->lasting;
     if (!outcome->answered) {
         seen->taken = seen->taken || outcome->sent_any;
         return outcome->code == CONCLAVE_NO_MEMORY || outcome->code == CONCLAVE_TOO_LARGE;
@@ -185,7 +186,7 @@ static bool record_outcome(const struct conclave_client *client, const struct cl
         }
         return false;
     }
-    if (is_temporary_refusal(outcome->code)) {
+    if (client_is_temporary_refusal(outcome->code)) {
         seen->refused = outcome->code;
         seen->retry_after_ms = outcome->retry_after_ms;
         return false;
@@ -244,11 +245,10 @@ static void list_reasons(const struct conclave_client *client, bool taken, char 
     }
 }
 
-/* Returns true if every endpoint was tried and failed because of a certificate: retries do not help
- * then. */
-static bool all_certificates_refused(const struct conclave_client *client, const struct seen *seen)
+/* Returns true if every endpoint was tried, and failed in a way that a retry does not cure. */
+static bool is_hopeless(const struct conclave_client *client, const struct seen *seen)
 {
-    return seen->distrusted >= client->endpoint_count && !seen->taken;
+    return seen->hopeless >= client->endpoint_count && !seen->taken;
 }
 
 static enum conclave_code give_up(struct conclave_client *client, const struct client_call *call,
@@ -260,10 +260,12 @@ static enum conclave_code give_up(struct conclave_client *client, const struct c
                            seen->forked->address.text, seen->fork.message);
     }
     enum conclave_code code = CONCLAVE_UNREACHABLE;
-    const char *what = "no node could be reached";
-    if (all_certificates_refused(client, seen)) {
-        code = CONCLAVE_UNAUTHORISED;
-        what = "no node's certificate is trusted, or no node trusts the client's";
+    bool is_gateway = client->endpoints[client->current].gateway != NULL;
+    const char *what = is_gateway ? "no gateway could be reached" : "no node could be reached";
+    if (is_hopeless(client, seen)) {
+        code = seen->lasting;
+        what = is_gateway ? "no gateway can be used"
+                          : "no node's certificate is trusted, or no node trusts the client's";
     } else if (seen->taken && call->command) {
         code = CONCLAVE_UNKNOWN_OUTCOME;
         what = "the command was sent, but no node reported its outcome in time";
@@ -274,7 +276,7 @@ static enum conclave_code give_up(struct conclave_client *client, const struct c
         code = seen->refused == CONCLAVE_NOT_LEADER ? CONCLAVE_NO_LEADER : seen->refused;
         what = conclave_code_text(code);
     }
-    char reasons[300];
+    char reasons[420];
     char message[512];
     list_reasons(client, seen->taken, reasons, sizeof reasons);
     snprintf(message, sizeof message, "%s%s%s%s", what, reasons[0] == '\0' ? "" : " (", reasons,
@@ -373,7 +375,7 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         uint64_t now_ms = client_now_ms();
         uint64_t left_ms = call->deadline_ms > now_ms ? call->deadline_ms - now_ms : 0;
         bool first_round = seen.failures < client->endpoint_count && seen.refused == CONCLAVE_OK;
-        if ((left_ms == 0 && now_ms != start_ms) || all_certificates_refused(client, &seen) ||
+        if ((left_ms == 0 && now_ms != start_ms) || is_hopeless(client, &seen) ||
             client_is_interrupted(client) ||
             (!first_round && left_ms < least(TRY_LAST_MS, total_ms / 4))) {
             return give_up(client, call, &seen);

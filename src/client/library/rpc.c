@@ -44,8 +44,8 @@ bool client_rpc_element(struct slice array, uint32_t position, struct slice *ele
     return false;
 }
 
-static enum conclave_code fail(struct client_rpc_outcome *outcome, enum conclave_code code,
-                               const char *message)
+enum conclave_code client_rpc_fail(struct client_rpc_outcome *outcome, enum conclave_code code,
+                                   const char *message)
 {
     ASSERT(code != CONCLAVE_OK && message != NULL);
     outcome->code = code;
@@ -79,8 +79,7 @@ static void finish_message(struct client_rpc_outcome *outcome)
     }
 }
 
-/* Reads the error [code, message, details]. */
-static void read_error(const msgpack_object *error, struct client_rpc_outcome *outcome)
+bool client_rpc_read_error(const msgpack_object *error, struct client_rpc_outcome *outcome)
 {
     const msgpack_object *items;
     uint32_t count;
@@ -89,8 +88,7 @@ static void read_error(const msgpack_object *error, struct client_rpc_outcome *o
     if (codec_get_array(error, 2, 16, &items, &count) != CONCLAVE_OK ||
         codec_get_string(&items[0], &name) != CONCLAVE_OK ||
         codec_get_string(&items[1], &message) != CONCLAVE_OK) {
-        fail(outcome, CONCLAVE_BAD_REQUEST, "the node's error is not [code, message, details]");
-        return;
+        return false;
     }
     enum conclave_code code = conclave_code_from_name((const char *)name.data, name.size);
     if (code == CONCLAVE_OK || code == CONCLAVE_CODE_COUNT) {
@@ -98,7 +96,7 @@ static void read_error(const msgpack_object *error, struct client_rpc_outcome *o
         snprintf(outcome->message, sizeof outcome->message, "%.*s (%.*s)", (int)message.size,
                  (const char *)message.data, (int)name.size, (const char *)name.data);
         finish_message(outcome);
-        return;
+        return true;
     }
     outcome->code = code;
     if (code == CONCLAVE_RATE_LIMITED && count >= 3) {
@@ -107,12 +105,11 @@ static void read_error(const msgpack_object *error, struct client_rpc_outcome *o
     snprintf(outcome->message, sizeof outcome->message, "%.*s", (int)message.size,
              (const char *)message.data);
     finish_message(outcome);
+    return true;
 }
 
-/* Reads a value, and sets `ours` if it is the response to `msgid`. Returns BAD_REQUEST if it is not
- * a message of the protocol. */
-static enum conclave_code read_response(struct slice value, uint32_t msgid, bool *ours,
-                                        struct client_rpc_outcome *outcome)
+enum conclave_code client_rpc_read_response(struct slice value, uint32_t msgid, bool *ours,
+                                            struct client_rpc_outcome *outcome)
 {
     struct codec_tree tree;
     enum conclave_code rv = codec_parse(&tree, value);
@@ -143,7 +140,10 @@ static enum conclave_code read_response(struct slice value, uint32_t msgid, bool
     }
     outcome->answered = true;
     if (items[2].type != MSGPACK_OBJECT_NIL) {
-        read_error(&items[2], outcome);
+        if (!client_rpc_read_error(&items[2], outcome)) {
+            client_rpc_fail(outcome, CONCLAVE_BAD_REQUEST,
+                            "the node's error is not [code, message, details]");
+        }
     } else {
         outcome->code = CONCLAVE_OK;
         bool found = client_rpc_element(value, 3, &outcome->result);
@@ -154,26 +154,32 @@ done:
     return rv;
 }
 
+enum conclave_code client_rpc_write_request(struct buffer *request, uint32_t msgid,
+                                            const char *method, struct slice params,
+                                            struct client_rpc_outcome *outcome)
+{
+    buffer_init(request, LIMIT_FRAME_BYTES);
+    codec_write_array(request, 4);
+    codec_write_u64(request, RPC_REQUEST);
+    codec_write_u64(request, msgid);
+    codec_write_text(request, method);
+    codec_write_array(request, 1);
+    codec_write_raw(request, params);
+    enum conclave_code rv = request->status;
+    return rv == CONCLAVE_OK ? rv : client_rpc_fail(outcome, rv, conclave_code_text(rv));
+}
+
 static enum conclave_code send_request(struct client_connection *connection, uint32_t msgid,
                                        const char *method, struct slice params,
                                        uint64_t deadline_ms, struct client_rpc_outcome *outcome)
 {
     struct buffer request;
-    buffer_init(&request, LIMIT_FRAME_BYTES);
-    codec_write_array(&request, 4);
-    codec_write_u64(&request, RPC_REQUEST);
-    codec_write_u64(&request, msgid);
-    codec_write_text(&request, method);
-    codec_write_array(&request, 1);
-    codec_write_raw(&request, params);
-    enum conclave_code rv = request.status;
-    if (rv != CONCLAVE_OK) {
-        fail(outcome, rv, conclave_code_text(rv));
-    } else {
+    enum conclave_code rv = client_rpc_write_request(&request, msgid, method, params, outcome);
+    if (rv == CONCLAVE_OK) {
         rv = client_connection_send(connection, buffer_slice(&request), deadline_ms,
                                     &outcome->sent_any);
         if (rv != CONCLAVE_OK) {
-            fail(outcome, rv, connection->why);
+            client_rpc_fail(outcome, rv, connection->why);
         }
     }
     buffer_close(&request);
@@ -197,20 +203,21 @@ enum conclave_code client_rpc_call(struct client_connection *connection, uint32_
         rv = client_connection_receive(connection, deadline_ms, &value);
         if (rv != CONCLAVE_OK) {
             outcome->sent_any = outcome->sent_any && !connection->unread;
-            return fail(outcome, rv, connection->why);
+            return client_rpc_fail(outcome, rv, connection->why);
         }
         bool ours;
-        rv = read_response(value, msgid, &ours, outcome);
+        rv = client_rpc_read_response(value, msgid, &ours, outcome);
         if (rv != CONCLAVE_OK) {
             client_connection_close(connection);
-            return fail(outcome, rv, "the other side does not speak Conclave's protocol");
+            return client_rpc_fail(outcome, rv,
+                                   "the other side does not speak Conclave's protocol");
         }
         if (ours) {
             outcome->round_trip_ms = client_now_ms() - sent_ms;
             return outcome->code;
         }
         if (client_now_ms() > deadline_ms) { /* the time was spent skipping other messages */
-            return fail(outcome, CONCLAVE_UNKNOWN_OUTCOME, "no answer in time");
+            return client_rpc_fail(outcome, CONCLAVE_UNKNOWN_OUTCOME, "no answer in time");
         }
     }
 }

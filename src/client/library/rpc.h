@@ -12,10 +12,12 @@ struct client_rpc_outcome {
     bool answered;
     uint64_t retry_after_ms; /* with RATE_LIMITED: how long the client should wait */
     bool sent_any;           /* the node may have received the request */
-    bool distrusted;         /* a certificate of the node or of the client was refused */
-    uint64_t round_trip_ms;  /* with OK: the time from sending the request to its answer */
-    struct slice result;     /* packed; valid until the next call on the connection */
-    char message[512];       /* with an error: the reason */
+    /* Without an answer: the code for a failure that a retry does not cure, such as UNAUTHORISED
+     * for a refused certificate. Otherwise OK. */
+    enum conclave_code lasting;
+    uint64_t round_trip_ms; /* with OK: the time from sending the request to its answer */
+    struct slice result;    /* packed; valid until the next call on the connection */
+    char message[512];      /* with an error: the reason */
 };
 
 /* Sends [0, msgid, method, [params]] and waits for the response with that msgid. Skips
@@ -31,6 +33,25 @@ enum conclave_code client_rpc_call(struct client_connection *connection, uint32_
 enum conclave_code client_rpc_next_notification(struct client_connection *connection,
                                                 const char *method, uint64_t deadline_ms,
                                                 struct slice *params) MUST_USE;
+
+/* Sets the code and the message of an outcome, and returns the code. */
+enum conclave_code client_rpc_fail(struct client_rpc_outcome *outcome, enum conclave_code code,
+                                   const char *message);
+
+/* Initialises `request` with a request, which the caller closes. Sets the outcome if that fails. */
+enum conclave_code client_rpc_write_request(struct buffer *request, uint32_t msgid,
+                                            const char *method, struct slice params,
+                                            struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Reads a value. If it is the response to `msgid`, sets `ours` and the outcome. Returns BAD_REQUEST
+ * if it is not a message of the protocol. */
+enum conclave_code client_rpc_read_response(struct slice value, uint32_t msgid, bool *ours,
+                                            struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Reads the error [code, message, details] into the outcome. Returns false if it has another form.
+ */
+bool client_rpc_read_error(const msgpack_object *error, struct client_rpc_outcome *outcome)
+    MUST_USE;
 
 /* Finds the element at `position` of a packed array, which codec_scan has validated. Returns false
  * if there is no such element, or if the value is not an array. */

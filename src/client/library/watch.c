@@ -1,8 +1,6 @@
 /* Receives events on a separate connection, so that they are never mixed with answers. */
 #include "client/library/client.h"
 
-#define WATCH_TRY_MS 1000u
-
 static enum conclave_code read_index(struct slice result, uint64_t *index)
 {
     struct watch_answer {
@@ -32,9 +30,10 @@ enum conclave_code conclave_watch(struct conclave_client *client, uint64_t *inde
     /* Try each endpoint once. The caller repeats the call if all fail. */
     for (size_t i = 0; i < client->endpoint_count; i++) {
         struct client_endpoint *endpoint = &client->endpoints[client->watch_endpoint];
+        uint64_t try_ms = endpoint->transport->watch_try_ms;
         client_connection_close(&client->watch);
         client_try(client, endpoint, &client->watch, &call,
-                   client->timeout_ms < WATCH_TRY_MS ? client->timeout_ms : WATCH_TRY_MS, &outcome);
+                   client->timeout_ms < try_ms ? client->timeout_ms : try_ms, &outcome);
         if (outcome.code == CONCLAVE_OK && read_index(outcome.result, index) == CONCLAVE_OK) {
             return CONCLAVE_OK;
         }
@@ -59,13 +58,15 @@ enum conclave_code conclave_next_event(struct conclave_client *client, uint64_t 
     ASSERT(client != NULL && event != NULL);
     client_clear_failure(client);
     *event = (struct conclave_bytes){0};
-    const char *endpoint = client->endpoints[client->watch_endpoint].address.text;
+    const struct client_route route = {client, &client->endpoints[client->watch_endpoint],
+                                       &client->watch};
+    const char *endpoint = route.endpoint->address.text;
     if (!client_connection_is_open(&client->watch)) {
         return client_fail(client, CONCLAVE_UNREACHABLE, endpoint, "nothing is being watched");
     }
     struct slice params;
-    enum conclave_code rv = client_rpc_next_notification(&client->watch, "event",
-                                                         client_now_ms() + timeout_ms, &params);
+    enum conclave_code rv =
+        route.endpoint->transport->next_event(route, client_now_ms() + timeout_ms, &params);
     if (rv == CONCLAVE_OK) {
         *event = (struct conclave_bytes){params.data, params.size};
         return CONCLAVE_OK;

@@ -69,6 +69,16 @@ void statement_whose(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_
     buffer_append(text, key, AUTH_PUBLIC_KEY_BYTES);
 }
 
+void statement_web(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
+                   uint64_t not_after_ms, struct slice member)
+{
+    ASSERT(text != NULL && cluster_id != NULL && member.size > 0);
+    buffer_append(text, WEB_LINE, sizeof WEB_LINE - 1);
+    buffer_append(text, cluster_id, AUTH_CLUSTER_ID_BYTES);
+    append_u64(text, not_after_ms);
+    buffer_append(text, member.data, member.size);
+}
+
 bool statement_web_read(struct slice text, uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                         uint64_t *not_after_ms, struct slice *member)
 {

@@ -32,6 +32,10 @@ void statement_session(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTE
 void statement_whose(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                      uint64_t not_after_ms, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
 
+/* Writes the statement that lets a member read through the web gateways until `not_after_ms`. */
+void statement_web(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
+                   uint64_t not_after_ms, struct slice member);
+
 /* Parses the statement that lets a member read through the web gateways until `not_after_ms`. A
  * bearer token consists of this statement and its signature. `member` points into `text`. Returns
  * false if `text` is not such a statement. */

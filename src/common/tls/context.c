@@ -235,6 +235,20 @@ enum conclave_code tls_context_open(const struct tls_files *files, struct tls_co
     return CONCLAVE_OK;
 }
 
+enum conclave_code tls_files_check_own(const struct tls_files *files, struct tls_error *error)
+{
+    ASSERT(files != NULL && files->certificate != NULL && files->key != NULL && error != NULL);
+    STACK_OF(X509) *chain = NULL;
+    EVP_PKEY *key = NULL;
+    enum conclave_code code = certificate_load(files->certificate, &chain, error);
+    if (code == CONCLAVE_OK) {
+        code = certificate_load_key(files->key, &key, error);
+    }
+    sk_X509_pop_free(chain, X509_free);
+    EVP_PKEY_free(key);
+    return code;
+}
+
 void tls_context_hold(struct tls_context *context)
 {
     ASSERT(context != NULL && context->holders > 0);

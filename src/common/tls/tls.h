@@ -53,6 +53,11 @@ struct tls_files {
 enum conclave_code tls_context_open(const struct tls_files *files, struct tls_context **context,
                                     struct tls_error *error) MUST_USE;
 
+/* Checks a certificate and its key for another TLS implementation: that they are PEM, and that only
+ * the owner can read the key. Ignores `ca`. Errors are those of tls_context_open. */
+enum conclave_code tls_files_check_own(const struct tls_files *files, struct tls_error *error)
+    MUST_USE;
+
 /* A node that has the CA's key, and so makes its own certificate. */
 struct tls_issuer {
     const char *ca;     /* PEM: one or more trusted certificates */

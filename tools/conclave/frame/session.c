@@ -11,6 +11,7 @@
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "client/answer/format.h"
+#include "client/library/address.h"
 #include "files/map_file.h"
 #include "frame/own_clock.h"
 #include "files/saved_text.h"
@@ -71,8 +72,11 @@ int session_open_client(struct cli *cli, const char *const *endpoints, size_t co
                                              .identify_context = cli,
                                              .failure = &failure};
     enum conclave_code code = conclave_open(&options, client);
+    if (client_endpoint_is_url(failure.endpoint)) {
+        return cli_error(cli, code, "", "the endpoint %s: %s", failure.endpoint, failure.message);
+    }
     if (code == CONCLAVE_USAGE && failure.endpoint[0] != '\0') {
-        return cli_error(cli, code, "an endpoint is HOST:PORT, such as 127.0.0.1:7201",
+        return cli_error(cli, code, "an endpoint is HOST:PORT, such as 127.0.0.1:7201, or a URL",
                          "the endpoint %s is not an address", failure.endpoint);
     }
     if (code != CONCLAVE_OK) {

@@ -153,7 +153,7 @@ static struct answer request(struct prometheus *server, struct scope *scope, con
     const char *problem = NULL;
     buffer_init(&form, FORM_BYTES);
     for (; problem == NULL && params->type != PARAM_END; params++) {
-        problem = fetch_form_add(scope, &form, params->key, params->text);
+        problem = fetch_form_add(&form, params->key, params->text);
     }
     ASSERT(form.status != CONCLAVE_TOO_LARGE);
     const struct fetch_request post = {

@@ -1,0 +1,101 @@
+/* The transport through a gateway: docs/reference/HTTP.md. Shared by gateway.c (requests),
+ * gateway_token.c (identity) and gateway_watch.c (events).
+ *
+ * The happy path is: POST of a request to /api/v1/rpc -> status 200 with the response. The failure
+ * modes are:
+ * - The gateway refuses the request. Its answer is a packed error, which counts as a node's.
+ * - The connection breaks, or a proxy answers with a status of 500 or more. The gateway may have
+ *   received the request, so the outcome of a command is unknown.
+ * - A certificate, a proxy or another server is in the way. A retry would not help, so the call
+ *   fails at once, unless the same URL has worked before. */
+#ifndef CLIENT_GATEWAY_H
+#define CLIENT_GATEWAY_H
+
+#include <conclave/client.h>
+
+#include "client/library/event_page.h"
+#include "client/library/http.h"
+#include "client/library/time.h"
+#include "client/library/transport.h"
+
+#define GATEWAY_TOKEN_BYTES 256u
+
+/* What the client knows about a gateway. It outlives the connections. */
+struct client_gateway {
+    struct client_http_server server;
+    bool has_answered;
+    /* No request is sent before `held_until_ms` (Retry-After). Each gets the outcome `held`. */
+    uint64_t held_until_ms;
+    struct client_rpc_outcome held;
+    char token[GATEWAY_TOKEN_BYTES]; /* "": the client has not proven its identity */
+    uint64_t token_renew_ms;         /* when to sign the next one, by `clock` */
+    uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
+    struct client_time clock; /* the nodes' clock, by which tokens expire */
+};
+
+/* The progress of a watch. See gateway_watch.c. */
+struct gateway_watch {
+    struct client_page page; /* events that are read and not yet returned */
+    uint64_t announced;      /* the highest log index in the stream */
+    uint64_t requested;      /* `announced` when the last page was requested */
+    bool reading;            /* a page is requested, and its answer is not yet processed */
+    bool streaming;          /* the stream's header is processed */
+    uint64_t read_after_ms;  /* the earliest time for the next request of a page */
+    uint64_t opened_ms;      /* when the stream was requested */
+    uint64_t heard_ms;       /* when the stream last had bytes */
+    size_t line_bytes;       /* the bytes of an incomplete line that stay in the stream's body */
+};
+
+/* An open connection to a gateway. */
+struct gateway_session {
+    struct client_http http;
+    uint32_t msgid;   /* of the request in `http` */
+    bool is_command;  /* that request is `submit` */
+    uint64_t sent_ms; /* when that request started */
+    struct gateway_watch watch;
+    struct buffer result; /* the result of `watch`, which the client makes itself */
+};
+
+/* --- gateway.c --- */
+
+/* The parts of client_connection_check and client_connection_close for a gateway. */
+void gateway_session_check(struct client_connection *connection);
+void gateway_session_close(struct gateway_session *session);
+
+/* Starts a request in the session's transfer `request`. */
+enum conclave_code gateway_send(struct client_route route, const char *method, struct slice params,
+                                bool with_token, struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Reads the outcome of gateway_send, after its transfer has ended. Returns outcome->code. */
+enum conclave_code gateway_receive(struct client_route route, struct client_rpc_outcome *outcome);
+
+/* Sends a request and waits for its outcome. Leaves the connection open. */
+enum conclave_code gateway_exchange(struct client_route route, const char *method,
+                                    struct slice params, bool with_token, uint64_t deadline_ms,
+                                    struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Starts a request for the stream of events in the session's transfer `stream`. */
+void gateway_open_stream(struct client_route route);
+
+/* Sets the outcome for a transfer that did not get the expected answer. Returns outcome->code. */
+enum conclave_code gateway_explain(struct client_route route,
+                                   const struct client_transfer *transfer,
+                                   struct client_rpc_outcome *outcome);
+
+/* --- gateway_token.c --- */
+
+enum conclave_code gateway_prove(struct client_route route, uint64_t deadline_ms,
+                                 struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Returns the token, which it renews if that is due. Returns "" before gateway_prove. */
+const char *gateway_token(struct client_route route);
+
+/* --- gateway_watch.c --- */
+
+/* Does what the method `watch` does at a node, and gives the same result. */
+enum conclave_code gateway_watch(struct client_route route, uint64_t deadline_ms,
+                                 struct client_rpc_outcome *outcome) MUST_USE;
+enum conclave_code gateway_next_event(struct client_route route, uint64_t deadline_ms,
+                                      struct slice *event) MUST_USE;
+
+#endif

@@ -1,0 +1,389 @@
+/* See http.h. */
+#include "client/library/http.h"
+
+#include "client/library/libcurl.h"
+
+#if HAVE_LIBCURL
+#include <arpa/inet.h>
+#include <conclave/limits.h>
+#include <ctype.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#include "common/base/decimal.h"
+
+#define PATH_BYTES          64u
+#define RETRY_AFTER_MOST_MS (600u * 1000u)
+
+_Static_assert(CLIENT_WHY_BYTES >= CURL_ERROR_SIZE, "libcurl's error fits");
+
+/* --- URLs --- */
+
+/* libcurl has normalised the host, and never asks a resolver for "localhost". */
+static bool is_loopback(const char *host)
+{
+    struct in_addr address;
+    return strcasecmp(host, "localhost") == 0 || strcmp(host, "[::1]") == 0 ||
+           (inet_pton(AF_INET, host, &address) == 1 && ntohl(address.s_addr) >> 24 == 127);
+}
+
+/* Returns NULL if the URL can be that of a gateway, or else the problem. */
+static const char *check_url(const char *url, const char *host, bool is_plain)
+{
+    if (strpbrk(url, "?#") != NULL) {
+        return "the URL of a gateway has no ? or #";
+    }
+    if (strlen(url) >= CLIENT_HTTP_URL_BYTES) {
+        return "the URL has more than 2,047 bytes";
+    }
+    if (is_plain && !is_loopback(host)) {
+        return "http:// is allowed only for this machine, because it is not encrypted: use "
+               "https://";
+    }
+    return NULL;
+}
+
+enum conclave_code client_http_parse(struct client_http_server *server, const char *url,
+                                     const char **problem)
+{
+    ASSERT(server != NULL && url != NULL && problem != NULL);
+    *problem = libcurl_start();
+    if (*problem != NULL) {
+        return CONCLAVE_CONFIG;
+    }
+    server->is_plain = strncasecmp(url, "http://", strlen("http://")) == 0;
+    if (!server->is_plain && strncasecmp(url, "https://", strlen("https://")) != 0) {
+        *problem = "the URL of a gateway begins with https://";
+        return CONCLAVE_USAGE;
+    }
+    CURLU *parsed = libcurl.curl_url();
+    char *host = NULL;
+    CURLUcode code = parsed == NULL ? CURLUE_OUT_OF_MEMORY
+                                    : libcurl.curl_url_set(parsed, CURLUPART_URL, url, 0);
+    if (code == CURLUE_OK) {
+        code = libcurl.curl_url_get(parsed, CURLUPART_HOST, &host, 0);
+    }
+    *problem = code == CURLUE_OK ? check_url(url, host, server->is_plain)
+                                 : libcurl.curl_url_strerror(code);
+    libcurl.curl_free(host);
+    libcurl.curl_url_cleanup(parsed);
+    if (*problem != NULL) {
+        return code == CURLUE_OUT_OF_MEMORY ? CONCLAVE_NO_MEMORY : CONCLAVE_USAGE;
+    }
+    size_t size = strlen(url);
+    while (url[size - 1] == '/') {
+        size--;
+    }
+    snprintf(server->url, sizeof server->url, "%.*s", (int)size, url);
+    return CONCLAVE_OK;
+}
+
+/* --- Failures --- */
+
+static void fail(struct client_transfer *transfer, enum conclave_code code, const char *why)
+{
+    transfer->code = code;
+    snprintf(transfer->why, sizeof transfer->why, "%s", why);
+}
+
+static void fail_by_proxy(struct client_transfer *transfer, long status)
+{
+    transfer->code = status >= 500 || status == 408 || status == 429 ? CONCLAVE_UNREACHABLE
+                                                                     : CONCLAVE_UNAUTHORISED;
+    snprintf(transfer->why, sizeof transfer->why, "the proxy %s (status %ld)%s",
+             status == 407   ? "wants a password, or refuses this one"
+             : status >= 500 ? "cannot reach the gateway"
+                             : "refuses to connect to the gateway",
+             status,
+             status == 407   ? ": set https_proxy=http://USER:PASSWORD@HOST:PORT"
+             : status >= 500 ? ""
+                             : ": ask its operator, or add the gateway's host to no_proxy");
+}
+
+static void fail_by_certificate(struct client_transfer *transfer, const char *reason)
+{
+    static const char prefix[] = "SSL certificate problem: ";
+    reason += strncmp(reason, prefix, strlen(prefix)) == 0 ? strlen(prefix) : 0;
+    const char *cure = "if it is self-signed or from a private CA, name that certificate with --ca";
+    if (strstr(reason, "subject name") != NULL) {
+        cure = "use the host name that is in the certificate";
+    } else if (strstr(reason, "expired") != NULL || strstr(reason, "not yet valid") != NULL) {
+        cure = "check this machine's clock, or tell the gateway's operator";
+    } else if (transfer->server->trust->ca.size > 0) {
+        cure = "--ca must name the gateway's certificate or its CA; omit it for a public CA";
+    }
+    transfer->code = CONCLAVE_UNAUTHORISED;
+    snprintf(transfer->why, sizeof transfer->why, "the certificate is not trusted (%.120s): %s",
+             reason, cure);
+}
+
+/* Sets the code and the reason of a transfer that libcurl has ended with an error. */
+static void explain(struct client_transfer *transfer, CURLcode code)
+{
+    /* libcurl quotes a proxy's address in some errors, together with its password. */
+    const char *reason = transfer->error[0] == '\0' || strchr(transfer->error, '@') != NULL
+                             ? libcurl.curl_easy_strerror(code)
+                             : transfer->error;
+    long proxy_status = 0;
+    (void)libcurl.curl_easy_getinfo(transfer->handle, CURLINFO_HTTP_CONNECTCODE, &proxy_status);
+    if (code == CURLE_OUT_OF_MEMORY || transfer->body.status == CONCLAVE_NO_MEMORY) {
+        fail(transfer, CONCLAVE_NO_MEMORY, conclave_code_text(CONCLAVE_NO_MEMORY));
+    } else if (transfer->body.status != CONCLAVE_OK) {
+        fail(transfer, CONCLAVE_UNREACHABLE, "the answer is larger than any of a gateway");
+    } else if (transfer->sent) {
+        fail(transfer, CONCLAVE_UNREACHABLE, "the connection was closed before the answer ended");
+    } else if (proxy_status >= 300) {
+        fail_by_proxy(transfer, proxy_status);
+    } else if (code == CURLE_PEER_FAILED_VERIFICATION) {
+        fail_by_certificate(transfer, reason);
+    } else if (code == CURLE_SSL_CONNECT_ERROR && strstr(reason, "wrong version number") != NULL) {
+        fail(transfer, CONCLAVE_CONFIG, "the server does not use TLS: check the port and https://");
+    } else {
+        fail(transfer, code == CURLE_SSL_CACERT_BADFILE ? CONCLAVE_CONFIG : CONCLAVE_UNREACHABLE,
+             reason);
+    }
+}
+
+/* --- Transfers --- */
+
+/* Is called just before libcurl sends the request. If a reused connection closes without an answer,
+ * libcurl sends the request again by itself. That is refused here, because the caller must learn
+ * that the first copy may have taken effect. */
+static int before_sending(void *context, char *server_ip, char *own_ip, int server_port,
+                          int own_port)
+{
+    struct client_transfer *transfer = context;
+    (void)server_ip, (void)own_ip, (void)server_port, (void)own_port;
+    if (transfer->sent) {
+        return CURL_PREREQFUNC_ABORT;
+    }
+    transfer->sent = true;
+    return CURL_PREREQFUNC_OK;
+}
+
+/* Keeps a new connection from the programs that this process starts. */
+static int prepare_socket(void *context, curl_socket_t fd, curlsocktype purpose)
+{
+    struct client_transfer *transfer = context;
+    (void)purpose;
+    transfer->new_connection = true;
+    return fcntl(fd, F_SETFD, FD_CLOEXEC) == 0 ? CURL_SOCKOPT_OK : CURL_SOCKOPT_ERROR;
+}
+
+#define SET(option_, value_) \
+    code = code == CURLE_OK ? libcurl.curl_easy_setopt(handle, (option_), (value_)) : code
+#define BLOB(buffer_) (&(struct curl_blob){(buffer_).data, (buffer_).size, CURL_BLOB_NOCOPY})
+
+static CURLcode set_trust(CURL *handle, const struct client_http_trust *trust)
+{
+    CURLcode code = CURLE_OK;
+    const char *system_file = getenv("SSL_CERT_FILE"); /* as OpenSSL and the program curl do */
+    if (trust->ca.size > 0) {
+        SET(CURLOPT_CAINFO_BLOB, BLOB(trust->ca));
+        SET(CURLOPT_CAINFO, (char *)NULL);
+        /* This fails if the TLS library has no directory of certificates to turn off. */
+        (void)libcurl.curl_easy_setopt(handle, CURLOPT_CAPATH, (char *)NULL);
+    } else if (system_file != NULL && system_file[0] != '\0') {
+        SET(CURLOPT_CAINFO, system_file);
+    }
+    if (trust->certificate.size > 0) {
+        SET(CURLOPT_SSLCERT_BLOB, BLOB(trust->certificate));
+        SET(CURLOPT_SSLKEY_BLOB, BLOB(trust->key));
+    }
+    SET(CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2);
+    return code;
+}
+
+static CURLcode set_options(struct client_transfer *transfer,
+                            const struct client_http_request *request)
+{
+    CURL *handle = transfer->handle;
+    char url[CLIENT_HTTP_URL_BYTES + PATH_BYTES];
+    ASSERT(strlen(request->path) < PATH_BYTES);
+    snprintf(url, sizeof url, "%s%s", request->server->url, request->path);
+    CURLcode code = set_trust(handle, request->server->trust);
+    SET(CURLOPT_URL, url);
+    if (request->server->is_plain) {
+        SET(CURLOPT_PROXY, ""); /* a proxy would carry tokens off this machine in the clear */
+    }
+    /* With HTTP/2, a timeout would end only the request, and leave a dead connection in use. */
+    SET(CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
+    SET(CURLOPT_USERAGENT, "conclave/" CONCLAVE_VERSION);
+    SET(CURLOPT_HTTPHEADER, transfer->headers);
+    SET(CURLOPT_NOSIGNAL, 1L);
+    SET(CURLOPT_QUICK_EXIT, 1L); /* a timeout does not wait for the thread that resolves a name */
+    SET(CURLOPT_ERRORBUFFER, transfer->error);
+    SET(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
+    SET(CURLOPT_SOCKOPTFUNCTION, prepare_socket);
+    SET(CURLOPT_SOCKOPTDATA, transfer);
+    SET(CURLOPT_PREREQFUNCTION, before_sending);
+    SET(CURLOPT_PREREQDATA, transfer);
+    SET(CURLOPT_HEADERFUNCTION, libcurl_check_header);
+    SET(CURLOPT_HEADERDATA, &transfer->header_complete);
+    SET(CURLOPT_WRITEFUNCTION, libcurl_keep_body);
+    SET(CURLOPT_WRITEDATA, &transfer->body);
+    if (request->body.size > 0) {
+        SET(CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)request->body.size);
+        SET(CURLOPT_COPYPOSTFIELDS, (const char *)request->body.data);
+    }
+    return code;
+}
+
+/* Frees libcurl's part of a transfer. If the answer is incomplete, its connection closes. */
+static void stop(struct client_http *http, struct client_transfer *transfer)
+{
+    if (transfer->running) {
+        (void)libcurl.curl_multi_remove_handle(http->multi, transfer->handle);
+    }
+    libcurl.curl_easy_cleanup(transfer->handle);
+    libcurl.curl_slist_free_all(transfer->headers);
+    transfer->handle = transfer->headers = NULL;
+    transfer->running = false;
+}
+
+void client_http_start(struct client_http *http, struct client_transfer *transfer,
+                       const struct client_http_request *request)
+{
+    ASSERT(transfer == &http->request || transfer == &http->stream);
+    stop(http, transfer);
+    buffer_close(&transfer->body);
+    *transfer = (struct client_transfer){.server = request->server};
+    buffer_init(&transfer->body, LIMIT_ANSWER_BYTES);
+    struct curl_slist *headers = NULL;
+    bool added = libcurl_add_header(&headers, "Expect:"); /* saves a round trip for large bodies */
+    for (const char *const *header = request->headers; added && *header != NULL; header++) {
+        added = libcurl_add_header(&headers, *header);
+    }
+    transfer->headers = headers;
+    transfer->handle = libcurl.curl_easy_init();
+    http->multi = http->multi != NULL ? http->multi : libcurl.curl_multi_init();
+    CURLcode code = added && transfer->handle != NULL && http->multi != NULL
+                        ? set_options(transfer, request)
+                        : CURLE_OUT_OF_MEMORY;
+    if (code == CURLE_OK &&
+        libcurl.curl_multi_add_handle(http->multi, transfer->handle) != CURLM_OK) {
+        code = CURLE_OUT_OF_MEMORY;
+    }
+    transfer->running = code == CURLE_OK;
+    if (!transfer->running) {
+        fail(transfer, code == CURLE_OUT_OF_MEMORY ? CONCLAVE_NO_MEMORY : CONCLAVE_CONFIG,
+             libcurl.curl_easy_strerror(code));
+        stop(http, transfer);
+    }
+}
+
+static const char *header_value(const struct client_transfer *transfer, const char *name)
+{
+    struct curl_header *header;
+    return libcurl.curl_easy_header(transfer->handle, name, 0, CURLH_HEADER, -1, &header) ==
+                   CURLHE_OK
+               ? header->value
+               : "";
+}
+
+/* Reads the header of the answer, once it is complete. */
+static void read_header(struct client_transfer *transfer)
+{
+    long status = 0;
+    if (!transfer->running || !transfer->header_complete || transfer->status != 0 ||
+        libcurl.curl_easy_getinfo(transfer->handle, CURLINFO_RESPONSE_CODE, &status) != CURLE_OK ||
+        status < 200) {
+        return;
+    }
+    transfer->status = (unsigned)status;
+    transfer->retry_after_ms = libcurl_retry_after_ms(transfer->handle, RETRY_AFTER_MOST_MS);
+    transfer->has_index =
+        decimal_parse_u64(header_value(transfer, "Conclave-Index"), &transfer->index);
+    const char *type = header_value(transfer, "Content-Type");
+    size_t size = strcspn(type, "; ");
+    for (size_t i = 0; i < size && i + 1 < sizeof transfer->type; i++) {
+        transfer->type[i] = (char)tolower((unsigned char)type[i]);
+    }
+}
+
+static void finish(struct client_http *http, struct client_transfer *transfer, CURLcode code)
+{
+    if (code != CURLE_OK || transfer->status == 0) {
+        explain(transfer, code);
+    }
+    stop(http, transfer);
+}
+
+/* Ends all transfers, after an error of libcurl that concerns none in particular. */
+static void abandon(struct client_http *http)
+{
+    struct client_transfer *const transfers[] = {&http->request, &http->stream};
+    for (size_t i = 0; i < 2; i++) {
+        if (transfers[i]->running) {
+            fail(transfers[i], CONCLAVE_UNREACHABLE, "libcurl cannot wait for the connection");
+            stop(http, transfers[i]);
+        }
+    }
+}
+
+bool client_http_wait(struct client_http *http, int interrupt, uint64_t deadline_ms)
+{
+    ASSERT(http->multi != NULL);
+    struct curl_waitfd wanted = {.fd = interrupt, .events = CURL_WAIT_POLLIN};
+    uint64_t now_ms = client_now_ms();
+    uint64_t left_ms = deadline_ms > now_ms ? deadline_ms - now_ms : 0;
+    int count;
+    if (libcurl.curl_multi_poll(http->multi, &wanted, interrupt < 0 ? 0 : 1,
+                                left_ms > INT32_MAX ? INT32_MAX : (int)left_ms, NULL) != CURLM_OK ||
+        libcurl.curl_multi_perform(http->multi, &count) != CURLM_OK) {
+        abandon(http);
+    }
+    read_header(&http->request);
+    read_header(&http->stream);
+    for (const CURLMsg *message;
+         (message = libcurl.curl_multi_info_read(http->multi, &count)) != NULL;) {
+        finish(http, message->easy_handle == http->request.handle ? &http->request : &http->stream,
+               message->data.result);
+    }
+    return wanted.revents == 0 && client_now_ms() < deadline_ms;
+}
+
+void client_http_close(struct client_http *http)
+{
+    stop(http, &http->request);
+    stop(http, &http->stream);
+    if (http->multi != NULL) {
+        (void)libcurl.curl_multi_cleanup(http->multi);
+    }
+    buffer_close(&http->request.body);
+    buffer_close(&http->stream.body);
+    *http = (struct client_http){.multi = NULL};
+}
+
+#else /* No URL is accepted, so the other functions are never called. */
+
+enum conclave_code client_http_parse(struct client_http_server *server, const char *url,
+                                     const char **problem)
+{
+    ASSERT(server != NULL && url != NULL);
+    *problem = libcurl_start();
+    return CONCLAVE_CONFIG;
+}
+
+void client_http_start(struct client_http *http, struct client_transfer *transfer,
+                       const struct client_http_request *request)
+{
+    (void)http, (void)transfer, (void)request;
+    ASSERT(HAVE_LIBCURL);
+}
+
+bool client_http_wait(struct client_http *http, int interrupt, uint64_t deadline_ms)
+{
+    (void)http, (void)interrupt, (void)deadline_ms;
+    ASSERT(HAVE_LIBCURL);
+    return false;
+}
+
+void client_http_close(struct client_http *http)
+{
+    (void)http;
+    ASSERT(HAVE_LIBCURL);
+}
+#endif

@@ -1,0 +1,80 @@
+/* HTTP requests to one server, with libcurl. Transfers advance only during client_http_wait, so a
+ * transfer can outlast a call with a short timeout. Connections stay open for later requests.
+ *
+ * Certificates are verified, and redirects are not followed. The environment can name a proxy
+ * (https_proxy, all_proxy, no_proxy), which plain HTTP never uses. A request is sent at most once,
+ * so `sent` tells reliably whether the server may have received it. */
+#ifndef CLIENT_HTTP_H
+#define CLIENT_HTTP_H
+
+#include "client/library/connection.h"
+
+#define CLIENT_HTTP_URL_BYTES  2048u
+#define CLIENT_HTTP_TYPE_BYTES 48u
+
+/* The contents of the TLS files of conclave_options. Each may be empty. */
+struct client_http_trust {
+    struct buffer ca, certificate, key;
+};
+
+struct client_http_server {
+    char url[CLIENT_HTTP_URL_BYTES]; /* without a final "/"; may contain a password */
+    bool is_plain;                   /* http:// */
+    const struct client_http_trust *trust;
+};
+
+struct client_http_request {
+    const struct client_http_server *server;
+    const char *path;           /* appended to the server's URL */
+    const char *const *headers; /* each "Name: value", NULL after the last */
+    struct slice body;          /* copied; if it is empty, the request is a GET */
+};
+
+struct client_transfer {
+    bool running;
+    bool sent;           /* the server may have received the request */
+    bool new_connection; /* the request did not use the connection of an earlier one */
+    /* After the end: OK if the whole answer has arrived. Otherwise `why` has the reason, and this
+     * is UNREACHABLE, NO_MEMORY, or one of the errors that a retry does not cure: UNAUTHORISED (by
+     * a certificate or a proxy) and CONFIG. */
+    enum conclave_code code;
+    char why[CLIENT_WHY_BYTES];
+    /* From the answer's header. `status` is 0 until that has arrived. */
+    unsigned status;
+    char type[CLIENT_HTTP_TYPE_BYTES]; /* in lower case, without parameters */
+    uint64_t retry_after_ms;
+    bool has_index;
+    uint64_t index;     /* Conclave-Index */
+    struct buffer body; /* the bytes so far; the caller may remove them */
+
+    /* Private to http.c. */
+    const struct client_http_server *server;
+    void *handle, *headers;
+    bool header_complete;
+    char error[CLIENT_WHY_BYTES];
+};
+
+/* Zeros are a valid initial value. */
+struct client_http {
+    void *multi;
+    struct client_transfer request, stream; /* they can run at the same time */
+};
+
+/* Checks a gateway's URL, and sets `server` except for `trust`. Errors are USAGE, CONFIG (libcurl
+ * is missing) and NO_MEMORY, with a sentence in `problem`. */
+enum conclave_code client_http_parse(struct client_http_server *server, const char *url,
+                                     const char **problem) MUST_USE;
+
+/* Starts a request on one of the transfers of `http`, and ends its earlier one. If the request
+ * cannot start, the transfer ends at once with NO_MEMORY or CONFIG. */
+void client_http_start(struct client_http *http, struct client_transfer *transfer,
+                       const struct client_http_request *request);
+
+/* Waits until a transfer can advance, and advances all. Returns false if the deadline has passed,
+ * or if the descriptor `interrupt` is readable. Even then, transfers advance without waiting. */
+bool client_http_wait(struct client_http *http, int interrupt, uint64_t deadline_ms) MUST_USE;
+
+/* Ends the transfers, and closes all connections. */
+void client_http_close(struct client_http *http);
+
+#endif
