@@ -135,6 +135,7 @@ void mcp_handle_response(struct mcp_server *server, const json_t *message)
 
 void mcp_cancel(struct mcp_server *server, const json_t *id)
 {
+    mcp_cancel_wait(server, id);
     for (size_t i = 0; i < json_array_size(server->asking); i++) {
         if (json_equal(json_object_get(json_array_get(server->asking, i), "id"), id) == 1) {
             json_decref(remove_call(server, i));

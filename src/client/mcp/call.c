@@ -263,7 +263,10 @@ void mcp_call(struct mcp_server *server, const struct mcp_request *request, cons
                             .arguments = arguments == NULL ? none : arguments,
                             .capabilities = request->capabilities,
                             .inputs = json_object_get(waiting, "inputs"),
-                            .state = json_object_get(waiting, "state")};
+                            .state = json_object_get(waiting, "state"),
+                            .has_waited = json_object_get(waiting, "last") != NULL,
+                            .is_last = json_is_true(json_object_get(waiting, "last"))};
+    uint64_t start_ms = clock_monotonic_ms(server->clock);
     struct mcp_result result = {.outcome = MCP_DONE};
     json_t *kept = NULL;
     if (call.name == NULL || !json_is_object(call.arguments)) {
@@ -278,8 +281,16 @@ void mcp_call(struct mcp_server *server, const struct mcp_request *request, cons
         if (server->service->finish != NULL) {
             server->service->finish(server->service->context, &result);
         }
-        answer_result(server, request, &result,
-                      (uint32_t)json_integer_value(json_object_get(waiting, "round")));
+        if (result.outcome == MCP_WAITS) {
+            ASSERT(!call.is_last && strcmp(request->method, "tools/call") == 0);
+            mcp_wait(server, request,
+                     call.has_waited
+                         ? (uint64_t)json_integer_value(json_object_get(waiting, "until"))
+                         : start_ms + result.wait_ms);
+        } else {
+            answer_result(server, request, &result,
+                          (uint32_t)json_integer_value(json_object_get(waiting, "round")));
+        }
     }
     json_decref(kept);
     json_decref(none);

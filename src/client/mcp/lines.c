@@ -52,6 +52,29 @@ static void make_room(struct mcp_lines *lines)
     lines->next = 0;
 }
 
+/* Returns whether the buffer has a whole line, a part of a long one, or the end of the file. */
+static bool is_ready(const struct mcp_lines *lines)
+{
+    return lines->has_ended || lines->end - lines->next > MCP_LINE_BYTES ||
+           find_end(lines, lines->next) != NULL;
+}
+
+bool mcp_lines_await(struct mcp_lines *lines, int timeout_ms)
+{
+    ASSERT(lines != NULL && timeout_ms >= 0);
+    struct pollfd ready = {.fd = lines->file, .events = POLLIN};
+    if (is_ready(lines)) {
+        return true;
+    }
+    if (lines->next > 0) {
+        make_room(lines);
+    }
+    if (poll(&ready, 1, timeout_ms) == 1) {
+        read_more(lines);
+    }
+    return is_ready(lines);
+}
+
 bool mcp_lines_next(struct mcp_lines *lines, struct slice *line, bool *continues)
 {
     ASSERT(lines != NULL && line != NULL && continues != NULL);

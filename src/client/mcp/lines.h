@@ -21,6 +21,10 @@ struct mcp_lines {
 bool mcp_lines_open(struct mcp_lines *lines, int file) MUST_USE;
 void mcp_lines_close(struct mcp_lines *lines);
 
+/* Waits up to `timeout_ms` for input. Returns whether mcp_lines_next can return without waiting.
+ * The last line of mcp_lines_next becomes invalid. */
+bool mcp_lines_await(struct mcp_lines *lines, int timeout_ms) MUST_USE;
+
 /* Waits for the next line, and returns it without its line feed. The line stays valid until the
  * next call. A line of more than MCP_LINE_BYTES may come in parts: `continues` is true for all but
  * the last, which may be empty. Returns false at the end of the file. */

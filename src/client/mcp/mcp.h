@@ -25,6 +25,9 @@
  * responses. In the older one, the server sends requests to the client, and stores the call until
  * the client has responded.
  *
+ * A tool can also wait for news, without blocking other requests. It returns MCP_WAITS, and the
+ * server stores the call. mcp_server_tick runs it again when there is news or its time is over.
+ *
  * Specification: modelcontextprotocol.io/specification/2026-07-28 */
 #ifndef MCP_MCP_H
 #define MCP_MCP_H
@@ -35,12 +38,13 @@
 #include "common/base/slice.h"
 #include "common/base/assert.h"
 
-#define MCP_LINE_BYTES (1024u * 1024u) /* the largest message */
-#define MCP_DEPTH_MAX  32u             /* most levels of nested arrays and objects */
-#define MCP_BATCH_MAX  64u             /* most messages in a batch (revision 2025-03-26) */
-#define MCP_ASKING_MAX 16u /* most calls that wait for input (revisions before 2026-07-28) */
-#define MCP_ROUNDS_MAX 8u  /* most requests for input in one call (before 2026-07-28) */
-#define MCP_STATE_MS   (10u * 60u * 1000u) /* how long the client may take to give input */
+#define MCP_LINE_BYTES  (1024u * 1024u) /* the largest message */
+#define MCP_DEPTH_MAX   32u             /* most levels of nested arrays and objects */
+#define MCP_BATCH_MAX   64u             /* most messages in a batch (revision 2025-03-26) */
+#define MCP_ASKING_MAX  16u /* most calls that wait for input (revisions before 2026-07-28) */
+#define MCP_ROUNDS_MAX  8u  /* most requests for input in one call (before 2026-07-28) */
+#define MCP_STATE_MS    (10u * 60u * 1000u) /* how long the client may take to give input */
+#define MCP_WAITING_MAX 16u                 /* most calls that wait for news */
 
 /* One call of a tool, or one request for a prompt. */
 struct mcp_call {
@@ -56,12 +60,15 @@ struct mcp_call {
      * server has checked that the state is unchanged, recent, and from a call of the same tool with
      * the same arguments. */
     const json_t *state;
+    bool has_waited; /* the tool returned MCP_WAITS for this call before */
+    bool is_last;    /* the time to wait is over, so the tool must not return MCP_WAITS again */
 };
 
 enum mcp_outcome {
     MCP_DONE,
     MCP_FAILED,      /* the model reads `problem`, and can correct its call */
     MCP_NEEDS_INPUT, /* the client must respond to `requests` first */
+    MCP_WAITS,       /* the tool has nothing to report yet, and waits for up to `wait_ms` */
     MCP_INVALID,     /* the request is wrong: the client gets a JSON-RPC error with `problem` */
 };
 
@@ -80,8 +87,9 @@ struct mcp_result {
     /* MCP_NEEDS_INPUT: requests to the client, {key: {method, params}}. The client's capabilities
      * must include their methods. */
     json_t *requests;
-    json_t *state;   /* MCP_NEEDS_INPUT: data for the next call (mcp_call.state), or NULL */
-    json_t *details; /* MCP_FAILED of a tool: an object that follows `problem`, or NULL */
+    json_t *state;    /* MCP_NEEDS_INPUT: data for the next call (mcp_call.state), or NULL */
+    json_t *details;  /* MCP_FAILED of a tool: an object that follows `problem`, or NULL */
+    uint64_t wait_ms; /* MCP_WAITS: counted from the start of the call's first run */
     char problem[MCP_PROBLEM_BYTES];
 };
 
@@ -129,7 +137,11 @@ struct mcp_service {
     size_t prompt_count;
     /* Is called after each tool and prompt, and may change the result. May be NULL. */
     void (*finish)(void *context, struct mcp_result *result);
-    void *context; /* first argument of `finish` and the `run` functions */
+    /* Returns whether the calls that wait should run again. Does not wait for news. It and
+     * `end_waiting` may be NULL if no tool returns MCP_WAITS. */
+    bool (*has_news)(void *context);
+    void (*end_waiting)(void *context); /* is called when no call waits any more */
+    void *context; /* first argument of these functions and the `run` functions */
 };
 
 /* Sends a line of JSON to the client: an object, or an array with the answers to a batch. The line
@@ -153,6 +165,10 @@ void mcp_server_receive_part(struct mcp_server *server, struct slice part);
 /* Reads ahead: looks for a cancellation in a message that mcp_server_receive gets later. If the
  * message cancels a request that was not processed yet, the server will skip the request. */
 void mcp_server_look(struct mcp_server *server, struct slice line);
+
+/* Runs the calls that wait for news again, if there is news or their time is over. `is_closing`
+ * ends the time of all. Returns whether calls still wait, so that another tick is needed soon. */
+bool mcp_server_tick(struct mcp_server *server, bool is_closing);
 
 /* Returns whether a client with these capabilities can show a form to its user (the request
  * `elicitation/create`). */

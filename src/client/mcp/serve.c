@@ -8,6 +8,8 @@
 #include "common/base/memory.h"
 #include "client/mcp/lines.h"
 
+#define TICK_MS 200 /* how often the server looks for news while a call waits */
+
 /* True after an allocation by jansson, the JSON library, has failed. The server and its tools do
  * not check each call that adds a field, so later messages may be incomplete. They are not sent. */
 static bool lacks_memory;
@@ -37,6 +39,22 @@ static bool is_gone(FILE *out)
     return poll(&client, 1, 0) == 1 && (client.revents & (POLLERR | POLLHUP)) != 0;
 }
 
+/* Processes a line, after the cancellations that have arrived behind it. Returns false if the
+ * client is gone. */
+static bool receive(struct mcp_server *server, struct mcp_lines *lines, struct slice line,
+                    FILE *out)
+{
+    struct slice later;
+    while (mcp_lines_look(lines, &later)) {
+        mcp_server_look(server, later);
+    }
+    if (is_gone(out)) {
+        return false;
+    }
+    mcp_server_receive(server, line);
+    return true;
+}
+
 bool mcp_serve(const struct mcp_service *service, int in, FILE *out)
 {
     json_malloc_t old_allocate;
@@ -50,19 +68,18 @@ bool mcp_serve(const struct mcp_service *service, int in, FILE *out)
     void (*old_handler)(int) = signal(SIGPIPE, SIG_IGN); /* so that fflush returns an error */
     struct mcp_server *server = mcp_server_new(service, &clock_system, send_line, out);
     lacks_memory = !mcp_lines_open(&lines, in) || server == NULL;
-    while (!lacks_memory && !is_alone && ferror(out) == 0 &&
-           mcp_lines_next(&lines, &line, &continues)) {
-        if (continues) {
-            mcp_server_receive_part(server, line);
+    while (!lacks_memory && !is_alone && ferror(out) == 0) {
+        if (mcp_server_tick(server, false) && !mcp_lines_await(&lines, TICK_MS)) {
             continue;
         }
-        struct slice later;
-        while (mcp_lines_look(&lines, &later)) {
-            mcp_server_look(server, later);
+        if (!mcp_lines_next(&lines, &line, &continues)) {
+            (void)mcp_server_tick(server, true);
+            break;
         }
-        is_alone = is_gone(out);
-        if (!is_alone) {
-            mcp_server_receive(server, line);
+        if (continues) {
+            mcp_server_receive_part(server, line);
+        } else {
+            is_alone = !receive(server, &lines, line, out);
         }
     }
     mcp_server_free(server);

@@ -26,9 +26,10 @@ struct mcp_server *mcp_server_new(const struct mcp_service *service, const struc
     server->send_context = send_context;
     server->asking = json_array();
     server->cancelled = json_array();
+    server->waiting = json_array();
     mcp_seal_open(&server->seal);
     mcp_outline_init(&server->outline);
-    if (server->asking == NULL || server->cancelled == NULL) {
+    if (server->asking == NULL || server->cancelled == NULL || server->waiting == NULL) {
         mcp_server_free(server);
         return NULL;
     }
@@ -40,6 +41,7 @@ void mcp_server_free(struct mcp_server *server)
     if (server != NULL) {
         json_decref(server->asking);
         json_decref(server->cancelled);
+        json_decref(server->waiting);
         json_decref(server->capabilities);
         mcp_outline_close(&server->outline);
         memory_free(server);
@@ -82,6 +84,7 @@ static void initialize(struct mcp_server *server, const struct mcp_request *requ
     }
     json_t *capabilities = json_object_get(request->params, "capabilities");
     (void)json_array_clear(server->asking);
+    (void)json_array_clear(server->waiting);
     json_decref(server->capabilities);
     server->capabilities = json_is_object(capabilities) ? json_incref(capabilities) : json_object();
     mcp_answer(server, request,
@@ -113,12 +116,14 @@ static void list_tools(struct mcp_server *server, const struct mcp_request *requ
     json_t *tools = json_array();
     for (size_t i = 0; i < service->tool_count; i++) {
         const struct mcp_tool *tool = &service->tools[i];
+        /* The specification gives `idempotentHint` no meaning for a tool that only reads. */
+        json_t *hints = json_pack("{s:b, s:b, s:o*, s:b}", "readOnlyHint", tool->is_read_only,
+                                  "destructiveHint", tool->is_destructive, "idempotentHint",
+                                  tool->is_read_only ? NULL : json_true(), "openWorldHint", 0);
         (void)json_array_append_new(
-            tools, json_pack("{s:s, s:s, s:s, s:o, s:{s:b, s:b, s:b, s:b}}", "name", tool->name,
-                             "title", tool->title, "description", tool->description, "inputSchema",
-                             tool->input_schema(tool), "annotations", "readOnlyHint",
-                             tool->is_read_only, "destructiveHint", tool->is_destructive,
-                             "idempotentHint", 1, "openWorldHint", 0));
+            tools, json_pack("{s:s, s:s, s:s, s:o, s:o}", "name", tool->name, "title", tool->title,
+                             "description", tool->description, "inputSchema",
+                             tool->input_schema(tool), "annotations", hints));
     }
     mcp_answer(server, request, json_pack("{s:o}", "tools", tools), true);
 }
@@ -299,7 +304,7 @@ static void refuse_line(struct mcp_server *server, int code, const char *message
 }
 
 /* Processes a batch, an array of messages in revision 2025-03-26. Sends the answers as one array.
- * If a tool needs input first, its answer is sent separately later. */
+ * If a tool needs input or waits, its answer is sent separately later. */
 static void handle_batch(struct mcp_server *server, const json_t *messages)
 {
     size_t count = json_array_size(messages);

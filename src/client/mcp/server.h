@@ -1,4 +1,4 @@
-/* Internal declarations of the MCP server, shared by server.c, message.c, call.c and asking.c. */
+/* Internal declarations of the MCP server, shared by the files of this folder. */
 #ifndef MCP_SERVER_H
 #define MCP_SERVER_H
 
@@ -44,6 +44,8 @@ struct mcp_server {
     uint64_t asked; /* the number of the last request that the server sent */
     /* An array of request ids whose cancellation was found by reading ahead (mcp_server_look). */
     json_t *cancelled;
+    json_t *waiting;            /* an array of the calls that wait for news (waiting.c) */
+    bool has_waiters;           /* a call has waited since the service's last `end_waiting` */
     json_t *batch;              /* the answers to the batch that is being processed, or NULL */
     struct mcp_outline outline; /* the outline of the line that is being received */
 };
@@ -82,7 +84,7 @@ json_t *mcp_server_info(const struct mcp_service *service);
 /* --- call.c --- */
 
 /* Runs a tool or prompt, and answers the request `tools/call` or `prompts/get`. `waiting` is NULL
- * for a new request. For a call that waited for input, it is the stored call (asking.c). */
+ * for a new request. For a call that waited, it is the stored call (asking.c, waiting.c). */
 void mcp_call(struct mcp_server *server, const struct mcp_request *request, const json_t *waiting);
 
 /* Answers `tools/call` or `prompts/get` with a failure. For a tool this is a result that the model
@@ -103,5 +105,13 @@ void mcp_handle_response(struct mcp_server *server, const json_t *message);
 
 /* Drops the stored call with this request id, if there is one, and sends no answer to it. */
 void mcp_cancel(struct mcp_server *server, const json_t *id);
+
+/* --- waiting.c: calls that wait for news --- */
+
+/* Stores a call until there is news, or until the monotonic time `until_ms`. */
+void mcp_wait(struct mcp_server *server, const struct mcp_request *request, uint64_t until_ms);
+
+/* Drops the call with this request id if it waits for news, and sends no answer to it. */
+void mcp_cancel_wait(struct mcp_server *server, const json_t *id);
 
 #endif
