@@ -22,10 +22,8 @@
  * codes. */
 #define DIFF_BYTES (64u * 1024u * 1024u)
 
+/* The text of a revision, as `diff` gets it. */
 struct revision {
-    uint64_t number;
-    struct answer about; /* the revision's entry in the proposal's `history` */
-    struct answer effects;
     const char *label; /* for the header of the diff */
     int text;          /* descriptor of the file with the revision's text; -1: none */
 };
@@ -71,7 +69,7 @@ static bool read_file(int file, struct buffer *contents)
 static int run_diff(struct cli *cli, const struct revision *from, const struct revision *to,
                     int result)
 {
-    const char *color = cli->output.color ? "--color=always" : "--color=never";
+    const char *color = cli->output.color && !cli->output.json ? "--color=always" : "--color=never";
     const char *from_path = scope_format(&cli->scope, "/dev/fd/%d", from->text);
     const char *to_path = scope_format(&cli->scope, "/dev/fd/%d", to->text);
     const char *const words[] = {"diff",      "--unified", color,     "--label",
@@ -121,25 +119,26 @@ static bool copy_text(const struct cli *cli, const char *body, struct buffer *te
 }
 
 /* Reads the text of a revision into a file. Returns 0 or the exit status. */
-static int load(struct cli *cli, struct answer proposal, struct revision *revision)
+static int load(struct cli *cli, struct answer proposal, struct proposal_diff_side *side,
+                struct revision *revision)
 {
     const char *id = answer_text(proposal, "id");
     struct buffer text;
     answer_foreach (item, proposal, "history") {
-        if (answer_u64(item, "revision") == revision->number) {
-            revision->about = item;
+        if (answer_u64(item, "revision") == side->number) {
+            side->about = item;
             revision->label =
                 scope_format(&cli->scope, "%s %s", id,
                              answer_format(item, "revision {revision}, {time:time} by {author}"));
         }
     }
-    struct answer answer =
-        cli_ask(cli, "proposal.get",
-                PARAMS(param_text("id", id), param_number("revision", revision->number)));
+    struct answer answer = cli_ask(
+        cli, "proposal.get", PARAMS(param_text("id", id), param_number("revision", side->number)));
     if (answer.json == NULL) {
         return cli->status;
     }
-    revision->effects = answer_at(answer, "effects");
+    side->proposal = answer;
+    side->effects = answer_at(answer, "effects");
     buffer_init(&text, DIFF_BYTES);
     errno = ENOMEM;
     revision->text =
@@ -150,10 +149,10 @@ static int load(struct cli *cli, struct answer proposal, struct revision *revisi
                : cli_error(cli, CONCLAVE_IO, "", "cannot compare the texts: %s", strerror(errno));
 }
 
-/* Reads the number of a revision from the command line. */
-static int read_number(struct cli *cli, size_t word, uint64_t newest, uint64_t *number)
+/* Reads the number of a revision, unless `text` is NULL. */
+static int read_number(struct cli *cli, struct answer proposal, const char *text, uint64_t *number)
 {
-    const char *text = args_word(&cli->args, word);
+    uint64_t newest = answer_u64(proposal, "revision");
     if (text == NULL) {
         return 0;
     }
@@ -162,10 +161,120 @@ static int read_number(struct cli *cli, size_t word, uint64_t newest, uint64_t *
     }
     if (*number < 1 || *number > newest) {
         return cli_error(cli, CONCLAVE_NOT_FOUND, "",
-                         "%s has no revision %s: its newest is %" PRIu64, args_word(&cli->args, 0),
-                         text, newest);
+                         "%s has no revision %s: its newest is %" PRIu64,
+                         answer_text(proposal, "id"), text, newest);
     }
     return 0;
+}
+
+/* --- Comparing --- */
+
+static void compare_effects(struct proposal_diff *diff)
+{
+    struct answer from = diff->from.effects;
+    struct answer to = diff->to.effects;
+    struct answer before = answer_at(words_amendment(from), "file");
+    struct answer after = answer_at(words_amendment(to), "file");
+    diff->effects_differ = from.json != to.json && !json_equal(from.json, to.json);
+    diff->file = !diff->effects_differ || before.json == NULL || after.json == NULL
+                     ? words_list(to.scope)
+                     : planner_differences(before, after);
+}
+
+static int compare_texts(struct cli *cli, const struct revision *from, const struct revision *to,
+                         struct slice *text)
+{
+    struct buffer *output = scope_buffer(&cli->scope, DIFF_BYTES);
+    if (output == NULL) {
+        return cli_error(cli, CONCLAVE_NO_MEMORY, "", "cannot compare the texts");
+    }
+    int result = file_of(slice_of("", 0));
+    int status = result < 0 ? -1 : run_diff(cli, from, to, result);
+    int cause = errno;
+    bool compared = (status == 0 || status == 1) && read_file(result, output);
+    if (result >= 0) {
+        (void)close(result);
+    }
+    *text = output->size == 0 ? slice_of("", 0) : buffer_slice(output);
+    return compared ? 0
+                    : cli_error(cli, CONCLAVE_IO, "install the package diffutils",
+                                "the program `diff` did not compare the texts: %s",
+                                status < 0 ? strerror(cause) : "it failed");
+}
+
+static void close_revision(const struct revision *revision)
+{
+    if (revision->text >= 0) {
+        (void)close(revision->text);
+    }
+}
+
+/* Loads the revision `diff->from` of the proposal `older` and `diff->to` of `newer`, and compares
+ * their texts. */
+static int compare(struct cli *cli, struct answer older, struct answer newer,
+                   struct proposal_diff *diff)
+{
+    struct revision from = {.label = "", .text = -1};
+    struct revision to = {.label = "", .text = -1};
+    int status = load(cli, older, &diff->from, &from);
+    status = status == 0 ? load(cli, newer, &diff->to, &to) : status;
+    status = status == 0 ? compare_texts(cli, &from, &to, &diff->text) : status;
+    close_revision(&from);
+    close_revision(&to);
+    return status;
+}
+
+/* Compares the text of an amendment or a rival with the revision for which it was written. */
+static int compare_with_main(struct cli *cli, struct answer proposal, struct proposal_diff *diff)
+{
+    struct answer other = cli_ask(cli, "proposal.get",
+                                  PARAMS(param_text("id", answer_text(proposal, "attachment.main")),
+                                         param_flag("brief", true)));
+    if (other.json == NULL) {
+        return cli->status;
+    }
+    diff->from.number = answer_u64(proposal, "attachment.revision");
+    int status = compare(cli, other, proposal, diff);
+    if (status == 0) {
+        diff->to.about = diff->from.about;                 /* the title and the category stay */
+        (void)json_array_remove(diff->to.effects.json, 0); /* this effect only attaches it */
+        if (answer_has(proposal, "attachment.keeps_effects")) {
+            diff->to.effects = diff->from.effects;
+        }
+    }
+    return status;
+}
+
+static int compare_revisions(struct cli *cli, struct answer proposal, const char *from,
+                             const char *to, struct proposal_diff *diff)
+{
+    diff->from.number = diff->to.number - 1;
+    int status = read_number(cli, proposal, from, &diff->from.number);
+    status = status == 0 ? read_number(cli, proposal, to, &diff->to.number) : status;
+    if (status == 0 && diff->from.number == 0) {
+        return cli_error(cli, CONCLAVE_NOT_FOUND, "", "%s has not been revised yet",
+                         answer_text(proposal, "id"));
+    }
+    return status == 0 ? compare(cli, proposal, proposal, diff) : status;
+}
+
+int proposal_diff_make(struct cli *cli, const char *id, const char *from, const char *to,
+                       struct proposal_diff *diff)
+{
+    ASSERT(cli != NULL && id != NULL && diff != NULL);
+    struct answer proposal = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)));
+    *diff = (struct proposal_diff){.to.number = answer_u64(proposal, "revision")};
+    if (proposal.json == NULL) {
+        return cli->status;
+    }
+    bool is_attached = answer_is(proposal, "attachment.kind", "amendment") ||
+                       answer_is(proposal, "attachment.kind", "option");
+    int status = from == NULL && is_attached ? compare_with_main(cli, proposal, diff)
+                                             : compare_revisions(cli, proposal, from, to, diff);
+    if (status == 0) {
+        compare_effects(diff);
+    }
+    return status;
 }
 
 /* --- Output --- */
@@ -180,8 +289,8 @@ static void print_value(const struct output *output, enum output_style style, co
     }
 }
 
-static void print_field(const struct output *output, const char *name, const struct revision *from,
-                        const struct revision *to)
+static void print_field(const struct output *output, const char *name,
+                        const struct proposal_diff_side *from, const struct proposal_diff_side *to)
 {
     const char *old = answer_text(from->about, name);
     const char *new = answer_text(to->about, name);
@@ -191,7 +300,8 @@ static void print_field(const struct output *output, const char *name, const str
     }
 }
 
-static json_t *change_json(const char *name, const struct revision *from, const struct revision *to)
+static json_t *change_json(const char *name, const struct proposal_diff_side *from,
+                           const struct proposal_diff_side *to)
 {
     const char *old = answer_text(from->about, name);
     const char *new = answer_text(to->about, name);
@@ -200,20 +310,14 @@ static json_t *change_json(const char *name, const struct revision *from, const 
 
 /* Returns {from, to, file}: the effects of both revisions in words, and the differences between the
  * files of two amendments. It is missing if the effects are the same. */
-static struct answer compare_effects(const struct revision *from, const struct revision *to)
+static struct answer describe_effects(struct scope *scope, const struct proposal_diff *diff)
 {
-    struct scope *scope = to->effects.scope;
-    if (from->effects.json == to->effects.json ||
-        json_equal(from->effects.json, to->effects.json)) {
-        return answer_borrow(scope, NULL);
-    }
-    struct answer before = answer_at(words_amendment(from->effects), "file");
-    struct answer after = answer_at(words_amendment(to->effects), "file");
-    struct answer file = before.json == NULL || after.json == NULL
-                             ? words_list(scope)
-                             : planner_differences(before, after);
-    return answer_own(scope, json_pack("{s:O, s:O, s:O}", "from", words_effects(from->effects).json,
-                                       "to", words_effects(to->effects).json, "file", file.json));
+    return !diff->effects_differ
+               ? answer_borrow(scope, NULL)
+               : answer_own(scope, json_pack("{s:O, s:O, s:O}", "from",
+                                             words_effects(diff->from.effects).json, "to",
+                                             words_effects(diff->to.effects).json, "file",
+                                             diff->file.json));
 }
 
 static void print_effects(const struct output *output, struct answer effects)
@@ -229,26 +333,27 @@ static void print_effects(const struct output *output, struct answer effects)
     }
 }
 
-static void print(const struct cli *cli, const struct revision *from, const struct revision *to,
-                  struct buffer *diff)
+static void print(struct cli *cli, const struct proposal_diff *diff)
 {
     const struct output *output = &cli->output;
-    struct answer effects = compare_effects(from, to);
+    const struct proposal_diff_side *from = &diff->from;
+    const struct proposal_diff_side *to = &diff->to;
+    struct answer effects = describe_effects(&cli->scope, diff);
     if (output->json) {
         output_json(output, "proposal-diff",
                     json_pack("{s:s, s:I, s:I, s:o, s:o, s:O*, s:s%}", "id",
                               args_word(&cli->args, 0), "from", (json_int_t)from->number, "to",
                               (json_int_t)to->number, "title", change_json("title", from, to),
                               "category", change_json("category", from, to), "effects",
-                              effects.json, "text", diff->size == 0 ? "" : (const char *)diff->data,
-                              diff->size));
+                              effects.json, "text", (const char *)diff->text.data,
+                              diff->text.size));
         return;
     }
     print_field(output, "title", from, to);
     print_field(output, "category", from, to);
     print_effects(output, effects);
-    if (diff->size > 0) {
-        (void)fwrite(diff->data, 1, diff->size, output->file);
+    if (diff->text.size > 0) {
+        (void)fwrite(diff->text.data, 1, diff->text.size, output->file);
     } else {
         output_print(output, OUTPUT_DIM,
                      "the text of revisions %" PRIu64 " and %" PRIu64 " is the same\n",
@@ -256,91 +361,13 @@ static void print(const struct cli *cli, const struct revision *from, const stru
     }
 }
 
-static int compare(struct cli *cli, const struct revision *from, const struct revision *to)
-{
-    struct buffer diff;
-    int result = file_of(slice_of("", 0));
-    int status = result < 0 ? -1 : run_diff(cli, from, to, result);
-    int cause = errno;
-    buffer_init(&diff, DIFF_BYTES);
-    bool compared = (status == 0 || status == 1) && read_file(result, &diff);
-    if (compared) {
-        print(cli, from, to, &diff);
-    }
-    buffer_close(&diff);
-    if (result >= 0) {
-        (void)close(result);
-    }
-    return compared ? 0
-                    : cli_error(cli, CONCLAVE_IO, "install the package diffutils",
-                                "the program `diff` did not compare the texts: %s",
-                                status < 0 ? strerror(cause) : "it failed");
-}
-
-static void close_revision(const struct revision *revision)
-{
-    if (revision->text >= 0) {
-        (void)close(revision->text);
-    }
-}
-
-/* Compares the text of an amendment or a rival with the revision for which it was written. */
-static int compare_with_main(struct cli *cli, struct answer proposal)
-{
-    struct answer other = cli_ask(cli, "proposal.get",
-                                  PARAMS(param_text("id", answer_text(proposal, "attachment.main")),
-                                         param_flag("brief", true)));
-    struct revision from = {
-        .number = answer_u64(proposal, "attachment.revision"), .label = "", .text = -1};
-    struct revision to = {.number = answer_u64(proposal, "revision"), .label = "", .text = -1};
-    int status = other.json == NULL ? cli->status : load(cli, other, &from);
-    if (status == 0) {
-        status = load(cli, proposal, &to);
-    }
-    if (status == 0) {
-        to.about = from.about;                       /* the title and the category stay */
-        (void)json_array_remove(to.effects.json, 0); /* this effect only attaches it */
-        to.effects = answer_has(proposal, "attachment.keeps_effects") ? from.effects : to.effects;
-        status = compare(cli, &from, &to);
-    }
-    close_revision(&from);
-    close_revision(&to);
-    return status;
-}
-
 int proposal_diff(struct cli *cli)
 {
-    struct answer proposal =
-        cli_ask(cli, "proposal.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
-    if (proposal.json == NULL) {
-        return cli->status;
-    }
-    if (args_word(&cli->args, 1) == NULL && (answer_is(proposal, "attachment.kind", "amendment") ||
-                                             answer_is(proposal, "attachment.kind", "option"))) {
-        return compare_with_main(cli, proposal);
-    }
-    uint64_t newest = answer_u64(proposal, "revision");
-    struct revision from = {.number = newest - 1, .label = "", .text = -1};
-    struct revision to = {.number = newest, .label = "", .text = -1};
-    int status = read_number(cli, 1, newest, &from.number);
+    struct proposal_diff diff;
+    int status = proposal_diff_make(cli, args_word(&cli->args, 0), args_word(&cli->args, 1),
+                                    args_word(&cli->args, 2), &diff);
     if (status == 0) {
-        status = read_number(cli, 2, newest, &to.number);
+        print(cli, &diff);
     }
-    if (status != 0) {
-        return status;
-    }
-    if (from.number == 0) {
-        return cli_error(cli, CONCLAVE_NOT_FOUND, "", "%s has not been revised yet",
-                         args_word(&cli->args, 0));
-    }
-    status = load(cli, proposal, &from);
-    if (status == 0) {
-        status = load(cli, proposal, &to);
-    }
-    if (status == 0) {
-        status = compare(cli, &from, &to);
-    }
-    close_revision(&from);
-    close_revision(&to);
     return status;
 }
