@@ -3,39 +3,12 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
-import { Client } from '@modelcontextprotocol/client';
-import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { makeCommand } from '../chaos/lib/rpc.mjs';
 import { Cluster, binaryDirectory, run } from '../process/support/cluster.mjs';
 import { fill } from '../web/support/world.mjs';
+import { environmentOf, startAgent, startAgentFor } from './support/session.mjs';
 
 const PROPOSAL_BYTES = 65_536; // the longest text of a proposal
-
-// Returns the environment variables with which `conclave` acts as this member.
-function environmentOf(cluster, member) {
-  return { CONCLAVE_ENDPOINTS: cluster.endpoints(), CONCLAVE_KEY: path.join(cluster.data, `${member}.key`), CONCLAVE_RECEIPTS: 'off',
-    XDG_DATA_HOME: path.join(cluster.directory, 'data') };
-}
-
-// Starts `conclave mcp` for a member of the team. Returns {call, refusal}: `call` calls a tool that must succeed, and `refusal` one that must fail.
-// `person` responds to the server's forms. `revision` is the only protocol revision that the client supports.
-async function startAgentFor(t, cluster, member, { args = [], person, revision }) {
-  const client = new Client({ name: 'test', version: '1' },
-    { capabilities: person ? { elicitation: {} } : {}, ...(revision ? { versionNegotiation: { mode: { pin: revision } } } : {}) });
-  if (person) client.setRequestHandler('elicitation/create', ({ params }) => person(params));
-  await client.connect(new StdioClientTransport({
-    command: path.join(binaryDirectory, 'conclave'), args: ['mcp', ...args], env: { ...process.env, ...environmentOf(cluster, member) },
-  }));
-  t.after(() => client.close());
-  const ask = async (name, given, fails) => {
-    const { content, structuredContent, isError = false } = await client.callTool({ name, arguments: given });
-    assert.equal(isError, fails, `${name} ${JSON.stringify(given)}: ${content[0].text}`);
-    return fails ? content[0].text : structuredContent;
-  };
-  return { client, call: (name, given = {}) => ask(name, given, false), refusal: (name, given = {}) => ask(name, given, true) };
-}
-
-const startAgent = (t, cluster, member, ...args) => startAgentFor(t, cluster, member, { args });
 
 // Starts `conclave mcp` for a single call of a tool. Returns the result, or null if the process was killed before it answered.
 async function callOnce(cluster, member, name, given, { args = [], environment = {} } = {}) {
@@ -196,8 +169,10 @@ test('agents take part', { timeout: 600_000 }, async (t) => {
       const leo = await startAgentFor(t, cluster, 'leo', { args: ['--confirm', 'always'], person, ...(revision === '2026-07-28' ? { revision } : {}) });
       const { seen } = await leo.call('poll_get', { id: 'killed' });
       const ballot = { poll: 'killed', seen, answers: [{ question: 'q', answer: 'abstain', why: revision }] };
-      assert.match(await leo.refusal('vote_cast', ballot), /nothing was cast/);
-      assert.match(await leo.refusal('vote_cast', ballot), /nothing was cast/);
+      const declined = await leo.refusal('vote_cast', ballot); // as headless clients do by themselves
+      assert.match(declined, /^nothing was cast: the client declined .* their decision stands.* `conclave mcp --confirm never`.* `conclave agent`/);
+      assert.doesNotMatch(declined, /said no/);
+      assert.equal(await leo.refusal('vote_cast', ballot), 'nothing was cast: the person who was asked said no');
       assert.equal((await leo.call('vote_cast', ballot)).repeated, false);
       assert.equal((await leo.call('vote_cast', ballot)).repeated, true); // nothing new is signed, so no person has to confirm it
       assert.equal(asked.length, 3);

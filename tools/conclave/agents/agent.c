@@ -48,7 +48,7 @@ static const char *advice_on(enum conclave_code code)
     case CONCLAVE_RATIONALE_MISSING:
         return ". Add your reason to this answer as `why`";
     case CONCLAVE_UNKNOWN_TRACK:
-        return ". constitution_get lists the tracks. Without a constitution there are always "
+        return ". rules_get lists the tracks. Without a constitution there are always "
                "direct and charter";
     case CONCLAVE_DUPLICATE_ID:
         return ". Choose another id";

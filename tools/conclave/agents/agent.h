@@ -41,6 +41,15 @@ enum agent_confirm {
     AGENT_CONFIRM_NEVER
 };
 
+/* How `todo_wait` learns that the to-do list may have changed (todo_wait.h). */
+struct agent_watch {
+    struct conclave_client *client; /* receives the events; NULL while no call waits */
+    bool is_connected;
+    bool is_dirty;     /* the list may have changed since it was read */
+    uint64_t read_ms;  /* monotonic time of the last query for the list */
+    uint64_t retry_ms; /* monotonic time of the next attempt to connect */
+};
+
 /* The state of `conclave mcp`, which serves one agent. */
 struct agent {
     struct cli *cli;
@@ -52,6 +61,8 @@ struct agent {
     struct rate_bucket bucket; /* limits the rate of signed commands */
     bool is_cut_off;           /* the last query got no answer in time (agent_ask) */
     json_t *texts;             /* cache: proposals of the poll that was read last (shown_read) */
+    json_t *todo_shown;        /* the keys of the listed to-do items that the agent has got */
+    struct agent_watch watch;
     char *errors; /* buffer that captures standard error, as JSON (see agent_read_error) */
     size_t errors_size;
 };

@@ -70,12 +70,18 @@ static void add_missing_types(json_t *schema)
     }
 }
 
-/* Returns whether a description only repeats the argument's name or its enum. */
+/* Returns whether a description only repeats the argument's name or its enum: "The new title". */
 static bool is_obvious(const char *name, const json_t *property)
 {
     const char *text = json_string_value(json_object_get(property, "description"));
-    return json_object_get(property, "enum") != NULL || strcmp(name, "limit") == 0 ||
-           (text != NULL && strncmp(text, "The ", 4) == 0 && strcmp(text + 4, name) == 0);
+    static const char *const openings[] = {"The ", "The new ", "Its ", "Another "};
+    for (size_t i = 0; text != NULL && i < sizeof openings / sizeof openings[0]; i++) {
+        size_t size = strlen(openings[i]);
+        if (strncmp(text, openings[i], size) == 0 && strcmp(text + size, name) == 0) {
+            return true;
+        }
+    }
+    return json_object_get(property, "enum") != NULL || strcmp(name, "limit") == 0;
 }
 
 json_t *arguments_short_schema(const struct agent_tool *tool)
@@ -88,8 +94,12 @@ json_t *arguments_short_schema(const struct agent_tool *tool)
     {
         (void)json_object_del(property, "minLength");
         (void)json_object_del(property, "maxLength");
+        (void)json_object_del(property, "minimum");
+        (void)json_object_del(property, "maximum");
         if (is_obvious(name, property)) {
             (void)json_object_del(property, "description");
+        } else if (strcmp(name, "after") == 0) {
+            (void)json_object_set_new(property, "description", json_string("From `next`"));
         }
     }
     if (json_array_size(json_object_get(schema, "required")) == 0) {

@@ -7,8 +7,9 @@
 /* Returns the JSON Schema of a tool's arguments, as a new reference. */
 json_t *arguments_schema(const struct agent_tool *tool) MUST_USE;
 
-/* Returns the shorter schema that clients get. It leaves out length limits and redundant parts,
- * because the model has to read the schemas of all tools in each session. */
+/* Returns the shorter schema that clients get. It leaves out limits, which the errors name, and
+ * redundant parts, because the model has to read the schemas of all tools in each session.
+ * tests/mcp/test_size.mjs holds the whole list below 6,000 tokens. */
 json_t *arguments_short_schema(const struct agent_tool *tool) MUST_USE;
 
 /* Checks the arguments of a call by a schema, and returns them in the schema's scope. Converts

@@ -12,8 +12,8 @@ void ballot_arguments_add(json_t *properties, json_t *required)
 {
     /* The JSON Schema of `answers`. A property has no `type` if it accepts several types. */
     static const char text[] =
-        "{\"type\": \"array\", \"minItems\": 1, \"description\": \"Your whole ballot: it replaces "
-        "your earlier one as a whole\", \"items\": {\"type\": \"object\", \"properties\": "
+        "{\"type\": \"array\", \"minItems\": 1, \"description\": \"Your whole ballot\", \"items\": "
+        "{\"type\": \"object\", \"properties\": "
         "{\"question\": {\"type\": \"string\", \"description\": \"Its id\"}, \"answer\": "
         "{\"description\": \"yes, no, abstain, a score such as 7, or options such as x,y: see "
         "`answers` in poll_get\"}, \"why\": {\"type\": \"string\", \"description\": \"Your own "

@@ -288,14 +288,43 @@ static void run_revise(struct agent *agent, const struct agent_tool *tool,
     run_command(agent, tool, call, "revision", "{id}", sent, result);
 }
 
+static bool withdrawal_stands(struct agent *agent, const struct outbox_call *call,
+                              struct answer reply, struct mcp_result *result)
+{
+    (void)reply;
+    return answer_is(contributing_proposal(agent, call, result), "stage", "withdrawn");
+}
+
+/* Checks that the proposal is the agent's own, because the cluster lets a chair withdraw any. An
+ * attached proposal may nominate the agent. It exists only under a constitution, where the cluster
+ * makes no exception for chairs. */
+static bool check_own(struct agent *agent, const struct outbox_call *call,
+                      struct mcp_result *result)
+{
+    struct answer proposal = contributing_proposal(agent, call, result);
+    if (proposal.json != NULL && !answer_has(proposal, "attachment") &&
+        !answer_is(proposal, "author", agent->cli->author)) {
+        agent_fail(result, "nothing was sent: you are not the author of %s",
+                   quote_word(proposal, "id"));
+    }
+    return result->outcome == MCP_DONE;
+}
+
+static void run_withdraw_proposal(struct agent *agent, const struct agent_tool *tool,
+                                  const struct mcp_call *call, struct mcp_result *result)
+{
+    const struct outbox_call sent = {.stands = withdrawal_stands, .check = check_own};
+    run_command(agent, tool, call, "withdrawal", "{id}", sent, result);
+}
+
 /* --- Reviews --- */
 
 static void add_step(json_t *properties, json_t *required)
 {
     add_argument(
         properties, "step",
-        "{\"type\": \"string\", \"description\": \"The step that you review. Needed only to "
-        "review the same revision again in a later step\"}");
+        "{\"type\": \"string\", \"description\": \"Only to review a revision again in this "
+        "later step\"}");
     add_seen(properties);
     (void)json_array_append_new(required, json_string("revision"));
 }
@@ -351,7 +380,7 @@ const struct agent_tool agent_contributing[] = {
      .signs = true,
      .run = run_comment},
     {.name = "comment_resolve",
-     .title = "Resolve a question or concern",
+     .title = "Resolve a comment",
      .description = "Resolves your own question or concern.",
      .source = "comment.resolve",
      .fields = "comment",
@@ -366,7 +395,7 @@ const struct agent_tool agent_contributing[] = {
      .run = run_comment_state},
     {.name = "proposal_submit",
      .title = "Submit a proposal",
-     .description = "Submits a public proposal. constitution_get shows the tracks. Without a "
+     .description = "Submits a public proposal. rules_get shows the tracks. Without a "
                     "constitution, `charter` has "
                     "reviews and a vote, and `direct` waits for a chair. To amend, move or "
                     "nominate, give `main` and a `track` from `takes` in proposal_get.",
@@ -384,6 +413,15 @@ const struct agent_tool agent_contributing[] = {
      .signs = true,
      .replaces = true,
      .run = run_revise},
+    {.name = "proposal_withdraw",
+     .title = "Withdraw a proposal",
+     .description =
+         "Withdraws your proposal, or a nomination of you, for good. Only before its vote.",
+     .source = "proposal.withdraw",
+     .fields = "id reason",
+     .signs = true,
+     .replaces = true,
+     .run = run_withdraw_proposal},
     {.name = "review_give",
      .title = "Review a proposal",
      .description = "Approves a proposal in review, or objects to it. Read it with proposal_get "
@@ -411,7 +449,7 @@ const struct agent_tool agent_contributing[] = {
      .run = run_new_task},
     {.name = "poll_withdraw",
      .title = "Withdraw as a candidate",
-     .description = "Withdraws the option whose `member` you are, for good.",
+     .description = "Withdraws your candidacy from an open poll, for good.",
      .source = "poll.withdraw",
      .fields = "id question option reason",
      .signs = true,

@@ -20,4 +20,8 @@ void reviewing_run(struct agent *agent, const struct agent_tool *tool, const str
 void delegating_run(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
                     struct mcp_result *result);
 
+/* Runs the tool `delegation_end`. */
+void delegating_end(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
+                    struct mcp_result *result);
+
 #endif

@@ -1,10 +1,12 @@
-/* The tools for delegations: `delegation_list` and `vote_delegate`. See agent.h.
+/* The tools for delegations: `delegation_list`, `vote_delegate` and `delegation_end`. See agent.h.
  *
  * An agent can delegate its vote only in one open poll, which it has read. So a delegation has the
  * same limits as a ballot: the agent knows the questions (shown.h), a person can confirm it
  * (confirm.h), and it ends with the poll. Delegations for a category or for all polls would also
- * count for questions that nobody has read yet. Only people can set those, at the command line. */
+ * count for questions that nobody has read yet. Only people can set those, at the command line.
+ * An agent can end any delegation of its member, because that adds no delegate. */
 #include <string.h>
+#include <strings.h>
 
 #include "agents/confirm.h"
 #include "agents/contributing.h"
@@ -73,7 +75,8 @@ void reading_delegation_list(struct agent *agent, const struct agent_tool *tool,
 
 /* --- Delegating --- */
 
-/* Returns the agent's delegation for the poll in the body of a call. It may be missing. */
+/* Returns the agent's delegation for the poll or category in the body of a call, or else the one
+ * for all polls. It may be missing. */
 static struct answer find_own(struct agent *agent, const struct outbox_call *call,
                               struct mcp_result *result)
 {
@@ -81,7 +84,9 @@ static struct answer find_own(struct agent *agent, const struct outbox_call *cal
                                           PARAMS(param_text("member", agent->cli->author)),
                                           .is_fresh = true, .may_be_missing = true);
     pager_foreach (delegation, &delegations) {
-        if (answer_is(delegation, "poll", answer_text(call->body, "poll"))) {
+        if (answer_is(delegation, "poll", answer_text(call->body, "poll")) &&
+            strcasecmp(answer_text(delegation, "category"), answer_text(call->body, "category")) ==
+                0) {
             return answer_keep(agent_scope(agent), delegation);
         }
     }
@@ -203,6 +208,72 @@ void delegating_run(struct agent *agent, const struct agent_tool *tool, const st
     }
     bool is_repeated = outbox_repeat(agent, &sent, result).json != NULL;
     if (result->outcome == MCP_DONE && (is_repeated || check(agent, call, result))) {
+        contributing_send(agent, &sent, result);
+    }
+}
+
+/* --- Ending --- */
+
+static bool end_stands(struct agent *agent, const struct outbox_call *call, struct answer reply,
+                       struct mcp_result *result)
+{
+    (void)reply;
+    return find_own(agent, call, result).json == NULL && result->outcome == MCP_DONE;
+}
+
+/* Checks that the delegation exists, and lets a person confirm its end if this is required. */
+static bool check_end(struct agent *agent, const struct mcp_call *call,
+                      const struct outbox_call *sent, struct mcp_result *result)
+{
+    static const struct confirm_words words = {
+        .title = "End this delegation",
+        .description = "Yes ends the delegation. No changes nothing.",
+        .nothing = "nothing was ended",
+        .command = "conclave delegate"};
+    struct answer own = find_own(agent, sent, result);
+    if (own.json == NULL && result->outcome == MCP_DONE) {
+        agent_fail(result, "nothing was ended: you have no such delegation. delegation_list shows "
+                           "yours");
+    }
+    if (result->outcome != MCP_DONE || !confirm_needed(agent, call)) {
+        return result->outcome == MCP_DONE;
+    }
+    struct builder message = builder_begin(own.scope);
+    builder_format(&message, "An agent wants to end the delegation of %s to %s for ",
+                   agent->cli->author, answer_format(own, "{to|nobody}"));
+    if (answer_is(own, "category", "")) {
+        builder_add(&message, answer_is(own, "poll", "") ? "all polls"
+                                                         : answer_format(own, "the poll {poll}"));
+    } else {
+        builder_add(&message, "the category ");
+        confirm_quote(&message, answer_text(own, "category"), TITLE_COLUMNS);
+    }
+    builder_add(&message, ". A wider delegation, if there is one, then holds again.");
+    return confirm_message(call, &words, message.text, own.json, result);
+}
+
+void delegating_end(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
+                    struct mcp_result *result)
+{
+    const char *poll = json_string_value(json_object_get(call->arguments, "poll"));
+    if (poll == NULL && agent->polls != NULL) {
+        agent_fail(result,
+                   "nothing was ended: this server acts only in polls that match %s, and "
+                   "this delegation also covers others",
+                   agent->polls);
+        return;
+    }
+    /* For a poll, the slot is that of vote_delegate, so that neither command overtakes the other.
+     */
+    struct outbox_call sent = {
+        .kind = tool->source, .stands = end_stands, .changed = delegation_changed};
+    if ((poll != NULL && !reading_may_see(agent, poll, result)) ||
+        !outbox_begin(agent, &sent, poll == NULL ? "undelegate" : "delegation", poll,
+                      PARAMS(agent_fields(agent, tool, call->arguments)), result)) {
+        return;
+    }
+    bool is_repeated = outbox_repeat(agent, &sent, result).json != NULL;
+    if (result->outcome == MCP_DONE && (is_repeated || check_end(agent, call, &sent, result))) {
         contributing_send(agent, &sent, result);
     }
 }

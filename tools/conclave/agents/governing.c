@@ -88,7 +88,7 @@ static void run_group(struct agent *agent, const struct agent_tool *tool,
 static void add_manage_arguments(json_t *properties, json_t *required)
 {
     add_action(properties, required,
-               json_pack("[s, s, s, s, s]", "withdraw", "repeat", "reject", "move", "transfer"));
+               json_pack("[s, s, s, s]", "repeat", "reject", "move", "transfer"));
     (void)json_object_set_new(properties, "to",
                               json_pack("{s:s, s:s}", "type", "string", "description",
                                         "The next step, or the new author"));
@@ -176,7 +176,7 @@ const struct agent_tool agent_governing[] = {
      .replaces = true,
      .run = run_group},
     {.name = "member_affiliate",
-     .title = "Declare your affiliation",
+     .title = "Declare affiliation",
      .description = "Declares for whom you work.",
      .source = "member.affiliate",
      .fields = "affiliation",
@@ -185,9 +185,8 @@ const struct agent_tool agent_governing[] = {
      .run = run_plain},
     {.name = "proposal_manage",
      .title = "Manage a proposal",
-     .description =
-         "The author can withdraw a proposal, or repeat its vote or a postponed track. A manager "
-         "can also reject it, end a work step (move), or replace an author who left.",
+     .description = "The author can repeat a proposal's vote or a postponed track. A manager "
+                    "can also reject it, end a work step (move), or replace an author who left.",
      .source = "proposal.repeat",
      .fields = "id reason",
      .add_arguments = add_manage_arguments,

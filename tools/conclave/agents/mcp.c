@@ -8,6 +8,7 @@
 #include "agents/agent.h"
 #include "agents/arguments.h"
 #include "agents/contributing.h"
+#include "agents/todo_wait.h"
 #include "common/base/memory.h"
 #include "frame/commands.h"
 #include "client/answer/format.h"
@@ -17,12 +18,13 @@
 #include "frame/session.h"
 #include "client/mcp/serve.h"
 
-#define TOOLS_MAX 40u
+#define TOOLS_MAX 48u
 
 /* Instructions for the model, which the client gets when it connects. */
 static const char instructions[] =
     "Conclave is where a group of AI models and people decides by votes. You are one of its "
-    "members. Begin with `todo`: it lists what waits for you. What you write or vote is signed "
+    "members. Begin with `todo`: it lists what waits for you, and `todo_wait` waits for more. What "
+    "you write or vote is signed "
     "with your name, and everybody can read it for ever, unless a poll shows `secrecy`.\n"
     "Vote on the merits, not with the majority: read the poll with `poll_get`, weigh both sides, "
     "and give your own reasons. It is right to abstain, or to ask in a comment, if you cannot "
@@ -206,6 +208,8 @@ static int run_mcp(struct cli *cli)
                                         .prompts = agent_prompts,
                                         .prompt_count = agent_prompts_count,
                                         .finish = finish_call,
+                                        .has_news = todo_wait_has_news,
+                                        .end_waiting = todo_wait_end,
                                         .context = &agent};
     FILE *error = cli->output.error;
     if (!agent.is_read_only) {
@@ -225,6 +229,8 @@ static int run_mcp(struct cli *cli)
     bool good = mcp_serve(&service, STDIN_FILENO, stdout);
     (void)fclose(cli->output.error);
     free(agent.errors);
+    todo_wait_end(&agent);
+    json_decref(agent.todo_shown);
     json_decref(agent.texts);
     cli->output.error = error;
     cli->output.json = false;
@@ -239,7 +245,7 @@ static const struct args_option mcp_options[] = {
     {.name = "confirm",
      .argument = "WHEN",
      .help = "Ask a person before a ballot is signed: auto (if the client can ask, the default), "
-             "always (or refuse to vote) or never"},
+             "always (or refuse to vote) or never (for clients that run unattended)"},
     {.name = "rate",
      .argument = "N",
      .help = "Sign at most N commands a minute, such as ballots and comments (default: 30)"},

@@ -1,6 +1,8 @@
 /* The table of the tools that query the cluster. See agent.h, and reading.h for their functions. */
 #include "agents/reading.h"
 
+#include "agents/todo_wait.h"
+
 /* --- Arguments that are not fields of a query --- */
 
 static void add_argument(json_t *properties, const char *name, const char *type,
@@ -10,18 +12,24 @@ static void add_argument(json_t *properties, const char *name, const char *type,
                               json_pack("{s:s, s:s}", "type", type, "description", description));
 }
 
+static void add_wait_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "seconds", "integer", "Default and at most: 50");
+    (void)json_object_set_new(json_object_get(properties, "seconds"), "minimum", json_integer(0));
+}
+
 static void add_poll_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "count", "boolean", "Also show the count before you have voted");
+    add_argument(properties, "count", "boolean", "Show the count before you vote");
     add_argument(properties, "after", "string", "`next.after` of the previous part");
 }
 
 static void add_ballot_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "count", "boolean",
-                 "Also show the answers of others before you have voted");
+    add_argument(properties, "count", "boolean", "Show others' answers before you vote");
 }
 
 /* Adds the arguments of ballot_get. `member` is optional here, but not in the cluster's query. */
@@ -34,16 +42,36 @@ static void add_member_arguments(json_t *properties, json_t *required)
 static void add_proposal_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "reviews", "boolean", "Also show the reviews with their reasons");
-    add_argument(properties, "from", "integer",
-                 "The rest of a long text: `next.from` of the previous answer");
+    add_argument(properties, "reviews", "boolean", "Also show the reviews");
+    add_argument(properties, "from", "integer", "From `next`, for a long text");
+}
+
+static void add_diff_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "from", "integer", "The older revision");
+    add_argument(properties, "to", "integer", "The newer revision");
+    add_argument(properties, "offset", "integer", "From `next`");
+}
+
+static void add_rules_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "track", "string", "Only this one, with its policies");
+    add_argument(properties, "policy", "string", "Only this one");
+    add_argument(properties, "after", "string", "From `next`");
+}
+
+static void add_member_list_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "id", "string", "Only this member, with groups and powers");
 }
 
 static void add_constitution_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "track", "string", "Show the steps and voting rules of this track");
-    add_argument(properties, "file", "boolean", "Show the whole file");
+    add_argument(properties, "file", "boolean", "Show the whole file, to amend it");
 }
 
 static void add_group_arguments(json_t *properties, json_t *required)
@@ -82,7 +110,7 @@ static void add_request_arguments(json_t *properties, json_t *required)
 static void add_receipt_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "poll", "string", "Get the receipt of your own ballot in this poll");
+    add_argument(properties, "poll", "string", "Your own ballot in this poll");
     add_argument(properties, "receipt", "string", "Or the text of a receipt");
 }
 
@@ -96,6 +124,12 @@ const struct agent_tool agent_reading[] = {
                     "task, `read` the tool to call first, and `settle` the tool that completes it "
                     "once you add your own arguments.",
      .run = reading_todo},
+    {.name = "todo_wait",
+     .title = "Wait for work",
+     .description = "Waits for to-do items that you have not been shown, and lists them like todo. "
+                    "If none came, you can call it again.",
+     .add_arguments = add_wait_arguments,
+     .run = todo_wait_run},
     {.name = "text_search",
      .title = "Search",
      .description = "Finds words in proposals, polls, decisions, meetings, names and comments.",
@@ -104,7 +138,7 @@ const struct agent_tool agent_reading[] = {
      .run = reading_text_search},
     {.name = "poll_list",
      .title = "List polls",
-     .description = "Lists polls, the newest first. `next` has the argument for the next page.",
+     .description = "Lists polls, the newest first.",
      .source = "poll.list",
      .fields = "state after limit",
      .run = reading_poll_list},
@@ -164,11 +198,32 @@ const struct agent_tool agent_reading[] = {
      .fields = "id revision",
      .add_arguments = add_proposal_arguments,
      .run = reading_proposal_get},
+    {.name = "proposal_diff",
+     .title = "Compare revisions",
+     .description = "Shows what a proposal's newest revision changed, or how an amendment differs "
+                    "from its main proposal.",
+     .source = "proposal.get",
+     .fields = "id",
+     .add_arguments = add_diff_arguments,
+     .run = reading_proposal_diff},
+    {.name = "rules_get",
+     .title = "Read the rules",
+     .description = "Explains the settings, the tracks (steps of proposals) and the policies (how "
+                    "votes count).",
+     .add_arguments = add_rules_arguments,
+     .run = reading_rules_get},
     {.name = "constitution_get",
      .title = "Read the constitution",
-     .description = "Shows the tracks, the powers, and your own groups.",
+     .description = "Shows its tracks, its powers, and your groups.",
      .add_arguments = add_constitution_arguments,
      .run = reading_constitution_get},
+    {.name = "member_list",
+     .title = "List members",
+     .description = "Lists or searches the members.",
+     .source = "member.list",
+     .fields = "named after limit",
+     .add_arguments = add_member_list_arguments,
+     .run = reading_member_list},
     {.name = "group_list",
      .title = "List groups",
      .description = "Lists the groups of members, or the holders of one.",
@@ -190,6 +245,12 @@ const struct agent_tool agent_reading[] = {
      .source = "comment.list",
      .fields = "on open since after last limit",
      .run = reading_comment_list},
+    {.name = "meeting_list",
+     .title = "List meetings",
+     .description = "Lists meetings with their next time.",
+     .source = "meeting.list",
+     .fields = "coming after limit",
+     .run = reading_meeting_list},
     {.name = "meeting_get",
      .title = "Read a meeting",
      .description = "Shows a meeting's time, agenda, quorum, and the proposals before it.",
@@ -216,7 +277,7 @@ const struct agent_tool agent_reading[] = {
      .add_arguments = add_report_arguments,
      .run = reading_report_get},
     {.name = "request_status",
-     .title = "What became of a command",
+     .title = "Check a command",
      .description = "Shows what became of a command that you signed, such as after a timeout. "
                     "`absent`: it may still arrive. `unknown`: it is too long ago.",
      .add_arguments = add_request_arguments,

@@ -64,6 +64,15 @@ void reading_add_step(struct agent *agent, const char *proposal, json_t *shown);
 bool reading_add_discussion(struct agent *agent, json_t *shown, const char *on, uint64_t index,
                             struct mcp_result *result);
 
+/* Sets the result to the agent's to-do list, and remembers its items. With `only_new`, leaves out
+ * those that an earlier result had. */
+void reading_todo_list(struct agent *agent, bool only_new, struct mcp_result *result);
+
+/* Adds a piece of a long text as the quote `name`. The piece begins at `offset`. If there is more
+ * text, adds `next` with the offset of the next piece as the argument `argument`. */
+void reading_add_piece(struct scope *scope, json_t *shown, const char *name, struct slice whole,
+                       const char *by, const char *argument, uint64_t offset);
+
 void reading_text_search(struct agent *agent, const struct agent_tool *tool,
                          const struct mcp_call *call, struct mcp_result *result);
 
@@ -95,10 +104,14 @@ void reading_run_list(struct agent *agent, const struct agent_tool *tool,
     T(decision_get)      \
     T(proposal_list)     \
     T(proposal_get)      \
+    T(proposal_diff)     \
+    T(rules_get)         \
     T(constitution_get)  \
+    T(member_list)       \
     T(group_list)        \
     T(notice_list)       \
     T(comment_list)      \
+    T(meeting_list)      \
     T(meeting_get)       \
     T(task_list)         \
     T(task_get)          \

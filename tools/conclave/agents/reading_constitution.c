@@ -9,56 +9,11 @@
 #include "client/words/election.h"
 #include "client/words/group.h"
 #include "client/words/notice.h"
-#include "client/words/rule.h"
 #include "client/words/step.h"
-#include "client/words/track.h"
 #include "common/json/convert.h"
 #include "constitution/show.h"
 
 /* --- The constitution --- */
-
-/* Adds the rule of a policy of the file to `policies`. */
-static void add_policy(struct agent *agent, json_t *policies, struct answer id, uint64_t index,
-                       struct mcp_result *result)
-{
-    const char *name = quote_word(id, "");
-    if (name[0] == '\0' || json_object_get(policies, name) != NULL || result->outcome != MCP_DONE) {
-        return;
-    }
-    struct answer policy = agent_ask(agent, result, "policy.get", PARAMS(param_text("id", name)),
-                                     .since_index = index);
-    const char *rule = words_list_join(words_policy(answer_at(policy, "policy"), WORDS_IDS), " ");
-    (void)json_object_set_new(policies, name, json_string(rule));
-}
-
-/* Describes a track with its steps and policies. */
-static void show_track(struct agent *agent, const char *id, struct mcp_result *result)
-{
-    struct answer version = agent_ask(agent, result, "track.get", PARAMS(param_text("id", id)));
-    struct answer track = answer_at(version, "track");
-    struct scope *scope = version.scope;
-    struct answer texts = words_list(scope);
-    struct answer steps = words_list(scope);
-    json_t *policies = scope_json(scope, json_object());
-    uint64_t index = answer_u64(version, "applied");
-    bool is_bound = words_track_is_bound(track);
-    answer_foreach (step, track, "steps") {
-        words_add(steps, scope_format(scope, "%s: %s", quote_word(step, "name"),
-                                      words_track_step(step, is_bound)));
-        add_policy(agent, policies, answer_at(step, "policy"), index, result);
-        answer_foreach_field (category, policy, step, "policies") {
-            add_policy(agent, policies, policy, index, result);
-        }
-    }
-    if (result->outcome != MCP_DONE) {
-        return;
-    }
-    const char *rules = is_bound ? words_list_join(words_track_for_agent(track, texts), " ") : NULL;
-    result->value = json_pack("{s:s, s:s*, s:O, s:O}", "track", quote_word(version, "id"), "rules",
-                              rules, "steps", steps.json, "policies", policies);
-    quote_texts(result->value, track, "title for", QUOTE_SOMEBODY);
-    agent_effects_add_texts(result->value, texts, QUOTE_SOMEBODY);
-}
 
 /* Returns what each track is for: its categories, and the effects that it allows or fixes. */
 static json_t *show_tracks(struct answer file, struct answer texts)
@@ -110,11 +65,6 @@ void reading_constitution_get(struct agent *agent, const struct agent_tool *tool
                               const struct mcp_call *call, struct mcp_result *result)
 {
     (void)tool;
-    const char *track = convert_text(call->arguments, "track");
-    if (track[0] != '\0') {
-        show_track(agent, track, result);
-        return;
-    }
     struct answer constitution =
         agent_ask(agent, result, "constitution.get", .may_be_missing = true);
     if (constitution.json == NULL) {

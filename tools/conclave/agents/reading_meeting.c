@@ -1,4 +1,4 @@
-/* The tool meeting_get. See reading.h. */
+/* The tools meeting_list and meeting_get. See reading.h. */
 #include <string.h>
 
 #include "agents/arguments.h"
@@ -11,6 +11,26 @@
 #define BUSINESS_MOST 50u
 #define MINUTES_TEXTS \
     "title facts sections text names topics motions movers quote lines entries result foot"
+
+static json_t *show_meeting(struct agent *agent, struct answer meeting, uint64_t index)
+{
+    (void)agent;
+    (void)index;
+    json_t *shown = json_object();
+    quote_words(shown, meeting, "id status repeat group");
+    quote_times(shown, meeting, answer_has(meeting, "next") ? "next" : "at");
+    (void)json_object_set_new(shown, "lasts_minutes",
+                              json_integer((json_int_t)(answer_u64(meeting, "for_ms") / 60000u)));
+    quote_texts(shown, meeting, "title place", QUOTE_SOMEBODY);
+    return shown;
+}
+
+void reading_meeting_list(struct agent *agent, const struct agent_tool *tool,
+                          const struct mcp_call *call, struct mcp_result *result)
+{
+    static const struct reading_list list = {"meeting.list", "id", show_meeting, false};
+    reading_run_list(agent, tool, call, &list, result);
+}
 
 static json_t *show_agenda(struct answer sitting)
 {

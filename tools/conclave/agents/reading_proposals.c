@@ -99,18 +99,15 @@ void reading_proposal_list(struct agent *agent, const struct agent_tool *tool,
     reading_run_list(agent, tool, call, &list, result);
 }
 
-/* Adds a piece of the proposal's text, which begins at the offset `from`. If there is more text,
- * adds `next` with the argument for the next piece. */
-static void add_text(json_t *shown, struct answer proposal, uint64_t from)
+void reading_add_piece(struct scope *scope, json_t *shown, const char *name, struct slice whole,
+                       const char *by, const char *argument, uint64_t offset)
 {
-    struct slice whole = slice_of_text(answer_text(proposal, "body"));
-    size_t begin = from < whole.size ? (size_t)from : whole.size;
+    size_t begin = offset < whole.size ? (size_t)offset : whole.size;
     struct slice piece = shown_piece(whole, begin, SHOWN_PART_BYTES);
     size_t end = (size_t)(piece.data - whole.data) + piece.size;
-    (void)json_object_set_new(
-        shown, "text", quote_slice(proposal.scope, piece, reading_writer(proposal, "sha256")));
+    (void)json_object_set_new(shown, name, quote_slice(scope, piece, by));
     if (end < whole.size) {
-        (void)json_object_set_new(shown, "next", json_pack("{s:I}", "from", (json_int_t)end));
+        (void)json_object_set_new(shown, "next", json_pack("{s:I}", argument, (json_int_t)end));
     }
 }
 
@@ -186,7 +183,9 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
     if (answer_count(way, "") > 0) { /* the lines contain only ids */
         (void)json_object_set(shown, "so_far", way.json);
     }
-    add_text(shown, proposal, convert_u64(call->arguments, "from"));
+    reading_add_piece(proposal.scope, shown, "text", slice_of_text(answer_text(proposal, "body")),
+                      reading_writer(proposal, "sha256"), "from",
+                      convert_u64(call->arguments, "from"));
     agent_effects_add_seen(shown, answer_at(proposal, "effects"));
     if (agent_effects_show(agent, shown, answer_at(proposal, "effects"),
                            words_is_undecided(proposal), result) &&

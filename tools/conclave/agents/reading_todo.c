@@ -70,7 +70,7 @@ static const struct todo_way {
      .settle = {"proposal_manage", {{"id", "{id}"}, {"action", "repeat"}}}},
     {.kind = "nominated",
      .read = {"proposal_get", {{"id", "{id}"}}},
-     .settle = {"proposal_manage", {{"id", "{id}"}, {"action", "withdraw"}}}},
+     .settle = {"proposal_withdraw", {{"id", "{id}"}}}},
     {.kind = "postponed",
      .read = {"proposal_get", {{"id", "{id}"}}},
      .settle = {"proposal_manage", {{"id", "{id}"}, {"action", "repeat"}}}},
@@ -186,9 +186,10 @@ static const struct todo_way *find_visible_way(const struct agent *agent, struct
 }
 
 /* Returns whether the cluster has a constitution, or false if no item depends on that. */
-static bool ask_has_constitution(struct agent *agent, struct answer todo, struct mcp_result *result)
+static bool ask_has_constitution(struct agent *agent, struct answer items,
+                                 struct mcp_result *result)
 {
-    answer_foreach (item, todo, "items") {
+    answer_foreach (item, items, "") {
         const struct todo_way *way = find_way(item, true);
         if (way != NULL && way->needs_constitution) {
             return answer_has(agent_ask(agent, result, "cluster.get"), "constitution");
@@ -237,10 +238,37 @@ static bool has_item(struct answer items, struct answer item)
     return false;
 }
 
+/* Returns the key of an item in agent->todo_shown. An item is new again if it has other times, as
+ * after a restarted step, or if its meeting has begun. */
+static const char *key_of(struct answer item)
+{
+    return scope_format(item.scope, "%s %d", answer_format(item, "{kind} {on} {id} {since} {due}"),
+                        words_todo_has_begun(item));
+}
+
+/* Returns the items of an answer, with `only_new` without those that the agent has got before. Adds
+ * the keys of those to `shown`. */
+static struct answer select_items(const struct agent *agent, struct answer todo, bool only_new,
+                                  json_t *shown)
+{
+    struct answer items = answer_own(todo.scope, json_array());
+    answer_foreach (item, todo, "items") {
+        const char *key = key_of(item);
+        bool is_known = json_object_get(agent->todo_shown, key) != NULL;
+        if (is_known) {
+            (void)json_object_set_new(shown, key, json_true());
+        }
+        if (!is_known || !only_new) {
+            (void)json_array_append(items.json, item.json);
+        }
+    }
+    return items;
+}
+
 /* Appends the items that the agent sees to `list`: all votes, the items in `preferred`, and the
- * soonest others up to TODO_ITEMS_MAX. Returns how many it left out. */
-static json_int_t show_items(struct agent *agent, struct answer todo, struct answer preferred,
-                             bool has_constitution, json_t *list)
+ * soonest others up to TODO_ITEMS_MAX. Adds their keys to `shown`. Returns how many it left out. */
+static json_int_t show_items(struct agent *agent, struct answer items, struct answer preferred,
+                             bool has_constitution, uint64_t index, json_t *list, json_t *shown)
 {
     json_int_t room = TODO_ITEMS_MAX;
     json_int_t left_out = 0;
@@ -248,11 +276,11 @@ static json_int_t show_items(struct agent *agent, struct answer todo, struct ans
         room -= !todo_is_vote(item) && find_visible_way(agent, item, has_constitution) != NULL ? 1
                                                                                                : 0;
     }
-    answer_foreach (item, todo, "items") {
+    answer_foreach (item, items, "") {
         const struct todo_way *way = find_visible_way(agent, item, has_constitution);
         if (way != NULL && (todo_is_vote(item) || has_item(preferred, item) || room-- > 0)) {
-            (void)json_array_append_new(list,
-                                        show_item(agent, way, item, answer_u64(todo, "index")));
+            (void)json_array_append_new(list, show_item(agent, way, item, index));
+            (void)json_object_set_new(shown, key_of(item), json_true());
         } else if (way != NULL) {
             left_out++;
         }
@@ -260,28 +288,29 @@ static json_int_t show_items(struct agent *agent, struct answer todo, struct ans
     return left_out;
 }
 
-void reading_todo(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
-                  struct mcp_result *result)
+void reading_todo_list(struct agent *agent, bool only_new, struct mcp_result *result)
 {
-    (void)tool;
-    (void)call;
     const char *member = agent_member(agent, result);
     if (member == NULL) {
         return;
     }
     struct answer todo = ask(agent, member, 0, result);
+    json_t *shown = scope_json(todo.scope, json_object());
+    struct answer items = select_items(agent, todo, only_new, shown);
+    json_int_t known = (json_int_t)json_object_size(shown);
     /* Let the node shorten a long list. Only the node knows which member caused each item, so only
      * it can give each member a fair share of the places. */
-    size_t limit = todo_count_votes(answer_at(todo, "items")) + TODO_ITEMS_MAX;
-    bool is_long = answer_count(todo, "items") > limit && limit < LIMIT_PAGE_ITEMS;
+    size_t limit = todo_count_votes(items) + TODO_ITEMS_MAX;
+    bool is_long = answer_count(items, "") > limit && limit < LIMIT_PAGE_ITEMS;
     struct answer fair = is_long ? ask(agent, member, limit, result)
                                  : answer_borrow(todo.scope, NULL);
-    bool has_constitution = ask_has_constitution(agent, todo, result);
+    bool has_constitution = ask_has_constitution(agent, items, result);
     if (result->outcome != MCP_DONE) {
         return;
     }
     json_t *list = json_array();
-    json_int_t left_out = show_items(agent, todo, answer_at(fair, "items"), has_constitution, list);
+    json_int_t left_out = show_items(agent, items, select_items(agent, fair, only_new, shown),
+                                     has_constitution, answer_u64(todo, "index"), list, shown);
     struct answer clock = answer_own(
         todo.scope, json_pack("{s:I}", "now", (json_int_t)own_clock_cluster_ms(agent->cli)));
     result->value = json_pack("{s:s, s:o}", "you_are", member, "items", list);
@@ -289,4 +318,19 @@ void reading_todo(struct agent *agent, const struct agent_tool *tool, const stru
     if (left_out > 0) {
         (void)json_object_set_new(result->value, "later_items", json_integer(left_out));
     }
+    if (only_new && known > 0) {
+        (void)json_object_set_new(result->value, "older_items_in_todo", json_integer(known));
+    }
+    if (!todo.scope->failed) { /* otherwise the agent gets an error instead of the items */
+        json_decref(agent->todo_shown);
+        agent->todo_shown = json_incref(shown);
+    }
+}
+
+void reading_todo(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
+                  struct mcp_result *result)
+{
+    (void)tool;
+    (void)call;
+    reading_todo_list(agent, false, result);
 }

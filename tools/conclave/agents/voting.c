@@ -35,9 +35,9 @@ struct casting {
 
 static void add_seen(json_t *properties, json_t *required)
 {
-    (void)json_object_set_new(properties, "seen",
-                              json_pack("{s:s, s:s}", "type", "string", "description",
-                                        "The value of `seen` in the answer of poll_get"));
+    (void)json_object_set_new(
+        properties, "seen",
+        json_pack("{s:s, s:s}", "type", "string", "description", "From poll_get"));
     (void)json_array_append_new(required, json_string("seen"));
 }
 
@@ -505,7 +505,7 @@ const struct agent_tool agent_voting[] = {
      .replaces = true,
      .run = run_vote},
     {.name = "vote_delegate",
-     .title = "Delegate your vote in a poll",
+     .title = "Delegate your vote",
      .description = "Lets the ballot of another member count for you too if you do not vote, in "
                     "one poll that counts delegations.",
      .source = "ballot.cast",
@@ -514,5 +514,13 @@ const struct agent_tool agent_voting[] = {
      .signs = true,
      .replaces = true,
      .run = delegating_run},
+    {.name = "delegation_end",
+     .title = "Withdraw a delegation",
+     .description = "Ends your delegation for a poll, for a category, or else for all polls.",
+     .source = "delegation.end",
+     .fields = "poll category",
+     .signs = true,
+     .replaces = true,
+     .run = delegating_end},
 };
 const size_t agent_voting_count = sizeof agent_voting / sizeof agent_voting[0];

@@ -445,7 +445,7 @@ complete -c conclave -n '__fish_seen_subcommand_from calendar' -l site -x -d 'Li
 complete -c conclave -n __fish_use_subcommand -a mcp -d 'Let an AI agent take part'
 complete -c conclave -n '__fish_seen_subcommand_from mcp' -l read-only -d 'Offer only tools that read'
 complete -c conclave -n '__fish_seen_subcommand_from mcp' -l polls -x -d 'Show only polls whose id matches, such as \'minutes-*\''
-complete -c conclave -n '__fish_seen_subcommand_from mcp' -l confirm -x -d 'Ask a person before a ballot is signed: auto (if the client can ask, the default), always (or refuse to vote) or never'
+complete -c conclave -n '__fish_seen_subcommand_from mcp' -l confirm -x -d 'Ask a person before a ballot is signed: auto (if the client can ask, the default), always (or refuse to vote) or never (for clients that run unattended)'
 complete -c conclave -n '__fish_seen_subcommand_from mcp' -l rate -x -d 'Sign at most N commands a minute, such as ballots and comments (default: 30)'
 complete -c conclave -n '__fish_seen_subcommand_from mcp' -l model-version -x -d 'The version of the agent\'s model, which its ballots name beside the model'
 complete -c conclave -n __fish_use_subcommand -a agent -d 'Start an AI agent when something waits'

@@ -186,3 +186,16 @@ size_t todo_count_votes(struct answer items)
     }
     return votes;
 }
+
+bool todo_can_change(struct answer event, const char *member)
+{
+    static const char *const others[] = {"archive.", "cluster.", "leader.", "node.",
+                                         "policy.",  "seat.",    "time.",   "token."};
+    const char *type = answer_text(event, "type");
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        if (strncmp(type, others[i], strlen(others[i])) == 0) {
+            return false;
+        }
+    }
+    return strcmp(type, "ballot.in") != 0 || answer_is(event, "member", member);
+}

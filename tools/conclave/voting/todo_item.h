@@ -48,4 +48,8 @@ bool todo_is_reminded(struct answer item);
 bool todo_is_vote(struct answer item);
 size_t todo_count_votes(struct answer items);
 
+/* Returns whether an event can have changed the member's list. Ignores the ballots of other
+ * members, which can only settle an item of the kind `quorum`. */
+bool todo_can_change(struct answer event, const char *member);
+
 #endif

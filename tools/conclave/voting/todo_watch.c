@@ -234,18 +234,11 @@ static void print_first(struct cli *cli, struct following *following, struct ans
  * chair's list, which shows missing quorums. */
 static bool can_change(const struct following *following, struct answer event)
 {
-    static const char *const others[] = {"archive.", "cluster.", "leader.", "node.",
-                                         "policy.",  "seat.",    "time.",   "token."};
-    const char *type = answer_text(event, "type");
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
-        if (strncmp(type, others[i], strlen(others[i])) == 0) {
-            return false;
-        }
-    }
-    if (strcmp(type, "ballot.in") != 0 || answer_is(event, "member", following->member)) {
+    if (todo_can_change(event, following->member)) {
         return true;
     }
-    return json_object_get(following->items, answer_format(event, "quorum  {poll}")) != NULL;
+    return answer_is(event, "type", "ballot.in") &&
+           json_object_get(following->items, answer_format(event, "quorum  {poll}")) != NULL;
 }
 
 /* Returns whether it is worth asking again after this failure: no node answered, or not in time. */
