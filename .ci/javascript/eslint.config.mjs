@@ -4,6 +4,7 @@ import globals from 'globals';
 import typescript from 'typescript-eslint';
 
 const pages = 'tools/conclave-web/pages';
+const client = 'tools/clients/typescript';
 
 export default [
   js.configs.recommended,
@@ -28,9 +29,9 @@ export default [
         .map((property) => ({ property, message: 'Node.js 18 does not have it.' }))],
     },
   },
-  // Pages run in browsers. Text that members write must never become HTML or script.
+  // Pages and the client package run in browsers. Text that members write must never become HTML or script.
   {
-    files: [`${pages}/**/*.{ts,tsx}`],
+    files: [`${pages}/**/*.{ts,tsx}`, `${client}/src/**/*.ts`],
     languageOptions: { parser: typescript.parser, parserOptions: { project: true } },
     plugins: { '@typescript-eslint': typescript.plugin },
     rules: {
@@ -63,7 +64,7 @@ export default [
         .map((property) => ({ property, message: 'Text would become HTML: use JSX.' }))],
     },
   },
-  { files: [`${pages}/lib/answers.d.ts`], rules: { 'max-len': 'off' } }, // generated
+  { files: [`${client}/src/answers.ts`], rules: { 'max-len': 'off' } }, // generated
   // Tests run in Node.js, but pass some functions to a browser, which runs them.
   { files: ['tests/web/**'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

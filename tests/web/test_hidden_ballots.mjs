@@ -1,4 +1,4 @@
-// Tests the cryptography of the pages (pages/lib/hidden) without a browser: against the vectors that the C code passes too, and against a real
+// Tests the cryptography of the client package (src/hidden) without a browser: against the vectors that the C code passes too, and against a real
 // cluster with trustees.
 import assert from 'node:assert/strict';
 import { sign } from 'node:crypto';
@@ -7,16 +7,16 @@ import path from 'node:path';
 import test from 'node:test';
 import { decode, encode, makeCommand } from '../chaos/lib/rpc.mjs';
 import { callPatiently } from '../process/support/chair.mjs';
-import { Cluster, run, sourceDirectory } from '../process/support/cluster.mjs';
+import { Cluster, sourceDirectory } from '../process/support/cluster.mjs';
 import { HiddenPolls } from './support/hidden.mjs';
-import { pageModule } from './support/page_module.mjs';
+import { clientModule } from './support/page_module.mjs';
 import { Team } from './support/world.mjs';
 
-const { refusalOf } = await pageModule('lib/hidden/check.ts');
-const { cellsOf, isRanking, ranksOf } = await pageModule('lib/hidden/choices.ts');
-const { electionOf, embed } = await pageModule('lib/hidden/secret.ts');
-const { commandBytes, FalseTerms, readTerms, signedTerms } = await pageModule('lib/hidden/terms.ts');
-const { verifyReceipt } = await pageModule('lib/verify/receipt.ts');
+const { refusalOf } = await clientModule('hidden/check.ts');
+const { cellsOf, isRanking, ranksOf } = await clientModule('hidden/choices.ts');
+const { electionOf, embed } = await clientModule('hidden/secret.ts');
+const { FalseTerms, readTerms, signedTerms } = await clientModule('hidden/terms.ts');
+const { verifyReceipt } = await clientModule('verify/receipt.ts');
 
 const HOUR_MS = 3_600_000;
 const OPTIONS = ['a', 'b', 'c'].map((id) => ({ id, title: id.toUpperCase() }));
@@ -138,34 +138,15 @@ async function refuseFalseTerms(team, polls) {
   assert.equal(Buffer.from(signedTerms(real, terms.cluster, poll).key).toString('hex'), poll.hidden.key);
 }
 
-async function runExample(cluster, team, polls) {
-  const trusted = path.join(cluster.directory, 'trustees');
-  const hooks = path.join(sourceDirectory, 'tests/web/support/page_module.mjs'); // for Node.js before 22.18
-  const vote = (id, member, a) => run(process.execPath, ['--import', hooks, path.join(sourceDirectory, 'docs/examples/vote_hidden.mjs'), cluster.webUrl(),
-    team.keyFile(member), trusted, id, JSON.stringify([{ q: 'q', a }])]);
-  fs.writeFileSync(trusted, (await cluster.conclave(['trustee', 'list', '--json'])).out);
-  for (const hidden of ['sealed', 'secret']) {
-    await polls.open(hidden, 'Tea?', { hidden, classes: ['voters'] });
-    const { status, out, error } = await vote(hidden, 'ada', 'no');
-    assert.equal(status, 0, error);
-    assert.match(out, /2 of the 3 trustees together could read it.*\nballot 1 is in\n$/);
-    await polls.cast(hidden, { bob: 'yes', cleo: 'yes' });
-    const [{ yes, no }] = (await polls.decide(hidden)).questions;
-    assert.deepEqual([yes[0], no[0]], ['2', '1']);
-  }
-  fs.writeFileSync(trusted, '');
-  assert.match((await vote('checked', 'ada', 'no')).error, /a trustee that you do not trust/);
-}
-
 async function proveLargeTerms(polls) {
   const options = Array.from({ length: 31 }, (_, i) => ({ id: `o${i}`.padEnd(64, '-'), title: `Option ${i}` }));
   await polls.open('large', 'Large', { hidden: 'secret', questions: ['a', 'b', 'c', 'd'].map((id) => ({ id, title: id, policy: 'approval', options })) });
   await polls.ready('large');
   const [first, second] = (await polls.get('polls/large/key')).confirms;
   const { receipt } = await polls.get(`record/receipt?index=${first.index}&position=${first.position}`);
-  assert.equal((await verifyReceipt(receipt)).command, null);
-  assert.equal((await verifyReceipt(receipt, [], commandBytes(first.command))).command.kind, 'trustee.confirm');
-  await assert.rejects(verifyReceipt(receipt, [], commandBytes(second.command)), /not the one in the log/);
+  assert.equal((await verifyReceipt(receipt, null)).command, null);
+  assert.equal((await verifyReceipt(receipt, null, { command: Buffer.from(first.command, 'base64url') })).command.kind, 'trustee.confirm');
+  await assert.rejects(verifyReceipt(receipt, null, { command: Buffer.from(second.command, 'base64url') }), /not the one in the log/);
 }
 
 test('hidden ballots and a real cluster', { timeout: 600_000 }, async (t) => {
@@ -180,5 +161,4 @@ test('hidden ballots and a real cluster', { timeout: 600_000 }, async (t) => {
   await t.test('the pages refuse the ballots that the cluster refuses', (own) => compareChecks(own, team, polls));
   await t.test('false terms are refused', () => refuseFalseTerms(team, polls));
   await t.test('a receipt proves terms that are too large to be in it', () => proveLargeTerms(polls));
-  await t.test('the example of the manual casts a sealed and a secret ballot', () => runExample(cluster, team, polls));
 });

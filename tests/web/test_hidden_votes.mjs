@@ -12,12 +12,12 @@ import { choose, confirm, fieldOf, fillIn, launch, open, press, sees, signIn, wa
 import { startGateway } from './support/gateway.mjs';
 import { HiddenPolls } from './support/hidden.mjs';
 import { faultsOf, keyboardFaultsOf, settled } from './support/looks.mjs';
-import { pageModule } from './support/page_module.mjs';
+import { clientModule } from './support/page_module.mjs';
 import { textOf } from './support/people.mjs';
 import { editRule } from './support/rules.mjs';
 import { Team } from './support/world.mjs';
 
-const { sealedBallot } = await pageModule('lib/hidden/sealed.ts');
+const { sealedBallot } = await clientModule('hidden/sealed.ts');
 
 const DAY_MS = 86_400_000;
 const VIEWS = process.env.CONCLAVE_SCREENSHOTS ? [[320, 'dark'], [390, 'light'], [1280, 'light']] : byTier([[320, 'light']], [[320, 'light'], [1280, 'dark']]);

@@ -42,7 +42,7 @@ globalThis.fetch = async (path, options) => {
 
 const api = await pageModule('lib/api.ts');
 const { identity } = await pageModule('lib/keys.ts');
-(await pageModule('lib/token.ts')).useToken();
+api.gateway.reader = identity;
 
 async function store(member) {
   const { privateKey, publicKey } = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import FakeTimers from '@sinonjs/fake-timers';
-import { pageModule } from './support/page_module.mjs';
+import { clientModule, pageModule } from './support/page_module.mjs';
 
-const { readMessages } = await pageModule('lib/event_stream.ts');
+const { readMessages } = await clientModule('event_stream.ts');
 
 const bytes = new TextEncoder();
 

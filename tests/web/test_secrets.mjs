@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { createHash, createPrivateKey, createPublicKey, hkdfSync, randomBytes, verify } from 'node:crypto';
 import test from 'node:test';
-import { pageModule } from './support/page_module.mjs';
+import { clientModule, pageModule } from './support/page_module.mjs';
 
 globalThis.BroadcastChannel = class {}; // the one of Node.js would keep this process alive
 
-const { checkLetters, codeOf, newMemberId, secretOfCode } = await pageModule('lib/letters.ts');
-const { keyOfSecret } = await pageModule('lib/key_seed.ts');
+const { checkLetters, codeOf, newMemberId, secretOfCode } = await clientModule('letters.ts');
+const { keyOfSecret } = await clientModule('key_seed.ts');
 const { readPeople, textOfFile } = await pageModule('lib/people_list.ts');
 
 const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import test from 'node:test';
 import { keyOf, readCommand } from '../chaos/lib/rpc.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { pageModule } from './support/page_module.mjs';
+import { clientModule, pageModule } from './support/page_module.mjs';
 import { Team } from './support/world.mjs';
 
 const GIVE_UP_MS = 31_000; // pages send a command again for half a minute
@@ -32,12 +32,13 @@ Object.assign(globalThis, {
 globalThis.navigator ??= {};
 
 async function useSeed(member, seed) {
-  const { identityOf, keyOfSeed } = await pageModule('lib/key_seed.ts');
-  await (await pageModule('lib/keys.ts')).signWith(identityOf(member, await keyOfSeed(seed)));
+  const { keyOfSeed } = await clientModule('key_seed.ts');
+  const { identityOf, signWith } = await pageModule('lib/keys.ts');
+  await signWith(identityOf(member, await keyOfSeed(seed)));
 }
 
 test('pressing a button again sends the same command, unless somebody else signs in', async (t) => {
-  const { newSeed } = await pageModule('lib/key_seed.ts');
+  const { newSeed } = await clientModule('key_seed.ts');
   const { submitOnce } = await pageModule('lib/submit_once.ts');
   const sent = [];
   let lost = true;

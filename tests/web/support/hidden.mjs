@@ -1,9 +1,9 @@
 // Opens sealed and secret polls, and casts ballots in them with the modules of the pages. The cluster needs a gateway and trustees.
 import { until } from '../../process/support/cluster.mjs';
-import { pageModule } from './page_module.mjs';
+import { clientModule } from './page_module.mjs';
 
-const { hiddenBallot } = await pageModule('lib/hidden/ballot.ts');
-const { signedTerms } = await pageModule('lib/hidden/terms.ts');
+const { hiddenBallot } = await clientModule('hidden/ballot.ts');
+const { signedTerms } = await clientModule('hidden/terms.ts');
 
 const DAY_MS = 86_400_000;
 const PATIENCE_MS = 120_000;

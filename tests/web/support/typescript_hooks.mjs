@@ -4,6 +4,10 @@ import { createRequire } from 'node:module';
 
 const esbuild = createRequire(new URL('../../../tools/conclave-web/pages/', import.meta.url))('esbuild');
 
+// Follows `paths` in the tsconfig.json of the pages.
+export const resolve = (specifier, context, nextResolve) =>
+  nextResolve(specifier.replace(/^conclave-client\//, new URL('../../../tools/clients/typescript/src/', import.meta.url).href), context);
+
 export async function load(url, context, nextLoad) {
   const [, loader] = /\.(tsx?)$/.exec(url) ?? [];
   if (!loader) return nextLoad(url, context);

@@ -2,12 +2,13 @@
 // page, a page's code is loaded when needed.
 import { render, type ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { gateway } from './lib/api.ts';
 import { useArrival } from './lib/arrival.ts';
+import { identity } from './lib/keys.ts';
 import { loadSentences, t } from './lib/language.tsx';
 import { follow, watchState } from './lib/live.ts';
 import { ROOT } from './lib/root.ts';
 import { followLinks, match, navigate, useLocation } from './lib/router.ts';
-import { useToken } from './lib/token.ts';
 import { showInvisible } from './lib/visible.ts';
 import { loadWords, wordsLoaded } from './lib/words.ts';
 import { Boundary, Frame, isDoor } from './parts/frame.tsx';
@@ -163,7 +164,7 @@ function App() {
 
 showInvisible();
 followLinks();
-useToken();
+gateway.reader = identity;
 follow();
 const root = document.getElementById('app');
 loadSentences(location.pathname.slice(ROOT.length) || '/').then(

@@ -135,17 +135,13 @@ files.push({
 
 // Collect the licences of the bundled libraries.
 const packages = new Set(
-  Object.keys(bundle.metafile.inputs)
-    .filter((name) => name.startsWith('node_modules/'))
-    .map((name) =>
-      name
-        .split('/')
-        .slice(1, name.startsWith('node_modules/@') ? 3 : 2)
-        .join('/'),
-    ),
+  Object.keys(bundle.metafile.inputs).flatMap(
+    (name) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(name) ?? [],
+  ),
 );
-const licenses = [...packages].sort().map((name) => {
-  const directory = path.join(here, 'node_modules', name);
+const licenses = [...packages].sort().map((folder) => {
+  const name = folder.split('node_modules/').at(-1);
+  const directory = path.join(here, folder);
   const file = fs.readdirSync(directory).find((entry) => /^licen[cs]e/i.test(entry));
   if (!file) throw new Error(`${name} has no licence file`);
   return `${name}\n\n${fs.readFileSync(path.join(directory, file), 'utf8').trim()}\n`;

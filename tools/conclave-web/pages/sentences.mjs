@@ -9,6 +9,9 @@ import { fileURLToPath } from 'node:url';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 
+/** The sources of the client package, whose errors the pages translate. */
+const CLIENT = '../../clients/typescript/src';
+
 const LITERAL = String.raw`'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"`;
 const CALL = new RegExp(
   String.raw`(?<![\w.])tx?\(\s*(?:(${LITERAL})|\{\s*one:\s*(${LITERAL}),\s*other:\s*(${LITERAL}))`,
@@ -34,13 +37,15 @@ export function sentencesOf(file) {
 
 export const isSource = (file) => /(?<!\.d)\.tsx?$/.test(file) && !file.includes('node_modules');
 
-/** Returns the paths of all sources below a folder of the pages. */
-export const sources = (folder = '') =>
+const sourcesIn = (folder) =>
   fs.readdirSync(path.join(here, folder), { withFileTypes: true }).flatMap((entry) => {
     const file = path.join(folder, entry.name);
-    if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : sources(file);
+    if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : sourcesIn(file);
     return isSource(file) ? [file] : [];
   });
+
+/** Returns the paths of all sources, from the folder of the pages. */
+export const sources = () => [...sourcesIn(''), ...sourcesIn(CLIENT)];
 
 const fileOf = (language) => path.join(here, 'languages', `${language}.json`);
 

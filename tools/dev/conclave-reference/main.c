@@ -38,7 +38,7 @@ static const struct block blocks[] = {
     {"docs/reference/PROTOCOL.md", protocol_print, "events", false},
     {"docs/reference/PROTOCOL.md", protocol_print, "roles", false},
     {"docs/reference/HTTP.md", http_print, "routes", false},
-    {"tools/conclave-web/pages/lib/answers.d.ts", types_print, "types", true},
+    {"tools/clients/typescript/src/answers.ts", types_print, "types", true},
     {"tools/conclave-web/pages/lib/templates.json", templates_print, "templates", true},
     {"docs/guides/AGENTS.md", agents_print, "tools", false},
     {"docs/guides/AGENTS.md", agents_print, "prompts", false},

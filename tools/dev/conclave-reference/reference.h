@@ -13,7 +13,7 @@ void protocol_print(FILE *file, const char *table);
 /* Prints the table "routes" of docs/reference/HTTP.md. */
 void http_print(FILE *file, const char *table);
 
-/* Prints tools/conclave-web/pages/lib/answers.d.ts. */
+/* Prints tools/clients/typescript/src/answers.ts. */
 void types_print(FILE *file, const char *name);
 
 /* Prints tools/conclave-web/pages/lib/templates.json. */

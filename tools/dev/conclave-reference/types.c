@@ -1,9 +1,10 @@
-/* Prints the TypeScript types of the web pages (pages/lib/answers.d.ts) from the JSON Schemas of
- * the described answers. */
+/* Prints the TypeScript types of the client package (src/answers.ts) from the JSON Schemas of the
+ * described answers. */
 #include <ctype.h>
 #include <string.h>
 
 #include "common/json/convert.h"
+#include "common/json/field_schema.h"
 #include "common/json/shape_schema.h"
 #include "common/schema/shape.h"
 #include "reference.h"
@@ -185,6 +186,53 @@ static void print_paths(FILE *file, json_t *named)
     (void)fprintf(file, "}\n");
 }
 
+static void print_parameter(FILE *file, const char *name, bool is_needed, const char *help)
+{
+    if (help != NULL && help[0] != '\0') {
+        (void)fprintf(file, "    /** %s */\n", help);
+    }
+    (void)fprintf(file, "    %s%s:", name, is_needed ? "" : "?");
+}
+
+/* A parameter that is a number may also be an integer of an answer, which is a string. */
+static void print_fields(FILE *file, const struct route *route)
+{
+    for (const struct schema_field *field = route->query->fields(); field->name != NULL; field++) {
+        json_t *schema = field_schema(field);
+        print_parameter(file, field->name,
+                        routes_in_path(route, field) || field->needed == SCHEMA_REQUIRED,
+                        field->type == SCHEMA_WORD ? NULL : field->help);
+        (void)fprintf(file, "%s", space_before(schema));
+        print_type(file, schema, 4);
+        (void)fprintf(file, "%s;\n", schema_is_number(field->type) ? " | Integer" : "");
+        json_decref(schema);
+    }
+}
+
+static void print_queries(FILE *file)
+{
+    struct route route;
+    (void)fprintf(file, "\n/** The parameters of each path, besides `words` and `language`. */\n"
+                        "export interface Queries {\n");
+    for (size_t cursor = 0; routes_next(&cursor, &route);) {
+        (void)fprintf(file, "  '%s': {\n", route.path);
+        print_fields(file, &route);
+        (void)fprintf(file, "  };\n");
+    }
+    for (const struct openapi_route *own = openapi_own_routes; own->path != NULL; own++) {
+        if (own->shape == NULL) {
+            continue;
+        }
+        (void)fprintf(file, "  '%s': {\n", own->path);
+        for (const struct openapi_parameter *each = own->parameters; each->name != NULL; each++) {
+            print_parameter(file, each->name, each->required, each->help);
+            (void)fprintf(file, " string;\n");
+        }
+        (void)fprintf(file, "  };\n");
+    }
+    (void)fprintf(file, "}\n");
+}
+
 static void print_commands(FILE *file, json_t *named, const char *head,
                            json_t *(*schema_of)(json_t *, const struct schema_command *))
 {
@@ -218,6 +266,7 @@ void types_print(FILE *file, const char *name)
     (void)fprintf(file, "// The answers, events and commands of the HTTP API.\n"
                         "// Written by tools/dev/reference from src/common/schema: do not edit.\n");
     print_paths(file, named);
+    print_queries(file);
     print_commands(file, named, "/** The bodies of commands by kind. */\nexport interface Bodies",
                    shape_schema_body);
     print_commands(file, named, "/** The results of commands by kind. */\nexport interface Results",

@@ -3,9 +3,11 @@
 // Parts of a page that show the same answer share one request. Events can arrive many times a
 // second, and in thousands of browsers at once. So a page pauses between two requests. The pause
 // grows with the server's response time. A hidden page reloads when it becomes visible.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Route } from 'conclave-client/gateway.ts';
+import { Problem } from 'conclave-client/problem.ts';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type * as Api from './answers.d.ts';
-import { get, Problem, type ParamsOf, type Route } from './api.ts';
+import { get, type ParamsOf } from './api.ts';
 import { listen, watchState, type ClusterEvent } from './live.ts';
 import { errorOf } from './problem.ts';
 

@@ -3,11 +3,10 @@
 // A question about a key that the cluster does not know yet counts as a dozen requests towards the
 // gateway's rate limit, and all phones in a room may share one address. So the pauses grow, and
 // double after an error.
+import { keyText, type KeyPair } from 'conclave-client/signer.ts';
 import { useEffect, useRef } from 'preact/hooks';
 import { useLoaded } from './answer.ts';
 import { whose } from './enrol.ts';
-import type { KeyPair } from './key_seed.ts';
-import { keyText } from './keys.ts';
 
 /** The first pause while the member holds the other device, and while officers must act. */
 export const PAUSE_FOR_DEVICE_MS = 2000;

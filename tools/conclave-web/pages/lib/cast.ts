@@ -1,8 +1,8 @@
 // Casts ballots. A ballot is signed once and stored in the browser. The same bytes are sent until
 // the cluster has decided the command, also after a reload of the page, and from other windows.
+import type * as Api from 'conclave-client/answers.ts';
+import { Problem } from 'conclave-client/problem.ts';
 import { useEffect, useState } from 'preact/hooks';
-import type * as Api from './answers.d.ts';
-import { Problem } from './api.ts';
 import {
   allPending,
   commandOf,

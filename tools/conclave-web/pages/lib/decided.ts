@@ -1,5 +1,5 @@
 // The decisions of polls that have ended.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { get } from './api.ts';
 
 /** Returns the decisions of each poll, in the order of the polls. */

@@ -6,23 +6,20 @@
 // KEY and PROOF are base64url without padding, NAME is percent-encoded. The proof is the new key's
 // signature over the statement that docs/reference/PROTOCOL.md describes, so nobody can add a key
 // that somebody else has.
+import { fromBase64, toBase64 } from 'conclave-client/bytes.ts';
+import { agreementOf } from 'conclave-client/enrol.ts';
 import { get } from './api.ts';
-import { fromBase64, toBase64, type Identity } from './keys.ts';
+import type { Identity } from './keys.ts';
 import { t } from './language.tsx';
 import { urlOf } from './root.ts';
-import { fromHex } from './sign.ts';
-import { join } from './verify/bytes.ts';
 
 const HEAD = 'conclave-key~1~';
-const STATEMENT = 'conclave member.add-key v1\n';
 
 export type DeviceRequest = { member: string; key: Uint8Array; proof: Uint8Array; name: string };
 
 /** Returns the signature with which a new key agrees to be this member's. */
-export async function proofOf({ member, publicKey, key }: Identity) {
-  const statement = join(STATEMENT, fromHex((await get('', {})).cluster), publicKey, member);
-  return new Uint8Array(await crypto.subtle.sign('Ed25519', key, statement));
-}
+export const proofOf = async (identity: Identity) =>
+  agreementOf(identity, (await get('', {})).cluster);
 
 export async function writeRequest(identity: Identity, name: string) {
   const { member, publicKey } = identity;

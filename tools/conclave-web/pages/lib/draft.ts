@@ -2,9 +2,9 @@
 //
 // Both are in localStorage, because it is synchronous. So nothing is lost if the page is closed.
 // But a sealed or secret answer is never stored, so its draft is only in the page's memory.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromBase64, toBase64 } from 'conclave-client/bytes.ts';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type * as Api from './answers.d.ts';
-import { fromBase64, toBase64 } from './keys.ts';
 import { storedName } from './root.ts';
 
 /**

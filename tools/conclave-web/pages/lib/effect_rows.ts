@@ -1,10 +1,10 @@
 // The effects that the author of a proposal can choose, and the commands that they become.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex } from 'conclave-client/bytes.ts';
 import { readRequest } from './device.ts';
 import { fromHexJson } from './hex_json.ts';
 import { t } from './language.tsx';
 import { groupsUnder } from './reader.ts';
-import { fromHex } from './sign.ts';
 import { nameWords } from './steps.ts';
 
 /** An effect as it is typed. `what` is a key of `offers`, and decides what `value` means. */

@@ -2,41 +2,25 @@
 //
 // The new key is stored before anything is sent. So if the answer is lost or the tab is closed, the
 // next visit asks the cluster about that key, and goes on.
-import type * as Api from './answers.d.ts';
-import { get, orNull } from './api.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { toBase64 } from 'conclave-client/bytes.ts';
+import { addKey, whose as askWhose, type NewKey, type Whose } from 'conclave-client/enrol.ts';
+import { newDeviceKey } from 'conclave-client/key_seed.ts';
+import { newMemberId } from 'conclave-client/letters.ts';
+import type { Kind } from 'conclave-client/sign.ts';
+import type { KeyPair } from 'conclave-client/signer.ts';
+import { gateway } from './api.ts';
 import { deviceName, proofOf } from './device.ts';
-import { identityOf, keyOfSecret, newDeviceKey, type KeyPair } from './key_seed.ts';
-import { fromBase64, keepWaiting, signWith, toBase64, waitingKey } from './keys.ts';
-import type { Waiting, Way } from './keys.ts';
+import { identityOf, keepWaiting, signWith, waitingKey, type Waiting, type Way } from './keys.ts';
 import { t } from './language.tsx';
-import { newMemberId } from './letters.ts';
 import { urlOf } from './root.ts';
-import { fromHex, sign, submitSigned, type Kind } from './sign.ts';
-import { join, toHex } from './verify/bytes.ts';
-
-const QUESTION_MS = 5 * 60_000;
-
-export type Whose = Api.KeyWhoseAnswer;
-type NewKey = { key: Uint8Array; proof: Uint8Array };
+import { sign, submitSigned } from './sign.ts';
 
 /** Returns whose key this is, and its state, or null if the cluster does not know it. */
-export async function whose({ key, publicKey }: KeyPair): Promise<Whose | null> {
-  const { cluster, time } = await get('', {});
-  const notAfter = Number(time) + QUESTION_MS;
-  const expiry = fromHex(notAfter.toString(16).padStart(16, '0'));
-  const statement = join('conclave whose v1\n', fromHex(cluster), expiry, publicKey);
-  const signature = toHex(new Uint8Array(await crypto.subtle.sign('Ed25519', key, statement)));
-  return orNull(get('keys/{key}', { key: toHex(publicKey), not_after: notAfter, signature }));
-}
+export const whose = (pair: KeyPair) => askWhose(gateway, pair);
 
 /** Returns the link with this secret. */
 export const linkOf = (secret: Uint8Array) => urlOf(`/join#${toBase64(secret)}`);
-
-/** Returns the key of a link's fragment, or null if the link is cut off. */
-export async function keyOfLink(fragment: string) {
-  const [, secret] = /^#?([\w-]{22})(?![\w-])/.exec(fragment) ?? [];
-  return secret ? keyOfSecret('link', fromBase64(secret)) : null;
-}
 
 /** Signs a command with a link or a spare key, whose body names that key, and submits it. */
 export const submitBy = async <K extends Kind>(
@@ -62,14 +46,13 @@ async function unusedKey(way: Way, member: string | null, name: string): Promise
  */
 async function add(device: Waiting, submit: (key: NewKey) => Promise<unknown>) {
   await keepWaiting(device);
-  const refusal = await submit({ key: device.publicKey, proof: await proofOf(device) }).then(
-    () => null,
-    (problem: unknown) => ({ problem }),
+  const key = { key: device.publicKey, proof: await proofOf(device) };
+  const isValid = await addKey(
+    () => submit(key),
+    () => whose(device),
   );
-  const state = (await whose(device))?.state;
-  if (state === 'valid') await signWith(device);
-  else if (state !== 'waiting' && refusal) throw refusal.problem;
-  return state === 'valid';
+  if (isValid) await signWith(device);
+  return isValid;
 }
 
 /** Joins or signs in with a link. `name` corrects the name on an invitation. */

@@ -1,6 +1,6 @@
 // A voter's inputs ("entries") in the ballot form: initial values, the same checks as in the
 // cluster, and conversion to the answers of a ballot.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import type { Entries, Entry } from './draft.ts';
 import { t } from './language.tsx';
 import {

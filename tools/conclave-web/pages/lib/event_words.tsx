@@ -1,9 +1,9 @@
 // Describes the events of the log in sentences, with names and titles.
+import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
 import { Name } from '../parts/person.tsx';
 import { Subject } from '../parts/subject.tsx';
 import { useAnswer } from './answer.ts';
-import type * as Api from './answers.d.ts';
 import { t, tx } from './language.tsx';
 import { useMember } from './names.ts';
 import { nameWords } from './steps.ts';

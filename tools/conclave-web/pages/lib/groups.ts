@@ -1,6 +1,6 @@
 // The groups of the cluster, and their titles.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from './answer.ts';
-import type * as Api from './answers.d.ts';
 import type { ClusterEvent } from './live.ts';
 import { labelWords } from './people.ts';
 

@@ -1,6 +1,5 @@
 // JSON for values that contain bytes, which it writes as {"hex": "00ff"}.
-import { fromHex } from './sign.ts';
-import { toHex } from './verify/bytes.ts';
+import { fromHex, toHex } from 'conclave-client/bytes.ts';
 
 export const toHexJson = (root: unknown) =>
   JSON.stringify(

@@ -4,13 +4,13 @@
 // command invites all of its people or none, and the cluster says whether it knows a link. So a
 // second run invites only the rest. A secret is deleted when the mailer has it, or when the officer
 // has handed the link over.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { fromBase64, toBase64 } from 'conclave-client/bytes.ts';
+import { keyOfSecret } from 'conclave-client/key_seed.ts';
+import { newMemberId, newSecret } from 'conclave-client/letters.ts';
 import { whose } from './enrol.ts';
 import { keep, readKept } from './kept.ts';
-import { keyOfSecret } from './key_seed.ts';
-import { fromBase64, toBase64 } from './keys.ts';
 import { t } from './language.tsx';
-import { newMemberId, newSecret } from './letters.ts';
 import { hasMailer, mailInvitations, type NotMailed } from './mail.ts';
 import { storedName } from './root.ts';
 import { submitOnce } from './submit_once.ts';

@@ -1,6 +1,5 @@
 // The text of a join token, with which a host adds a node. src/common/auth/token.h has the format.
-import { toBase64 } from './keys.ts';
-import { join, sha256 } from './verify/bytes.ts';
+import { join, sha256, toBase64 } from 'conclave-client/bytes.ts';
 
 const CHECKSUM_BYTES = 4;
 // A node can announce any text as its address, and one such text would make the token invalid.

@@ -2,16 +2,12 @@
 //
 // The secret key is in IndexedDB, as a CryptoKey that cannot be exported. So no script can read it.
 // It is lost if the browser clears its storage, so the pages offer a spare key (spare.ts).
+import { keyText, type KeyPair, type Signer } from 'conclave-client/signer.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { storeAccess } from './database.ts';
 
-/** `key` is the secret key, `publicKey` has 32 bytes, and `member` is the id of their owner. */
-export type Identity = {
-  member: string;
-  publicKey: Uint8Array<ArrayBuffer>;
-  key: CryptoKey;
-  made: number;
-};
+/** A member's key, and when it was made. */
+export type Identity = Signer & { made: number };
 /**
  * How a key gets into the cluster: by a link or a spare key that is at hand, by an officer's answer
  * to a request, by recovery, or by another device. Earlier releases also stored "join", for a key
@@ -28,25 +24,13 @@ const TRIAL = 'trial';
 
 const withStore = storeAccess('conclave', 'identities');
 
-export const toBase64 = (bytes: Uint8Array) =>
-  btoa(String.fromCharCode(...bytes))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replace(/=+$/, '');
-
-export const fromBase64 = (text: string) =>
-  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) =>
-    character.charCodeAt(0),
-  );
-
-/** Returns a public key in the notation of the API and the command line. */
-export const keyText = (key: Uint8Array) => `ed25519:${toBase64(key)}`;
-
-/** Reads a public key in that notation. Returns null if the text is none. */
-export function keyOfText(text: string) {
-  const [, key] = /^ed25519:([\w-]{43})$/.exec(text.trim()) ?? [];
-  return key ? fromBase64(key) : null;
-}
+/** Returns the key as that of a member. */
+export const identityOf = (member: string, { key, publicKey }: KeyPair): Identity => ({
+  member,
+  publicKey,
+  key,
+  made: Date.now(),
+});
 
 /** Tells other tabs that the identity has changed. */
 const channel = new BroadcastChannel('conclave-identity');
@@ -68,7 +52,7 @@ const isSame = (known: Identity | null | undefined, found: Identity | null | und
 
 /**
  * Loads the keys. IndexedDB returns a new object each time. `current` keeps its object unless the
- * key has changed, because token.ts signs a new token for each new object.
+ * key has changed, because the client signs a new token for each new object.
  */
 async function load() {
   const get = <T>(name: string) =>

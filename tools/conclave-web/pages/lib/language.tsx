@@ -3,6 +3,7 @@
 // Sources have each sentence in English, as a literal in a call of `t` or `tx`. The English text is
 // also its key in the catalogues (../languages). A key may end with `##` and a note that tells
 // equal words apart: 'Open##a state'.
+import { translateWith } from 'conclave-client/words.ts';
 import type { ComponentChildren } from 'preact';
 import { ROOT } from './root.ts';
 
@@ -105,6 +106,8 @@ export const t = (message: Message, values: Record<string, string | number> = {}
       return typeof value === 'number' ? numbers.format(value) : value;
     })
     .join('');
+
+translateWith(t);
 
 /**
  * Like `t`, for the content of an element. Values may be elements, and strings keep their own

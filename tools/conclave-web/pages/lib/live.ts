@@ -3,9 +3,10 @@
 // If the connection is lost, the next one continues after the last event, so no event is missed or
 // repeated. After the message `reset`, events may be missing, so all answers are reloaded. Hidden
 // tabs close their stream, because browsers allow only six connections to a server.
-import type * as Api from './answers.d.ts';
-import { Problem, problemOf, request, watchIndexes } from './api.ts';
-import { readMessages, type Message } from './event_stream.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { readMessages, type Message } from 'conclave-client/event_stream.ts';
+import { pause, Problem, problemOf } from 'conclave-client/problem.ts';
+import { request, watchIndexes } from './api.ts';
 import { errorOf } from './problem.ts';
 
 /** The fields by which pages recognize the events that concern them. Each event has only some. */
@@ -30,11 +31,6 @@ const watchers = new Set<(state: State) => void>();
 let state: State = 'connecting';
 let last = '';
 let heardAt = Date.now();
-
-const pause = (ms: number) =>
-  new Promise((resolve) => {
-    setTimeout(resolve, ms);
-  });
 
 function become(next: State) {
   if (next === state) return;

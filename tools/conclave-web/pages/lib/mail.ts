@@ -1,10 +1,11 @@
 // Requests to the mailer, which the gateway forwards (docs/reference/HTTP.md, "Mail"). Addresses
 // are kept by the mailer alone, and never enter the cluster's log.
+import { fromHex, toBase64 } from 'conclave-client/bytes.ts';
+import { Problem, problemOf } from 'conclave-client/problem.ts';
 import { useLoaded } from './answer.ts';
-import { get, Problem, problemOf, request } from './api.ts';
-import { identity, toBase64, useIdentity } from './keys.ts';
+import { get, request } from './api.ts';
+import { identity, useIdentity } from './keys.ts';
 import { language, t } from './language.tsx';
-import { fromHex } from './sign.ts';
 
 const LIFETIME_MS = 5 * 60_000;
 /** The most people in one request. */

@@ -1,7 +1,8 @@
 // Finds the member for an id that a user typed. Ids that differ only in letter case are one person,
 // as in tools/conclave/frame/member_id.h.
-import type * as Api from './answers.d.ts';
-import { get, orNull } from './api.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { orNull } from 'conclave-client/problem.ts';
+import { get } from './api.ts';
 import { locale, t } from './language.tsx';
 import { wrongId } from './people.ts';
 

@@ -1,7 +1,7 @@
 // All members, loaded once for each tab. After an event only the changed members are loaded,
 // because a cluster can have many thousands.
+import type * as Api from 'conclave-client/answers.ts';
 import { useEffect, useState } from 'preact/hooks';
-import type * as Api from './answers.d.ts';
 import { get } from './api.ts';
 import { listen, type ClusterEvent } from './live.ts';
 import { changesMember } from './people.ts';

@@ -1,6 +1,6 @@
 // Mentions of members, which docs/guides/DISCUSSION.md defines. A stored text has `@id`. People
 // read and type `@Name`, and get suggestions after an "@".
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { get } from './api.ts';
 import { membersSpelled } from './member_id.ts';
 

@@ -2,8 +2,8 @@
 //
 // The first request fetches a page of members, which in most groups is everybody. Members beyond it
 // are fetched when a part asks for them. Events keep all of them up to date.
+import type * as Api from 'conclave-client/answers.ts';
 import { useEffect, useState } from 'preact/hooks';
-import type * as Api from './answers.d.ts';
 import { get } from './api.ts';
 import { t } from './language.tsx';
 import { listen, watchState } from './live.ts';

@@ -1,6 +1,6 @@
 // Entries for questions with several options: the same checks as in the cluster, and conversion to
 // the answers of a ballot.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import type { Chosen, Entry } from './draft.ts';
 import type { Given, GivenValue } from './entries.ts';
 import { t } from './language.tsx';

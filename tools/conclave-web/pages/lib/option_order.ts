@@ -1,7 +1,7 @@
 // The order in which a voter sees the options of a question. People and AI models favour the first
 // option, so the order differs from voter to voter. docs/reference/SEMANTICS.md defines it, so that
 // everybody can recompute it.
-import { sha256, toHex } from './verify/bytes.ts';
+import { sha256, toHex } from 'conclave-client/bytes.ts';
 
 const HEAD = 'conclave order v1\n';
 

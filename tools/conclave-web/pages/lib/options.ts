@@ -1,5 +1,5 @@
 // Questions with several options: their type, and the names of the options.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { noneWords } from './words.ts';
 
 /** The id of "none of these" in rankings. */

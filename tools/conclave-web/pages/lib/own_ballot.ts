@@ -1,10 +1,11 @@
 // A member's part in a poll: their entry in the roll, their ballot, and their order of the options.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex } from 'conclave-client/bytes.ts';
+import { orNull } from 'conclave-client/problem.ts';
 import { useAnswer, useLoaded } from './answer.ts';
-import type * as Api from './answers.d.ts';
-import { get, orNull } from './api.ts';
+import { get } from './api.ts';
 import { shuffledFor } from './option_order.ts';
 import { isAmong, type Reader } from './reader.ts';
-import { fromHex } from './sign.ts';
 
 /** Returns the questions with their options in the order of this voter. */
 async function questionsFor({ id, questions }: Api.Poll, member: string): Promise<Api.Tally[]> {

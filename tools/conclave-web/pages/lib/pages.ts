@@ -1,7 +1,8 @@
 // Reads lists that the API returns page by page.
+import type { Item, ListRoute } from 'conclave-client/gateway.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from './answer.ts';
-import { get, type Item, type ListRoute, type ParamsOf } from './api.ts';
+import { get, type ParamsOf } from './api.ts';
 import type { ClusterEvent } from './live.ts';
 
 const PAGE = 100;

@@ -1,5 +1,5 @@
 // Checks and texts about members that several pages share.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { t } from './language.tsx';
 import type { ClusterEvent } from './live.ts';
 import type { Tone } from './tone.ts';

@@ -3,8 +3,8 @@
 //
 // Names enter the log for good, and nothing else of the list may. So a name is never made from an
 // address, and columns that do not look like a name are dropped.
+import type * as Api from 'conclave-client/answers.ts';
 import papa from 'papaparse';
-import type * as Api from './answers.d.ts';
 import { foldedName } from './people.ts';
 
 const NAME_BYTES = 128; // LIMIT_NAME_BYTES

@@ -1,6 +1,6 @@
 // Where a poll stands. A sealed or secret poll is `open` until its trustees have opened it, which
 // is after its last ballot.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 
 /** Returns true if voting is over, but the ballots are not counted yet. */
 export const isOpening = ({ hidden }: Api.PollSummary) => hidden?.phase === 'opening';

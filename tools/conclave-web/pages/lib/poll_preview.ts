@@ -1,7 +1,7 @@
 // Shows chairs the effects of a poll before they open it: who is on the roll, and which questions
 // can never pass. The cluster repeats these checks (docs/reference/SEMANTICS.md, "What can never
 // work").
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { t } from './language.tsx';
 
 /** Returns the smallest whole number that is at least this fraction of `of`. */

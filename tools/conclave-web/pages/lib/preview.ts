@@ -1,9 +1,10 @@
 // Asks the gateway for the effects that a proposal will have, before its author signs it.
-import { encode } from '@msgpack/msgpack';
-import type * as Api from './answers.d.ts';
-import { problemOf, request } from './api.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { encode } from 'conclave-client/msgpack.ts';
+import { problemOf } from 'conclave-client/problem.ts';
+import type { Command } from 'conclave-client/sign.ts';
+import { request } from './api.ts';
 import { language } from './language.tsx';
-import type { Command } from './sign.ts';
 
 export type ProposalCommand = Command<'proposal.submit'> | Command<'proposal.revise'>;
 

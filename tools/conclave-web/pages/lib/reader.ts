@@ -1,7 +1,7 @@
 // The member whose key is in this browser, and what they may do. This decides only which buttons
 // the pages show: the cluster checks every command.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from './answer.ts';
-import type * as Api from './answers.d.ts';
 import { useIdentity } from './keys.ts';
 import { aboutMember, isOperator } from './people.ts';
 

@@ -58,19 +58,6 @@ export async function fetchReceipt(ballot: {
   return receipt;
 }
 
-/** Returns the name for a receipt's file, which is the same as on the command line. */
-export const receiptFile = ({
-  poll,
-  member,
-  index,
-  position,
-}: {
-  poll: string;
-  member: string;
-  index: string;
-  position: string;
-}) => `${poll}.${member}.${index}-${position}.tlog-proof`;
-
 /** Saves a text as a file. */
 export function download(name: string, text: string) {
   const link = document.createElement('a');

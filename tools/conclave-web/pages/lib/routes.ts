@@ -1,5 +1,5 @@
 // Where the steps of a track lead (docs/reference/ROUTES.md).
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 
 type Steps = Api.TrackMap['steps'];
 

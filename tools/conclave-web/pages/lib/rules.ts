@@ -1,9 +1,10 @@
 // A group's rules with the exact types that commands need, and drafts that change them.
-import { decode, encode } from '@msgpack/msgpack';
-import type * as Api from './answers.d.ts';
-import { problemOf, request } from './api.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { fromBase64, toBase64 } from 'conclave-client/bytes.ts';
+import { decode, encode } from 'conclave-client/msgpack.ts';
+import { problemOf } from 'conclave-client/problem.ts';
+import { request } from './api.ts';
 import { useKept } from './kept.ts';
-import { fromBase64, toBase64 } from './keys.ts';
 import { language } from './language.tsx';
 
 /** A numerator, a denominator, and `>` or `>=`; for a quorum `heads` or `weight`. */

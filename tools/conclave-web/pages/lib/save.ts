@@ -1,5 +1,6 @@
 // Saves files on the reader's device.
-import { problemOf, request } from './api.ts';
+import { problemOf } from 'conclave-client/problem.ts';
+import { request } from './api.ts';
 
 export function save(name: string, contents: Blob) {
   const link = Object.assign(document.createElement('a'), {

@@ -1,15 +1,16 @@
 // Adds keys to the member who is signed in: passkeys, recovery codes, sign-in links and key files.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { toHex } from 'conclave-client/bytes.ts';
+import { keyFile, keyOfSecret, keyOfSeed, newSeed } from 'conclave-client/key_seed.ts';
+import { codeOf, newSecret } from 'conclave-client/letters.ts';
+import type { KeyPair } from 'conclave-client/signer.ts';
 import { get } from './api.ts';
 import { deviceName, proofOf } from './device.ts';
 import { linkOf } from './enrol.ts';
-import { identityOf, keyFile, keyOfSecret, keyOfSeed, newSeed, type KeyPair } from './key_seed.ts';
-import { markSeen } from './keys.ts';
+import { identityOf, markSeen } from './keys.ts';
 import { t } from './language.tsx';
-import { codeOf, newSecret } from './letters.ts';
 import { newPasskey } from './passkey.ts';
 import { submitOnce } from './submit_once.ts';
-import { toHex } from './verify/bytes.ts';
 
 type Owner = Pick<Api.Member, 'id' | 'name'>;
 

@@ -1,5 +1,5 @@
 // The stages and phases of proposals. docs/guides/TRACKS.md defines their steps.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { language, t } from './language.tsx';
 import type { Tone } from './tone.ts';
 import { capital, message } from './words.ts';

@@ -4,11 +4,14 @@
 // After a lost connection, the outcome of a command is unknown. So its signed bytes are stored for
 // this tab. If the same member then submits the same contents, the same bytes are sent, and the
 // cluster applies them only once.
-import type * as Api from './answers.d.ts';
-import { isTemporary } from './api.ts';
-import { fromBase64, identity, keyText, toBase64 } from './keys.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { fromBase64, toBase64 } from 'conclave-client/bytes.ts';
+import { isTemporary } from 'conclave-client/problem.ts';
+import type { Kind } from 'conclave-client/sign.ts';
+import { keyText } from 'conclave-client/signer.ts';
+import { identity } from './keys.ts';
 import { storedName } from './root.ts';
-import { sign, submitSigned, type Kind } from './sign.ts';
+import { sign, submitSigned } from './sign.ts';
 
 /**
  * A second command of these kinds with the same contents has no further effect. So they are signed

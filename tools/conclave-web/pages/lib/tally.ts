@@ -1,6 +1,6 @@
 // The figures of a tally that bars and tables show. Sentences about rules and outcomes come from
 // the gateway, in the field `words` of its answers.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 
 /** Returns the quorum as a number of voters or as a weight, whichever the rule counts. */
 export function quorumOf({ rule, roll }: Api.Tally) {

@@ -1,8 +1,9 @@
 // Loads the comments on a subject in parts. A page shows consecutive comments of the thread, and
 // those that arrive while it is open.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Params } from 'conclave-client/gateway.ts';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type * as Api from './answers.d.ts';
-import { get, type Params } from './api.ts';
+import { get } from './api.ts';
 import { listen, type ClusterEvent } from './live.ts';
 import { errorOf } from './problem.ts';
 

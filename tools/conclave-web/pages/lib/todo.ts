@@ -1,6 +1,6 @@
 // The pages on which members settle the items of their to-do list. docs/guides/MEMBERS.md lists the
 // kinds.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { pathOf } from './api.ts';
 
 /** Returns the page of a subject, such as "proposal/P-001" or "decision/lunch/pizza". */

@@ -1,6 +1,6 @@
 // Messages of the catalogue (src/client/words) for built-in names and the codes in events. Its
 // other texts arrive ready to display, in the field `words` of an answer.
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { get } from './api.ts';
 
 const PATIENCE_MS = 2000;

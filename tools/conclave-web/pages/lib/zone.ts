@@ -1,6 +1,6 @@
 // Time zones in the format of meetings: a name, and the offsets from UTC that this browser knows
 // (docs/guides/MEETINGS.md, "Time zones").
-import type * as Api from './answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { locale, t } from './language.tsx';
 
 const DAY_S = 86_400;

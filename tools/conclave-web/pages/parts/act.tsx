@@ -1,12 +1,12 @@
 // A button for important commands. It first shows the effect, and asks for confirmation. The
 // command to be signed is folded away below it.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Command, Kind } from 'conclave-client/sign.ts';
+import { keyText } from 'conclave-client/signer.ts';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
-import { keyText } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
-import type { Command, Kind } from '../lib/sign.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateTime, exactLength } from '../lib/time.tsx';
 import { Failure } from './parts.tsx';

@@ -1,12 +1,12 @@
 // What inviting means for an officer who may invite only applicants, and one proposal that admits
 // many of them. A group needs that if it adopted its constitution before it invited its members.
+import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
 import { pathOf } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { useMembers } from '../lib/members.ts';
 import { nextId } from '../lib/next_id.ts';
 import { navigate } from '../lib/router.ts';
-import type { Command } from '../lib/sign.ts';
 import { Act } from './act.tsx';
 import { Tick, toggled } from './choices.tsx';
 import { Name } from './person.tsx';

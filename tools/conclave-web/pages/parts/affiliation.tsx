@@ -1,8 +1,8 @@
 // The form in which members declare their affiliation, for a constitution's caps and conditions.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
-import type { Command } from '../lib/sign.ts';
 import { Act } from './act.tsx';
 import { Input } from './input.tsx';
 

@@ -1,6 +1,6 @@
 // The changes that an attached amendment makes to the text of its main proposal.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
 import { Diff } from './diff.tsx';
 import { Loaded } from './parts.tsx';

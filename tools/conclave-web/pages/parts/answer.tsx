@@ -1,6 +1,6 @@
 // The answers of a ballot, as voters read them before signing and everybody reads them afterwards.
+import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
-import type * as Api from '../lib/answers.d.ts';
 import { plainWords, type Given, type GivenValue } from '../lib/entries.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { approvedIn, rankingIn, reviewsIn, scoresIn, vetoedIn } from '../lib/option_entries.ts';

@@ -1,8 +1,8 @@
 // Amendments, motions, rival texts and nominations: the buttons that attach them to a proposal,
 // their list, and the link from an attached proposal to its main proposal.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';

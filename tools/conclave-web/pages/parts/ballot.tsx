@@ -1,9 +1,11 @@
 // The member's ballot in a poll: the form, the review before signing, the state of sending, and the
 // counted ballot. A ballot that fits on its button is cast without a review.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Problem } from 'conclave-client/problem.ts';
+import { prepare } from 'conclave-client/sign.ts';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
-import type { Problem } from '../lib/api.ts';
+import { gateway } from '../lib/api.ts';
 import { cast, dismiss, useCast, type Cast } from '../lib/cast.ts';
 import { useDraft, type Entries, type Entry } from '../lib/draft.ts';
 import {
@@ -21,7 +23,6 @@ import { own } from '../lib/own.ts';
 import { isSecondRound } from '../lib/phase.ts';
 import { useProblem } from '../lib/problem.ts';
 import { useConstitution } from '../lib/reader.ts';
-import { prepare } from '../lib/sign.ts';
 import { dateTime } from '../lib/time.tsx';
 import { Answers } from './answer.tsx';
 import { QuestionEffects, useLacksPlans } from './effects.tsx';
@@ -294,7 +295,7 @@ export function Ballot({
   const blank = entriesOf(poll.questions);
   const entries = { ...blank, ...(draft ?? entriesOf(poll.questions, ballot)) };
   useEffect(() => {
-    prepare().catch(() => {});
+    prepare(gateway).catch(() => {});
   }, []); // if `prepare` fails, `sign` calls it again
   const place = useRef<HTMLDivElement>(null);
   // Keeps the focus here after the focused button has disappeared.

@@ -1,7 +1,7 @@
 // Tests the browser before it joins or signs in, because a link works only once.
+import { newDeviceKey } from 'conclave-client/key_seed.ts';
 import type { ComponentChildren } from 'preact';
 import { useLoaded } from '../lib/answer.ts';
-import { newDeviceKey } from '../lib/key_seed.ts';
 import { canSign, canStore } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
 import { CannotSign } from './cannot_sign.tsx';

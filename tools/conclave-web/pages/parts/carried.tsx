@@ -1,6 +1,6 @@
 // The votes that delegates cast on behalf of other members ("carried") in a poll: how many, by
 // whom, and why other delegations did not count.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 
 export const Carried = ({ from: { words } }: { from: Api.Poll | Api.Decision }) =>
   words &&

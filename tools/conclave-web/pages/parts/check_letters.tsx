@@ -1,10 +1,10 @@
 // The letters by which an officer makes sure, by voice, that a device is a member's.
+import { toBase64 } from 'conclave-client/bytes.ts';
+import { checkLetters, plainLetters } from 'conclave-client/letters.ts';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import { toBase64 } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
-import { checkLetters, plainLetters } from '../lib/letters.ts';
 import { IdInput } from './input.tsx';
 import { Step } from './step.tsx';
 

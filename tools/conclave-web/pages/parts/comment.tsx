@@ -1,9 +1,9 @@
 // A comment, with buttons for everything that its reader may do. docs/guides/DISCUSSION.md has the
 // rules.
+import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { splitMentions, withNames } from '../lib/mention.ts';

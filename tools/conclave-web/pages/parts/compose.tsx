@@ -1,6 +1,6 @@
 // The form for a comment. The draft is stored in this browser until it has been sent.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { useKept } from '../lib/kept.ts';
 import { canSign, useIdentity } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';

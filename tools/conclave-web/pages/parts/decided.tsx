@@ -1,5 +1,5 @@
 // The head of a decision: what we decided or whom we elected, the date, and a picture of the count.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import {
   faceOf,

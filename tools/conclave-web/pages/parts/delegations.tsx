@@ -1,11 +1,12 @@
 // Delegations: who votes for a member who does not vote, and for whom a member votes. Members
 // change their own here.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Params } from 'conclave-client/gateway.ts';
+import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { get, type Params } from '../lib/api.ts';
+import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
-import type { Command } from '../lib/sign.ts';
 import { dateTime, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from './act.tsx';
 import { Choice, IdInput, Input } from './input.tsx';

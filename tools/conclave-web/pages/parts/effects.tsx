@@ -1,6 +1,6 @@
 // The effects of a proposal in the gateway's words, and the plan of an amendment.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { own } from '../lib/own.ts';

@@ -1,6 +1,6 @@
 // Offers officers to renew the links of those who were invited, but have not joined.
+import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
 import { list } from '../lib/pages.ts';
 import { may, useReader, type Reader } from '../lib/reader.ts';

@@ -1,7 +1,7 @@
 // The earlier deadlines of a poll, and the form that gives it a later one.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useMayEnd } from '../lib/own_ballot.ts';
 import { isSecondRound, isVoting } from '../lib/phase.ts';

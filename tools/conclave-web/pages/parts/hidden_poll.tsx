@@ -1,8 +1,8 @@
 // What only sealed and secret polls show: their progress, ballots without answers, and what their
 // opening has brought to light. Other polls do not load it.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { list } from '../lib/pages.ts';
 import { isSecondRound } from '../lib/phase.ts';

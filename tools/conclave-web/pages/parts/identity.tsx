@@ -1,7 +1,7 @@
 // The group's name and logo, and who may read.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { useKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
 import { may, useReader } from '../lib/reader.ts';

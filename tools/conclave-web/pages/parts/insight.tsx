@@ -1,8 +1,8 @@
 // Shows how the votes of a poll came about, and the expected turnout. It is loaded only when the
 // reader unfolds it, because it can influence voters.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
 import { dayAndTime } from '../lib/time.tsx';
 import { Empty, Loaded, Section } from './parts.tsx';

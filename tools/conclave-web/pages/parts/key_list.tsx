@@ -1,6 +1,6 @@
 // A member's devices and spare keys, by name.
+import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { dateOf } from '../lib/time.tsx';
 import { Glyph } from './icon.tsx';

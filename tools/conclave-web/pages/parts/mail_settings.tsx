@@ -1,6 +1,6 @@
 // The member's address, and which emails they get.
+import { Problem } from 'conclave-client/problem.ts';
 import { useState } from 'preact/hooks';
-import { Problem } from '../lib/api.ts';
 import { LANGUAGES, t, tx } from '../lib/language.tsx';
 import {
   changeMail,

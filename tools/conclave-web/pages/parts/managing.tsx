@@ -1,7 +1,7 @@
 // What the managers and the author of a proposal can do by hand, under a constitution.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { aboutMember } from '../lib/people.ts';
 import { isManager, type Reader } from '../lib/reader.ts';

@@ -1,7 +1,7 @@
 // What officers see of the members' addresses, and can do for those who have not joined.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { correctAddress, memberAddresses, useMailer, type NotMailed } from '../lib/mail.ts';
 import { may, useReader } from '../lib/reader.ts';

@@ -1,12 +1,12 @@
 // Warns members, on every page, of keys that were added to their account elsewhere, and of a
 // recovery of their account.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex } from 'conclave-client/bytes.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { seenKeys, setSeenKeys, useIdentity, type Identity } from '../lib/keys.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { aboutMember, keysInForce, sparesInForce } from '../lib/people.ts';
-import { fromHex } from '../lib/sign.ts';
 import { keyName, type AnyKey } from './key_list.tsx';
 import { Status } from './parts.tsx';
 

@@ -1,7 +1,7 @@
 // Lists the changes of a proposal since the reader's last visit.
+import type * as Api from 'conclave-client/answers.ts';
 import { useEffect, useRef } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { keep, readKept } from '../lib/kept.ts';
 import { t } from '../lib/language.tsx';
 

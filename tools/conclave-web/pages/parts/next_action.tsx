@@ -1,6 +1,6 @@
 // The reader's next action for a proposal, from the cluster's to-do list.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { isManager, type Reader } from '../lib/reader.ts';

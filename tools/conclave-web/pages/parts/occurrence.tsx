@@ -1,5 +1,5 @@
 // One occurrence of a meeting that repeats.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { t } from '../lib/language.tsx';
 import { dateTime } from '../lib/time.tsx';
 import { Badge } from './parts.tsx';

@@ -1,5 +1,5 @@
 // A decision in one line, for Home and for the agenda of a meeting.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { pathOf } from '../lib/api.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { seatedOf } from '../lib/options.ts';

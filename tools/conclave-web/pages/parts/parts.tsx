@@ -1,8 +1,8 @@
 // Small parts that pages share.
+import { isNotFound, Problem } from 'conclave-client/problem.ts';
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Loading } from '../lib/answer.ts';
-import { isNotFound, Problem } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';

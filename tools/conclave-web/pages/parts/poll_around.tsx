@@ -1,5 +1,5 @@
 // What stands around the ballot of a poll: warnings, tools, count, votes and discussion.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { pathOf } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { useMayEnd } from '../lib/own_ballot.ts';

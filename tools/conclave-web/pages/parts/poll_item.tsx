@@ -1,5 +1,5 @@
 // A poll in a list.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { isOpening, isSecondRound } from '../lib/phase.ts';

@@ -1,5 +1,5 @@
 // The rules of a poll as sentences, which voters can read before they vote.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { t, tx } from '../lib/language.tsx';
 import { isVoting } from '../lib/phase.ts';
 import { Trustees } from './hidden_lazy.tsx';

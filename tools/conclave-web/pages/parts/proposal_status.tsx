@@ -1,7 +1,7 @@
 // The one sentence that says where a proposal stands, and the action that moves it on.
+import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';

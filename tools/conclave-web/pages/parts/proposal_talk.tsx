@@ -1,6 +1,6 @@
 // The discussion of a proposal, beside its ballot or its decision.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';

@@ -1,7 +1,7 @@
 // A question of a poll: what it is about, and the fields in which a voter answers it.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import type { Chosen, Entry } from '../lib/draft.ts';
 import {

@@ -1,16 +1,11 @@
 // The receipt of a ballot. It is fetched once and stored in this browser, and the reader can save
 // it as a file.
+import type * as Api from 'conclave-client/answers.ts';
+import { receiptFile } from 'conclave-client/receipt_file.ts';
 import { useEffect, useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
-import {
-  download,
-  fetchReceipt,
-  receiptFile,
-  savedReceipt,
-  type Receipt,
-} from '../lib/receipts.ts';
+import { download, fetchReceipt, savedReceipt, type Receipt } from '../lib/receipts.ts';
 
 export function ReceiptOf({
   poll,

@@ -1,6 +1,6 @@
 // Recoveries as all members see them.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { dateTime } from '../lib/time.tsx';

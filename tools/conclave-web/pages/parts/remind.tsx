@@ -1,7 +1,7 @@
 // Says who is told of a poll, and reminds those who have not voted.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { reachOf, remind, useMailer, type Reach } from '../lib/mail.ts';

@@ -1,6 +1,6 @@
 // Corrects a name: one's own, or with the power `membership` anybody's, and then also the kind.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { may, useReader } from '../lib/reader.ts';
 import { Act } from './act.tsx';

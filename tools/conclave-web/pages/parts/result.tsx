@@ -1,6 +1,6 @@
 // The count of a question with several options: a bar for each option, the winners first. The
 // tables of pairs and of rounds, with which anybody can recount it, are folded below.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { locale, t } from '../lib/language.tsx';
 import { faceOf, isElection, NONE, seatedOf, titleOf, type OptionTally } from '../lib/options.ts';
 import { own } from '../lib/own.ts';

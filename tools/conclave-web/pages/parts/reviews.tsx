@@ -1,6 +1,6 @@
 // Reviews of a proposal, and the form for one.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import type { Verdict } from '../lib/draft.ts';
 import { useKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';

@@ -1,7 +1,7 @@
 // What happened to the voters of a poll while it was open. Readers of a decision can judge from it
 // whether somebody else may have voted in a member's place.
+import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { Listed } from './listed.tsx';
 import { Fact } from './parts.tsx';

@@ -1,6 +1,6 @@
 // Pictures of turnout and of votes, with a seat for each member. Seats differ in shape as well as
 // in colour.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { apportion, hemicycle, SEATS_MOST } from '../lib/hemicycle.ts';
 import { locale, t } from '../lib/language.tsx';
 import { votesOn } from '../lib/tally.ts';

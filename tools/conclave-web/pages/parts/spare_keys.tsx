@@ -1,10 +1,11 @@
 // Makes spare keys, and asks for one that the member has.
+import type * as Api from 'conclave-client/answers.ts';
+import { keyOfSecret } from 'conclave-client/key_seed.ts';
+import { secretOfCode } from 'conclave-client/letters.ts';
+import type { KeyPair } from 'conclave-client/signer.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { keyOfSecret, type KeyPair } from '../lib/key_seed.ts';
 import { t, tx } from '../lib/language.tsx';
-import { secretOfCode } from '../lib/letters.ts';
 import { hasPasskeys, passkeySecret } from '../lib/passkey.ts';
 import { urlOf } from '../lib/root.ts';
 import { save } from '../lib/save.ts';

@@ -1,7 +1,7 @@
 // What a member says that an outcome means, its earlier versions, and the form to write it.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { may, useReader } from '../lib/reader.ts';
 import { fullTime } from '../lib/time.tsx';

@@ -1,5 +1,5 @@
 // The tally of a question: bars with marks for threshold and quorum, and the same numbers as text.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { locale, t } from '../lib/language.tsx';
 import { hasOptions } from '../lib/options.ts';
 import { averageOf, baseOf, passingShare, quorumOf, votesOn } from '../lib/tally.ts';

@@ -1,8 +1,8 @@
 // A list of tasks, and the forms to finish and to add a task. docs/guides/TASKS.md has the rules.
+import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren, TargetedEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';

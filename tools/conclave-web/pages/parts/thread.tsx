@@ -1,7 +1,7 @@
 // The discussion of a subject.
+import type * as Api from 'conclave-client/answers.ts';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { keep, readKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';

@@ -1,14 +1,15 @@
 // Checks the key of a sealed or secret poll while the voter reads the ballot. It shows something
 // only if the key is false, or if the voter must accept the trustees.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex } from 'conclave-client/bytes.ts';
+import type { Trustee } from 'conclave-client/hidden/terms.ts';
+import { isTemporary } from 'conclave-client/problem.ts';
+import { keyText } from 'conclave-client/signer.ts';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { isTemporary } from '../lib/api.ts';
 import { dismiss, useCast } from '../lib/cast.ts';
-import type { Trustee } from '../lib/hidden/terms.ts';
-import { keyText, useIdentity } from '../lib/keys.ts';
+import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { loadKey, trust } from '../lib/poll_key.ts';
-import { fromHex } from '../lib/sign.ts';
 import { Failure } from './parts.tsx';
 import { Name } from './person.tsx';
 

@@ -1,6 +1,6 @@
 // The trustees that the cluster has named for new sealed and secret polls.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { tx } from '../lib/language.tsx';
 import { Name } from './person.tsx';
 

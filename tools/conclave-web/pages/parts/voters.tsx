@@ -1,11 +1,11 @@
 // Lists of the ballots with their reasons, and of the members who have not voted.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { readList } from '../lib/pages.ts';
-import { AnswerOf, Answers } from './answer.tsx';
 import { isSecondRound, isVoting } from '../lib/phase.ts';
+import { AnswerOf, Answers } from './answer.tsx';
 import { Revisions } from './hidden_lazy.tsx';
 import { Listed } from './listed.tsx';
 import { Loaded, Section } from './parts.tsx';

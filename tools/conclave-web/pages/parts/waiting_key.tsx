@@ -1,11 +1,11 @@
 // Shown while the key of this browser cannot sign yet: what it waits for, and what to do. Asks the
 // cluster about the key, which also works if only members may read, and signs in when it is valid.
+import type { Whose } from 'conclave-client/enrol.ts';
+import { isTemporary } from 'conclave-client/problem.ts';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { isTemporary } from '../lib/api.ts';
 import { PAUSE_FOR_DEVICE_MS, PAUSE_FOR_OFFICERS_MS, useWhose } from '../lib/asking.ts';
 import { checkCode, recoveryLink, requestLink } from '../lib/device.ts';
-import type { Whose } from '../lib/enrol.ts';
 import { forgetWaiting, signWith, useWaiting, type Waiting } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { shellWord } from '../lib/people.ts';

@@ -1,6 +1,6 @@
 // The steps of a proposal on its track: past, present and future ones.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { detoursFrom, hasRoutes, wayFrom } from '../lib/routes.ts';
 import { nameWords, phaseOf } from '../lib/steps.ts';

@@ -1,6 +1,6 @@
 // The candidates and descriptions of a poll's options, who withdrew, and the form to withdraw.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useMayEnd } from '../lib/own_ballot.ts';
 import { useReader } from '../lib/reader.ts';

@@ -1,7 +1,7 @@
 // The button that takes texts down, and the link to the ground of one that was taken down.
 // docs/guides/TAKING_DOWN.md has the rules. The form is loaded only for officers who open it.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
 import { may, useReader } from '../lib/reader.ts';
 import { isWithheld } from '../lib/visible.ts';

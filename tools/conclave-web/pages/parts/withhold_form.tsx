@@ -1,10 +1,10 @@
 // The form for text.withhold: which texts, on which ground, and what remains.
+import type * as Api from 'conclave-client/answers.ts';
+import { join, sha256 } from 'conclave-client/bytes.ts';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
-import { join, sha256 } from '../lib/verify/bytes.ts';
 import { Choice, Input } from './input.tsx';
 import { Action } from './parts.tsx';
 

@@ -1,7 +1,7 @@
 // A text field for Markdown with a preview, which completes the names of members after "@".
+import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren, RefObject } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
 import { findMember } from '../lib/member_id.ts';
 import {

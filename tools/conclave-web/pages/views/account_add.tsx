@@ -1,18 +1,17 @@
 // Adds the key of a member's new device. The link or QR code of the new device opens this page on a
 // device that is signed in. The address has a request, or the secret of a sign-in link that the new
 // device has made (sign_in_device.tsx).
+import type * as Api from 'conclave-client/answers.ts';
+import { toHex } from 'conclave-client/bytes.ts';
+import { keyOfLink } from 'conclave-client/enrol.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { checkCode, proofOf, readRequest, type DeviceRequest } from '../lib/device.ts';
-import { keyOfLink } from '../lib/enrol.ts';
-import { identityOf } from '../lib/key_seed.ts';
-import { markSeen, useIdentity } from '../lib/keys.ts';
+import { identityOf, markSeen, useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { NAME_MOST } from '../lib/people.ts';
 import { errorOf } from '../lib/problem.ts';
 import { useLocation } from '../lib/router.ts';
-import { toHex } from '../lib/verify/bytes.ts';
 import { Act } from '../parts/act.tsx';
 import { Failure, Heading, Loaded } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';

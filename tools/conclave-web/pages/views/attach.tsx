@@ -1,6 +1,6 @@
 // The form that attaches an amendment or a rival text to a proposal.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { effectOf } from '../lib/effect_rows.ts';
 import { useKept } from '../lib/kept.ts';

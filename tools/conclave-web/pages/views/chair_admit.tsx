@@ -1,14 +1,14 @@
 // Admits somebody who has made their own key. Earlier releases gave newcomers a link to this page.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex } from 'conclave-client/bytes.ts';
+import { keyOfText, keyText } from 'conclave-client/signer.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { keyOfText, keyText } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { findMember } from '../lib/member_id.ts';
 import { kindWords, NAME_MOST, storedGroups, wrongId } from '../lib/people.ts';
 import { may, useReader } from '../lib/reader.ts';
-import { fromHex } from '../lib/sign.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { GroupChoice } from '../parts/group_choice.tsx';

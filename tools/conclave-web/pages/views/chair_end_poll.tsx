@@ -1,7 +1,7 @@
 // Closes or cancels a poll, and explains the effects of both.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { isOpening, isSecondRound } from '../lib/phase.ts';

@@ -1,6 +1,6 @@
 // The choice, in the form for a new poll, of who sees the answers. It offers only what the cluster
 // accepts (docs/reference/HIDDEN.md), and says why something is missing.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { t } from '../lib/language.tsx';
 import { exactLength } from '../lib/time.tsx';
 import { Choices, type Offer } from '../parts/choices.tsx';

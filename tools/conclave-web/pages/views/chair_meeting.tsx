@@ -1,14 +1,15 @@
 // Calling, changing and cancelling a meeting.
+import type * as Api from 'conclave-client/answers.ts';
+import { orNull } from 'conclave-client/problem.ts';
+import type { Command } from 'conclave-client/sign.ts';
 import { useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { get, orNull, pathOf } from '../lib/api.ts';
+import { get, pathOf } from '../lib/api.ts';
 import { readKept, useKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
 import { idFrom } from '../lib/people.ts';
 import { groupsUnder, may, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
-import type { Command } from '../lib/sign.ts';
 import { timeZone, toLocalInput } from '../lib/time.tsx';
 import { zoneOf } from '../lib/zone.ts';
 import { Act } from '../parts/act.tsx';

@@ -1,9 +1,9 @@
 // The forms with which a chair changes one occurrence, or the time zone, of a repeating meeting.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
-import type { Command } from '../lib/sign.ts';
 import { dateTime, timeZone } from '../lib/time.tsx';
 import { isKnownZone, repetitionOf, zoneOf } from '../lib/zone.ts';
 import { Act } from '../parts/act.tsx';

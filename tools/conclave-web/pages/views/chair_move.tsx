@@ -1,11 +1,11 @@
 // Moves a proposal to a step of its track.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { navigate } from '../lib/router.ts';
-import type { Command } from '../lib/sign.ts';
 import { nameWords } from '../lib/steps.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';

@@ -1,9 +1,11 @@
 // Opens a poll. The form has the questions, the rules and the end, and a preview of the effects.
 // Its draft is stored in this browser until the poll is open.
+import type * as Api from 'conclave-client/answers.ts';
+import { orNull } from 'conclave-client/problem.ts';
+import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { get, orNull, pathOf } from '../lib/api.ts';
+import { get, pathOf } from '../lib/api.ts';
 import { useKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useMembers } from '../lib/members.ts';
@@ -14,7 +16,6 @@ import { wrongId } from '../lib/people.ts';
 import { consequences, rollOf } from '../lib/poll_preview.ts';
 import { groupsUnder, may, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
-import type { Command } from '../lib/sign.ts';
 import { awaitsPoll, titleWords } from '../lib/steps.ts';
 import { deadlineOf, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';

@@ -1,5 +1,5 @@
 // The part of the form for a poll in which a chair enters the options of a question.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useNames } from '../lib/names.ts';
 import { own } from '../lib/own.ts';

@@ -1,8 +1,8 @@
 // The state of the cluster for its operators: warnings with the commands that help, and all nodes,
 // updated live.
+import type * as Api from 'conclave-client/answers.ts';
 import { useEffect, useRef } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { may, useReader } from '../lib/reader.ts';

@@ -1,16 +1,15 @@
 // Lets a holder of the power `nodes` make a join token for a new node, and end open tokens.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex, toHex } from 'conclave-client/bytes.ts';
+import { keyOfSeed, newSeed } from 'conclave-client/key_seed.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { joinTokenText } from '../lib/join_token.ts';
-import { keyOfSeed, newSeed } from '../lib/key_seed.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
-import { fromHex } from '../lib/sign.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateTime } from '../lib/time.tsx';
-import { toHex } from '../lib/verify/bytes.ts';
 import { Act } from '../parts/act.tsx';
 import { Command } from '../parts/command.tsx';
 import { Choice } from '../parts/input.tsx';

@@ -1,7 +1,7 @@
 // A decision as a record: its outcome and date, the count, whether it is in force, and all votes.
+import type * as Api from 'conclave-client/answers.ts';
 import { useEffect } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { urlOf } from '../lib/root.ts';

@@ -1,9 +1,9 @@
 // The list of decisions: those in force, or all of them, the newest first. Readers can search for
 // words.
+import type * as Api from 'conclave-client/answers.ts';
 import type { TargetedSubmitEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';

@@ -1,13 +1,13 @@
 // The groups, and one group with its holders and their terms.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { concernsGroup, concernsGroups, titleOf, useGroups } from '../lib/groups.ts';
 import { t, tx } from '../lib/language.tsx';
 import { usePages } from '../lib/pages.ts';
 import { isAmong, may, useReader, type Reader } from '../lib/reader.ts';
-import type { Command } from '../lib/sign.ts';
 import { titleWords } from '../lib/steps.ts';
 import { dateOf, dateTime } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';

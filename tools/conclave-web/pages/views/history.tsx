@@ -1,7 +1,7 @@
 // The events of the cluster's log by day, the latest first.
+import type * as Api from 'conclave-client/answers.ts';
 import { useRef, useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { ballotsWords, wordsOf } from '../lib/event_words.tsx';
 import { t } from '../lib/language.tsx';

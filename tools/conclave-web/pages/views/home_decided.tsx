@@ -1,6 +1,6 @@
 // The latest decisions and the next meeting, on Home.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';

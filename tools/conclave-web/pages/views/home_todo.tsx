@@ -1,6 +1,6 @@
 // The to-do list on Home. The most urgent vote comes first, as a card.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { dayAndMonth, dayAndTime, fullTime, timeLeft } from '../lib/time.tsx';

@@ -1,6 +1,6 @@
 // The open votes and the proposals on Home, as far as the to-do list does not have them.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { isOpening } from '../lib/phase.ts';

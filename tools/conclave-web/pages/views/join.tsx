@@ -1,12 +1,13 @@
 // The page behind every link that lets somebody in: an invitation, a sign-in link or an open link.
 // It sends no command before a tap, because mail systems open links and run their scripts.
+import { keyOfLink, type Whose } from 'conclave-client/enrol.ts';
+import { keyText, type KeyPair } from 'conclave-client/signer.ts';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
-import { askToJoin, joinWith, keyOfLink, submitBy, whose, type Whose } from '../lib/enrol.ts';
-import type { KeyPair } from '../lib/key_seed.ts';
-import { keyText, useIdentity } from '../lib/keys.ts';
+import { askToJoin, joinWith, submitBy, whose } from '../lib/enrol.ts';
+import { useIdentity } from '../lib/keys.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { hasWebAuthn } from '../lib/passkey.ts';
 import { callingName, NAME_MOST } from '../lib/people.ts';

@@ -1,10 +1,11 @@
 // The pages for a member who has lost all keys, and for one who stops somebody else's recovery.
+import { newDeviceKey } from 'conclave-client/key_seed.ts';
+import { Problem } from 'conclave-client/problem.ts';
+import type { KeyPair } from 'conclave-client/signer.ts';
 import { useEffect, useState } from 'preact/hooks';
-import { Problem } from '../lib/api.ts';
 import { writeRequest } from '../lib/device.ts';
 import { submitBy, whose } from '../lib/enrol.ts';
-import { identityOf, newDeviceKey, type KeyPair } from '../lib/key_seed.ts';
-import { keepWaiting, useIdentity } from '../lib/keys.ts';
+import { identityOf, keepWaiting, useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { mailLostLink, mailRecoveryRequest, useMailer } from '../lib/mail.ts';
 import { wrongId } from '../lib/people.ts';

@@ -1,8 +1,8 @@
 // The pages behind the links in emails. They need no key. They send nothing before a tap, because
 // scanners in mail systems open links.
+import { Problem } from 'conclave-client/problem.ts';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { Problem } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { confirmAddress, unsubscribe } from '../lib/mail.ts';
 import { Action, Heading } from '../parts/parts.tsx';

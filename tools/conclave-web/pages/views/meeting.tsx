@@ -1,7 +1,7 @@
 // A meeting: its time and place, its agenda with the results, who took part, and its notes.
+import type * as Api from 'conclave-client/answers.ts';
 import { useEffect } from 'preact/hooks';
 import { useAnswer, type Loading } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { may, useConstitution, useReader } from '../lib/reader.ts';

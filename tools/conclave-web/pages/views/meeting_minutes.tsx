@@ -1,7 +1,7 @@
 // The minutes of one occurrence of a meeting. The gateway writes all their sentences, and this page
 // lays them out for the screen and for paper.
+import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { language, t } from '../lib/language.tsx';
 import { saveAnswer } from '../lib/save.ts';

@@ -2,8 +2,8 @@
 //
 // Without a constitution the cluster has no list of attendance. But every ballot and note is signed
 // and has a time, so those who cast or wrote one during the meeting are known to have taken part.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { useKept } from '../lib/kept.ts';

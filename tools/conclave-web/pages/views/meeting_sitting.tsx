@@ -1,7 +1,7 @@
 // One occurrence of a meeting under a constitution: its attendance, the motions that are under way
 // or waiting, the results, and the links to the minutes.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';

@@ -1,17 +1,24 @@
 // A member: who they are, what they have done, their devices, and what officers can do.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex } from 'conclave-client/bytes.ts';
+import { isNotFound } from 'conclave-client/problem.ts';
+import { keyText } from 'conclave-client/signer.ts';
 import { useEffect } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { isNotFound, pathOf } from '../lib/api.ts';
+import { pathOf } from '../lib/api.ts';
 import { useGroupTitles } from '../lib/groups.ts';
-import { keyText } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { membersSpelled } from '../lib/member_id.ts';
-import { aboutMember, keysInForce, kindWords, sparesInForce } from '../lib/people.ts';
-import { STATUS_TONES, standingWords } from '../lib/people.ts';
+import {
+  aboutMember,
+  keysInForce,
+  kindWords,
+  sparesInForce,
+  STATUS_TONES,
+  standingWords,
+} from '../lib/people.ts';
 import { may, useReader, type Reader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
-import { fromHex } from '../lib/sign.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { longDate } from '../lib/time.tsx';
 import { CompareLetters } from '../parts/check_letters.tsx';

@@ -1,19 +1,19 @@
 // The forms with which chairs, or the holders of a power, change a member.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex } from 'conclave-client/bytes.ts';
 import { useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { keysInForce, sparesInForce, statusWords, storedGroups } from '../lib/people.ts';
 import { may, type Reader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
-import { fromHex } from '../lib/sign.ts';
 import { Act } from '../parts/act.tsx';
 import { mayInvite } from '../parts/expired_links.tsx';
 import { GroupChoice } from '../parts/group_choice.tsx';
 import { Choice, Input } from '../parts/input.tsx';
 import { keyName } from '../parts/key_list.tsx';
 import { Section } from '../parts/parts.tsx';
-import { Rename } from '../parts/rename.tsx';
 import { PassLink } from '../parts/pass_link.tsx';
+import { Rename } from '../parts/rename.tsx';
 
 /** The statuses that an officer can give, in the order in which the form offers them. */
 const OFFERED = ['active', 'applicant', 'suspended', 'retired'] as const;

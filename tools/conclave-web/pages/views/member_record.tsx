@@ -1,8 +1,9 @@
 // What a member has done: votes with reasons, proposals and tasks.
+import type * as Api from 'conclave-client/answers.ts';
+import { orNull } from 'conclave-client/problem.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { get, orNull, pathOf } from '../lib/api.ts';
+import { get, pathOf } from '../lib/api.ts';
 import type { Given } from '../lib/entries.ts';
 import { t, tx } from '../lib/language.tsx';
 import { readList, readPages } from '../lib/pages.ts';

@@ -1,6 +1,6 @@
 // The notices to all members, the newest first.
+import type * as Api from 'conclave-client/answers.ts';
 import { reloadAll, useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { t } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { usePages } from '../lib/pages.ts';

@@ -1,7 +1,7 @@
 // Who belongs: groups, and the list of members. A large group is loaded whole only for a search.
+import type * as Api from 'conclave-client/answers.ts';
 import { useMemo, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { useGroupTitles } from '../lib/groups.ts';
 import { locale, t, tx } from '../lib/language.tsx';

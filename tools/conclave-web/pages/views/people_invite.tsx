@@ -1,8 +1,8 @@
 // Invites the people of a pasted list or a file, after a preview.
+import type * as Api from 'conclave-client/answers.ts';
 import type { TargetedEvent } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { addToRound, LINK_DAYS, storedRound, type Terms } from '../lib/inviting.ts';
 import { t, tx } from '../lib/language.tsx';
 import { memberAddresses, useMailer } from '../lib/mail.ts';

@@ -1,24 +1,23 @@
 // Open links, with which anybody can ask to join.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex, toHex } from 'conclave-client/bytes.ts';
+import { keyOfSecret } from 'conclave-client/key_seed.ts';
+import { newSecret } from 'conclave-client/letters.ts';
 import { useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { linkOf } from '../lib/enrol.ts';
 import { useKept } from '../lib/kept.ts';
-import { keyOfSecret } from '../lib/key_seed.ts';
 import { t, tx } from '../lib/language.tsx';
-import { newSecret } from '../lib/letters.ts';
 import { usePages } from '../lib/pages.ts';
 import { NAME_MOST } from '../lib/people.ts';
-import { fromHex } from '../lib/sign.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateOf } from '../lib/time.tsx';
-import { toHex } from '../lib/verify/bytes.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
-import { Code } from '../parts/qr_code.tsx';
 import { Input } from '../parts/input.tsx';
 import { Badge, Heading, Loaded, Section } from '../parts/parts.tsx';
-import { Name } from '../parts/person.tsx';
 import { PassLink } from '../parts/pass_link.tsx';
+import { Name } from '../parts/person.tsx';
+import { Code } from '../parts/qr_code.tsx';
 import { Step } from '../parts/step.tsx';
 
 const DAY_MS = 86_400_000;

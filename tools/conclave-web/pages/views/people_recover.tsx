@@ -1,15 +1,14 @@
 // The page on which an officer confirms the new device of a member who has lost access. The address
 // has the member's request, or only the member if another officer has confirmed a key.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex, toHex } from 'conclave-client/bytes.ts';
 import { readRequest, type DeviceRequest } from '../lib/device.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useName } from '../lib/names.ts';
 import { errorOf } from '../lib/problem.ts';
 import { useReader } from '../lib/reader.ts';
-import { fromHex } from '../lib/sign.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateTime } from '../lib/time.tsx';
-import { toHex } from '../lib/verify/bytes.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { CompareLetters } from '../parts/check_letters.tsx';

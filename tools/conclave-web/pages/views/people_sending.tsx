@@ -1,16 +1,22 @@
 // Sends the stored invitations, and shows the links that the officer must hand over.
+import { fromBase64 } from 'conclave-client/bytes.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { linkOf } from '../lib/enrol.ts';
-import { finishRound, forgetRound, stopRound, storedRound } from '../lib/inviting.ts';
-import type { Invitation, Round } from '../lib/inviting.ts';
-import { fromBase64 } from '../lib/keys.ts';
+import {
+  finishRound,
+  forgetRound,
+  stopRound,
+  storedRound,
+  type Invitation,
+  type Round,
+} from '../lib/inviting.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
 import { saveTable } from '../lib/save.ts';
 import { useHello } from '../parts/brand.tsx';
-import { Code } from '../parts/qr_code.tsx';
 import { Action, Failure, Heading, Section } from '../parts/parts.tsx';
 import { PassLink } from '../parts/pass_link.tsx';
+import { Code } from '../parts/qr_code.tsx';
 
 const linkFor = ({ secret }: Invitation) => linkOf(fromBase64(secret));
 

@@ -1,6 +1,6 @@
 // What waits at the top of People: recoveries, joins to confirm, and requests to join.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { usePages } from '../lib/pages.ts';

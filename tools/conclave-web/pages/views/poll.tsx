@@ -1,7 +1,7 @@
 // A poll: its question, the member's ballot, the count, and all votes with their reasons.
+import type * as Api from 'conclave-client/answers.ts';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { dismissCounted, useCast } from '../lib/cast.ts';
 import { useDraft } from '../lib/draft.ts';
 import { answersOf, entriesOf } from '../lib/entries.ts';

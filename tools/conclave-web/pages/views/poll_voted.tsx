@@ -1,7 +1,7 @@
 // The page after a vote: it is counted, what happens next, and the receipt.
+import type * as Api from 'conclave-client/answers.ts';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { dismiss } from '../lib/cast.ts';
 import { saveDraft, type Pending } from '../lib/draft.ts';

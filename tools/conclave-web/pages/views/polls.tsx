@@ -1,8 +1,8 @@
 // The list of polls. Open polls come first, beginning with those that wait for the member's vote.
 // Then come ended polls, the newest first.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { useIdentity } from '../lib/keys.ts';

@@ -1,7 +1,7 @@
 // A proposal: its text, its steps, reviews, tasks and discussion.
+import type * as Api from 'conclave-client/answers.ts';
 import { useRef, useState } from 'preact/hooks';
 import { useAnswer, type Loading } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';

@@ -1,8 +1,9 @@
 // The open votes, and the proposals grouped by the phase that they have reached.
+import type * as Api from 'conclave-client/answers.ts';
+import type { Params } from 'conclave-client/gateway.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { pathOf, type Params } from '../lib/api.ts';
+import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { readList, usePages } from '../lib/pages.ts';
 import { useReader } from '../lib/reader.ts';

@@ -1,7 +1,7 @@
 // The charts of a report. All scales begin at 0, and each chart states its sample size.
+import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';

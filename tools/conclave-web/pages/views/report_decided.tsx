@@ -1,6 +1,6 @@
 // The decisions of a report, each with a bar of its votes, and marks for threshold and quorum.
+import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { baseOf, passingShare, quorumOf, votesOn } from '../lib/tally.ts';

@@ -1,5 +1,5 @@
 // The process in a report: acts by hand, and changes of rules, members and offices.
-import type * as Api from '../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { t } from '../lib/language.tsx';
 import { dateTime } from '../lib/time.tsx';
 import { Empty, Section } from '../parts/parts.tsx';

@@ -1,9 +1,10 @@
 // The report of a period: decisions, participation, and a comparison with the previous period.
+import type * as Api from 'conclave-client/answers.ts';
+import { Problem } from 'conclave-client/problem.ts';
 import type { TargetedSubmitEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { get, pathOf, Problem } from '../lib/api.ts';
+import { get, pathOf } from '../lib/api.ts';
 import { language, locale, t, tx } from '../lib/language.tsx';
 import { kindOf, periodAt, periodBeside, titleOf } from '../lib/period.ts';
 import { navigate } from '../lib/router.ts';

@@ -1,8 +1,8 @@
 // One search for proposals, votes, decisions, meetings, people and comments.
+import type * as Api from 'conclave-client/answers.ts';
 import type { TargetedSubmitEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { navigate } from '../lib/router.ts';

@@ -4,15 +4,17 @@
 // If anybody may read, the member chooses their name, and the code is a request without a secret.
 // Otherwise this device cannot find out the member's id, which a request needs. Then it makes the
 // secret of a sign-in link, and the other device adds that link to its account.
+import { toBase64 } from 'conclave-client/bytes.ts';
+import { keyOfLink } from 'conclave-client/enrol.ts';
+import { newDeviceKey } from 'conclave-client/key_seed.ts';
+import { newSecret } from 'conclave-client/letters.ts';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import { PAUSE_FOR_DEVICE_MS, useWhose } from '../lib/asking.ts';
 import { deviceName, writeRequest } from '../lib/device.ts';
-import { joinWith, keyOfLink } from '../lib/enrol.ts';
-import { identityOf, newDeviceKey } from '../lib/key_seed.ts';
-import { keepWaiting, toBase64 } from '../lib/keys.ts';
+import { joinWith } from '../lib/enrol.ts';
+import { identityOf, keepWaiting } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
-import { newSecret } from '../lib/letters.ts';
 import { NAME_MOST } from '../lib/people.ts';
 import { storedName, urlOf } from '../lib/root.ts';
 import { useHello } from '../parts/brand.tsx';

@@ -1,10 +1,10 @@
 // Signs in with a key file.
+import { keyOfSeed, readKeyFile } from 'conclave-client/key_seed.ts';
+import { Problem } from 'conclave-client/problem.ts';
 import type { TargetedEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Problem } from '../lib/api.ts';
 import { whose } from '../lib/enrol.ts';
-import { identityOf, keyOfSeed, readKeyFile } from '../lib/key_seed.ts';
-import { signWith } from '../lib/keys.ts';
+import { identityOf, signWith } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
 import { Failure, Field } from '../parts/parts.tsx';
@@ -34,7 +34,7 @@ function Unlock({ member, text }: { member: string; text: string }) {
   const input = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => input.current?.focus(), []);
   const unlock = async () => {
-    const { unlockKeyFile } = await import('../lib/locked_key.ts');
+    const { unlockKeyFile } = await import('conclave-client/locked_key.ts');
     await signInWithSeed(member, await unlockKeyFile(text, input.current?.value ?? ''));
   };
   return (

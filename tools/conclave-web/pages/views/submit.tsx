@@ -1,10 +1,11 @@
 // The forms that submit and revise a proposal. Drafts are stored in this browser until they have
 // been sent.
+import type * as Api from 'conclave-client/answers.ts';
+import { isTemporary, Problem } from 'conclave-client/problem.ts';
 import type { ComponentChildren, TargetedSubmitEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
-import { isTemporary, pathOf, Problem } from '../lib/api.ts';
+import { pathOf } from '../lib/api.ts';
 import { useKept } from '../lib/kept.ts';
 import { t } from '../lib/language.tsx';
 import { nextId } from '../lib/next_id.ts';

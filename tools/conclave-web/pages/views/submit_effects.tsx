@@ -1,7 +1,7 @@
 // The fields that a proposal has only under a constitution: its kind, the member that it is about,
 // and the effects that its author writes.
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { effectOf, memberId, offers, type Row } from '../lib/effect_rows.ts';
 import { t } from '../lib/language.tsx';
 import { listedCategory, nameWords, titleWords } from '../lib/steps.ts';

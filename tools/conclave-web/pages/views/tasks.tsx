@@ -1,6 +1,6 @@
 // The list of tasks: the reader's own, overdue ones, or all.
-import type * as Api from '../lib/answers.d.ts';
-import type { Params } from '../lib/api.ts';
+import type * as Api from 'conclave-client/answers.ts';
+import type { Params } from 'conclave-client/gateway.ts';
 import { t } from '../lib/language.tsx';
 import { readList, usePages } from '../lib/pages.ts';
 import { useReader } from '../lib/reader.ts';

@@ -1,20 +1,22 @@
 // Verifies a receipt in the browser. The receipt can be a stored one, that of a ballot in the
 // cluster, a file, or a pasted text.
+import type * as Api from 'conclave-client/answers.ts';
+import { fromHex } from 'conclave-client/bytes.ts';
+import { receiptFile } from 'conclave-client/receipt_file.ts';
+import { keyOfText, keyText } from 'conclave-client/signer.ts';
+import { isSignedBy, verifyReceipt, type Proof } from 'conclave-client/verify/receipt.ts';
+import { KeyNeeded } from 'conclave-client/verify/signers.ts';
 import type { TargetedEvent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import type { Given } from '../lib/entries.ts';
-import { canSign, keyOfText, keyText, useIdentity, type Identity } from '../lib/keys.ts';
+import { canSign, useIdentity, type Identity } from '../lib/keys.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { signedWords } from '../lib/option_entries.ts';
 import { useProblem } from '../lib/problem.ts';
-import { receiptFile, savedReceipts } from '../lib/receipts.ts';
-import { fromHex } from '../lib/sign.ts';
+import { savedReceipts } from '../lib/receipts.ts';
 import { fullTime, Time } from '../lib/time.tsx';
-import { isSignedBy, verifyReceipt, type Proof } from '../lib/verify/receipt.ts';
-import { KeyNeeded } from '../lib/verify/signers.ts';
 import { IdInput } from '../parts/input.tsx';
 import { Failure, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
@@ -180,7 +182,7 @@ function Result({ text }: { text: string }) {
   const [trusted, setTrusted] = useState<Uint8Array[]>([]);
   const name = `receipt ${trusted.map(keyText).join()} ${text}`;
   const checked = useLoaded(who === undefined ? null : name, async () => {
-    const proof = await verifyReceipt(text, trusted);
+    const proof = await verifyReceipt(text, null, { trusted });
     return { proof, signer: await signerOf(proof, who) };
   });
   return (

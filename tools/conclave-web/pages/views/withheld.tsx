@@ -1,10 +1,10 @@
 // Who has taken texts down, and why. Officers can show them again, and find all texts that contain
 // some words.
-import { decode } from '@msgpack/msgpack';
+import type * as Api from 'conclave-client/answers.ts';
+import { fromBase64 } from 'conclave-client/bytes.ts';
+import { decode } from 'conclave-client/msgpack.ts';
 import { useState } from 'preact/hooks';
-import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
-import { fromBase64 } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { usePages } from '../lib/pages.ts';
 import { may, useReader } from '../lib/reader.ts';

@@ -1,14 +1,14 @@
 // What stands beside the rules: what it takes to change them, and their history.
+import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded } from '../../lib/answer.ts';
-import type * as Api from '../../lib/answers.d.ts';
 import { locale, t, tx } from '../../lib/language.tsx';
+import { useMembers } from '../../lib/members.ts';
 import { list } from '../../lib/pages.ts';
+import { rollOf } from '../../lib/poll_preview.ts';
 import type { Rules, Share } from '../../lib/rules.ts';
 import { longDate } from '../../lib/time.tsx';
 import { pageOf } from '../../lib/todo.ts';
 import { Fact, Facts, Loaded, Section } from '../parts.tsx';
-import { useMembers } from '../../lib/members.ts';
-import { rollOf } from '../../lib/poll_preview.ts';
 import { Name } from '../person.tsx';
 import { Seats } from '../seats.tsx';
 import { amendingTrack } from './review.tsx';

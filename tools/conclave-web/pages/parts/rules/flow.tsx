@@ -1,5 +1,5 @@
 // Draws the steps of a track from top to bottom, with an arrow for each route that jumps.
-import type * as Api from '../../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { t } from '../../lib/language.tsx';
 import { nameWords } from '../../lib/steps.ts';
 

@@ -1,5 +1,5 @@
 // The ways in which a group counts votes, as sentences.
-import type * as Api from '../../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { t, tx } from '../../lib/language.tsx';
 import { own } from '../../lib/own.ts';
 import { freeName, withValue, type Path, type Policy } from '../../lib/rules.ts';

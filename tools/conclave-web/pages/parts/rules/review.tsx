@@ -1,7 +1,7 @@
 // Shows what a draft of the rules would change, and submits it.
+import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
 import { useAnswer, useLoaded } from '../../lib/answer.ts';
-import type * as Api from '../../lib/answers.d.ts';
 import { pathOf } from '../../lib/api.ts';
 import { useKept } from '../../lib/kept.ts';
 import { t } from '../../lib/language.tsx';

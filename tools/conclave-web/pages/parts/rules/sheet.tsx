@@ -1,5 +1,5 @@
 // All rules of a group as sentences.
-import type * as Api from '../../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../../lib/answer.ts';
 import { t } from '../../lib/language.tsx';
 import { Markdown } from '../markdown.tsx';

@@ -1,5 +1,5 @@
 // The steps that each kind of proposal goes through, as sentences.
-import type * as Api from '../../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { useGroups } from '../../lib/groups.ts';
 import { t, tx } from '../../lib/language.tsx';
 import { own } from '../../lib/own.ts';

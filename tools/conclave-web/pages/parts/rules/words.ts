@@ -1,5 +1,5 @@
 // The values of rules in words.
-import type * as Api from '../../lib/answers.d.ts';
+import type * as Api from 'conclave-client/answers.ts';
 import { locale, t } from '../../lib/language.tsx';
 import { withoutMarks } from '../../lib/numbers.ts';
 import { labelWords } from '../../lib/people.ts';

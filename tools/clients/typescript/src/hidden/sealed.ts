@@ -4,7 +4,7 @@ import { hsalsa, xsalsa20poly1305 } from '@noble/ciphers/salsa.js';
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import { blake2b } from '@noble/hashes/blake2.js';
 import { clean, concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import type * as Api from '../answers.d.ts';
+import type * as Api from '../answers.ts';
 import { keyPoint } from './group.ts';
 import type { Terms } from './terms.ts';
 
@@ -14,9 +14,14 @@ const wordsOf = (bytes: Uint8Array) =>
   new Uint32Array(bytes.buffer, bytes.byteOffset, bytes.length / 4);
 
 /** Returns the field `hidden` of a sealed ballot. It does not check the answers: see check.ts. */
-export function sealedBallot(terms: Terms, member: string, answers: Api.AnswerInput[]) {
+export function sealedBallot(
+  terms: Terms,
+  member: string,
+  answers: Api.AnswerInput[],
+  by?: Api.BallotCastBody['by'],
+) {
   const to = ed25519.utils.toMontgomery(keyPoint(terms.key).toBytes());
-  const plain = encode([1, terms.poll, member, terms.round, answers, null], {
+  const plain = encode([1, terms.poll, member, terms.round, answers, by ?? null], {
     ignoreUndefined: true,
   });
   const padded = new Uint8Array((Math.floor(plain.length / BLOCK_BYTES) + 1) * BLOCK_BYTES);

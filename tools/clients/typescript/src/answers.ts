@@ -82,6 +82,602 @@ export interface Paths {
   'health': Health;
 }
 
+/** The parameters of each path, besides `words` and `language`. */
+export interface Queries {
+  '': {
+    /** The id of the expected cluster */
+    cluster?: string;
+    /** Name and version of the program */
+    client?: string;
+  };
+  'status': {
+  };
+  'keys/{key}': {
+    /** The public key */
+    key: string;
+    /** When the request expires; at most 15 minutes ahead */
+    not_after: number | Integer;
+    /** The key's signature over the statement for key.whose */
+    signature: string;
+  };
+  'record/checkpoint': {
+  };
+  'log/original': {
+    /** The first entry */
+    from: number | Integer;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'polls/{poll}/ballots/{member}': {
+    /** The poll */
+    poll: string;
+    /** The voter */
+    member: string;
+  };
+  'polls/{poll}/ballots': {
+    /** The poll */
+    poll: string;
+    /** Start after this member */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+    /** Leave out the rationales, and where each ballot came from */
+    brief?: boolean;
+  };
+  'cluster': {
+  };
+  'comments/count': {
+    /** The subject, such as proposal/P-001 */
+    on: string;
+  };
+  'comments/{comment}': {
+    /** The comment */
+    comment: number | Integer;
+    /** Also answer hidden texts */
+    hidden?: boolean;
+    /** Also answer which mentions reach nobody */
+    warnings?: boolean;
+  };
+  'comments': {
+    /** The subject, such as proposal/P-001 */
+    on: string;
+    /** Start after this comment */
+    after?: number | Integer;
+    /** Only comments from this time on */
+    since?: number | Integer;
+    /** Only this many of the latest comments */
+    last?: number | Integer;
+    /** Only open questions and concerns */
+    open?: boolean;
+    /** Also answer hidden texts */
+    hidden?: boolean;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'comments/threads': {
+    /** Start after this subject */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'constitution': {
+    /** An earlier version (default: the one in force) */
+    version?: number | Integer;
+  };
+  'constitution/versions': {
+    /** Start after the version with this number */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'delegations': {
+    /** The delegations of this member */
+    member?: string;
+    /** The delegations to this member */
+    to?: string;
+    /** Start after this `place` */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'log/events': {
+    /** The log entry whose events come first */
+    from?: number | Integer;
+    /** Start with the events of this log time instead */
+    since?: number | Integer;
+    /** End before the events of this log time */
+    until?: number | Integer;
+    /** The first event in that entry */
+    position?: number | Integer;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'groups/{group}': {
+    /** The group */
+    group: string;
+  };
+  'groups/{group}/holders': {
+    /** The group */
+    group: string;
+    /** Start after this member */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'groups': {
+    /** Start after this group */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'meetings/{id}': {
+    /** The meeting */
+    id: string;
+  };
+  'meetings': {
+    /** Start after this meeting */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+    /** Only meetings that are running or will begin, the soonest first */
+    coming?: boolean;
+    /** Only meetings that end from this time on; implies `recent` */
+    since?: number | Integer;
+    /** The meetings that end last first; ignored with `coming` */
+    recent?: boolean;
+  };
+  'meetings/{id}/occurrences': {
+    /** The meeting */
+    id: string;
+    /** Start after this day, such as 2027-01-14 */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'meetings/{id}/attendance': {
+    /** The meeting */
+    id: string;
+    /** When the occurrence begins (default: the current or last one) */
+    at?: number | Integer;
+    /** Only this member */
+    member?: string;
+    /** Start after this member */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'meetings/{id}/business': {
+    /** The meeting */
+    id: string;
+    /** When the occurrence begins (default: the current or last one) */
+    at?: number | Integer;
+    /** Start after the item with this number */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'meetings/{id}/sitting': {
+    /** The meeting */
+    id: string;
+    /** When the occurrence begins (default: the current or last one) */
+    at?: number | Integer;
+  };
+  'meetings/{id}/sittings': {
+    /** The meeting */
+    id: string;
+    /** Start after the item with this id */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'members/{id}': {
+    /** The member */
+    id: string;
+  };
+  'members': {
+    /** Start after this member */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+    /** Only applicants, in the order of their admission */
+    applicants?: boolean;
+    /** Only members who have not joined, in the same order */
+    invited?: boolean;
+    /** Only members with this id in any letter case */
+    spelled?: string;
+    /** Only the members with these ids */
+    ids?: Array<string>;
+    /** Only members whose name or id has these words */
+    named?: string;
+  };
+  'nodes': {
+  };
+  'nodes/tokens': {
+  };
+  'notices': {
+    /** Start after the notice with this number */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+    /** Only notices that this member has not read */
+    unread?: string;
+    /** The newest first */
+    recent?: boolean;
+  };
+  'asks': {
+    /** Start after this request */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'links': {
+    /** Start after the link with this number */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'policies/{id}': {
+    /** The policy */
+    id: string;
+    /** An earlier version (default: the newest) */
+    version?: number | Integer;
+  };
+  'policies': {
+    /** Start after this policy */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'decisions/{poll}/{question}': {
+    /** The poll */
+    poll: string;
+    /** Its question */
+    question: string;
+  };
+  'decisions': {
+    /** Start after this decision: poll/question */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+    /** Only decisions of this poll */
+    poll?: string;
+    /** Only decisions that hold today */
+    in_force?: boolean;
+    /** Only decisions from this time on */
+    since?: number | Integer;
+    /** Only decisions before this time */
+    until?: number | Integer;
+    /** The newest first; ignored with `poll` or `in_force` */
+    recent?: boolean;
+  };
+  'polls/{id}': {
+    /** The poll */
+    id: string;
+  };
+  'polls': {
+    /** Start after this poll */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+    state?: 'open' | 'closed' | 'cancelled';
+    /** Only polls that have this member on their roll */
+    member?: string;
+    /** Only polls that are open or ended at this time or later */
+    since?: number | Integer;
+    /** Only polls that are open or ended before this time */
+    until?: number | Integer;
+    /** The polls that opened last first, instead of the order of ids */
+    newest?: boolean;
+    /** Open polls first, then those that ended last */
+    recent?: boolean;
+    /** Leave out straw polls */
+    binding?: boolean;
+  };
+  'polls/{id}/roll': {
+    /** The poll */
+    id: string;
+    /** Only this member */
+    member?: string;
+    /** Start after this member */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'polls/waiting': {
+    /** The member */
+    member: string;
+    /** Start after this poll */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'polls/{poll}/tally': {
+    /** The poll */
+    poll: string;
+    /** Only this question */
+    question?: string;
+  };
+  'polls/{id}/box': {
+    /** The poll */
+    id: string;
+    /** Start after this member */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'polls/{id}/ceremony': {
+    /** The poll */
+    id: string;
+    /** The round; default: the latest */
+    round?: number | Integer;
+  };
+  'polls/{id}/key': {
+    /** The poll */
+    id: string;
+  };
+  'polls/{id}/rankings': {
+    /** The poll */
+    id: string;
+    /** Start after the item with this `id` */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'polls/{id}/steps': {
+    /** The poll */
+    id: string;
+    /** Start after the item with this `id` */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'trustees/{trustee}/work': {
+    /** The trustee */
+    trustee: string;
+    /** Start after this poll */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'proposals/{id}': {
+    /** The proposal */
+    id: string;
+    /** An earlier revision (default: the newest) */
+    revision?: number | Integer;
+    /** Leave out the text: `body` is nil */
+    brief?: boolean;
+  };
+  'proposals': {
+    /** Start after this proposal */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+    stage?: 'submitted' | 'voting' | 'accepted' | 'rejected' | 'revision' | 'withdrawn';
+    /** Only proposals with this in their id, title, category or author */
+    search?: string;
+    /** Only proposals that are not decided, or being carried out */
+    underway?: boolean;
+    /** Only proposals that were submitted at this time or later */
+    since?: number | Integer;
+    /** Only proposals that were submitted before this time */
+    until?: number | Integer;
+    /** Only proposals that are in force without a vote */
+    unvoted?: boolean;
+    /** Undecided proposals first, and the newest first */
+    recent?: boolean;
+    /** Only proposals that are attached to this one, the oldest first */
+    main?: string;
+  };
+  'log/entries': {
+    /** The first entry */
+    from: number | Integer;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'record/leaves': {
+    /** The first leaf */
+    from: number | Integer;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'record/proof': {
+    /** The leaf to prove */
+    leaf?: number | Integer;
+    /** The size of the earlier tree */
+    from?: number | Integer;
+    /** The size of the later tree (default: that of the newest final checkpoint) */
+    to?: number | Integer;
+  };
+  'record/receipt': {
+    /** The poll */
+    poll?: string;
+    /** The voter */
+    member?: string;
+    /** The log index of the command */
+    index?: number | Integer;
+    /** The command's place in the entry */
+    position?: number | Integer;
+    /** The command's author */
+    author?: string;
+    /** The command's nonce */
+    nonce?: string;
+  };
+  'record/signers': {
+  };
+  'commands/{author}/{nonce}': {
+    /** The command's author */
+    author: string;
+    /** The command's nonce */
+    nonce: string;
+  };
+  'recoveries': {
+    /** Start after this member */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+    /** Only the recovery of this member */
+    member?: string;
+  };
+  'search': {
+    /** Up to 8 words, which must all occur */
+    q: string;
+    /** The `next` of the previous page */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'tasks/{task}': {
+    /** The task's number */
+    task: number | Integer;
+  };
+  'tasks/{task}/history': {
+    /** The task's number */
+    task: number | Integer;
+    /** Start after this change */
+    after?: number | Integer;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'tasks': {
+    /** Only tasks of this decision, proposal or meeting */
+    on?: string;
+    /** Only tasks of this member */
+    owner?: string;
+    /** Only tasks that are open or doing */
+    unfinished?: boolean;
+    /** Only unfinished tasks with an earlier deadline */
+    due_before?: number | Integer;
+    /** Only tasks that are done or dropped, with this deadline or a later one */
+    finished_since?: number | Integer;
+    /** Only tasks that changed from this time on; implies `recent` */
+    since?: number | Integer;
+    /** Unfinished tasks first, and the latest change first */
+    recent?: boolean;
+    /** Start after this `place` */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'decisions/overdue': {
+    /** The time at which a deadline has passed (default: now) */
+    due_before?: number | Integer;
+    /** Start after this `place` */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'todo': {
+    /** The member */
+    member: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'trustees': {
+    /** Start after this trustee, and leave out the named ones */
+    after?: string;
+    /** The maximum number that are not named */
+    limit?: number | Integer;
+  };
+  'withholdings': {
+    /** Start after the withholding with this number */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'proposals/{id}/reviews': {
+    /** The proposal */
+    id: string;
+    /** Start after this review: round/member */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'proposals/{id}/steps': {
+    /** The proposal */
+    id: string;
+    /** Start after the step with this number */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'tracks/{id}': {
+    /** The track */
+    id: string;
+    /** An earlier version (default: the newest) */
+    version?: number | Integer;
+  };
+  'tracks': {
+    /** Start after this track */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+  };
+  'commands/{author}/{nonce}/receipt': {
+    /** The poll */
+    poll?: string;
+    /** The voter */
+    member?: string;
+    /** The log index of the command */
+    index?: number | Integer;
+    /** The command's place in the entry */
+    position?: number | Integer;
+    /** The command's author */
+    author: string;
+    /** The command's nonce */
+    nonce: string;
+  };
+  'polls/{poll}/ballots/{member}/receipt': {
+    /** The poll */
+    poll: string;
+    /** The voter */
+    member: string;
+    /** The log index of the command */
+    index?: number | Integer;
+    /** The command's place in the entry */
+    position?: number | Integer;
+    /** The command's author */
+    author?: string;
+    /** The command's nonce */
+    nonce?: string;
+  };
+  'reports': {
+    /** day, week, month, quarter, all, one such as 2026-W52, or a range such as 2026-12-01..2026-12-15 */
+    period?: string;
+    /** json, html or markdown */
+    format?: string;
+    /** The time zone of days and times, such as Europe/Berlin or -03:30; by default UTC */
+    zone?: string;
+  };
+  'insights': {
+    /** The poll */
+    poll: string;
+  };
+  'minutes': {
+    /** The meeting */
+    meeting: string;
+    /** When the occurrence began; by default the latest with a record */
+    at?: string;
+    /** json, html or markdown */
+    format?: string;
+    /** The time zone, if the meeting has none; by default UTC */
+    zone?: string;
+  };
+  'plan': {
+    /** The proposal */
+    proposal: string;
+    /** By default the newest */
+    revision?: string;
+  };
+  'calendar': {
+    /** Only the deadlines of this member */
+    member?: string;
+    /** ics or json */
+    format?: string;
+  };
+  'health': {
+  };
+}
+
 /** The bodies of commands by kind. */
 export interface Bodies {
   'ballot.cast': BallotCastBody;

@@ -1,5 +1,5 @@
 // Makes the body of a ballot.cast for a sealed or secret poll.
-import type * as Api from '../answers.d.ts';
+import type * as Api from '../answers.ts';
 import { refusalOf, type Author } from './check.ts';
 import { sealedBallot } from './sealed.ts';
 import { secretBallot } from './secret.ts';
@@ -19,11 +19,14 @@ export async function hiddenBallot(
 ) {
   const refusal = refusalOf(poll, author, answers);
   if (refusal) throw new BadAnswers(refusal);
-  const encrypt = terms.mode === 'secret' ? secretBallot : sealedBallot;
+  const { member } = author.voter;
   return {
     poll: terms.poll,
     number: Number(earlier?.next_number ?? 1),
     key: terms.key,
-    hidden: await encrypt(terms, author.voter.member, answers),
+    hidden:
+      terms.mode === 'secret'
+        ? await secretBallot(terms, member, answers)
+        : sealedBallot(terms, member, answers, author.by),
   };
 }

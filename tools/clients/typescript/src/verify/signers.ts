@@ -1,19 +1,9 @@
 // Finds the signer set of a checkpoint: the nodes of the genesis command, or a later set that links
 // put in force (docs/reference/RECORD.md, "Signers").
 import { encode } from '@msgpack/msgpack';
-import { t } from '../language.tsx';
-import {
-  check,
-  isEqual,
-  isSigned,
-  join,
-  NotProven,
-  sha256,
-  toHex,
-  unpack,
-  unpackShortest,
-  unknownForm,
-} from './bytes.ts';
+import { isEqual, join, sha256, toHex } from '../bytes.ts';
+import { t } from '../words.ts';
+import { check, isSigned, NotProven, unpack, unpackShortest, unknownForm } from './checks.ts';
 import { asBytes, asList, asMap, asNumber, asText } from './values.ts';
 
 /**
@@ -28,6 +18,8 @@ export type Signers = {
   keys: Map<number, Uint8Array>;
   trusted: Uint8Array[];
   byChair: boolean;
+  /** After a restore: the earlier ids of the cluster, and the last log index that had them. */
+  former: { clusters: Uint8Array[]; index: number };
 };
 
 /**
@@ -68,7 +60,7 @@ function keysOf(list: unknown) {
 export async function firstSigners(genesis: Uint8Array, named: Uint8Array[]): Promise<Signers> {
   const [envelope, signature] = asList(unpack(genesis)).map(asBytes);
   const parts = asList(unpack(envelope));
-  const { nodes, chair } = asMap(parts[BODY]);
+  const { nodes, chair, former = { clusters: [], index: 0 } } = asMap(parts[BODY]);
   check(
     ['genesis', 'cluster.restore'].includes(asText(parts[KIND])),
     t('the receipt does not begin with a genesis command'),
@@ -92,6 +84,10 @@ export async function firstSigners(genesis: Uint8Array, named: Uint8Array[]): Pr
     keys,
     trusted: [chairKey, ...named],
     byChair: false,
+    former: {
+      clusters: asList(asMap(former).clusters).map(asBytes),
+      index: asNumber(asMap(former).index),
+    },
   };
 }
 

@@ -1,8 +1,8 @@
-// Encodings, hashes and signatures for the verification of receipts.
+// Checks of encodings and signatures, for the verification of receipts.
 import { decode, encode } from '@msgpack/msgpack';
-import { t } from '../language.tsx';
-
-type Bytes = Uint8Array<ArrayBuffer>;
+import { Point } from '@noble/ed25519';
+import { isEqual, type Bytes } from '../bytes.ts';
+import { t } from '../words.ts';
 
 /** The error for an invalid receipt. The message names the check that failed. */
 export class NotProven extends Error {}
@@ -13,30 +13,8 @@ export function check(condition: unknown, message: string): asserts condition {
   if (!condition) throw new NotProven(message);
 }
 
-const encoder = new TextEncoder();
-
-/** Joins bytes and texts. Texts are encoded in UTF-8. */
-export function join(...parts: (Uint8Array | string | number[])[]): Bytes {
-  const pieces = parts.map((part) =>
-    typeof part === 'string' ? encoder.encode(part) : Uint8Array.from(part),
-  );
-  const whole = new Uint8Array(pieces.reduce((size, { length }) => size + length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    whole.set(piece, at);
-    at += piece.length;
-  }
-  return whole;
-}
-
-export const isEqual = (a: Uint8Array, b: Uint8Array) =>
-  a.length === b.length && a.every((byte, i) => byte === b[i]);
-
-export const toHex = (bytes: Uint8Array) =>
-  Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-
 /** Reads base64 with padding (RFC 4648 section 4). Accepts only the canonical encoding. */
-export function fromBase64(text: string): Bytes {
+export function fromPaddedBase64(text: string): Bytes {
   try {
     const characters = atob(text);
     if (btoa(characters) === text)
@@ -62,12 +40,19 @@ export function unpackShortest(bytes: Uint8Array): unknown {
   return value;
 }
 
-export const sha256 = async (...parts: (Uint8Array | string | number[])[]): Promise<Bytes> =>
-  new Uint8Array(await crypto.subtle.digest('SHA-256', join(...parts)));
+/** Returns true if the bytes are the canonical encoding of a point whose order is not small. */
+function isStrongPoint(bytes: Uint8Array) {
+  try {
+    return !Point.fromBytes(bytes).isSmallOrder();
+  } catch {
+    return false;
+  }
+}
 
-/** Checks an Ed25519 signature. */
+/** Checks an Ed25519 signature as libsodium does. WebCrypto may accept points of small order. */
 export async function isSigned(key: Uint8Array, signature: Uint8Array, message: Uint8Array) {
   if (key?.length !== 32 || signature?.length !== 64) return false;
+  if (!isStrongPoint(key) || !isStrongPoint(signature.subarray(0, 32))) return false;
   const publicKey = await crypto.subtle.importKey('raw', Uint8Array.from(key), 'Ed25519', false, [
     'verify',
   ]);

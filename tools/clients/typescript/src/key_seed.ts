@@ -1,11 +1,8 @@
 // Makes keys: for this device, from the secret of a link or a spare key, and from key files.
 import { getPublicKeyAsync } from '@noble/ed25519';
-import { fromBase64, toBase64, type Identity } from './keys.ts';
-import { t } from './language.tsx';
-import { fromHex } from './sign.ts';
-
-/** A key whose member is not known yet. */
-export type KeyPair = Pick<Identity, 'key' | 'publicKey'>;
+import { fromBase64, fromHex, toBase64 } from './bytes.ts';
+import type { KeyPair } from './signer.ts';
+import { t } from './words.ts';
 
 const FILE_HEAD = 'conclave-secret-key-v1';
 const LOCKED_FILE_HEAD = 'conclave-secret-key-v2';
@@ -44,16 +41,10 @@ export async function keyOfSecret(kind: 'link' | 'passkey' | 'code', secret: Uin
   return keyOfSeed(new Uint8Array(await crypto.subtle.deriveBits(how, material, 256)));
 }
 
-/** Returns the key as that of a member. */
-export const identityOf = (member: string, { key, publicKey }: KeyPair): Identity => ({
-  member,
-  publicKey,
-  key,
-  made: Date.now(),
-});
-
 /** Returns the seed for a new key file. */
 export const newSeed = () => crypto.getRandomValues(new Uint8Array(32));
+
+export const isMemberId = (text: string) => /^[A-Za-z0-9][\w.:+-]{0,63}$/.test(text);
 
 export const keyFile = (member: string, seed: Uint8Array) =>
   `${FILE_HEAD} ${member}\n${toBase64(seed)}\n`;
@@ -63,10 +54,15 @@ export const keyFile = (member: string, seed: Uint8Array) =>
  * passphrase (locked_key.ts).
  */
 export function readKeyFile(text: string): { member: string; seed: Uint8Array | null } {
-  const [head, secret] = text.trim().split(/\r?\n/);
-  const [format, member] = (head ?? '').split(' ');
-  if (format === LOCKED_FILE_HEAD && member) return { member, seed: null };
-  if (format !== FILE_HEAD || !member || !/^[\w-]{43}$/.test(secret?.trim() ?? ''))
+  const [head, secret = '', ...more] = text.trim().split(/\r?\n/);
+  const [, format, member = ''] = /^(\S+) (\S+)\s*$/.exec(head) ?? [];
+  if (format === LOCKED_FILE_HEAD && isMemberId(member)) return { member, seed: null };
+  if (
+    format !== FILE_HEAD ||
+    !isMemberId(member) ||
+    !/^[\w-]{43}$/.test(secret.trim()) ||
+    more.length > 0
+  )
     throw new Error(t('This is not a key file of Conclave. Choose another file.'));
   return { member, seed: fromBase64(secret.trim()) };
 }

@@ -1,6 +1,6 @@
 // Checks the types of decoded MessagePack values, because a receipt is untrusted input. Each
 // function returns its argument, or throws NotProven.
-import { check, unknownForm } from './bytes.ts';
+import { check, unknownForm } from './checks.ts';
 
 export function asList(value: unknown): unknown[] {
   check(Array.isArray(value), unknownForm());

@@ -4,7 +4,7 @@
 import { bytesToNumberBE, numberToBytesLE } from '@noble/curves/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import type * as Api from '../answers.d.ts';
+import type * as Api from '../answers.ts';
 import { boundsOf, cellsOf, isRanking, ranksOf } from './choices.ts';
 import { hashScalar, keyPoint, Point, pointText, randomScalar, scalar } from './group.ts';
 import type { SecretQuestion, Terms } from './terms.ts';

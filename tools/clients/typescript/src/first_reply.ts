@@ -1,28 +1,34 @@
-// Finds out whether a refused command has taken effect after all. A page may send the same signed
+// Finds out whether a refused command has taken effect after all. A client may send the same signed
 // bytes several times, and an earlier copy may have been accepted although a later one was refused.
 import { decode } from '@msgpack/msgpack';
-import type * as Api from './answers.d.ts';
-import { get, isTemporary, Problem } from './api.ts';
-import { identity } from './keys.ts';
-import { t } from './language.tsx';
-import { post, signEnvelope } from './sign.ts';
-import { toHex } from './verify/bytes.ts';
+import type * as Api from './answers.ts';
+import { toHex, type Bytes } from './bytes.ts';
+import type { Gateway } from './gateway.ts';
+import { isTemporary, Problem } from './problem.ts';
+import { post } from './send.ts';
+import { signEnvelope, type Envelope } from './sign.ts';
+import type { Signer } from './signer.ts';
+import { t } from './words.ts';
 
-function envelopeOf(command: Uint8Array) {
+export function envelopeOf(command: Uint8Array) {
   const [envelope] = decode(command) as [Uint8Array];
-  return decode(envelope) as [number, Uint8Array, string, Uint8Array, number, string, unknown];
+  return decode(envelope) as Envelope;
 }
 
-/** Returns the first reply to the command. Throws `expired` if the command was never decided. */
-export async function firstReply(command: Uint8Array, expired: Problem): Promise<Api.Reply> {
+/** Returns the first reply to the command. Throws `absent` if the log does not have it. */
+export async function firstReply(
+  gateway: Gateway,
+  command: Uint8Array,
+  absent: Problem,
+): Promise<Api.Reply> {
   const [, , author, nonce] = envelopeOf(command);
-  const found = await get('commands/{author}/{nonce}', { author, nonce: toHex(nonce) }).catch(
-    (problem: unknown) => {
+  const found = await gateway
+    .get('commands/{author}/{nonce}', { author, nonce: toHex(nonce) })
+    .catch((problem: unknown) => {
       if (isTemporary(problem)) throw problem;
       return null; // for example, a suspended member may not read
-    },
-  );
-  if (found?.state === 'absent') throw expired;
+    });
+  if (found?.state === 'absent') throw absent;
   const reply = found?.state === 'committed' && found.reply;
   if (!reply) {
     throw new Problem({
@@ -45,23 +51,23 @@ export async function firstReply(command: Uint8Array, expired: Problem): Promise
  * reply.
  */
 export async function withdraw(
-  command: Uint8Array<ArrayBuffer>,
+  gateway: Gateway,
+  command: Bytes,
   refusal: Problem,
+  signer?: Signer | null,
 ): Promise<Api.Reply> {
-  const envelope = envelopeOf(command);
-  const signer = await identity();
-  if (signer?.member === envelope[2]) {
-    await post(await signEnvelope(signer.key, [...envelope.slice(0, -1), {}])).catch(
-      (problem: unknown) => {
-        // Ignore permanent refusals: resending the command shows whether the nonce is used up.
-        if (isTemporary(problem)) throw problem;
-      },
-    );
+  const [version, cluster, author, nonce, notAfter, kind] = envelopeOf(command);
+  if (signer?.member === author) {
+    const empty: Envelope = [version, cluster, author, nonce, notAfter, kind, {}];
+    await post(gateway, await signEnvelope(signer.key, empty)).catch((problem: unknown) => {
+      // Ignore permanent refusals: resending the command shows whether the nonce is used up.
+      if (isTemporary(problem)) throw problem;
+    });
   }
-  return post(command).catch((problem: unknown) => {
+  return post(gateway, command).catch((problem: unknown) => {
     if (!(problem instanceof Problem)) throw problem;
     if (problem.code === 'nonce_reused') throw refusal;
-    if (problem.code === 'expired') return firstReply(command, refusal);
+    if (problem.code === 'expired') return firstReply(gateway, command, refusal);
     if (problem.isTemporary || (problem.reply && !problem.isProvisional)) throw problem;
     throw new Problem({
       code: 'unknown_outcome',

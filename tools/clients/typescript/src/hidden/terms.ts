@@ -1,13 +1,11 @@
 // The terms of a sealed or secret poll: its key, trustees and questions (docs/reference/HIDDEN.md).
 // A ballot is encrypted from the terms alone, and only if every seated trustee has signed them.
-//
-// The modules of this folder use nothing of the pages or of a browser, so programs can import them.
-// Their errors are in English.
 import { decode } from '@msgpack/msgpack';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { equalBytes } from '@noble/curves/utils.js';
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
-import type * as Api from '../answers.d.ts';
+import type * as Api from '../answers.ts';
+import { fromBase64 } from '../bytes.ts';
 
 /** `key` is hexadecimal. */
 export type Trustee = { id: string; key: string; operator: string };
@@ -129,12 +127,6 @@ export function readTerms(packed: Uint8Array): Terms {
   };
 }
 
-/** Returns the bytes of a field `command` of the API, which is in base64url. */
-export const commandBytes = (text: string) =>
-  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (letter) =>
-    letter.charCodeAt(0),
-  );
-
 /** Returns the seat that has confirmed these terms with this command, or undefined. */
 function confirmedBy(command: Uint8Array, terms: Terms, packed: Uint8Array) {
   const [envelope, signature] = unpackList(command).map(bytesOf);
@@ -201,7 +193,7 @@ export function signedTerms(answer: Api.Paths['polls/{id}/key'], cluster: string
   const terms = readTerms(packed);
   compare(terms, cluster, poll);
   const signers = answer.confirms.map(
-    ({ command }) => command && confirmedBy(commandBytes(command), terms, packed),
+    ({ command }) => command && confirmedBy(fromBase64(command), terms, packed),
   );
   demand(
     signers.every(Boolean) && terms.seats.every((seat) => signers.includes(seat)),

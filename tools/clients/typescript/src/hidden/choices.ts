@@ -1,5 +1,5 @@
 // Converts the answers of a secret ballot to the numbers that are encrypted.
-import type * as Api from '../answers.d.ts';
+import type * as Api from '../answers.ts';
 import type { SecretQuestion } from './terms.ts';
 
 export const isRanking = ({ method }: SecretQuestion) => method === 'ranked' || method === 'stv';

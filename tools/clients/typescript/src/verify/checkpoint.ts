@@ -1,7 +1,8 @@
 // Signed notes with the size and the root of the log's Merkle tree (docs/reference/RECORD.md,
 // "Checkpoints"), and inclusion proofs.
-import { t } from '../language.tsx';
-import { check, fromBase64, isEqual, isSigned, join, sha256, unknownForm } from './bytes.ts';
+import { isEqual, join, sha256 } from '../bytes.ts';
+import { t } from '../words.ts';
+import { check, fromPaddedBase64, isSigned, unknownForm } from './checks.ts';
 import type { Signers } from './signers.ts';
 
 const SIGNED = 1;
@@ -34,7 +35,7 @@ export async function openCheckpoint(
   for (const line of note.slice(end + 2, -1).split('\n')) {
     const [, name, base64] = /^— (\S+) (\S+)$/.exec(line) ?? [];
     check(name, t('a line of the checkpoint is no signature'));
-    const bytes = fromBase64(base64);
+    const bytes = fromPaddedBase64(base64);
     const issuer = name === origin && (await findIssuer(origin, bytes, signers));
     const node = name.startsWith(`${origin}/`) ? Number(name.slice(origin.length + 1)) : undefined;
     const nodeKey = node === undefined ? undefined : signers.keys.get(node);
@@ -63,7 +64,7 @@ export async function openCheckpoint(
   );
   return {
     size: BigInt(lines[1]),
-    root: fromBase64(lines[2]),
+    root: fromPaddedBase64(lines[2]),
     nodes: [...times.keys()].sort((a, b) => a - b),
     time: Math.max(...times.values()),
   };

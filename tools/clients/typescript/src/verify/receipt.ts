@@ -1,18 +1,17 @@
 // Verifies receipts as described in docs/reference/RECORD.md, without requests to any server.
-import { t } from '../language.tsx';
+import { isEqual, sha256 } from '../bytes.ts';
+import { t } from '../words.ts';
 import {
   check,
-  fromBase64,
-  isEqual,
+  fromPaddedBase64,
   isSigned,
   NotProven,
-  sha256,
   unpack,
   unpackShortest,
   unknownForm,
-} from './bytes.ts';
+} from './checks.ts';
 import { isIncluded, openCheckpoint } from './checkpoint.ts';
-import { firstSigners, nextSigners } from './signers.ts';
+import { firstSigners, nextSigners, type Signers } from './signers.ts';
 import { asBytes, asList, asMap, asNumber, asText } from './values.ts';
 
 /**
@@ -40,6 +39,13 @@ export type Proof = {
   byChair: boolean;
 };
 
+export type Expectations = {
+  /** The keys of members who may have appointed the signers, besides that of the first chair. */
+  trusted?: Uint8Array[];
+  /** The command that the receipt must prove. Without it, a large one is not in the result. */
+  command?: Uint8Array;
+};
+
 const HEAD = 'c2sp.org/tlog-proof@v1';
 const KINDS = ['command', 'closing', 'copy', 'internal'] as const;
 
@@ -55,7 +61,7 @@ function read(text: string) {
     t('this is no receipt of Conclave'),
   );
   const [version, leaf, genesis, command, reply, links = []] = asList(
-    unpackShortest(fromBase64(extra.slice(6))),
+    unpackShortest(fromPaddedBase64(extra.slice(6))),
   );
   check(
     version === 1 || version === 2,
@@ -67,7 +73,7 @@ function read(text: string) {
     [command, reply].every((part) => part === null || part instanceof Uint8Array),
     unknownForm(),
   );
-  const path = hashes.map((line) => fromBase64(line));
+  const path = hashes.map((line) => fromPaddedBase64(line));
   check(
     path.every(({ length }) => length === 32),
     t('a hash of the proof has another length'),
@@ -116,7 +122,7 @@ function readLeaf(bytes: Uint8Array): Leaf {
 }
 
 /** Checks that the command belongs to the leaf, and to the cluster if it was accepted. */
-async function readCommand(bytes: Uint8Array, leaf: Leaf, cluster: Uint8Array) {
+async function readCommand(bytes: Uint8Array, leaf: Leaf, { cluster, former }: Signers) {
   const [envelope, signature] = asList(unpack(bytes)).map(asBytes);
   check(
     isEqual(await sha256(envelope), asBytes(leaf.envelope)) &&
@@ -125,8 +131,9 @@ async function readCommand(bytes: Uint8Array, leaf: Leaf, cluster: Uint8Array) {
   );
   const [, to, author, , , kind, body] = asList(unpack(envelope));
   const isFirst = kind === 'genesis' || kind === 'cluster.restore';
+  const ids = leaf.index <= former.index ? [cluster, ...former.clusters] : [cluster];
   check(
-    leaf.code !== 'ok' || isFirst || isEqual(asBytes(to), cluster),
+    leaf.code !== 'ok' || isFirst || ids.some((id) => isEqual(asBytes(to), id)),
     t('the command is for another cluster'),
   );
   return { author: asText(author), kind: asText(kind), body, envelope, signature };
@@ -146,18 +153,19 @@ async function checkReply(bytes: Uint8Array, leaf: Leaf) {
 }
 
 /**
- * Verifies the text of a receipt. Throws NotProven if a check fails. `trusted` are the keys of
- * members who may have appointed the signers, besides that of the first chair. `expected` is the
- * command that the receipt must prove. Without it, a large command is not in the result.
+ * Verifies the text of a receipt. Throws NotProven if a check fails. `cluster` is the id of the
+ * cluster in hexadecimal. With null, the caller must check `cluster` in the result, because anybody
+ * can make a cluster, and so a valid receipt.
  */
 export async function verifyReceipt(
   text: string,
-  trusted: Uint8Array[] = [],
-  expected?: Uint8Array,
+  cluster: string | null,
+  { trusted = [], command: expected }: Expectations = {},
 ): Promise<Proof> {
   try {
     const { leaf: bytes, genesis, command, reply, links, index, path, checkpoint } = read(text);
     let signers = await firstSigners(genesis, trusted);
+    check(cluster === null || signers.id === cluster, t('the checkpoint is not of this cluster'));
     for (const link of links) signers = await nextSigners(signers, link);
     const tree = await openCheckpoint(checkpoint, signers);
     check(
@@ -166,7 +174,7 @@ export async function verifyReceipt(
     );
     const leaf = readLeaf(bytes);
     const signed = expected ?? command;
-    const decided = signed && (await readCommand(signed, leaf, signers.cluster));
+    const decided = signed && (await readCommand(signed, leaf, signers));
     if (reply) await checkReply(reply, leaf);
     const { kind, code, position, time } = leaf;
     return {

@@ -1,6 +1,6 @@
 // Texts that people read aloud, print or type: recovery codes and check letters. They use
 // Crockford's base 32 (https://www.crockford.com/base32.html), most significant bit first.
-import { sha256 } from './verify/bytes.ts';
+import { sha256 } from './bytes.ts';
 
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 export const SECRET_BYTES = 16;

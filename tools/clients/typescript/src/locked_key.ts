@@ -2,8 +2,8 @@
 // module is loaded only for such a file.
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { argon2idAsync } from '@noble/hashes/argon2.js';
-import { fromBase64 } from './keys.ts';
-import { t } from './language.tsx';
+import { fromBase64 } from './bytes.ts';
+import { t } from './words.ts';
 
 const NONCE_BYTES = 24;
 /**

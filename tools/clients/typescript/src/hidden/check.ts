@@ -1,12 +1,19 @@
 // The cluster's checks of a ballot's answers (src/common/ballot). The cluster cannot refuse a
 // sealed ballot until it is opened, and the vote is then lost. So they are made before sealing.
 // A failed check returns the name of the cluster's refusal, and a passed one ''.
-import type * as Api from '../answers.d.ts';
+import type * as Api from '../answers.ts';
+import { toHex } from '../bytes.ts';
 
 const RATIONALE_BYTES = 8192;
+const MODEL_BYTES = 128;
+const HASH_BYTES = 32;
 
-/** A member's entry in the roll, and their record. */
-export type Author = { voter: Api.Voter; member: Pick<Api.Member, 'kind'> };
+/** A member's entry in the roll, their record, and the model that casts the ballot. */
+export type Author = {
+  voter: Api.Voter;
+  member: Pick<Api.Member, 'kind' | 'model'>;
+  by?: Api.BallotCastBody['by'];
+};
 type Given = { question: Api.Tally; voter: Api.Voter; answer: Api.AnswerInput };
 
 const encoder = new TextEncoder();
@@ -134,11 +141,23 @@ function checkGiven({ answer: { a, review } }: Given) {
 const CHECKS = [checkChoice, checkReview, checkVetoed, checkVeto, checkGiven, checkRationale];
 const FIELDS = ['q', 'a', 'why', 'veto', 'review'];
 
-/**
- * Returns why the poll would refuse these answers, or '' if it takes them. The ballots of this
- * folder have no field `by`, so they do not serve a model where the policy requires it.
- */
-export function refusalOf(poll: Api.Poll, { voter, member }: Author, answers: Api.AnswerInput[]) {
+const isHash = (value: unknown) => value instanceof Uint8Array && value.length === HASH_BYTES;
+
+function checkBy(poll: Api.Poll, { member, by }: Author) {
+  if (by === undefined) return '';
+  const { model, version = model, prompt, question, ...unknown } = by;
+  if (poll.hidden?.mode === 'secret' || Object.keys(unknown).length > 0) return 'field_unknown';
+  if (model !== member.model) return member.model ? 'by_model' : 'by_model_unknown';
+  if (typeof version !== 'string' || !version.isWellFormed()) return 'field_not_text';
+  if (version === '' || bytesIn(version) > MODEL_BYTES) return 'text_size';
+  if ([...version].some((letter) => letter < ' ' || letter === '\x7f')) return 'text_control';
+  if (!isHash(prompt) || !isHash(question)) return 'by_hash_size';
+  return toHex(question) === poll.asked ? '' : 'by_question';
+}
+
+/** Returns why the poll would refuse these answers, or '' if it takes them. */
+export function refusalOf(poll: Api.Poll, author: Author, answers: Api.AnswerInput[]) {
+  const { voter, member, by } = author;
   const isSecret = poll.hidden?.mode === 'secret';
   const check = (answer: Api.AnswerInput, at: number) => {
     const question = poll.questions.find((each) => each.question === answer.q);
@@ -146,7 +165,7 @@ export function refusalOf(poll: Api.Poll, { voter, member }: Author, answers: Ap
     if (Object.keys(answer).some((name) => !fields.includes(name))) return 'field_unknown';
     if (!question) return 'question_unknown';
     if (answers.findIndex(({ q }) => q === answer.q) < at) return 'question_answered_twice';
-    const lacksBy = question.rule.by === 'required' && member.kind === 'model';
+    const lacksBy = question.rule.by === 'required' && member.kind === 'model' && !by;
     return (
       firstOf(CHECKS.map((each) => each({ question, voter, answer }))) ||
       (lacksBy ? 'by_missing' : '')
@@ -154,5 +173,9 @@ export function refusalOf(poll: Api.Poll, { voter, member }: Author, answers: Ap
   };
   if (answers.length === 0) return 'ballot_empty';
   const isIncomplete = isSecret && answers.length < poll.questions.length;
-  return firstOf(answers.map(check)) || (isIncomplete ? 'question_unanswered' : '');
+  return firstOf([
+    ...answers.map(check),
+    isIncomplete ? 'question_unanswered' : '',
+    checkBy(poll, author),
+  ]);
 }

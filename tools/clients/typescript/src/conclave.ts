@@ -1,0 +1,254 @@
+// The client for programs. docs/guides/PROGRAMS.md describes its use.
+import type * as Api from './answers.ts';
+import type { Bytes } from './bytes.ts';
+import { Endpoints, type EndpointOptions } from './endpoints.ts';
+import { addKey, agreementOf, keyOfLink, readLink, whose } from './enrol.ts';
+import { followEntries, type EventType, type Following } from './events.ts';
+import { readTextOrNull } from './files.ts';
+import { addressOf, answerOf, Gateway, type Item, type ListRoute, type Route } from './gateway.ts';
+import { Key } from './key.ts';
+import { newMemberId } from './letters.ts';
+import { patiently, Problem, refusal } from './problem.ts';
+import { fetchReceipt, storeReceipt, type Place } from './receipts.ts';
+import { send } from './send.ts';
+import { sign, type Kind } from './sign.ts';
+import type { KeyPair, Signer } from './signer.ts';
+import { Voter, type Answer, type Voting } from './voting.ts';
+
+const PATIENCE_MS = 60_000;
+
+export type Options = EndpointOptions & {
+  /** How long a call retries after temporary failures. The default is a minute. */
+  patienceMs?: number;
+  /** The public keys of members who may have appointed the signers of receipts. */
+  trusted?: Uint8Array[];
+};
+export type Joining = Options & {
+  /** The member's name. An open link needs it. */
+  name?: string;
+  /** The name of the new key in the member's list of keys. */
+  device?: string;
+};
+
+/** The parameters of a route. `words` adds sentences for people to some answers. */
+export type Query<R extends Route> = Api.Queries[R] & { words?: boolean; language?: string };
+type QueryArgument<R extends Route> =
+  Record<never, never> extends Api.Queries[R] ? [params?: Query<R>] : [params: Query<R>];
+type Lifetime = { lifetimeMs?: number };
+/** The reply to an accepted command. */
+export type Accepted<K extends Kind> = Omit<Api.Reply, 'result'> & { result: Api.Results[K] };
+
+export class Conclave {
+  readonly #endpoints: Endpoints;
+  readonly #gateway: Gateway;
+  readonly #voter: Voter;
+  readonly #patienceMs: number;
+  readonly #trusted?: Uint8Array[];
+  /** The commands of the replies that this client has returned. Their receipts must prove them. */
+  readonly #commands = new WeakMap<Place, Bytes>();
+  #key: Signer | undefined;
+
+  private constructor(urls: string[], key: Signer | undefined, options: Options) {
+    this.#endpoints = new Endpoints(urls, options);
+    this.#gateway = new Gateway(this.#endpoints.transport);
+    this.#gateway.reader = async () => this.#key ?? null;
+    this.#voter = new Voter(this.#gateway, options.trusted);
+    this.#patienceMs = options.patienceMs ?? PATIENCE_MS;
+    this.#trusted = options.trusted;
+    this.#key = key;
+  }
+
+  /** Connects to a gateway, or to one of several. Without a key, the client can only read. */
+  static async connect(urls: string | string[], key?: Signer, options: Options = {}) {
+    const conclave = new Conclave([urls].flat(), key, options);
+    await conclave.get('');
+    return conclave;
+  }
+
+  /**
+   * Joins with an invitation, a sign-in link or an open link. The new key is written to `keyFile`
+   * before anything is sent, so after a failure the same call goes on. In place of a file, a
+   * function may store the key. `whose` says whether the key still waits for an officer.
+   */
+  static async join(
+    link: string,
+    keyFile: string | ((key: Key) => unknown),
+    joining: Joining = {},
+  ) {
+    const { site, fragment } = readLink(link);
+    const by = await keyOfLink(fragment);
+    if (!by) throw refusal('bad_request', 'the link is not complete: https://HOST/join#SECRET');
+    const conclave = await Conclave.connect(site, undefined, joining);
+    const found = await conclave.#whose(by);
+    if (!found) throw refusal('not_found', `${site} does not know this link: ask for a new one`);
+    const { name, device } = joining;
+    const isOpen = found.purpose === 'open';
+    if (isOpen && !name) throw refusal('bad_request', 'an open link needs the option `name`');
+
+    const isFile = typeof keyFile === 'string';
+    const isStored = isFile && (await readTextOrNull(keyFile)) !== null;
+    if (!isStored && found.state !== 'valid')
+      throw refusal('key_revoked', `the link is ${found.state}: ask for a new one`);
+    const member = isOpen ? newMemberId() : found.member;
+    const key = await (isStored ? Key.read(keyFile) : Key.generate(member));
+    if (!isOpen && key.member !== member)
+      throw refusal('bad_request', `the link is for ${member}, but the file for ${key.member}`);
+    if (!isStored) await (isFile ? key.save(keyFile) : keyFile(key));
+
+    const proof = await agreementOf(key, conclave.cluster);
+    const fields = { by: by.publicKey, key: key.publicKey, proof, name };
+    const signer = { ...by, member: found.member };
+    const submit = () =>
+      isOpen
+        ? conclave.#submitAs(signer, 'member.ask', { ...fields, id: key.member })
+        : conclave.#submitAs(signer, 'member.join', { ...fields, device });
+    const state = isStored ? (await conclave.#whose(key))?.state : undefined;
+    if (state !== 'valid' && state !== 'waiting') await addKey(submit, () => conclave.#whose(key));
+    conclave.#key = key;
+    return conclave;
+  }
+
+  /** The cluster's id, in hexadecimal. */
+  get cluster() {
+    return this.#endpoints.cluster ?? '';
+  }
+
+  /** The id of the member whose key the client has. */
+  get member() {
+    return this.#signer.member;
+  }
+
+  /** Returns the state of the client's key and of its member, or null if the key is unknown. */
+  async whose() {
+    return this.#whose(this.#signer);
+  }
+
+  /** Reads: get('polls/{id}', { id: 'lunch' }). Of a list, it returns one page. */
+  get<R extends Route>(route: R, ...[params]: QueryArgument<R>): Promise<Api.Paths[R]> {
+    return this.#patiently(() => this.#gateway.get(route, { ...params }));
+  }
+
+  /** Yields the items of all pages of a list. */
+  async *list<R extends ListRoute>(
+    route: R,
+    ...[params]: QueryArgument<R>
+  ): AsyncGenerator<Item<R>, void> {
+    const first = addressOf(route, { ...params });
+    for (let address: string | undefined = first; address !== undefined;) {
+      const page: string = address;
+      const { items, link } = await this.#patiently(async () => {
+        const response = await this.#gateway.request(page);
+        const answer = await answerOf<{ items: Item<R>[] }>(response);
+        return { items: answer.items, link: response.headers.get('Link') ?? '' };
+      });
+      yield* items;
+      // Take only the parameters, because the next gateway may have another path prefix.
+      const query = /(\?[^>]*)>; *rel="next"/.exec(link)?.[1];
+      address = query && first.split('?')[0] + query;
+    }
+  }
+
+  /**
+   * Yields each log entry that has events, without a gap or a repetition. To go on after a restart,
+   * store its `index` when all its events are handled, and give that as `after`.
+   */
+  entries(following: Following = {}) {
+    return followEntries(this.#gateway, following);
+  }
+
+  /** Like `entries`, but yields single events. Those of one entry have the same `index`. */
+  async *events<T extends EventType = EventType>(following: Following<T> = {}) {
+    const types: EventType[] | undefined = following.types;
+    const isWanted = (event: Api.Event): event is Extract<Api.Event, { type: T }> =>
+      types?.includes(event.type) ?? true;
+    for await (const { events } of this.entries(following)) yield* events.filter(isWanted);
+  }
+
+  /** Signs a command, which can take effect for `lifetimeMs`: by default an hour, at most a day. */
+  async sign<K extends Kind>(kind: K, body: Api.Bodies[K], { lifetimeMs }: Lifetime = {}) {
+    return this.#patiently(() => sign(this.#gateway, this.#signer, kind, body, lifetimeMs));
+  }
+
+  /**
+   * Sends a signed command until the cluster has decided it. The same bytes take effect only once,
+   * so it does no harm if they were sent before. Throws like `submit`.
+   */
+  send(command: Uint8Array): Promise<Api.Reply> {
+    return this.#send(Uint8Array.from(command), this.#key, true);
+  }
+
+  /**
+   * Signs and sends a command, and returns the reply if it was accepted. If the Problem has the
+   * code `unknown_outcome`, give its `command` to `send`. Any other means that it had no effect.
+   */
+  async submit<K extends Kind>(kind: K, body: Api.Bodies[K]) {
+    const reply: Place = await this.#submitAs(this.#signer, kind, body);
+    return reply as Accepted<K>;
+  }
+
+  /** Returns the body of a ballot, for `sign`. It is encrypted if the poll is sealed or secret. */
+  ballot(poll: string, answer: Answer, voting: Voting = {}): Promise<Api.BallotCastBody> {
+    return this.#patiently(() => this.#voter.ballot(poll, this.member, answer, voting));
+  }
+
+  /** Casts a ballot: vote('lunch', 'yes'), or vote('lunch', [{ q: 'pizza', a: 'yes' }]). */
+  async vote(poll: string, answer: Answer, voting?: Voting) {
+    return this.submit('ballot.cast', await this.ballot(poll, answer, voting));
+  }
+
+  /** Waits for the receipt of a reply or a ballot, verifies it, and returns its text. */
+  async receipt(reply: Place) {
+    return (await this.#receipt(reply)).text;
+  }
+
+  /** Like `receipt`, but writes it into a directory. Returns the path of the file. */
+  async saveReceipt(reply: Place, directory: string) {
+    return storeReceipt(await this.#receipt(reply), directory);
+  }
+
+  get #signer() {
+    if (!this.#key) throw refusal('key_locked', 'this needs a key: Conclave.connect(url, key)');
+    return this.#key;
+  }
+
+  #patiently<T>(attempt: () => Promise<T>) {
+    return patiently(attempt, this.#patienceMs);
+  }
+
+  #whose(pair: KeyPair) {
+    return this.#patiently(() => whose(this.#gateway, pair));
+  }
+
+  #receipt(reply: Place) {
+    const expected = { trusted: this.#trusted, command: this.#commands.get(reply) };
+    return this.#patiently(() => fetchReceipt(this.#gateway, this.cluster, reply, expected));
+  }
+
+  async #submitAs(signer: Signer, kind: Kind, body: object) {
+    const command = await this.#patiently(() => sign(this.#gateway, signer, kind, body));
+    return this.#send(command, signer, false);
+  }
+
+  async #send(command: Bytes, signer: Signer | undefined, hasCopies: boolean) {
+    const onRetry = (problem: Problem) => {
+      // The gateway has not sent the command, and will not until its operator acts.
+      if (problem.code === 'fork') throw refusal('fork', problem.message);
+      hasCopies = true;
+    };
+    try {
+      const patienceMs = this.#patienceMs;
+      const reply = await send(this.#gateway, command, { signer, hasCopies, patienceMs, onRetry });
+      this.#commands.set(reply, command);
+      return reply;
+    } catch (cause) {
+      if (!(cause instanceof Problem)) throw cause;
+      if (cause.reply) this.#commands.set(cause.reply, command);
+      // Only the cluster's reply speaks for all copies. A wrong signature, for example, may mean
+      // that the key was removed after an earlier copy had been accepted.
+      const isFinal = cause.reply !== undefined || cause.code === 'expired' || !hasCopies;
+      if (isFinal && !cause.isTemporary && cause.code !== 'unknown_outcome') throw cause;
+      const detail = `the command may or may not have taken effect: ${cause.message}`;
+      throw new Problem({ code: 'unknown_outcome', status: cause.status, detail, command, cause });
+    }
+  }
+}
