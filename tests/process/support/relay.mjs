@@ -11,6 +11,8 @@ export class Relay {
   requests = []; // each {method, params, bytes}
   // Gets the method and the result of each answer without an error. May change the result, or return another one.
   change = () => {};
+  // Gets each {method, params}. If it returns true, the node never sees the request.
+  drop = () => false;
 
   static async start(t, endpoint) {
     const relay = new Relay();
@@ -39,7 +41,7 @@ export class Relay {
       const bytes = Buffer.from(encode(message));
       methods.set(id, method);
       this.requests.push({ method, params, bytes });
-      node.write(bytes);
+      if (!this.drop({ method, params })) node.write(bytes);
     }
   }
 

@@ -69,5 +69,12 @@
  * minimum leaves time to connect to a node, and to check it for a fork. */
 #define LIMIT_WEB_RPC_DEFAULT_MS 5000u
 #define LIMIT_WEB_RPC_LEAST_MS   500u
+/* The protocol needs several queries where a page needs one. So LIMIT_WEB_RPC_SHARE queries with
+ * small answers count as one request towards the rate limit of the client's address. With the
+ * default limit, that is the rate that a node allows a connection. */
+#define LIMIT_WEB_RPC_SHARE       5u
+#define LIMIT_WEB_RPC_SMALL_BYTES 16384u
+/* constitution.check counts as this many more requests, in the same proportion as at a node. */
+#define LIMIT_WEB_COST_CHECK 40u
 
 #endif

@@ -8,6 +8,7 @@
 #include "common/json/field_schema.h"
 #include "common/json/shape_schema.h"
 #include "server/api/routes.h"
+#include "server/api/rpc_caller.h"
 #include "server/api/words.h"
 
 const struct openapi_route openapi_own_routes[] = {
@@ -240,12 +241,11 @@ static void add_own_routes(json_t *paths, json_t *named)
 }
 
 /* Takes ownership of `schema`. */
-static void set_request_body(json_t *operation, json_t *schema)
+static void set_request_body(json_t *operation, const char *type, json_t *schema)
 {
     (void)json_object_set_new(
         operation, "requestBody",
-        json_pack("{s:b, s:o}", "required", 1, "content",
-                  with_type(json_object(), "application/octet-stream", schema)));
+        json_pack("{s:b, s:o}", "required", 1, "content", with_type(json_object(), type, schema)));
 }
 
 static void add_commands(json_t *paths, json_t *named)
@@ -258,7 +258,7 @@ static void add_commands(json_t *paths, json_t *named)
             NULL, as_json(shape_schema_named(named, "reply")));
     json_t *bytes = json_pack("{s:s, s:s, s:o}", "type", "string", "contentMediaType",
                               "application/msgpack", "contentSchema", shape_schema_command(named));
-    set_request_body(operation, bytes);
+    set_request_body(operation, "application/octet-stream", bytes);
 }
 
 static void add_preview(json_t *paths, json_t *named)
@@ -274,7 +274,19 @@ static void add_preview(json_t *paths, json_t *named)
         own_parameters_of(&route), as_json(shape_schema_named(named, "preview")));
     json_t *bytes =
         json_pack("{s:s, s:s}", "type", "string", "contentMediaType", "application/msgpack");
-    set_request_body(operation, bytes);
+    set_request_body(operation, "application/octet-stream", bytes);
+}
+
+static void add_rpc(json_t *paths)
+{
+    json_t *bytes = json_pack("{s:s, s:s}", "type", "string", "contentMediaType", RPC_MEDIA_TYPE);
+    json_t *operation = add(
+        paths, "post", "rpc", "Send a request of the nodes' protocol",
+        "The body is `[0, msgid, method, [params]]`, and the answer `[1, msgid, error, result]`, "
+        "in MessagePack, as docs/reference/PROTOCOL.md defines them. It takes `submit`, and the "
+        "queries that the caller may send. Only the gateway's own refusals are problems.",
+        NULL, with_type(json_object(), RPC_MEDIA_TYPE, json_incref(bytes)));
+    set_request_body(operation, RPC_MEDIA_TYPE, bytes);
 }
 
 /* --- The document --- */
@@ -306,6 +318,7 @@ static json_t *make(const char *root)
     add_queries(paths, named);
     add_commands(paths, named);
     add_preview(paths, named);
+    add_rpc(paths);
     add_own_routes(paths, named);
     return json_pack(
         "{s:s, s:{s:s, s:s, s:s}, s:[{s:s+}], s:[{}, {s:[]}], s:o, s:o, s:{s:o, "

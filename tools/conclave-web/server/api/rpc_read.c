@@ -2,7 +2,6 @@
 #include "server/api/rpc_read.h"
 
 #include "common/base/memory.h"
-#include "common/codec/object.h"
 #include "common/codec/writer.h"
 #include "server/api/api.h"
 #include "server/api/reads.h"
@@ -17,44 +16,25 @@ struct rpc_read {
     uint64_t needed; /* the least log index that the answer must show; 0: any */
 };
 
-static bool is_key(const msgpack_object *key, const char *name)
-{
-    struct slice text;
-    return codec_get_string(key, &text) == CONCLAVE_OK && slice_is_text(text, name);
-}
-
-/* Writes a map without the field `name`, and with room for `more` fields of the caller. */
-static void write_without(struct buffer *buffer, const msgpack_object_map *map, const char *name,
-                          uint32_t more)
-{
-    uint32_t count = more;
-    for (uint32_t i = 0; i < map->size; i++) {
-        count += !is_key(&map->ptr[i].key, name);
-    }
-    codec_write_map(buffer, count);
-    for (uint32_t i = 0; i < map->size; i++) {
-        if (!is_key(&map->ptr[i].key, name)) {
-            codec_write_object(buffer, &map->ptr[i].key);
-            codec_write_object(buffer, &map->ptr[i].val);
-        }
-    }
-}
-
 /* --- On a thread --- */
 
 /* Returns the log index of the state that a result shows, as job_set_index does, or 0. */
-static uint64_t index_of(const msgpack_object_map *result)
+static uint64_t index_of(const msgpack_object *result)
 {
-    uint64_t index = 0;
-    for (uint32_t i = 0; i < result->size; i++) {
-        const msgpack_object_kv *field = &result->ptr[i];
-        bool is_number = field->val.type == MSGPACK_OBJECT_POSITIVE_INTEGER;
-        if (is_number && is_key(&field->key, "applied")) {
-            return field->val.via.u64;
-        }
-        index = is_number && is_key(&field->key, "index") ? field->val.via.u64 : index;
+    struct indexes {
+        const msgpack_object *applied, *index;
+    } found = {NULL, NULL};
+    static const struct codec_field fields[] = {
+        {"applied", CODEC_ANY, false, offsetof(struct indexes, applied), 0, 0},
+        {"index", CODEC_ANY, false, offsetof(struct indexes, index), 0, 0},
+    };
+    struct codec_error error;
+    uint64_t index;
+    if (codec_decode_map(result, fields, 2, false, &found, &error) != CONCLAVE_OK) {
+        return 0;
     }
-    return index;
+    const msgpack_object *field = found.applied != NULL ? found.applied : found.index;
+    return field != NULL && codec_get_u64(field, &index) == CONCLAVE_OK ? index : 0;
 }
 
 static void keep_result(struct rpc_read *read, struct slice result)
@@ -69,11 +49,11 @@ static void keep_result(struct rpc_read *read, struct slice result)
         job_refuse(job, CONCLAVE_INTERNAL, "the node's answer is not a map");
     } else if (strcmp(read->method, "hello") == 0) {
         /* The challenge is for the gateway's own session. */
-        write_without(&job->answer, &tree.root.via.map, "challenge", 1);
+        rpc_call_write_without(&job->answer, &tree.root.via.map, "challenge", 1);
         codec_write_text(&job->answer, "gateway_key");
         codec_write_bool(&job->answer, job->gateway->cluster->identify != NULL);
     } else {
-        job->index = index_of(&tree.root.via.map);
+        job->index = index_of(&tree.root);
         codec_write_raw(&job->answer, result);
     }
     job->code = job->code == CONCLAVE_OK ? job->answer.status : job->code;
@@ -138,24 +118,39 @@ static void run(struct upstream_job *job, struct conclave_client *client)
 
 /* --- On the event loop --- */
 
+/* Corrects what the request has cost towards the rate limit of the client's address. */
+static void charge(const struct rpc_read *read)
+{
+    const struct api_job *job = &read->job;
+    struct http_request *request = read->caller.request;
+    if (strcmp(read->method, "constitution.check") == 0) {
+        http_charge(job->gateway->http, request, LIMIT_WEB_COST_CHECK);
+    } else if (job->code != CONCLAVE_OK) {
+        reads_charge(job, read->method, request);
+    } else if (job->answer.size <= LIMIT_WEB_RPC_SMALL_BYTES) {
+        http_discount(job->gateway->http, request, LIMIT_WEB_RPC_SHARE);
+    }
+}
+
 static void done(struct upstream_job *job)
 {
     struct rpc_read *read = (struct rpc_read *)job;
     struct api_job *this = &read->job;
+    charge(read);
     if (this->code == CONCLAVE_OK) {
         job_know_index(this);
         rpc_caller_answer(&read->caller, buffer_slice(&this->answer), this->index);
     } else {
-        reads_charge(this, read->method, read->caller.request);
         rpc_caller_fail(&read->caller, this);
     }
     job_close(this);
     memory_free(read);
 }
 
-void rpc_read_answer(struct gateway *gateway, const struct rpc_caller *caller, const char *method,
-                     const msgpack_object *params, bool stale)
+void rpc_read_answer(struct gateway *gateway, const struct rpc_caller *caller,
+                     const struct rpc_call *call)
 {
+    const char *method = call->rule->name;
     uint64_t needed;
     if (!reads_needed_index(gateway, caller->request, &needed)) {
         return;
@@ -163,7 +158,7 @@ void rpc_read_answer(struct gateway *gateway, const struct rpc_caller *caller, c
     struct rpc_read *read = memory_allocate_zeroed(1, sizeof *read);
     struct buffer packed;
     buffer_init(&packed, LIMIT_FRAME_BYTES);
-    write_without(&packed, &params->via.map, "timeout_ms", 0); /* libconclave adds its own */
+    rpc_call_write_without(&packed, call->params, "timeout_ms", 0); /* libconclave adds its own */
     if (read == NULL || packed.status != CONCLAVE_OK) {
         problem_answer(caller->request, CONCLAVE_NO_MEMORY, NULL);
         buffer_close(&packed);
@@ -175,7 +170,7 @@ void rpc_read_answer(struct gateway *gateway, const struct rpc_caller *caller, c
     read->caller = *caller;
     read->method = method;
     bool shows_node = strcmp(method, "hello") == 0 || strcmp(method, "status") == 0;
-    bool may_lag = stale || strcmp(method, "record.checkpoint") == 0;
+    bool may_lag = call->stale || strcmp(method, "record.checkpoint") == 0;
     read->needed = may_lag && !shows_node ? needed : 0;
     job_start(&read->job, reads_lane(method));
 }

@@ -8,12 +8,11 @@
 #ifndef WEB_API_RPC_READ_H
 #define WEB_API_RPC_READ_H
 
-#include "common/codec/reader.h"
+#include "server/api/rpc_call.h"
 #include "server/api/rpc_caller.h"
 
-/* Answers a query that access_check has allowed. `method` must be a constant, and `params` a
- * map. */
-void rpc_read_answer(struct gateway *gateway, const struct rpc_caller *caller, const char *method,
-                     const msgpack_object *params, bool stale);
+/* Answers a query that access_check has allowed. */
+void rpc_read_answer(struct gateway *gateway, const struct rpc_caller *caller,
+                     const struct rpc_call *call);
 
 #endif

@@ -148,6 +148,9 @@ bool http_client_left(const struct http_request *request);
 /* Counts `count` extra requests towards the rate limit of the client's address. */
 void http_charge(struct http_server *server, const struct http_request *request, unsigned count);
 
+/* Counts a request that was cheap as only 1/`share` of a request towards that limit. */
+void http_discount(struct http_server *server, const struct http_request *request, unsigned share);
+
 /* Returns the value of a header, or NULL. */
 const char *http_header(const struct http_request *request, const char *name);
 

@@ -62,3 +62,10 @@ void quota_charge(const struct quota *quota, struct quota_entry *entry, uint64_t
 {
     rate_charge_to_empty(&entry->requests, &quota->requests, now_us, count);
 }
+
+void quota_discount(const struct quota *quota, struct quota_entry *entry, unsigned share)
+{
+    ASSERT(share > 0);
+    const struct rate_limit shares = {.per_second = quota->requests.per_second * share};
+    rate_refund(&entry->requests, &shares, share - 1);
+}

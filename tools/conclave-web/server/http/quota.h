@@ -44,4 +44,7 @@ bool quota_request(const struct quota *quota, struct quota_entry *entry, uint64_
 void quota_charge(const struct quota *quota, struct quota_entry *entry, uint64_t now_us,
                   unsigned count);
 
+/* Returns all but 1/`share` of a counted request to the address. */
+void quota_discount(const struct quota *quota, struct quota_entry *entry, unsigned share);
+
 #endif

@@ -92,6 +92,14 @@ void http_charge(struct http_server *server, const struct http_request *request,
     quota_charge(quota, quota_find(quota, &client), clock_monotonic_us(&clock_system), count);
 }
 
+void http_discount(struct http_server *server, const struct http_request *request, unsigned share)
+{
+    struct http_address client;
+    struct quota *quota = server->connections.quota;
+    request_client(request, &client);
+    quota_discount(quota, quota_find(quota, &client), share);
+}
+
 /* --- Listening --- */
 
 /* Disables a listener when the process has no free file descriptor, because libevent would
