@@ -40,6 +40,7 @@ static const struct block blocks[] = {
     {"docs/reference/HTTP.md", http_print, "routes", false},
     {"tools/clients/typescript/src/answers.ts", types_print, "types", true},
     {"tools/conclave-web/pages/lib/templates.json", templates_print, "templates", true},
+    {"tools/clients/python/src/conclave/answers.py", python_print, "types", true},
     {"docs/guides/AGENTS.md", agents_print, "tools", false},
     {"docs/guides/AGENTS.md", agents_print, "prompts", false},
     {"docs/man/conclave.1", manual_print, "voting", false},

@@ -16,8 +16,7 @@
 
 static void print_type(FILE *file, const json_t *schema, int indent);
 
-/* Returns the alternatives of a union, which are schemas or words, or NULL. */
-static const json_t *alternatives_of(const json_t *schema)
+const json_t *types_alternatives(const json_t *schema)
 {
     const json_t *found = json_object_get(schema, "anyOf");
     found = found != NULL ? found : json_object_get(schema, "oneOf");
@@ -27,18 +26,26 @@ static const json_t *alternatives_of(const json_t *schema)
 /* Returns the white space between a colon or an equals sign and the type. */
 static const char *space_before(const json_t *schema)
 {
-    return json_array_size(alternatives_of(schema)) > ALTERNATIVES_IN_LINE ? "" : " ";
+    return json_array_size(types_alternatives(schema)) > ALTERNATIVES_IN_LINE ? "" : " ";
 }
 
-/* Prints a name in Pascal case: "poll.get" becomes PollGet. */
-static void print_name(FILE *file, const char *name)
+void types_pascal_case(char *text, size_t capacity, const char *name)
 {
-    for (const char *at = name; *at != '\0'; at++) {
+    size_t size = 0;
+    for (const char *at = name; *at != '\0' && size + 1 < capacity; at++) {
         if (isalnum((unsigned char)*at)) {
             bool begins_word = at == name || !isalnum((unsigned char)at[-1]);
-            (void)fputc(begins_word ? toupper((unsigned char)*at) : *at, file);
+            text[size++] = (char)(begins_word ? toupper((unsigned char)*at) : *at);
         }
     }
+    text[size] = '\0';
+}
+
+static void print_name(FILE *file, const char *name)
+{
+    char text[TYPES_NAME_BYTES];
+    types_pascal_case(text, sizeof text, name);
+    (void)fputs(text, file);
 }
 
 static void print_help(FILE *file, const json_t *schema, int indent)
@@ -49,7 +56,7 @@ static void print_help(FILE *file, const json_t *schema, int indent)
     }
 }
 
-static bool is_required(const json_t *object, const char *name)
+bool types_is_required(const json_t *object, const char *name)
 {
     size_t i;
     const json_t *each;
@@ -77,7 +84,7 @@ static void print_object(FILE *file, const json_t *object, int indent)
         print_help(file, property, indent + 2);
         const char *quote = strpbrk(name, ".-") != NULL ? "'" : "";
         (void)fprintf(file, "%*s%s%s%s%s:%s", indent + 2, "", quote, name, quote,
-                      is_required(object, name) ? "" : "?", space_before(property));
+                      types_is_required(object, name) ? "" : "?", space_before(property));
         print_type(file, property, indent + 2);
         (void)fprintf(file, ";\n");
     }
@@ -128,7 +135,7 @@ static void print_type(FILE *file, const json_t *schema, int indent)
     const json_t *part;
     if (shape_schema_reference(schema) != NULL) {
         print_name(file, shape_schema_reference(schema));
-    } else if ((part = alternatives_of(schema)) != NULL) {
+    } else if ((part = types_alternatives(schema)) != NULL) {
         print_union(file, part, indent);
     } else if ((part = json_object_get(schema, "prefixItems")) != NULL) {
         print_tuple(file, part, indent);
