@@ -17,6 +17,7 @@
 #include "common/json/convert.h"
 #include "support/constitution.h"
 #include "tools/conclave/agents/agent.h"
+#include "tools/conclave/agents/arguments.h"
 #include "tools/conclave/agents/quote.h"
 #include "unit/support/client_calls.h"
 #include "unit/support/machine_fixture.h"
@@ -321,6 +322,8 @@ static const struct call plain_calls[] = {
     {"proposal_get", "{'id': 'p-gift'}"},
     {"comment_list", "{'on': 'proposal/p-ann'}"},
     {"comment_list", "{'on': 'poll/talk'}"},
+    {"member_list", "{}"},
+    {"meeting_list", "{}"},
     {"meeting_get", "{'id': 'weekly'}"},
     {"task_list", "{}"},
     {"task_get", "{'task': 1}"},
@@ -331,7 +334,7 @@ static const struct call plain_calls[] = {
 
 static const struct call bound_calls[] = {
     {"constitution_get", "{}"},
-    {"constitution_get", "{'track': 'rename'}"},
+    {"rules_get", "{}"},
     {"constitution_get", "{'file': true}"},
     {"group_list", "{}"},
     {"notice_list", "{}"},
@@ -419,18 +422,14 @@ static void texts_of_members_are_quotes(void **state)
     }
 }
 
-/* Returns whether a tool needs signed checkpoints, which this test does not have. Such tools are
- * tested in tests/mcp/test_tools.mjs. */
-static bool needs_nodes(const char *tool)
-{
-    return strcmp(tool, "receipt_verify") == 0 || strcmp(tool, "request_status") == 0;
-}
+/* These tools need signed checkpoints, events or other fixtures, and are tested in tests/mcp. */
+#define TESTED_ELSEWHERE "receipt_verify request_status todo_wait proposal_diff"
 
 static void every_tool_is_called(void **state)
 {
     (void)state;
     for (size_t i = 0; i < agent_reading_count; i++) {
-        bool called = needs_nodes(agent_reading[i].name);
+        bool called = arguments_has(TESTED_ELSEWHERE, agent_reading[i].name);
         for (size_t j = 0; j < call_count + COUNT(bound_calls); j++) {
             const struct call *call = j < call_count ? &calls[j] : &bound_calls[j - call_count];
             called = called || strcmp(call->tool, agent_reading[i].name) == 0;
