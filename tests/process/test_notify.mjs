@@ -127,6 +127,26 @@ test('members are told of everything, and no id changes', { timeout: 600_000 }, 
     }
   });
 
+  await t.test('a slow command delays no other member', async () => {
+    // The command of ada ends only after those of the others have run.
+    const mark = path.join(cluster.directory, 'told-');
+    const command = file('command.sh', `[ $CONCLAVE_MEMBER != ada ] || until [ -e ${mark}bob ] && [ -e ${mark}cleo ]; do sleep 0.05; done
+      echo "$CONCLAVE_MESSAGE" >>${mark}$CONCLAVE_MEMBER`);
+    const slow = file('slow.ini', `[*]\ncommand = sh ${command}\n[ada]\n[bob]\n[cleo]\n`);
+    const once = await cluster.conclave(notify('slow', '--once', '--config', slow));
+    assert.equal(once.status, 0, once.error);
+    for (const id of members) fs.rmSync(mark + id);
+
+    let service;
+    const ended = cluster.conclave(notify('slow-service', '--config', slow), { started: (child) => (service = child) });
+    t.after(() => service.kill('SIGKILL'));
+    await until('the command of ada ends', () => fs.existsSync(`${mark}ada`));
+    service.kill('SIGTERM');
+    const { status, error } = await ended;
+    assert.deepEqual([status, error], [0, '']);
+    for (const id of members) assert.match(fs.readFileSync(mark + id, 'utf8'), /^msg_\w+\n$/);
+  });
+
   await t.test('a member who does not exist stops nobody else', async () => {
     receiver.events = [];
     receiver.answer = () => 204;

@@ -111,6 +111,7 @@ static int run_agent(struct cli *cli)
     struct wake_settings settings = {.polls = args_text(&cli->args, "polls"),
                                      .kinds = args_text(&cli->args, "kinds"),
                                      .once = args_given(&cli->args, "once")};
+    cli->output.json = args_given(&cli->args, "json"); /* a --json after -- is the command's */
     cli->stale = false; /* a node that lags would show settled items as new */
     int status = read_limits(cli, &settings);
     status = status != 0 ? status : read_command(cli, &settings);

@@ -95,7 +95,8 @@ static void check_budget(struct answer ledger, const struct ledger_rules *rules,
     }
     plan->is_allowed = free_ms == 0;
     plan->is_reserved = answer_count(ledger, "runs") < rules->runs;
-    plan->wake_ms = plan->is_allowed ? plan->wake_ms : free_ms;
+    plan->resumes_ms = free_ms;
+    plan->wake_ms = plan->is_allowed ? plan->wake_ms : least(plan->wake_ms, free_ms);
 }
 
 /* --- Items --- */
@@ -124,24 +125,27 @@ struct ledger_plan ledger_plan(struct answer ledger, const struct ledger_rules *
                                struct answer list, uint64_t now_ms)
 {
     ASSERT(ledger.json != NULL && rules->runs > 0 && rules->attempts > 0);
-    struct ledger_plan plan = {.items = answer_own(list.scope, json_array())};
-    uint64_t due_ms = UINT64_MAX;
+    struct ledger_plan plan = {.items = answer_own(list.scope, json_array()),
+                               .wake_ms = UINT64_MAX};
     plan.has_changed = forget_items(ledger, list);
     plan.has_changed = forget_runs(ledger, rules, now_ms) || plan.has_changed;
     answer_foreach (item, list, "items") {
         struct answer record = answer_field(answer_at(ledger, "items"), key_of(item));
         uint64_t attempts = answer_u64(record, "attempts");
-        if (!answer_has(record, "done") && attempts < rules->attempts) {
-            struct answer copy = answer_own(list.scope, json_copy(item.json));
-            set(copy, "attempt", json_string(scope_number(list.scope, attempts + 1)));
-            append(plan.items, json_incref(copy.json));
-            due_ms = least(due_ms, answer_u64(record, "retry"));
+        if (answer_has(record, "done") || attempts >= rules->attempts) {
+            continue;
         }
+        /* An item in its pause joins no run, or a few mentions could use up a vote's attempts while
+         * the model's provider is down. */
+        if (answer_u64(record, "retry") > now_ms) {
+            plan.wake_ms = least(plan.wake_ms, answer_u64(record, "retry"));
+            continue;
+        }
+        struct answer copy = answer_own(list.scope, json_copy(item.json));
+        set(copy, "attempt", json_string(scope_number(list.scope, attempts + 1)));
+        append(plan.items, json_incref(copy.json));
     }
-    if (due_ms > now_ms) {
-        plan.wake_ms = due_ms;
-        (void)json_array_clear(plan.items.json);
-    } else {
+    if (answer_count(plan.items, "") > 0) {
         check_budget(ledger, rules, &plan);
     }
     return plan;

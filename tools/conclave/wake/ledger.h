@@ -2,8 +2,8 @@
  * list, of the earlier runs, and of the time.
  *
  * An item is due if it is new, or if its last run failed, it has attempts left, and its pause is
- * over. A run is for all items that are new or have attempts left. An item is forgotten when it
- * leaves the list, so it is new if it comes back.
+ * over. A run is for all items that are due. An item is forgotten when it leaves the list, so it is
+ * new if it comes back.
  *
  * The budget limits the runs in any period of its length. Other members can cause items at will, so
  * a part of it is reserved: runs for talk alone get half of the budget, and all runs without a vote
@@ -45,10 +45,12 @@ struct ledger_plan {
     bool has_changed; /* the ledger has forgotten something */
     /* The items for a run, each with the added field `attempt`, from 1. Empty: nothing is due. */
     struct answer items;
-    bool is_allowed;  /* items are due, and the budget allows a run now */
-    bool is_reserved; /* if it does not: runs are left, but reserved for a higher rank */
-    /* When the budget allows the run, or when the next item is due. UINT64_MAX: never. */
-    uint64_t wake_ms;
+    bool is_allowed; /* items are due, and the budget allows a run now */
+    /* If it does not: when it will, and whether runs are left that are reserved for a higher rank.
+     */
+    uint64_t resumes_ms;
+    bool is_reserved;
+    uint64_t wake_ms; /* when to plan again if no run starts; UINT64_MAX: never */
 };
 
 /* Plans with the to-do list, {items, more}. An item is {kind, id, on, since, due}, and may have

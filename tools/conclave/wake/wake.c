@@ -106,18 +106,18 @@ static void say_run(const struct wake *wake, struct answer run, const char *outc
 static void say_budget(struct wake *wake, const struct ledger_plan *plan)
 {
     struct scope *scope = plan->items.scope;
-    if (wake->resumes_ms == plan->wake_ms) {
+    if (wake->resumes_ms == plan->resumes_ms) {
         return;
     }
-    wake->resumes_ms = plan->wake_ms;
+    wake->resumes_ms = plan->resumes_ms;
     say(wake, "agent.budget",
         json_pack("{s:s, s:s, s:b, s:s}", "member", wake->settings->member, "resumes",
-                  scope_number(scope, plan->wake_ms), "reserved", plan->is_reserved, "waiting",
+                  scope_number(scope, plan->resumes_ms), "reserved", plan->is_reserved, "waiting",
                   scope_number(scope, answer_count(plan->items, ""))),
         scope_format(scope, "the budget of %s is used up%s; it resumes at %s for %s",
                      wake->settings->budget,
                      plan->is_reserved ? ", except for the runs reserved for decisions" : "",
-                     scope_time(scope, plan->wake_ms), items_summary(plan->items)));
+                     scope_time(scope, plan->resumes_ms), items_summary(plan->items)));
 }
 
 /* --- Runs --- */
@@ -159,6 +159,7 @@ static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
         .variables = variables,
         .input = slice_of_text(items_task(items, settings->member, settings->time_limit_ms)),
         .timeout_ms = settings->time_limit_ms};
+    wake->resumes_ms = 0;
     ledger_begin(ledger, items, now_ms);
     status = save(wake);
     if (status != 0) {
@@ -202,7 +203,7 @@ static int take_list(void *context, struct answer todo, uint64_t now_ms, uint64_
     struct ledger_plan plan =
         ledger_plan(answer_borrow(todo.scope, wake->ledger), &wake->settings->rules, list, now_ms);
     if (plan.is_allowed && !service_is_stopping()) {
-        *wake_ms = 0; /* the run changes the list, and events that waited may be out of date */
+        *wake_ms = 0; /* items may have appeared during the run */
         int status = run_for(wake, plan.items, now_ms);
         items_forget(&wake->source);
         return status;
