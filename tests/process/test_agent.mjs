@@ -229,7 +229,7 @@ const cases = {
 };
 
 test('conclave agent', { timeout: 600_000 }, async (t) => {
-  const cluster = await Cluster.start(t, 3);
+  const cluster = await Cluster.start(t, 3, { web: true });
 
   await t.test('side by side', { concurrency: true }, (all) => Promise.all(Object.entries(cases).map(([name, body], i) =>
     all.test(name, async (one) => body(await Member.admit(one, cluster, `m${i}`))))));
@@ -258,11 +258,26 @@ test('conclave agent', { timeout: 600_000 }, async (t) => {
 
   await t.test('it outlasts an outage of all nodes', async (one) => {
     const bob = await Member.admit(one, cluster, 'bob');
-    await bob.start(['--timeout', '1s'], 'true');
+    await bob.start(['--kinds', 'vote', '--timeout', '1s'], 'true');
     for (const node of ['1', '2', '3']) await cluster.local('kill', node);
     await until('the outage is reported', () => bob.error.includes('does not answer'));
     await cluster.local('up');
     await bob.open('1');
     assert.deepEqual(await bob.log(1), ['done vote bob-1#1']);
+  });
+
+  await t.test('it works through gateways, and outlasts their outage', async (one) => {
+    await cluster.local('up', '--https', '--gateways', '2');
+    const settings = (await cluster.local('env', '--gateway')).matchAll(/(CONCLAVE_ENDPOINTS|CONCLAVE_CA)='?([^'\s;]+)/g);
+    const environment = Object.fromEntries([...settings].map(([, name, value]) => [name, value.replaceAll('\\', '')]));
+    assert.match(environment.CONCLAVE_ENDPOINTS, /^https:.*,https:/);
+    const cyd = await Member.admit(one, cluster, 'cyd');
+    fs.writeFileSync(cyd.file('voter.mjs'), VOTER);
+    await cyd.start(['--kinds', 'vote', '--timeout', '3s'], `exec '${process.execPath}' voter.mjs`, environment);
+    for (const gateway of ['gateway1', 'gateway2']) await cluster.local('kill', gateway);
+    await until('the outage is reported', () => cyd.error.includes('does not answer'));
+    await cyd.open('1');
+    await cluster.local('restart', 'gateway2');
+    assert.deepEqual(await cyd.log(1), ['done vote cyd-1#1'], cyd.error);
   });
 });

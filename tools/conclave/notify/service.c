@@ -44,6 +44,8 @@ struct service {
     bool lost;                /* no node answers, and the user was told */
     uint64_t read_next_ms;    /* no list is read before this monotonic time */
     uint64_t refresh_next_ms; /* no list is refreshed before this time */
+    uint64_t events_next_ms;  /* no events are read before this time */
+    uint64_t events_gap_ms;   /* the last pause between two batches of events */
     uint64_t place_next_ms;   /* the position in the event stream is not stored before this time */
 };
 
@@ -167,6 +169,17 @@ static enum conclave_code follow_from(struct service *service, const struct conc
     return code;
 }
 
+/* Starts the pause after a batch of events. It doubles as long as the batches follow each other. */
+static void pause_events(struct service *service)
+{
+    uint64_t now_ms = clock_ms();
+    uint64_t most_ms = service->hooks->events_gap_ms;
+    uint64_t gap_ms = now_ms < service->events_next_ms + most_ms ? 2 * service->events_gap_ms
+                                                                 : JOIN_MS;
+    service->events_gap_ms = gap_ms < most_ms ? gap_ms : most_ms;
+    service->events_next_ms = now_ms + service->events_gap_ms;
+}
+
 /* Waits up to `wait_ms` for an event, and also handles those that follow it at once. Returns 0 or
  * the exit status. */
 static int handle_events(struct service *service, uint64_t wait_ms)
@@ -174,11 +187,17 @@ static int handle_events(struct service *service, uint64_t wait_ms)
     struct conclave_client *client = service->delivery.cli->client;
     uint64_t end_ms = clock_ms() + wait_ms + EVENTS_MS;
     enum conclave_code code = CONCLAVE_OK;
+    bool has_events = false;
+    if (clock_ms() < service->events_next_ms) {
+        (void)poll(NULL, 0, (int)wait_ms);
+        return 0;
+    }
     while (code == CONCLAVE_OK && !stopping && clock_ms() < end_ms) {
         struct conclave_event event;
         code = conclave_follow_next(client, wait_ms, &event);
         wait_ms = 0;
         if (code == CONCLAVE_OK) {
+            has_events = true;
             report_reachable(service);
             int status = handle_event(service, &event);
             if (status != 0) {
@@ -187,6 +206,9 @@ static int handle_events(struct service *service, uint64_t wait_ms)
         } else if (code == CONCLAVE_NOT_FOUND || code == CONCLAVE_BAD_REQUEST) {
             code = follow_from(service, &(struct conclave_place){0});
         }
+    }
+    if (has_events && code == CONCLAVE_UNKNOWN_OUTCOME) { /* all are read */
+        pause_events(service);
     }
     if (code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_OUTCOME || is_temporary(service, code)) {
         return 0;

@@ -29,7 +29,10 @@ struct service_hooks {
     int (*take_list)(void *context, struct answer list, uint64_t now_ms, uint64_t *wake_ms);
     int (*hand_over)(void *context, const char *member, struct answer items, uint64_t notice);
     uint64_t refresh_ms; /* a list is read after this time even without an event; 0: a minute */
-    bool once;           /* as for service_run */
+    /* While events keep coming, the service pauses up to this long between two batches of them. At
+     * a gateway each batch costs a request. 0: no pause. */
+    uint64_t events_gap_ms;
+    bool once; /* as for service_run */
 };
 
 /* Like service_run, but begins without recipients. With the hook `take_list`, `state` is NULL,

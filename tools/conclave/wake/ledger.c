@@ -11,9 +11,9 @@
 
 static const char *key_of(struct answer item)
 {
-    return scope_format(item.scope, "%s %s",
-                        answer_format(item, "{kind} {on} {id} {revision} {begun}"),
-                        scope_number(item.scope, plan_since_ms(item)));
+    return scope_format(item.scope, "%s %s%s", answer_format(item, "{kind} {on} {id} {revision}"),
+                        scope_number(item.scope, plan_since_ms(item)),
+                        answer_has(item, "begun") ? " begun" : "");
 }
 
 static enum ledger_rank rank_of_items(struct answer items)

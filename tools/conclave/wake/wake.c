@@ -25,6 +25,7 @@
 
 /* Only a few items appear without an event, such as a meeting a week before it begins. */
 #define REFRESH_MS     300000u
+#define EVENTS_GAP_MS  2000u /* a hundred agents on one address stay within a gateway's rate */
 #define QUERY_RETRY_MS 2000u
 #define VARIABLE_BYTES 16384u
 #define CLUSTER_DIGITS 16 /* of the cluster's id in the name of a folder */
@@ -290,6 +291,7 @@ int wake_serve(struct cli *cli, const struct wake_settings *settings)
                                         .event = take_event,
                                         .take_list = take_list,
                                         .refresh_ms = REFRESH_MS,
+                                        .events_gap_ms = EVENTS_GAP_MS,
                                         .once = settings->once};
     recipient_init(&wake.recipient);
     (void)snprintf(wake.recipient.member, sizeof wake.recipient.member, "%s", settings->member);
