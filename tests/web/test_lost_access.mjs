@@ -1,7 +1,9 @@
 // Tests the ways in that need an officer, only by keyboard, in a group without a mailer: requests by an open link, and recoveries.
 // Also pairs a device and takes down a name where only members may read.
 import assert from 'node:assert/strict';
+import path from 'node:path';
 import test from 'node:test';
+import { until } from '../process/support/cluster.mjs';
 import { confirm, fillIn, inspect, press, sees, signIn } from './support/browser.mjs';
 import { lettersIn, linkIn, startGroup, textOf } from './support/people.mjs';
 
@@ -163,6 +165,22 @@ async function pairPrivately({ chair, site, device, member }) {
   assert.notEqual(await linkIn(tablet, 'Link for the other device'), seen);
 }
 
+async function pairTerminal({ cluster, chair, site }) {
+  const conclave = (home, args, started) => cluster.conclave([...args, '--timeout', '60s'],
+    { key: '', endpoints: '', started, environment: { XDG_CONFIG_HOME: path.join(cluster.directory, home) } });
+  for (const [home, way] of [['paired', ['--pair']], ['requested', ['--member', 'chair', '--device', 'A & B+C']]]) {
+    let shown = '';
+    const login = conclave(home, ['login', site, ...way, '--wait', '5m'], (child) => child.stdout.on('data', (data) => { shown += data; }));
+    await until('the link', () => shown.includes('Waiting'));
+    await chair.goto(/\S+\/keys\/add\S+/.exec(shown)[0]);
+    await sees(chair, /letters (\S{4} \S{4} \S{4})/.exec(shown)[1]);
+    await press(chair, 'It shows the same letters');
+    await press(chair, 'Add this device');
+    assert.match((await login).out, /signed in to .* as Ada Lind/);
+    assert.equal((await conclave(home, ['member', 'list'])).status, 0);
+  }
+}
+
 async function takeDownName({ chair, site, team, member }) {
   for (const id of ['kim', 'namesake']) await team.admit(id, { name: 'Kim Doe', kind: 'person' });
   await chair.goto(`${site}/members/kim`);
@@ -182,6 +200,7 @@ test('officers let people in', { timeout: 900_000 }, async (t) => {
   await t.test('a device that waits asks rarely, and outlasts the rate limit', () => waitPatiently(group));
   await t.test('requests reach the officers, and their answer the newcomer, also if only members may read', () => useOpenLink(group));
   await t.test('a code adds a device without an id, if only members may read', () => pairPrivately(group));
+  await t.test('a browser signs in `conclave login`, by a code or by a request', () => pairTerminal(group));
   await t.test('an officer takes down a name, and spares a namesake', () => takeDownName(group));
   assert.deepEqual(group.faults(), []);
 });

@@ -272,6 +272,7 @@ enum conclave_code conclave_query(struct conclave_client *client, const char *me
                                .deadline_ms = client_now_ms() + client->timeout_ms};
     struct slice packed;
     enum conclave_code rv = read_params(client, params, params_size, &call.params);
+    rv = rv == CONCLAVE_OK ? client_confirm_cluster(client, call.deadline_ms) : rv;
     if (rv != CONCLAVE_OK) {
         return rv;
     }

@@ -63,6 +63,9 @@ struct conclave_client {
     uint16_t nonce_count;
     bool cluster_known;
     uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
+    bool cluster_unconfirmed; /* the id is pinned (pin.h), and no node has reported it yet */
+    bool has_other_cluster;
+    uint8_t other_cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
     struct conclave_failure failure;
     struct buffer command; /* the last signed command */
     /* the command of conclave_vote while its outcome is unknown; otherwise empty */
@@ -136,6 +139,10 @@ bool client_is_temporary_refusal(enum conclave_code code);
 
 /* Sends `hello` unless the cluster's id and time are known. */
 enum conclave_code client_need_time(struct conclave_client *client, uint64_t deadline_ms) MUST_USE;
+
+/* Sends `hello` if the cluster's id is pinned and no node has reported it yet. */
+enum conclave_code client_confirm_cluster(struct conclave_client *client, uint64_t deadline_ms)
+    MUST_USE;
 
 /* Waits for `wait_ms`, or until conclave_interrupt. */
 void client_pause(const struct conclave_client *client, uint64_t wait_ms);

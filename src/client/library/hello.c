@@ -1,5 +1,6 @@
 /* Sends `hello`, which returns the cluster's id and time. */
 #include "client/library/client.h"
+#include "client/library/pin.h"
 
 #define BELIEVED_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS
 #define TRY_MS            1000u
@@ -74,11 +75,14 @@ static enum conclave_code ask_hello(struct conclave_client *client, uint64_t dea
     }
     if (client->cluster_known &&
         !slice_equal(hello.cluster, slice_of(client->cluster_id, sizeof client->cluster_id))) {
+        client->has_other_cluster = true;
+        memcpy(client->other_cluster_id, hello.cluster.data, sizeof client->other_cluster_id);
         return client_fail(client, CONCLAVE_WRONG_CLUSTER, endpoint,
                            "the node belongs to another cluster");
     }
     memcpy(client->cluster_id, hello.cluster.data, sizeof client->cluster_id);
     client->cluster_known = true;
+    client->cluster_unconfirmed = false;
     client->has_epoch = hello.epoch.size == CLIENT_EPOCH_BYTES;
     if (client->has_epoch) {
         memcpy(client->epoch, hello.epoch.data, sizeof client->epoch);
@@ -91,6 +95,26 @@ static enum conclave_code ask_hello(struct conclave_client *client, uint64_t dea
         client->time.ahead_ms = hello.time_ms - hello.clock_ms;
     }
     return CONCLAVE_OK;
+}
+
+void client_pin_cluster(struct conclave_client *client, const uint8_t id[CONCLAVE_CLUSTER_ID_BYTES])
+{
+    ASSERT(client != NULL && !client->cluster_known && id != NULL);
+    memcpy(client->cluster_id, id, sizeof client->cluster_id);
+    client->cluster_known = true;
+    client->cluster_unconfirmed = true;
+}
+
+const uint8_t *client_other_cluster(const struct conclave_client *client)
+{
+    ASSERT(client != NULL);
+    return client->has_other_cluster ? client->other_cluster_id : NULL;
+}
+
+enum conclave_code client_confirm_cluster(struct conclave_client *client, uint64_t deadline_ms)
+{
+    ASSERT(client != NULL);
+    return client->cluster_unconfirmed ? ask_hello(client, deadline_ms) : CONCLAVE_OK;
 }
 
 enum conclave_code client_need_time(struct conclave_client *client, uint64_t deadline_ms)
@@ -106,7 +130,7 @@ enum conclave_code conclave_cluster_id(struct conclave_client *client,
 {
     ASSERT(client != NULL && cluster_id != NULL);
     client_clear_failure(client);
-    enum conclave_code rv = client->cluster_known
+    enum conclave_code rv = client->cluster_known && !client->cluster_unconfirmed
                                 ? CONCLAVE_OK
                                 : ask_hello(client, client_now_ms() + client->timeout_ms);
     if (rv == CONCLAVE_OK) {

@@ -25,6 +25,10 @@ enum conclave_code conclave_watch(struct conclave_client *client, uint64_t *inde
 {
     ASSERT(client != NULL && index != NULL);
     client_clear_failure(client);
+    enum conclave_code rv = client_confirm_cluster(client, client_now_ms() + client->timeout_ms);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
     const struct client_call call = {.method = "watch", .params = client_no_params};
     struct client_rpc_outcome outcome = {.code = CONCLAVE_UNREACHABLE};
     /* Try each endpoint once. The caller repeats the call if all fail. */

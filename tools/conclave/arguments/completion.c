@@ -7,6 +7,8 @@
 #include "frame/commands.h"
 #include "frame/session.h"
 
+#define CONTEXT_NAMES "conclave context list --names 2>/dev/null"
+
 static void print_options(const struct output *output, const struct args_option *options)
 {
     for (; options != NULL && options->name != NULL; options++) {
@@ -112,14 +114,19 @@ static void print_bash(const struct output *output)
     for (const struct command_group *const *group = cli_groups(); *group != NULL; group++) {
         print_bash_case(output, *group);
     }
-    output_print(output, OUTPUT_PLAIN,
-                 "    esac\n"
-                 "    if [[ $current == -* ]]; then\n"
-                 "        words=$options\n"
-                 "    fi\n"
-                 "    mapfile -t COMPREPLY < <(compgen -W \"$words\" -- \"$current\")\n"
-                 "}\n"
-                 "complete -o bashdefault -o default -F _conclave conclave\n");
+    output_print(
+        output, OUTPUT_PLAIN,
+        "    esac\n"
+        "    case $previous/$path in\n"
+        "    --context/* | use/context/* | show/context/* | rename/context/* | remove/context/*)\n"
+        "        words=$(" CONTEXT_NAMES ") ;;\n"
+        "    esac\n"
+        "    if [[ $current == -* ]]; then\n"
+        "        words=$options\n"
+        "    fi\n"
+        "    mapfile -t COMPREPLY < <(compgen -W \"$words\" -- \"$current\")\n"
+        "}\n"
+        "complete -o bashdefault -o default -F _conclave conclave\n");
 }
 
 /* Prints text for use inside single quotes in zsh. Escapes the characters in `special`, which zsh's
@@ -149,7 +156,10 @@ static void print_zsh_options(const struct output *output, const struct args_opt
         if (options->argument != NULL) {
             output_print(output, OUTPUT_PLAIN, ":");
             print_quoted(output, options->argument, ":[]\\");
-            output_print(output, OUTPUT_PLAIN, ":%s", file ? "_files" : " ");
+            output_print(output, OUTPUT_PLAIN, ":%s",
+                         file                                    ? "_files"
+                         : strcmp(options->name, "context") == 0 ? "_conclave_contexts"
+                                                                 : " ");
         }
         output_print(output, OUTPUT_PLAIN, "'");
     }
@@ -162,7 +172,8 @@ static void print_zsh_command(const struct output *output, const struct command_
                  command->verb == NULL ? "" : "/", command->verb == NULL ? "" : command->verb);
     print_zsh_options(output, cli_global_options);
     print_zsh_options(output, command->options);
-    output_print(output, OUTPUT_PLAIN, " \\\n            '*: :_files' ;;\n");
+    output_print(output, OUTPUT_PLAIN, " \\\n            '*: :%s' ;;\n",
+                 strcmp(group->name, "context") == 0 ? "_conclave_contexts" : "_files");
 }
 
 static void print_zsh_words(const struct output *output, const struct command_group *group)
@@ -181,6 +192,7 @@ static void print_zsh(const struct output *output)
     output_print(output, OUTPUT_PLAIN,
                  "#compdef conclave\n"
                  "# zsh completion for conclave; made by `conclave completion zsh`.\n"
+                 "_conclave_contexts() { compadd -- $(" CONTEXT_NAMES ") }\n"
                  "_conclave() {\n"
                  "    local spot='' i word\n"
                  "    local -a found names\n"
@@ -254,6 +266,10 @@ static bool print_fish(const struct output *output)
                  "# fish completion for conclave; made by `conclave completion fish`.\n"
                  "complete -c conclave -f\n");
     print_fish_options(output, "", cli_global_options);
+    output_print(output, OUTPUT_PLAIN,
+                 "complete -c conclave -l context -x -a '(" CONTEXT_NAMES ")'\n"
+                 "complete -c conclave -n '__fish_seen_subcommand_from context; and "
+                 "__fish_seen_subcommand_from use show rename remove' -a '(" CONTEXT_NAMES ")'\n");
     for (const struct command_group *const *at = cli_groups(); *at != NULL; at++) {
         const struct command_group *group = *at;
         output_print(output, OUTPUT_PLAIN,

@@ -5,7 +5,7 @@ _conclave() {
     local -a found=()
     for ((i = 1; i < COMP_CWORD; i++)); do
         case ${COMP_WORDS[i]} in
-        --endpoint|-e|--key|-k|--passphrase-fd|--ca|--cert|--cert-key|--timeout)
+        --context|--endpoint|-e|--key|-k|--passphrase-fd|--ca|--cert|--cert-key|--timeout)
             i=$((i + 1))
             [[ ${COMP_WORDS[i]} != = ]] || i=$((i + 1)) ;;
         [:=]*) i=$((i + 1)) ;; # bash splits HOST:PORT and NAME=VALUE there
@@ -15,16 +15,20 @@ _conclave() {
     done
     path=${found[0]:-}${found[1]:+/${found[1]}}
     case ${found[0]:-} in
-    todo|vote|delegate|tally|search|report|insight|notify|calendar|mcp|agent|invite|join|status|top|watch|init|restore|receipt|verify|audit|witness|request|log|export|help|version|completion) path=${found[0]} ;;
+    login|todo|vote|delegate|tally|search|report|insight|notify|calendar|mcp|agent|invite|join|status|top|watch|init|restore|receipt|verify|audit|witness|request|log|export|help|version|completion) path=${found[0]} ;;
     esac
     case $previous in
     --key|-k|--file|--out|--ca|--cert|--cert-key|--dir)
         COMPREPLY=() # bash completes file names itself
         return ;;
     esac
-    options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
+    options=' --context --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
-    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp agent invite join link member group notice key recovery status top watch cluster host init certs backup restore trustee receipt verify audit witness request log export help version completion" ;;
+    '') words="login context todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp agent invite join link member group notice key recovery status top watch cluster host init certs backup restore trustee receipt verify audit witness request log export help version completion" ;;
+    login) options+=" --name --pair --code --member --read-only --wait --as --device --passphrase --fingerprint --cluster --keep-current" ;;
+    context) words="list show use rename remove" ;;
+    context/list) options+=" --names" ;;
+    context/use) options+=" --unset" ;;
     poll) words="open extend close cancel withdraw waiting list show key roll" ;;
     poll/open) options+=" --title --description --question --proposal --option --candidate --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --sealed --secret --second --least --open-within --file" ;;
     poll/extend) options+=" --for --until --reason" ;;
@@ -199,6 +203,10 @@ _conclave() {
     witness) options+=" --once --interval --for --count --name --witness-key --cluster" ;;
     log) options+=" --from --since --until --author --kind --limit" ;;
     export) options+=" --format --out --from --to --belenios" ;;
+    esac
+    case $previous/$path in
+    --context/* | use/context/* | show/context/* | rename/context/* | remove/context/*)
+        words=$(conclave context list --names 2>/dev/null) ;;
     esac
     if [[ $current == -* ]]; then
         words=$options

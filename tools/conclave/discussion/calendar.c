@@ -6,6 +6,7 @@
 #include "client/calendar/calendar.h"
 #include "client/words/page.h"
 #include "frame/commands.h"
+#include "frame/target.h"
 #include "client/answer/format.h"
 #include "files/out_file.h"
 #include "frame/session.h"
@@ -21,7 +22,7 @@ static int choose_member(struct cli *cli, const char **member)
 {
     bool all = args_given(&cli->args, "all");
     bool mine = args_given(&cli->args, "mine");
-    bool names_key = args_given(&cli->args, "key") || getenv("CONCLAVE_KEY") != NULL;
+    bool names_key = target_setting(cli, "key", "CONCLAVE_KEY") != NULL;
     struct stat file;
     *member = NULL;
     if (all && mine) {

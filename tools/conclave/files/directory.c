@@ -3,8 +3,10 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 static int by_bytes(const struct dirent **a, const struct dirent **b)
 {
@@ -37,4 +39,15 @@ bool directory_read(struct scope *scope, const char *path, bool (*is_wanted)(con
         errno = ENOMEM;
     }
     return is_complete;
+}
+
+const char *directory_absolute_path(struct scope *scope, const char *path)
+{
+    char directory[PATH_MAX];
+    if (path == NULL) {
+        return NULL;
+    }
+    return path[0] == '/' || getcwd(directory, sizeof directory) == NULL
+               ? scope_copy(scope, slice_of_text(path))
+               : scope_format(scope, "%s/%s", directory, path);
 }

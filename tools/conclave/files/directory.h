@@ -1,4 +1,4 @@
-/* Lists the names in a directory. */
+/* Lists the names in a directory, and makes paths independent of the working directory. */
 #ifndef CONCLAVE_DIRECTORY_H
 #define CONCLAVE_DIRECTORY_H
 
@@ -13,5 +13,9 @@ struct directory {
  * them. On failure returns false with errno set, and the list is empty. */
 bool directory_read(struct scope *scope, const char *path, bool (*is_wanted)(const char *name),
                     struct directory *directory) MUST_USE;
+
+/* Returns a copy of a path that also holds in another directory, or NULL for NULL. Keeps symbolic
+ * links, whose targets change when a program or a certificate is renewed. */
+const char *directory_absolute_path(struct scope *scope, const char *path);
 
 #endif

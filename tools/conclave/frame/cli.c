@@ -11,12 +11,11 @@
 #include "client/answer/format.h"
 #include "files/map_file.h"
 #include "frame/message_times.h"
-#include "host/assembly.h"
+#include "frame/target.h"
 #include "arguments/nearest.h"
 #include "common/json/convert.h"
 #include "proof/receipts.h"
 
-#define DEFAULT_ENDPOINTS     "127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203"
 #define DEFAULT_TIMEOUT_MS    10000u
 #define FIRST_PAGE_TIMEOUT_MS 3000u
 #define TABLES_MAX            256u
@@ -85,10 +84,14 @@ static const char *hint_for_value(struct answer reply)
 static const char *hint_for(const struct cli *cli, struct scope *scope, enum conclave_code code,
                             const json_t *reply)
 {
+    const char *hint = target_hint(cli, scope, code);
+    if (hint != NULL) {
+        return hint;
+    }
     switch (code) {
     case CONCLAVE_UNREACHABLE:
         return "check that the cluster runs, and that --endpoint or CONCLAVE_ENDPOINTS has its "
-               "client addresses";
+               "client addresses. `conclave login URL` stores an address";
     case CONCLAVE_NO_LEADER:
         return "`conclave status` shows which nodes are up; a majority of them is needed. With "
                "--stale you can read what a single node has";
@@ -384,93 +387,6 @@ static int parse_options(struct cli *cli, int argc, char **argv, const size_t pl
     return status;
 }
 
-/* Adds the addresses in a comma-separated list to cli->endpoints. */
-static int add_endpoints(struct cli *cli, const char *text)
-{
-    while (*text != '\0') {
-        size_t size = strcspn(text, ",");
-        if (size > 0) {
-            if (cli->endpoint_count == LIMIT_ENDPOINTS) {
-                return cli_usage(cli, "more than %u endpoints", LIMIT_ENDPOINTS);
-            }
-            cli->endpoints[cli->endpoint_count++] =
-                scope_copy(&cli->settings, slice_of(text, size));
-        }
-        text += size + (text[size] == ',');
-    }
-    return cli->settings.failed ? cli_no_memory(cli) : 0;
-}
-
-int cli_set_endpoints(struct cli *cli, const char *text)
-{
-    conclave_close(cli->client);
-    cli->client = NULL;
-    cli->endpoint_count = 0;
-    return add_endpoints(cli, text);
-}
-
-static int read_endpoints(struct cli *cli)
-{
-    const char *environment = getenv("CONCLAVE_ENDPOINTS");
-    size_t count = args_count(&cli->args, "endpoint");
-    int status = 0;
-    if (count == 0) {
-        bool is_set = environment != NULL && environment[0] != '\0';
-        status = add_endpoints(cli, is_set ? environment : DEFAULT_ENDPOINTS);
-    }
-    for (size_t i = 0; i < count && status == 0; i++) {
-        status = add_endpoints(cli, args_nth(&cli->args, "endpoint", i));
-    }
-    if (status == 0 && cli->endpoint_count == 0) {
-        status = cli_usage(cli, "--endpoint has no address");
-    }
-    return status;
-}
-
-static int read_key_path(struct cli *cli)
-{
-    const char *given = args_text(&cli->args, "key");
-    given = given == NULL ? getenv("CONCLAVE_KEY") : given;
-    const char *config = getenv("XDG_CONFIG_HOME");
-    const char *home = getenv("HOME");
-    int written;
-    if (given != NULL && given[0] != '\0') {
-        written = snprintf(cli->key_path, sizeof cli->key_path, "%s", given);
-    } else if (config != NULL && config[0] == '/') {
-        written = snprintf(cli->key_path, sizeof cli->key_path, "%s/conclave/key", config);
-    } else {
-        written = snprintf(cli->key_path, sizeof cli->key_path, "%s/.config/conclave/key",
-                           home == NULL ? "" : home);
-    }
-    if (written < 0 || (size_t)written >= sizeof cli->key_path) {
-        return cli_usage(cli, "the key file's path is too long");
-    }
-    return 0;
-}
-
-/* Returns the file named by an option or else by an environment variable, or NULL. */
-static const char *file_of(struct cli *cli, const char *option, const char *variable)
-{
-    const char *given = args_text(&cli->args, option);
-    given = given == NULL ? getenv(variable) : given;
-    return given == NULL || given[0] == '\0' ? NULL : given;
-}
-
-static int read_tls(struct cli *cli)
-{
-    cli->ca = file_of(cli, "ca", "CONCLAVE_CA");
-    cli->certificate = file_of(cli, "cert", "CONCLAVE_CERT");
-    cli->certificate_key = file_of(cli, "cert-key", "CONCLAVE_CERT_KEY");
-    if ((cli->certificate == NULL) != (cli->certificate_key == NULL)) {
-        return cli_usage(cli, "--cert and --cert-key go together");
-    }
-    if (cli->certificate != NULL && cli->ca == NULL) {
-        return cli_usage(cli,
-                         "--cert needs --ca, because only encrypted connections use a certificate");
-    }
-    return 0;
-}
-
 /* Reads the chair's public key from CONCLAVE_CHAIR_KEY, for commands that verify signatures of
  * nodes: receipts, audits, witnesses and backups. */
 static int read_chair_key(struct cli *cli)
@@ -488,17 +404,6 @@ static int read_chair_key(struct cli *cli)
     return 0;
 }
 
-/* Takes missing options from this machine's assemblies. The commands of `conclave host` choose an
- * assembly themselves. */
-static int read_host(struct cli *cli)
-{
-    if (strcmp(cli->group->name, "host") == 0) {
-        return 0;
-    }
-    return assembly_set_defaults(cli, file_of(cli, "endpoint", "CONCLAVE_ENDPOINTS") != NULL,
-                                 file_of(cli, "key", "CONCLAVE_KEY") != NULL);
-}
-
 static int read_globals(struct cli *cli, uint64_t timeout_ms)
 {
     cli->stale = args_given(&cli->args, "stale");
@@ -513,17 +418,8 @@ static int read_globals(struct cli *cli, uint64_t timeout_ms)
         (!format_parse_duration(timeout, &cli->timeout_ms) || cli->timeout_ms == 0)) {
         return cli_usage(cli, "--timeout %s: not a duration such as 500ms, 10s or 2m", timeout);
     }
-    int status = read_key_path(cli);
-    if (status == 0) {
-        status = read_tls(cli);
-    }
-    if (status == 0) {
-        status = read_chair_key(cli);
-    }
-    if (status == 0) {
-        status = read_endpoints(cli);
-    }
-    return status != 0 ? status : read_host(cli);
+    int status = read_chair_key(cli);
+    return status == 0 ? target_read(cli) : status;
 }
 
 /* Runs cli->command. `timeout_ms` is the default for --timeout. */
@@ -561,7 +457,7 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
 static int run_nothing(struct cli *cli)
 {
     bool is_person = cli->output.terminal && isatty(STDIN_FILENO) == 1 && !cli->output.json;
-    int status = read_key_path(cli);
+    int status = is_person ? target_read_key_path(cli) : 0;
     if (status != 0 || !is_person || access(cli->key_path, F_OK) != 0) {
         return status != 0 ? status : cli_usage(cli, "no command is given");
     }

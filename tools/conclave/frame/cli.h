@@ -19,6 +19,7 @@
 #include "terminal/output.h"
 
 struct cli;
+struct saved_context;
 struct map_file;
 
 struct command {
@@ -71,6 +72,9 @@ struct cli {
     size_t endpoint_count;
     struct conclave_client *client; /* NULL until the command connects */
     char key_path[CLI_PATH_BYTES];
+    /* The context that gave the endpoints, and whose cluster is pinned; NULL: none. See
+     * frame/target.h. */
+    const struct saved_context *context;
     bool uses_host; /* the endpoints and the CA are defaults, from this machine's only assembly */
     /* The file of a key that only reads, for a user without a key file. NULL: none. */
     const char *reader_path;

@@ -10,6 +10,7 @@ static const struct {
     const char *name;
     const struct command_group *groups[12];
 } sections[] = {
+    {"start", {&cli_group_login, &cli_group_context}},
     {"voting",
      {&cli_group_todo, &cli_group_poll, &cli_group_vote, &cli_group_delegate, &cli_group_tally,
       &cli_group_decision, &cli_group_ballot}},
@@ -89,25 +90,29 @@ const char *cli_section(const struct command_group *group)
 }
 
 const struct args_option cli_global_options[] = {
+    {.name = "context",
+     .argument = "NAME",
+     .help = "The assembly and key that `conclave login` has stored under this name "
+             "(CONCLAVE_CONTEXT; default: the current context)"},
     {.name = "endpoint",
      .letter = 'e',
-     .argument = "HOST:PORT",
-     .help =
-         "A node's client address; again, or with commas, for more (CONCLAVE_ENDPOINTS; default "
-         "127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203)",
+     .argument = "ADDRESS",
+     .help = "A gateway's URL or a node's HOST:PORT; again, or with commas, for more "
+             "(CONCLAVE_ENDPOINTS; default: "
+             "the context's, or 127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203)",
      .repeatable = true},
     {.name = "key",
      .letter = 'k',
      .argument = "FILE",
-     .help = "Your key file (CONCLAVE_KEY; default ~/.config/conclave/key)"},
+     .help = "Your key file (CONCLAVE_KEY; default: the context's, or ~/.config/conclave/key)"},
     {.name = "passphrase-fd",
      .argument = "N",
      .help = "Read the key file's passphrase from this open file descriptor, a line, and not from "
              "the terminal"},
     {.name = "ca",
      .argument = "FILE",
-     .help = "The cluster's CA: connections are encrypted, and only its nodes are trusted "
-             "(CONCLAVE_CA)"},
+     .help = "The certificates to trust: the CA of the nodes, or a gateway's if the system does "
+             "not know it (CONCLAVE_CA)"},
     {.name = "cert",
      .argument = "FILE",
      .help = "A certificate to show, where the cluster asks for one (CONCLAVE_CERT)"},

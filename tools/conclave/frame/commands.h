@@ -5,6 +5,8 @@
 
 #include "frame/cli.h"
 
+extern const struct command_group cli_group_login;
+extern const struct command_group cli_group_context;
 extern const struct command_group cli_group_invite;
 extern const struct command_group cli_group_join;
 extern const struct command_group cli_group_link;

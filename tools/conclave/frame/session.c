@@ -14,6 +14,7 @@
 #include "client/library/address.h"
 #include "files/map_file.h"
 #include "frame/own_clock.h"
+#include "frame/target.h"
 #include "files/saved_text.h"
 #include "terminal/text.h"
 #include "common/json/convert.h"
@@ -82,6 +83,7 @@ int session_open_client(struct cli *cli, const char *const *endpoints, size_t co
     if (code != CONCLAVE_OK) {
         return cli_error(cli, code, NULL, "%s", failure.message);
     }
+    target_pin(cli, *client);
     code = receipts_guard(cli, *client);
     if (code != CONCLAVE_OK) {
         conclave_close(*client);
@@ -147,7 +149,8 @@ int session_read_key(struct cli *cli, const char *path, struct key_file *file)
         return 0;
     case CONCLAVE_NOT_FOUND:
         return cli_error(cli, code,
-                         "make a key with `conclave key new ID`, or name your key file with --key "
+                         "sign in with `conclave login`, make a key with `conclave key new ID`, or "
+                         "name your key file with --key "
                          "FILE or CONCLAVE_KEY",
                          "there is no key file %s", path);
     case CONCLAVE_UNAUTHORISED: {

@@ -5,6 +5,7 @@
 #include <stdatomic.h>
 #include <stdio.h>
 
+#include "frame/target.h"
 #include "proof/receipts.h"
 
 #define PROGRESS_EVERY 500u
@@ -110,6 +111,7 @@ static void *send_commands(void *argument)
         fail(sending, atomic_load(&sending->next), &failure);
         return NULL;
     }
+    target_pin(cli, client);
     enum conclave_code code = receipts_guard(sending->cli, client);
     if (code != CONCLAVE_OK) {
         fail_with_code(sending, atomic_load(&sending->next), code);

@@ -5,6 +5,7 @@
 
 #include "frame/commands.h"
 #include "frame/session.h"
+#include "frame/target.h"
 #include "mailer/mailer.h"
 #include "notify/service.h"
 #include "notify/undelivered.h"
@@ -111,6 +112,9 @@ static int run_notify(struct cli *cli)
         return status;
     }
     status = state_find(cli, &state);
+    if (!args_given(&cli->args, "state")) {
+        state.directory = scope_join(&cli->scope, "", state.directory, target_state_suffix(cli));
+    }
     if (status == 0 && args_given(&cli->args, "serve")) {
         return run_service(cli, &state, NULL);
     }

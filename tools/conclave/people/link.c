@@ -9,7 +9,9 @@
 #include "common/auth/derived_key.h"
 #include "common/base/memory.h"
 #include "common/json/convert.h"
+#include "context/store.h"
 #include "frame/session.h"
+#include "frame/target.h"
 
 #define CA_BYTES (LINK_TEXT_BYTES / 2u)
 
@@ -35,10 +37,12 @@ static int read_site(struct cli *cli, const char *site, struct link_form *form)
 
 int link_form_read(struct cli *cli, struct link_form *form)
 {
-    const char *site = args_given(&cli->args, "site") ? args_text(&cli->args, "site")
-                                                      : getenv("CONCLAVE_SITE");
+    const char *site = target_setting(cli, "site", "CONCLAVE_SITE");
     *form = (struct link_form){.tail = ""};
-    if (site != NULL && site[0] != '\0') {
+    if (site == NULL && client_endpoint_is_url(cli->endpoints[0])) {
+        site = contexts_without_passwords(&cli->scope, cli->endpoints[0]);
+    }
+    if (site != NULL) {
         return read_site(cli, site, form);
     }
     struct builder tail = builder_begin(&cli->scope);
@@ -102,6 +106,17 @@ static bool are_addresses(struct scope *scope, const char *nodes)
     return true;
 }
 
+/* Returns the address of the pages, which stands before "/join#" at `mark`, or "". */
+static const char *site_before(struct scope *scope, const char *text, const char *mark)
+{
+    const char *start = mark;
+    while (start > text && strchr("< \t", start[-1]) == NULL) {
+        start--;
+    }
+    const char *site = scope_copy(scope, slice_of(start, (size_t)(mark - start - (mark > start))));
+    return mark > start && mark[-1] == '/' && client_endpoint_is_url(site) ? site : "";
+}
+
 const char *link_read(struct scope *scope, const char *text, struct link *link)
 {
     static const char mark[] = "join#";
@@ -114,6 +129,7 @@ const char *link_read(struct scope *scope, const char *text, struct link *link)
     if (secret == NULL || ca == NULL) {
         return "out of memory";
     }
+    const char *site = site_before(scope, text, fragment);
     fragment += strlen(mark);
     link->nodes = named_part(scope, fragment, "&nodes=");
     if (!convert_base64_parse(part_at(scope, fragment), secret) ||
@@ -121,6 +137,8 @@ const char *link_read(struct scope *scope, const char *text, struct link *link)
         !convert_base64_parse(named_part(scope, fragment, "&ca="), ca)) {
         return "it was cut off or changed";
     }
+    link->is_for_pages = link->nodes[0] == '\0' && site[0] != '\0';
+    link->nodes = link->is_for_pages ? site : link->nodes;
     memcpy(link->secret, secret->data, LETTERS_SECRET_BYTES);
     sodium_memzero(secret->data, secret->size);
     link->ca = buffer_slice(ca);

@@ -12,11 +12,11 @@
 
 #define LINK_TEXT_BYTES (64u * 1024u)
 
-#define LINK_SITE_OPTION                                                                     \
-    {                                                                                        \
-        .name = "site", .argument = "URL",                                                   \
-        .help = "The address of the web pages (CONCLAVE_SITE). Without it, the link is for " \
-                "`conclave join`"                                                            \
+#define LINK_SITE_OPTION                                                                      \
+    {                                                                                         \
+        .name = "site", .argument = "URL",                                                    \
+        .help = "The address of the web pages (CONCLAVE_SITE; default: the gateway that you " \
+                "use). Without one, the link is for `conclave login`"                         \
     }
 
 /* What all links of one run have in common. */
@@ -25,7 +25,8 @@ struct link_form {
     const char *tail; /* follows the secret */
 };
 
-/* Reads --site, or else the endpoints and the CA. Returns 0 or the exit status. */
+/* Reads --site. Without it, takes the gateway that the command uses, or else the nodes and their
+ * CA. Returns 0 or the exit status. */
 int link_form_read(struct cli *cli, struct link_form *form) MUST_USE;
 
 /* Makes a random secret and its link key. Returns the secret in base64url. */
@@ -36,6 +37,7 @@ const char *link_text(struct scope *scope, const struct link_form *form, const c
 struct link {
     uint8_t secret[LETTERS_SECRET_BYTES];
     const char *nodes; /* endpoints with commas, or "" */
+    bool is_for_pages; /* `nodes` is the address of the pages, which is that of their gateway */
     struct slice ca;   /* may be empty */
 };
 

@@ -8,6 +8,8 @@
 
 #include "common/base/clock.h"
 #include "common/json/convert.h"
+#include "context/store.h"
+#include "frame/target.h"
 
 #define GENESIS_ENTRIES 8u /* entries read to find genesis, the first entry with commands */
 #define BEHIND_WAIT_MS  50
@@ -19,7 +21,10 @@ int record_named_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES], boo
     ASSERT(cli != NULL && id != NULL && named != NULL);
     const char *text = args_text(&cli->args, "cluster");
     const char *where = text == NULL ? "CONCLAVE_CLUSTER" : "--cluster";
-    text = text == NULL ? getenv("CONCLAVE_CLUSTER") : text;
+    text = text == NULL ? target_variable(cli, "CONCLAVE_CLUSTER") : text;
+    if (text == NULL && target_names_context(cli)) {
+        text = scope_hex(&cli->scope, slice_of(cli->context->cluster, AUTH_CLUSTER_ID_BYTES));
+    }
     *named = text != NULL && text[0] != '\0';
     if (*named && !convert_hex_parse(text, id, AUTH_CLUSTER_ID_BYTES)) {
         return cli_usage(cli, "%s %s: a cluster id is %u hexadecimal digits", where, text,

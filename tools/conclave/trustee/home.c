@@ -12,6 +12,7 @@
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
 #include "files/kept_file.h"
+#include "frame/target.h"
 #include "people/key.h"
 
 #define NOTES_END     ".poll"
@@ -171,8 +172,7 @@ static const char *read_text(struct cli *cli, const struct home *home, const cha
 static void read_endpoints(struct cli *cli, struct home *home)
 {
     static const char blanks[] = " \t\r\n,";
-    const char *variable = getenv("CONCLAVE_ENDPOINTS");
-    if (args_given(&cli->args, "endpoint") || (variable != NULL && variable[0] != '\0')) {
+    if (target_names_endpoints(cli)) {
         memcpy(home->endpoints, cli->endpoints, sizeof home->endpoints);
         home->endpoint_count = cli->endpoint_count;
         return;
@@ -209,7 +209,8 @@ int home_read_target(struct cli *cli, struct home *home)
     const char *cluster = read_text(cli, home, "cluster");
     const char *ca = path_of(cli, home->directory, "ca.pem");
     read_endpoints(cli, home);
-    const char *given_ca = cli->uses_host ? NULL : cli->ca;
+    bool is_default = cli->uses_host || (cli->context != NULL && !target_names_context(cli));
+    const char *given_ca = is_default ? NULL : cli->ca;
     home->ca = given_ca == NULL && access(ca, F_OK) == 0 ? ca : given_ca;
     home->certificate = cli->certificate;
     home->certificate_key = cli->certificate_key;

@@ -28,7 +28,8 @@ int todo_own_id(struct cli *cli, const char **id)
     }
     if (access(cli->key_path, F_OK) != 0) {
         return cli_error(cli, CONCLAVE_NOT_FOUND,
-                         "name a member (`conclave todo ID`), or your key file with --key FILE or "
+                         "sign in with `conclave login`, or name a member (`conclave todo ID`), or "
+                         "your key file with --key FILE or "
                          "CONCLAVE_KEY",
                          "whose list? There is no key file %s", cli->key_path);
     }

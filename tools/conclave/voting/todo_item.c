@@ -5,6 +5,7 @@
 
 #include "client/words/todo.h"
 #include "terminal/text.h"
+#include "terminal/shell_word.h"
 
 #define MINUTE_MS 60000u
 #define DAY_MS    86400000u
@@ -66,24 +67,9 @@ bool todo_is_near(uint64_t left_ms, uint64_t shown_ms)
 
 /* --- The command --- */
 
-/* Returns a word for a shell, quoted if necessary. */
-static const char *shell_word(struct scope *scope, const char *word)
-{
-    static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                                "._-:+/,@%=";
-    if (word[0] != '\0' && word[strspn(word, plain)] == '\0') {
-        return word;
-    }
-    struct builder quoted = builder_begin(scope);
-    for (; *word != '\0'; word++) {
-        builder_add_slice(&quoted, *word == '\'' ? slice_of_text("'\\''") : slice_of(word, 1));
-    }
-    return scope_format(scope, "'%s'", quoted.text);
-}
-
 const char *todo_with_options(const struct cli *cli, struct scope *scope, const char *command)
 {
-    static const char *const names[] = {"key", "endpoint", "ca", "cert", "cert-key"};
+    static const char *const names[] = {"context", "key", "endpoint", "ca", "cert", "cert-key"};
     struct builder text = builder_begin(scope);
     builder_add(&text, command);
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {

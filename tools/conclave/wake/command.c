@@ -5,6 +5,7 @@
 #include "agents/agent.h"
 #include "arguments/until.h"
 #include "common/base/decimal.h"
+#include "files/directory.h"
 #include "frame/commands.h"
 #include "frame/session.h"
 #include "wake/server.h"
@@ -121,7 +122,7 @@ static int run_agent(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    settings.directory = server_absolute_path(&cli->scope, state.directory);
+    settings.directory = directory_absolute_path(&cli->scope, state.directory);
     settings.server = server_describe(cli);
     status = settings.server == NULL ? cli->status : wake_serve(cli, &settings);
     json_decref(settings.server);

@@ -7,6 +7,9 @@
 #include <unistd.h>
 
 #include "client/words/catalogue.h"
+#include "context/store.h"
+#include "files/directory.h"
+#include "frame/target.h"
 
 /* The variables that `conclave mcp`, libcurl and OpenSSL read. */
 static const struct {
@@ -23,14 +26,6 @@ static const struct {
     {"CONCLAVE_CHAIR_KEY", false}, {CATALOGUE_VARIABLE, false},
 };
 
-const char *server_absolute_path(struct scope *scope, const char *path)
-{
-    char directory[CLI_PATH_BYTES];
-    return path[0] == '/' || getcwd(directory, sizeof directory) == NULL
-               ? path
-               : scope_format(scope, "%s/%s", directory, path);
-}
-
 static bool is_program(const char *path)
 {
     struct stat status;
@@ -40,14 +35,14 @@ static bool is_program(const char *path)
 const char *server_find_program(struct scope *scope, const char *name)
 {
     if (strchr(name, '/') != NULL) {
-        return is_program(name) ? server_absolute_path(scope, name) : NULL;
+        return is_program(name) ? directory_absolute_path(scope, name) : NULL;
     }
     const char *rest = getenv("PATH");
     for (rest = rest == NULL ? "/usr/local/bin:/usr/bin:/bin" : rest;; rest++) {
         size_t size = strcspn(rest, ":");
         const char *path = scope_join(scope, "/", scope_copy(scope, slice_of(rest, size)), name);
         if (is_program(path)) {
-            return server_absolute_path(scope, path);
+            return directory_absolute_path(scope, path);
         }
         rest += size;
         if (*rest == '\0') {
@@ -65,18 +60,15 @@ static bool add_option(struct answer words, const char *name, const char *value)
 
 static bool add_file(struct answer words, const char *name, const char *path)
 {
-    return path == NULL || add_option(words, name, server_absolute_path(words.scope, path));
+    return path == NULL || add_option(words, name, directory_absolute_path(words.scope, path));
 }
 
 static bool add_options(const struct cli *cli, struct answer words)
 {
     static const char *const passed[] = {"timeout", "polls", "rate", "model-version"};
-    struct builder endpoints = builder_begin(words.scope);
-    for (size_t i = 0; i < cli->endpoint_count; i++) {
-        builder_add_item(&endpoints, ",", cli->endpoints[i]);
-    }
     bool done = add_option(words, "confirm", "never") &&
-                add_option(words, "endpoint", endpoints.text) &&
+                add_option(words, "context", cli->context == NULL ? NULL : cli->context->name) &&
+                add_option(words, "endpoint", target_endpoints(cli, words.scope)) &&
                 add_file(words, "key", cli->key_path) && add_file(words, "ca", cli->ca) &&
                 add_file(words, "cert", cli->certificate) &&
                 add_file(words, "cert-key", cli->certificate_key);
@@ -97,7 +89,7 @@ static bool add_variables(struct answer environment)
         }
         /* CONCLAVE_RECEIPTS is a directory, or "off". */
         if (variables[i].is_path && value[0] != '\0' && strcmp(value, "off") != 0) {
-            value = server_absolute_path(environment.scope, value);
+            value = directory_absolute_path(environment.scope, value);
         }
         done = json_object_set_new(environment.json, variables[i].name, json_string(value)) == 0;
     }

@@ -6,10 +6,6 @@
 
 #include "frame/cli.h"
 
-/* Returns a path that also holds in another directory. Keeps symbolic links, whose targets change
- * when a program or a certificate is renewed. */
-const char *server_absolute_path(struct scope *scope, const char *path);
-
 /* Looks for a program as a shell does. Returns its absolute path, or NULL. */
 const char *server_find_program(struct scope *scope, const char *name);
 

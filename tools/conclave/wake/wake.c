@@ -18,6 +18,8 @@
 #include <string.h>
 
 #include "common/base/clock.h"
+#include "context/store.h"
+#include "files/directory.h"
 #include "files/kept_file.h"
 #include "frame/session.h"
 #include "notify/service.h"
@@ -151,10 +153,19 @@ static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
     if (status != 0) {
         return status;
     }
+    const struct cli *cli = wake->cli;
     const char *const variables[] = {
         scope_format(scope, "CONCLAVE_MEMBER=%s", settings->member),
         scope_format(scope, "CONCLAVE_ITEMS=%s", value),
-        scope_format(scope, "CONCLAVE_MCP_CONFIG=%s", path_of(wake, scope, "mcp.json")), NULL};
+        scope_format(scope, "CONCLAVE_MCP_CONFIG=%s", path_of(wake, scope, "mcp.json")),
+        /* Without the rest, a `conclave` that the command runs would act in the current context,
+         * which may be the operator's. An empty variable counts as unset. */
+        cli->context == NULL ? NULL
+                             : scope_format(scope, "CONCLAVE_CONTEXT=%s", cli->context->name),
+        scope_format(scope, "CONCLAVE_KEY=%s", directory_absolute_path(scope, cli->key_path)),
+        scope_format(scope, "CONCLAVE_CA=%s",
+                     cli->ca == NULL ? "" : directory_absolute_path(scope, cli->ca)),
+        "CONCLAVE_ENDPOINTS=", "CONCLAVE_CLUSTER=", NULL};
     const struct program_options command = {
         .words = settings->words,
         .variables = variables,
