@@ -1,7 +1,10 @@
 // Tests the tools with which an agent works unattended, on a cluster without a constitution: it waits for work, looks up members, meetings, rules
 // and revisions, and withdraws.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
 import test from 'node:test';
+import { makeCommand } from '../chaos/lib/rpc.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { Team } from '../web/support/world.mjs';
 import { askAgent, call } from './support/ask.mjs';
@@ -11,7 +14,7 @@ const HOUR_MS = 3_600_000;
 const WAIT_MS = 50_000; // the longest wait of todo_wait
 
 test('agents work unattended', { timeout: 600_000 }, async (t) => {
-  const cluster = await Cluster.start(t, 3);
+  const cluster = await Cluster.start(t, 3, { web: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
   await team.admit('ada', { name: 'Ada Lovelace', kind: 'model', model: 'gpt-oss', roles: ['reviewer'] });
@@ -181,6 +184,25 @@ test('agents work unattended', { timeout: 600_000 }, async (t) => {
     await team.submit('ada', 'delegation.set', { to: 'cyd' });
     assert.match(await ada.refusal('delegation_end'), /something newer/);
     assert.deepEqual((await ada.call('delegation_list')).by_you, [{ to: 'cyd' }]);
+  });
+
+  // The outbox withdraws a command by one with an empty body. An empty delegation.end would end the delegation for all polls.
+  await t.test('withdrawing a lost delegation_end ends nothing', async (t) => {
+    const { command } = makeCommand({ cluster: team.cluster, author: 'ada', key: team.key('ada'), kind: 'delegation.end', body: { poll: 'trip' }, lifetimeMs: HOUR_MS });
+    const file = path.join(cluster.directory, 'data/conclave/mcp', Buffer.from(team.cluster).toString('hex'), 'ada/delegation.trip');
+    fs.writeFileSync(file, JSON.stringify({ ...JSON.parse(fs.readFileSync(file, 'utf8')), command: Buffer.from(command).toString('base64url'), reply: null }));
+    const ada = await startAgent(t, cluster, 'ada');
+    await ada.call('vote_delegate', { poll: 'trip', to: 'bob', seen: (await ada.call('poll_get', { id: 'trip' })).seen });
+    assert.equal((await team.connection.call('submit', { command }, 60_000)).code, 'nonce_reused');
+    assert.deepEqual((await ada.call('delegation_list')).by_you.map(({ to }) => to).sort(), ['bob', 'cyd']);
+  });
+
+  await t.test('a wait ends through a gateway too', async (t) => {
+    const ada = await startAgent(t, cluster, 'ada', '--polls', 'remote', '--endpoint', cluster.webUrl());
+    const { woken } = await startWaiting(ada);
+    await ada.call('todo_wait', { seconds: 2 });
+    await open('remote');
+    assert.deepEqual(subjects(await woken), ['remote']);
   });
 
   // The last test, because the team's connection is to node 1.

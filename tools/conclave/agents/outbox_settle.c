@@ -98,15 +98,20 @@ enum outbox_settled outbox_settle(struct agent *agent, struct outbox_entry *entr
     return ask_reply(agent, entry, code, result);
 }
 
-/* Writes and signs a command with the nonce and kind of `envelope`, but an empty body. The cluster
- * refuses it, because no kind of command accepts an empty body. */
+/* Writes and signs a command with the nonce of `envelope` and an empty body, which the cluster
+ * refuses. Among the kinds that tools send, only delegation.end accepts an empty body: it would end
+ * the delegation for all polls. So that kind is replaced. */
 static void write_empty(const struct auth_key *key, const struct envelope *envelope,
                         struct buffer *command)
 {
     struct buffer bytes;
     uint8_t signature[AUTH_SIGNATURE_BYTES];
+    struct envelope head = *envelope;
+    if (slice_is_text(head.kind, "delegation.end")) {
+        head.kind = slice_of_text("delegation.set");
+    }
     buffer_init(&bytes, LIMIT_COMMAND_BYTES);
-    envelope_write_head(&bytes, envelope);
+    envelope_write_head(&bytes, &head);
     codec_write_map(&bytes, 0);
     auth_sign(key, buffer_slice(&bytes), signature);
     envelope_write_command(command, buffer_slice(&bytes), slice_of(signature, sizeof signature));
