@@ -68,6 +68,10 @@ bool reading_add_discussion(struct agent *agent, json_t *shown, const char *on, 
  * those that an earlier result had. */
 void reading_todo_list(struct agent *agent, bool only_new, struct mcp_result *result);
 
+/* Makes the to-do item for a review of the proposal new to the agent again. After a revision, it
+ * can return to the list with the same times. */
+void reading_todo_forget_review(struct agent *agent, const char *proposal);
+
 /* Adds a piece of a long text as the quote `name`. The piece begins at `offset`. If there is more
  * text, adds `next` with the offset of the next piece as the argument `argument`. */
 void reading_add_piece(struct scope *scope, json_t *shown, const char *name, struct slice whole,

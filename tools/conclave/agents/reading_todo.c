@@ -246,6 +246,20 @@ static const char *key_of(struct answer item)
                         words_todo_has_begun(item));
 }
 
+void reading_todo_forget_review(struct agent *agent, const char *proposal)
+{
+    const char *prefix = scope_format(agent_scope(agent), "review proposal/%s ", proposal);
+    const char *key;
+    json_t *value;
+    void *next;
+    json_object_foreach_safe(agent->todo_shown, next, key, value)
+    {
+        if (strncmp(key, prefix, strlen(prefix)) == 0) {
+            (void)json_object_del(agent->todo_shown, key);
+        }
+    }
+}
+
 /* Returns the items of an answer, with `only_new` without those that the agent has got before. Adds
  * the keys of those to `shown`. */
 static struct answer select_items(const struct agent *agent, struct answer todo, bool only_new,

@@ -3,6 +3,7 @@
 
 #include "agents/contributing.h"
 #include "agents/agent_effects.h"
+#include "agents/reading.h"
 #include "common/json/convert.h"
 
 /* Returns the member's last review of the proposal that a command names. It may be missing. */
@@ -96,5 +97,8 @@ void reviewing_run(struct agent *agent, const struct agent_tool *tool, const str
     if (outbox_begin(agent, &sent, "review", id, PARAMS(agent_fields(agent, tool, call->arguments)),
                      result)) {
         contributing_send(agent, &sent, result);
+    }
+    if (result->outcome == MCP_DONE) {
+        reading_todo_forget_review(agent, id);
     }
 }
