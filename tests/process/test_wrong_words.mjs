@@ -53,7 +53,7 @@ const cases = [
   [['vote', 'tea', 'q=yes', 'q=no'], 2, /q is answered twice/],
   [['vote', 'tea', 'r=yes'], 6, /poll "tea" has no question "r"/],
   [['vote', 'tee', 'q=yes'], 3, /there is no poll "tee" .*\nhint: `conclave poll list --all` shows/],
-  [['vote', 'tea', 'q=yes', '--key', 'nobody.key'], 3, /there is no key file nobody\.key .*\nhint: make a key with/],
+  [['vote', 'tea', 'q=yes', '--key', 'nobody.key'], 3, /there is no key file nobody\.key .*\nhint: sign in with `conclave login`, make a key with/],
   [['export', '--from', '5', '--to', '2'], 2, /--from 5 comes after --to 2/],
   [['log', '--from', '0'], 2, /--from 0: not a whole number from 1 up/],
   [['log', '--since', 'someday'], 2, /--since someday: not a day such as yesterday/],
