@@ -36,7 +36,7 @@ const cases = [
   [['delegate', 'ada', '--end'], 2, /name a delegate, or use --nobody or --end, but only one of these/],
   [['delegate', '--category', 'tea'], 2, /name the delegate, such as `conclave delegate bob`/],
   [['todo', 'eve'], 3, /there is no member "eve" .*\nhint: `conclave member list` shows/],
-  [['todo', '--key', 'nobody.key'], 3, /whose list\? There is no key file nobody\.key .*\nhint: name a member/],
+  [['todo', '--key', 'nobody.key'], 3, /whose list\? There is no key file nobody\.key .*\nhint: sign in with `conclave login`, or name a member/],
   [['watch', '--mine', '--poll', 'tea'], 2, /--mine shows what waits for you in all polls: leave out --poll/],
   [['watch', '--mine', '--from', '1'], 2, /--mine starts with your whole to-do list: leave out --from/],
   [['decision', 'list', '--in-force', '--overdue'], 2, /--overdue lists decisions of all polls/],
