@@ -6,11 +6,16 @@ import { toHex, type Bytes } from './bytes.ts';
 import type { Gateway } from './gateway.ts';
 import { isTemporary, Problem } from './problem.ts';
 import { post } from './send.ts';
-import { signEnvelope, type Envelope } from './sign.ts';
+import { signEnvelope, type Envelope, type Kind } from './sign.ts';
 import type { Signer } from './signer.ts';
 import { t } from './words.ts';
 
-export function envelopeOf(command: Uint8Array) {
+/** The kinds that accept an empty body. The type makes tsc demand every such kind. */
+const NEED_NO_FIELD: {
+  [K in Kind as Record<never, never> extends Api.Bodies[K] ? K : never]: true;
+} = { 'cluster.describe': true, 'cluster.set': true, 'delegation.end': true };
+
+function envelopeOf(command: Uint8Array) {
   const [envelope] = decode(command) as [Uint8Array];
   return decode(envelope) as Envelope;
 }
@@ -58,7 +63,8 @@ export async function withdraw(
 ): Promise<Api.Reply> {
   const [version, cluster, author, nonce, notAfter, kind] = envelopeOf(command);
   if (signer?.member === author) {
-    const empty: Envelope = [version, cluster, author, nonce, notAfter, kind, {}];
+    const refused = Object.hasOwn(NEED_NO_FIELD, kind) ? 'comment.add' : kind;
+    const empty: Envelope = [version, cluster, author, nonce, notAfter, refused, {}];
     await post(gateway, await signEnvelope(signer.key, empty)).catch((problem: unknown) => {
       // Ignore permanent refusals: resending the command shows whether the nonce is used up.
       if (isTemporary(problem)) throw problem;
