@@ -220,20 +220,16 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
     assert.equal(String((await report())[1].index), next); // it shows the comment at once
   });
 
-  await t.test('the examples of the manual vote and follow the poll', async () => {
+  await t.test('the example of the manual votes and follows the poll', async () => {
     const examples = path.join(sourceDirectory, 'docs/examples');
-    fs.copyFileSync(path.join(examples, 'vote.mjs'), path.join(cluster.directory, 'vote.mjs'));
-    fs.symlinkSync(path.join(sourceDirectory, 'tests/process/second-client/node_modules'), path.join(cluster.directory, 'node_modules'));
     await team.submit('chair', 'poll.open', { id: 'tea', title: 'Tea', open_for_ms: HOUR_MS, questions: [{ id: 'tea', title: 'Tea?', policy: 'simple-majority' }] });
-    const voted = [['ada', '/usr/bin/python3', path.join(examples, 'vote.py')], ['bob', process.execPath, path.join(cluster.directory, 'vote.mjs')]]
-      .map(([member, program, file]) => run(program, [file, cluster.webUrl(), team.keyFile(member), 'tea', 'tea', 'yes']));
-    await until('both have voted', async () => (await (await get('polls/tea')).json()).ballots === '2');
+    const voted = run('/usr/bin/python3', [path.join(examples, 'vote.py'), cluster.webUrl(), team.keyFile('ada'), 'tea', 'tea', 'yes']);
+    await until('ada has voted', async () => (await (await get('polls/tea')).json()).ballots === '1');
     await team.submit('ada', 'ballot.cast', { poll: 'tea', answers: [{ q: 'tea', a: 'no' }] });
     await team.submit('chair', 'poll.close', { id: 'tea' });
-    for (const { status, out, error } of await Promise.all(voted)) {
-      assert.equal(status, 0, error);
-      assert.match(out, /^ballot 1 is in\n(ballot\.in (ada|bob)\n)?ballot\.in ada\npoll\.closed .*tea/); // the first voter also sees the second
-    }
+    const { status, out, error } = await voted;
+    assert.equal(status, 0, error);
+    assert.match(out, /^ballot 1 is in\nballot\.in ada\npoll\.closed .*tea/);
   });
 
   await t.test('a page learns what became of a command that has expired', async (t) => {

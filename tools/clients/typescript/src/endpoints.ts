@@ -85,6 +85,8 @@ export class Endpoints {
   }
 
   async #check(api: string, hello: Response) {
+    if (hello.ok && !hello.headers.get('Content-Type')?.includes('json'))
+      throw this.#reject(api, 'unreachable', 'answers without JSON, unlike a gateway');
     const { cluster } = await answerOf<Api.HelloAnswer>(hello);
     this.cluster ??= cluster;
     if (!cluster || cluster !== this.cluster)
