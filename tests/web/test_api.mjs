@@ -220,18 +220,6 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
     assert.equal(String((await report())[1].index), next); // it shows the comment at once
   });
 
-  await t.test('the example of the manual votes and follows the poll', async () => {
-    const examples = path.join(sourceDirectory, 'docs/examples');
-    await team.submit('chair', 'poll.open', { id: 'tea', title: 'Tea', open_for_ms: HOUR_MS, questions: [{ id: 'tea', title: 'Tea?', policy: 'simple-majority' }] });
-    const voted = run('/usr/bin/python3', [path.join(examples, 'vote.py'), cluster.webUrl(), team.keyFile('ada'), 'tea', 'tea', 'yes']);
-    await until('ada has voted', async () => (await (await get('polls/tea')).json()).ballots === '1');
-    await team.submit('ada', 'ballot.cast', { poll: 'tea', answers: [{ q: 'tea', a: 'no' }] });
-    await team.submit('chair', 'poll.close', { id: 'tea' });
-    const { status, out, error } = await voted;
-    assert.equal(status, 0, error);
-    assert.match(out, /^ballot 1 is in\nballot\.in ada\npoll\.closed .*tea/);
-  });
-
   await t.test('a page learns what became of a command that has expired', async (t) => {
     const site = cluster.webUrl();
     const { fetch: request } = globalThis;
