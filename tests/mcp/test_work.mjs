@@ -205,7 +205,7 @@ test('agents work unattended', { timeout: 600_000 }, async (t) => {
     assert.deepEqual(subjects(await woken), ['remote']);
   });
 
-  // The last test, because the team's connection is to node 1.
+  // The last tests, because the team's connection is to node 1.
   await t.test('a wait outlasts the node that it watches, where only members read', async (t) => {
     await team.submit('chair', 'cluster.set', { reads: 'members' });
     const ada = await startAgent(t, cluster, 'ada', '--polls', 'failover');
@@ -215,5 +215,17 @@ test('agents work unattended', { timeout: 600_000 }, async (t) => {
     await until('node 1 is gone', () => !cluster.runs(1));
     await cluster.json(['poll', 'open', 'failover', '--title', 'Still there', '--question', 'q,title=Yes?', '--for', '1h']);
     assert.deepEqual(subjects(await woken), ['failover']);
+  });
+
+  await t.test('a wait outlasts the whole cluster, or ends with the reason', async (t) => {
+    const ada = await startAgent(t, cluster, 'ada', '--polls', 'outage');
+    const { woken } = await startWaiting(ada);
+    const short = ada.refusal('todo_wait', { seconds: 3 });
+    await ada.client.ping();
+    for (const node of ['2', '3']) process.kill(cluster.pid(node), 'SIGKILL');
+    assert.match(await short, /Call the tool again later/);
+    await cluster.local('up');
+    await cluster.json(['poll', 'open', 'outage', '--title', 'Back again', '--question', 'q,title=Yes?', '--for', '1h']);
+    assert.deepEqual(subjects(await woken), ['outage']);
   });
 });

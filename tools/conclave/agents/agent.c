@@ -106,11 +106,11 @@ void agent_read_error(struct agent *agent, struct mcp_result *result)
                                        : answer_own(agent_scope(agent), json);
     const char *name = answer_text(error, "code");
     enum conclave_code code = conclave_code_from_name(name, strlen(name));
+    code = code == CONCLAVE_CODE_COUNT ? CONCLAVE_INTERNAL : code;
     agent->is_cut_off = conclave_code_exit_status(code) ==
                         conclave_code_exit_status(CONCLAVE_UNREACHABLE);
     if (result != NULL) {
-        fail_by_code(result, code == CONCLAVE_CODE_COUNT ? CONCLAVE_INTERNAL : code,
-                     answer_format(error, "{message|the command failed}"),
+        fail_by_code(result, code, answer_format(error, "{message|the command failed}"),
                      answer_at(error, "reply.details"));
     }
     rewind(errors);

@@ -32,8 +32,7 @@ static void connect_watch(struct agent *agent)
                                                query_timeout_ms(cli), &watch->client) == 0) &&
                           conclave_watch(watch->client, &index) == CONCLAVE_OK;
     if (!watch->is_connected) {
-        /* The list is now read after each attempt, and the last query reports a lasting failure. */
-        agent_read_error(agent, NULL);
+        agent_read_error(agent, NULL); /* drops it: the last query reports a lasting failure */
     }
     watch->retry_ms = clock_ms() + RETRY_GAP_MS;
     watch->is_dirty = true;
@@ -66,7 +65,8 @@ bool todo_wait_has_news(void *context)
     } else if (clock_ms() >= watch->retry_ms) {
         connect_watch(agent);
     }
-    return watch->is_dirty && clock_ms() - watch->read_ms >= READ_GAP_MS;
+    /* Without a watch the cluster is probably down, and each query would delay other calls. */
+    return watch->is_connected && watch->is_dirty && clock_ms() - watch->read_ms >= READ_GAP_MS;
 }
 
 void todo_wait_end(void *context)
