@@ -17,9 +17,9 @@ class Member(ClusterTest):
         printed = command_line("invite", "--name", "Guest", "--id", member, *options)
         return member, re.search(r"\S+join#\S+", printed)[0]
 
-    def join(self, link, name="key", **options):
+    def join(self, link, file="key", **options):
         options = {"ca": CA, "patience": PATIENCE, **options}
-        return Conclave.join(link, self.directory / name, **options)
+        return Conclave.join(link, self.directory / file, **options)
 
     def test_joins_with_a_key_that_the_command_line_can_use(self):
         member, link = self.invite("--site", URLS[1])
@@ -59,6 +59,18 @@ class Member(ClusterTest):
         command_line(*confirm, "--key", self.directory / "officer")
         self.chair.submit("member.revoke", {"id": "officer"})
         self.assertEqual(self.join(link, url=URLS).key.public_key, key.public_key)
+
+    def test_asks_to_join_with_an_open_link(self):
+        printed = command_line("link", "open", "--site", URLS[0], "--name", "poster")
+        link = re.search(r"\S+join#\S+", printed)[0]
+        self.fails("usage", self.join, link)
+        for _ in range(2):
+            self.fails("not_confirmed", self.join, link, name="Zoë")
+        [ask] = self.chair.list("asks")
+        command_line("link", "answer", ask["id"], "active")
+        guest = self.join(link, name="Zoë")
+        self.assertEqual(guest.get("members/{id}", {"id": guest.key.member})["name"], "Zoë")
+        self.assertEqual(guest.vote(self.open_poll(), "yes")["code"], "ok")
 
     def test_answers_several_questions_and_reports_refusals(self):
         poll = self.open_poll(["a", "b"])

@@ -258,11 +258,11 @@ class Conclave:
         passphrase: str | None = None,
         **options: Any,
     ) -> Conclave:
-        """Joins with an invitation or a sign-in link, and returns a client with the new key.
+        """Joins with an invitation, a sign-in link or an open link, and returns a client.
 
         The key is saved before it is sent, so after any failure the same call continues. It raises
-        `not_confirmed` while the key waits for an officer. `name` corrects the member's name, and
-        `device` names the key. `options` are those of the constructor.
+        `not_confirmed` while the key waits for an officer. `name` is needed for an open link, and
+        corrects an invitation. `device` names the key. `options` are those of the constructor.
         """
         url, seed = parse_link(link)
         if not (urls := options.pop("url", url)):
@@ -271,11 +271,11 @@ class Conclave:
         invited = client._whose(Key("link", seed))
         if not invited:
             raise Problem("not_found", "the cluster does not know this link: ask for a new one")
-        if invited["purpose"] != "link":
-            raise Problem("usage", "this is an open link: use `conclave join --name`, or a browser")
-        member = invited["member"]
+        member, is_open = invited["member"], invited["purpose"] == "open"
+        if is_open and not name:
+            raise Problem("usage", "this is an open link: pass the `name` to ask with")
         key = Key.read(key_file, passphrase) if os.path.exists(key_file) else None
-        if key and key.member != member:
+        if key and key.member != member and not is_open:
             message = f"{key_file} is a key of {key.member}, not of {member}: name a new file"
             raise Problem("usage", message)
         own = client._whose(key) if key else None
@@ -283,9 +283,11 @@ class Conclave:
             if invited["state"] != "valid":
                 raise Problem("key_revoked", f"the link is {invited['state']}: ask for a new one")
             if not key:
-                key = Key.generate(member)
+                key = Key.generate(f"m-{os.urandom(6).hex()}" if is_open else member)
                 key.save(key_file, passphrase)
-            client._add_key(Key(member, seed), key, {"name": name, "device": device})
+            kind = "member.ask" if is_open else "member.join"
+            more: Params = {"id": key.member} if is_open else {"device": device}
+            client._add_key(Key(member, seed), key, kind, {"name": name, **more})
             own = client._whose(key)
         if own and own["state"] == "waiting":
             message = f"an officer must confirm the key {key.check_letters}: then join again"
@@ -295,12 +297,12 @@ class Conclave:
         client.key = key
         return client
 
-    def _add_key(self, link: Key, key: Key, names: Mapping[str, str | None]) -> None:
+    def _add_key(self, link: Key, key: Key, kind: str, names: Mapping[str, object]) -> None:
         proof = new_key_proof(key, self.cluster)
         body: dict[str, object] = {"by": link.public_key, "key": key.public_key, "proof": proof}
         body.update((field, value) for field, value in names.items() if value is not None)
         try:
-            self._deliver(self._sign_with(link, "member.join", body), has_copies=False)
+            self._deliver(self._sign_with(link, kind, body), has_copies=False)
         except Problem:
             if not self._whose(key):  # a copy, or an earlier call, may have used the link
                 raise
