@@ -1,9 +1,10 @@
 /* libconclave: a client of a Conclave cluster. Calls block. Use one client object per thread.
  *
- * The client connects to one of several endpoints, and tries another one if an endpoint fails or
- * knows no leader. It repeats a command with the same bytes until the timeout, because the cluster
- * counts a repeated command only once. If the outcome of a command stays unknown, the call returns
- * CONCLAVE_UNKNOWN_OUTCOME.
+ * An endpoint is the address of a node, or the URL of a web gateway. Where these comments speak of
+ * a node, a gateway can take its place. The client connects to one of several endpoints, and tries
+ * another one if an endpoint fails or knows no leader. It repeats a command with the same bytes
+ * until the timeout, because the cluster counts a repeated command only once. If the outcome of a
+ * command stays unknown, the call returns CONCLAVE_UNKNOWN_OUTCOME.
  *
  *   const char *endpoints[] = {"127.0.0.1:7201", "127.0.0.1:7202", "127.0.0.1:7203"};
  *   struct conclave_options options = {.endpoints = endpoints, .endpoint_count = 3};
@@ -47,7 +48,8 @@ struct conclave_identity {
 };
 
 /* Why a call failed: the code, a message, and the endpoint that reported the failure or was tried
- * last ("" if none). Valid until the next call. */
+ * last ("" if none). A URL is shown without its user and password, and ends with "..." if it is too
+ * long. Valid until the next call. */
 struct conclave_failure {
     enum conclave_code code;
     char message[512];
@@ -81,13 +83,24 @@ enum conclave_code conclave_read_key(const char *path, const char *passphrase,
 void conclave_wipe_key(struct conclave_key *key);
 
 struct conclave_options {
-    const char *const *endpoints; /* "127.0.0.1:7201", "[::1]:7201", "name:7201"; copied */
-    size_t endpoint_count;        /* 1 to LIMIT_ENDPOINTS */
-    uint64_t timeout_ms;          /* for one call with its retries; 0: 10 s */
-    /* The trusted CA certificates (PEM). With them, the client uses TLS 1.3 and accepts a
-     * certificate of this CA that is a node's or that names the endpoint's host. Without them, it
-     * connects only to loopback addresses. */
-    const char *ca_file; /* NULL: no TLS */
+    /* Nodes: "127.0.0.1:7201", "[::1]:7201", "name:7201". Gateways: "https://vote.example.org",
+     * also with a port, a path, and "USER:PASSWORD@" for a reverse proxy. The texts are copied.
+     *
+     * A URL makes the client load libcurl (7.87 or later), which obeys https_proxy, all_proxy and
+     * no_proxy. "http://" is accepted only for loopback, and uses no proxy. Redirects are not
+     * followed. */
+    const char *const *endpoints;
+    size_t endpoint_count; /* 1 to LIMIT_ENDPOINTS */
+    uint64_t timeout_ms;   /* for one call with its retries; 0: 10 s */
+    /* The trusted CA certificates (PEM), or NULL.
+     *
+     * For a node, the client uses TLS 1.3 with them, and accepts a certificate of this CA that is a
+     * node's or that names the endpoint's host. Without them, it uses no TLS, and connects only to
+     * loopback addresses.
+     *
+     * For a gateway, they take the place of the system's CAs (or of SSL_CERT_FILE). If all
+     * endpoints are gateways, the file may also have their self-signed certificates. */
+    const char *ca_file;
     /* The client certificate, for clusters that require one; NULL: none. Only the owner may have
      * access to the key file. */
     const char *certificate_file, *certificate_key_file;
@@ -112,7 +125,7 @@ struct conclave_bytes {
 
 /* Creates a client. Reads the TLS files once, and does not connect yet. On failure `*client` is
  * NULL, and the code is USAGE (an invalid endpoint, none, or too many), CONFIG (an invalid TLS
- * file), NO_MEMORY or INTERNAL (libsodium does not start). */
+ * file, or a URL without libcurl), NO_MEMORY or INTERNAL (libsodium does not start). */
 enum conclave_code conclave_open(const struct conclave_options *options,
                                  struct conclave_client **client) CONCLAVE_MUST_USE;
 void conclave_close(struct conclave_client *client);
@@ -149,7 +162,8 @@ void conclave_time(const struct conclave_client *client, struct conclave_time *t
 
 /* Proves the client's identity (`identify`) to a node now. OK: a node accepted the proof.
  * PROOF_NEEDED: `identify` is not set or returned false. Otherwise the last node's reason, such as
- * BAD_SIGNATURE, KEY_REVOKED, NOT_ACTIVE or UNKNOWN_AUTHOR. */
+ * BAD_SIGNATURE, KEY_REVOKED, NOT_ACTIVE or UNKNOWN_AUTHOR. A gateway gets a token, which the
+ * client renews by itself. It answers BAD_SIGNATURE for a revoked key and an unknown member too. */
 enum conclave_code conclave_prove(struct conclave_client *client) CONCLAVE_MUST_USE;
 
 /* Sends a read request and returns its answer. Tries other endpoints until the timeout while nodes
@@ -160,6 +174,8 @@ enum conclave_code conclave_prove(struct conclave_client *client) CONCLAVE_MUST_
  *   NO_LEADER     no node knew a leader, or no answer came in time (a leader without a quorum
  *                 cannot answer)
  *   BUSY, SHUTTING_DOWN   nodes answered, and none accepted the request
+ *   UNAUTHORISED  a certificate is not trusted, or a proxy refuses
+ *   CONFIG        no gateway answers at the URL, or its release is too old
  *   BAD_REQUEST   `params` is not a map
  *   INTERNAL      the answer was not understood
  *   any other     the code in the node's answer */
@@ -218,7 +234,8 @@ enum conclave_code conclave_submit_signed(struct conclave_client *client, const 
 struct conclave_bytes conclave_last_command(const struct conclave_client *client);
 
 /* Starts `watch` on a separate connection, and ends an earlier watch. Sets `index` to the log index
- * after which the events begin. Fails as conclave_query does. */
+ * after which the events begin. Fails as conclave_query does. A gateway answers NOT_FOUND if the
+ * cluster stores no events, which it does from state machine version 4 on. */
 enum conclave_code conclave_watch(struct conclave_client *client,
                                   uint64_t *index) CONCLAVE_MUST_USE;
 
@@ -262,7 +279,7 @@ struct conclave_event {
  *     }
  *
  * With `leader_changes`, `leader.changed` arrives too. It is not in the log, so a change may be
- * missed while the client reconnects.
+ * missed while the client reconnects. A gateway does not report it.
  *
  * Ends an earlier watch, whose connection it uses. Fails as conclave_query does, and with:
  *

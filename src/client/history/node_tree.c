@@ -30,6 +30,12 @@ static struct source open_source(struct client_probe *probe, struct scope *scope
     return (struct source){.context = probe, .send = send_query, .scope = scope};
 }
 
+/* Behind a gateway, a lagging node could answer after node_tree_catch_up, and look like a fork. */
+static bool may_read_stale(const struct client_probe *probe)
+{
+    return client_probe_is_node(probe);
+}
+
 static struct answer ask(struct source *node, const char *method, const struct param *params)
 {
     return source_ask(node, method, params, .is_quiet = true);
@@ -78,7 +84,7 @@ enum conclave_code node_tree_checkpoint(struct client_probe *probe,
     ASSERT(cluster != NULL && known != NULL);
     struct scope scope = {.parent = NULL};
     struct source node = open_source(probe, &scope);
-    node.is_stale = true;
+    node.is_stale = may_read_stale(probe);
     struct answer answer = ask_receipt(&node, GENESIS_INDEX);
     if (node.code == CONCLAVE_ARCHIVED) {
         /* A restored cluster may archive the genesis entry, but never the entry that restored
@@ -117,7 +123,7 @@ enum conclave_code node_tree_continues(struct client_probe *probe, const struct 
     uint64_t to = is_signed ? now->size : before->size;
     struct scope scope = {.parent = NULL};
     struct source node = open_source(probe, &scope);
-    node.is_stale = true;
+    node.is_stale = may_read_stale(probe);
     struct merkle_hash root;
     struct merkle_proof proof;
     struct answer answer = ask(&node, "record.proof",

@@ -76,8 +76,10 @@ const char *client_endpoint_shown(const char *endpoint, char shown[CLIENT_ADDRES
     const char *user = scheme_end == NULL ? endpoint : scheme_end + strlen("://");
     /* Take the last "@", because a password may wrongly contain "/" or "@". */
     const char *at = strrchr(user, '@');
-    int size = snprintf(shown, CLIENT_ADDRESS_TEXT_BYTES, "%.*s%s", (int)(user - endpoint),
-                        endpoint, at == NULL ? user : at + 1);
+    const char *host = at == NULL ? user : at + 1;
+    /* An invitation's link has its secret after the "#". */
+    int size = snprintf(shown, CLIENT_ADDRESS_TEXT_BYTES, "%.*s%.*s", (int)(user - endpoint),
+                        endpoint, (int)strcspn(host, "?#"), host);
     if (size >= (int)CLIENT_ADDRESS_TEXT_BYTES) {
         size_t end = CLIENT_ADDRESS_TEXT_BYTES - sizeof "...";
         while (end > 0 && ((unsigned char)shown[end] & 0xc0u) == 0x80u) {

@@ -25,7 +25,7 @@ enum conclave_code client_address_parse(struct client_address *address, const ch
 /* Returns true if the endpoint has the form of a URL, and so names a gateway. */
 bool client_endpoint_is_url(const char *endpoint);
 
-/* Writes an endpoint for messages, and returns `shown`. Leaves out the user and password of a URL,
+/* Writes an endpoint for messages, and returns `shown`. Leaves out the secrets of a URL,
  * and ends a long text with "...". */
 const char *client_endpoint_shown(const char *endpoint, char shown[CLIENT_ADDRESS_TEXT_BYTES]);
 

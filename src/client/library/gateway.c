@@ -7,9 +7,12 @@
 #include "common/base/memory.h"
 
 #define PACKED_TYPE "application/vnd.msgpack"
+/* What the gateways of earlier releases answer to POST /api/v1/rpc. */
+#define WITHOUT_RPC "This path does not have this method.\n"
 /* libcurl reconnects without notice, perhaps to another gateway behind the same URL. So a fork
  * check counts only for this long. */
 #define CHECK_VALID_MS 5000u
+#define FIRST_TRY_MS   3000u /* a gateway may be far away, and behind proxies */
 
 /* --- Requests --- */
 
@@ -81,7 +84,7 @@ static enum conclave_code judge_status(const struct client_transfer *transfer, c
     }
     if (status >= 300 && status < 400) {
         *what = "the server redirects, which the client does not follow: use the final URL";
-    } else if (status >= 400 && strcmp(transfer->type, "application/problem+json") == 0) {
+    } else if (status == 405 && slice_is_text(buffer_slice(&transfer->body), WITHOUT_RPC)) {
         *what = "the gateway's release is too old for this client: ask its operator to upgrade";
     } else {
         *what = "no gateway answers at this URL: check its host, port and path";
@@ -102,7 +105,7 @@ static bool read_refusal(const struct client_transfer *transfer, struct client_r
     return outcome->answered;
 }
 
-static void explain_status(struct client_route route, const struct client_transfer *transfer,
+static void explain_status(const struct client_transfer *transfer,
                            struct client_rpc_outcome *outcome)
 {
     const char *what;
@@ -110,12 +113,8 @@ static void explain_status(struct client_route route, const struct client_transf
     snprintf(outcome->message, sizeof outcome->message, "%s (status %u)", what, transfer->status);
     /* With these statuses a server says that it did not act on the request. */
     bool declined = transfer->status >= 400 && transfer->status < 500;
-    outcome->answered = outcome->code == CONCLAVE_RATE_LIMITED ||
-                        outcome->code == CONCLAVE_TOO_LARGE;
-    outcome->sent_any = route.connection->session->is_command && !declined;
-    if (outcome->sent_any && outcome->code == CONCLAVE_UNREACHABLE) {
-        outcome->code = CONCLAVE_UNKNOWN_OUTCOME;
-    }
+    outcome->answered = outcome->code == CONCLAVE_RATE_LIMITED;
+    outcome->sent_any = !declined;
 }
 
 enum conclave_code gateway_explain(struct client_route route,
@@ -130,13 +129,19 @@ enum conclave_code gateway_explain(struct client_route route,
         client_rpc_fail(outcome, transfer->sent ? CONCLAVE_UNKNOWN_OUTCOME : CONCLAVE_UNREACHABLE,
                         transfer->sent ? "no answer in time" : "timed out");
     } else if (!read_refusal(transfer, outcome)) {
-        explain_status(route, transfer, outcome);
+        explain_status(transfer, outcome);
     }
     if (!outcome->answered &&
         (outcome->code == CONCLAVE_CONFIG || outcome->code == CONCLAVE_UNAUTHORISED)) {
         /* A URL that has worked is right, and the obstacle may pass, such as during an upgrade. */
         outcome->lasting = gateway->has_answered ? CONCLAVE_OK : outcome->code;
         outcome->code = CONCLAVE_UNREACHABLE;
+    }
+    if (!outcome->answered && outcome->sent_any && outcome->code != CONCLAVE_UNKNOWN_OUTCOME) {
+        /* A command may have taken effect. A query has failed for a reason other than a missing
+         * quorum, which a sent query without an answer would suggest. */
+        outcome->sent_any = route.connection->session->is_command;
+        outcome->code = outcome->sent_any ? CONCLAVE_UNKNOWN_OUTCOME : outcome->code;
     }
     if (transfer->retry_after_ms > 0) {
         outcome->retry_after_ms = transfer->retry_after_ms;
@@ -163,7 +168,8 @@ enum conclave_code gateway_receive(struct client_route route, struct client_rpc_
     if (client_rpc_read_response(buffer_slice(&transfer->body), session->msgid, &ours, outcome) !=
             CONCLAVE_OK ||
         !ours) {
-        return client_rpc_fail(outcome, CONCLAVE_UNREACHABLE, "the answer is not a valid response");
+        return client_rpc_fail(outcome, CONCLAVE_UNKNOWN_OUTCOME,
+                               "the answer is not a valid response");
     }
     route.endpoint->gateway->has_answered = true;
     outcome->round_trip_ms = client_now_ms() - session->sent_ms;
@@ -224,6 +230,9 @@ static enum conclave_code call(struct client_route route, const char *method, st
     outcome->code = route.connection == &route.client->watch
                         ? gateway_watch(route, deadline_ms, outcome)
                         : gateway_exchange(route, method, params, with_token, deadline_ms, outcome);
+    if (with_token && outcome->code == CONCLAVE_NOT_ACTIVE) {
+        route.endpoint->gateway->token[0] = '\0'; /* without it, public queries still work */
+    }
     return settle(route, outcome);
 }
 
@@ -268,4 +277,4 @@ const struct client_transport client_gateway_transport = {.open = open_session,
                                                           .call = call,
                                                           .prove = prove,
                                                           .next_event = gateway_next_event,
-                                                          .watch_try_ms = 4000};
+                                                          .first_try_ms = FIRST_TRY_MS};

@@ -41,6 +41,8 @@ struct gateway_watch {
     bool reading;            /* a page is requested, and its answer is not yet processed */
     bool streaming;          /* the stream's header is processed */
     uint64_t read_after_ms;  /* the earliest time for the next request of a page */
+    uint64_t answer_by_ms;   /* when the request for a page times out */
+    uint64_t returned_ms;    /* when the last call returned, and left the transfers standing */
     uint64_t opened_ms;      /* when the stream was requested */
     uint64_t heard_ms;       /* when the stream last had bytes */
     size_t line_bytes;       /* the bytes of an incomplete line that stay in the stream's body */

@@ -53,6 +53,7 @@ enum conclave_code gateway_watch(struct client_route route, uint64_t deadline_ms
     watch->announced = watch->requested = stream->index;
     watch->page.end = (struct conclave_place){stream->index + 1, 0};
     watch->page.at_end = true;
+    watch->returned_ms = client_now_ms();
     buffer_clear(&session->result);
     codec_write_map(&session->result, 1);
     codec_write_text(&session->result, "index");
@@ -142,6 +143,7 @@ static bool request_page(struct client_route route, struct client_rpc_outcome *o
     buffer_close(&params);
     watch->requested = watch->announced;
     watch->reading = true;
+    watch->answer_by_ms = client_now_ms() + ANSWER_MS;
     watch->read_after_ms = client_now_ms() + PACE_MS;
     return rv == CONCLAVE_OK;
 }
@@ -156,7 +158,7 @@ static bool advance_page(struct client_route route, struct client_rpc_outcome *o
     if (!watch->reading) {
         return !needs_page(watch) || now_ms < watch->read_after_ms || request_page(route, outcome);
     }
-    if (session->http.request.running && now_ms < session->sent_ms + ANSWER_MS) {
+    if (session->http.request.running && now_ms < watch->answer_by_ms) {
         return true;
     }
     watch->reading = false;
@@ -174,15 +176,22 @@ static bool advance_page(struct client_route route, struct client_rpc_outcome *o
 }
 
 /* Returns when the watch has something to do even if no bytes arrive. */
-static uint64_t due_ms(const struct gateway_session *session, uint64_t deadline_ms)
+static uint64_t due_ms(const struct gateway_watch *watch, uint64_t deadline_ms)
 {
-    const struct gateway_watch *watch = &session->watch;
     uint64_t at_ms = watch->heard_ms + SILENCE_MS + 1;
-    uint64_t page_ms = watch->reading      ? session->sent_ms + ANSWER_MS
+    uint64_t page_ms = watch->reading      ? watch->answer_by_ms
                        : needs_page(watch) ? watch->read_after_ms
                                            : UINT64_MAX;
     at_ms = page_ms < at_ms ? page_ms : at_ms;
     return deadline_ms < at_ms ? deadline_ms : at_ms;
+}
+
+/* Extends the time limits of requests by the time in which the caller let them stand still. */
+static void resume(struct gateway_watch *watch)
+{
+    uint64_t away_ms = client_now_ms() - watch->returned_ms;
+    watch->answer_by_ms += away_ms;
+    watch->heard_ms += watch->streaming ? 0 : away_ms;
 }
 
 enum conclave_code gateway_next_event(struct client_route route, uint64_t deadline_ms,
@@ -191,13 +200,16 @@ enum conclave_code gateway_next_event(struct client_route route, uint64_t deadli
     struct client_connection *connection = route.connection;
     struct gateway_watch *watch = &connection->session->watch;
     struct client_rpc_outcome outcome;
+    enum conclave_code rv = CONCLAVE_OK;
+    resume(watch);
     for (bool in_time = true; !client_page_next(&watch->page, event);) {
         if (!in_time) {
             snprintf(connection->why, sizeof connection->why, "no answer in time");
-            return CONCLAVE_UNKNOWN_OUTCOME;
+            rv = CONCLAVE_UNKNOWN_OUTCOME;
+            break;
         }
         in_time = client_http_wait(&connection->session->http, connection->interrupt,
-                                   due_ms(connection->session, deadline_ms)) ||
+                                   due_ms(watch, deadline_ms)) ||
                   (client_now_ms() < deadline_ms && !client_is_interrupted(route.client));
         if (!advance_stream(route, &outcome) || !advance_page(route, &outcome)) {
             client_connection_close(connection);
@@ -206,5 +218,6 @@ enum conclave_code gateway_next_event(struct client_route route, uint64_t deadli
             return outcome.code == CONCLAVE_NO_MEMORY ? outcome.code : CONCLAVE_UNREACHABLE;
         }
     }
-    return CONCLAVE_OK;
+    watch->returned_ms = client_now_ms();
+    return rv;
 }

@@ -61,6 +61,11 @@ bool client_probe_may_retry(const struct client_probe *probe)
             conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE));
 }
 
+bool client_probe_is_node(const struct client_probe *probe)
+{
+    return probe->endpoint->gateway == NULL;
+}
+
 const char *client_probe_endpoint(const struct client_probe *probe)
 {
     return probe->endpoint->address.text;

@@ -2,7 +2,8 @@
  * programs use it to notice forks (client/history/history.h). It is not part of the public
  * interface.
  *
- * The check runs once for each connection, within the timeout of the command. If a node fails it,
+ * The check runs once for each connection to a node, and more often through a gateway. It runs
+ * within the timeout of the command. If a node fails it,
  * the client tries the other endpoints. `cluster.set-aside` is never checked, because it must reach
  * a halted cluster.
  */
@@ -38,6 +39,9 @@ enum conclave_code client_probe_ask(struct client_probe *probe, const char *meth
  * Otherwise the node has refused the query permanently, for example because it answers only
  * members. */
 bool client_probe_may_retry(const struct client_probe *probe);
+
+/* Returns whether all answers come from one node. A gateway may ask another node each time. */
+bool client_probe_is_node(const struct client_probe *probe);
 
 const char *client_probe_endpoint(const struct client_probe *probe);
 

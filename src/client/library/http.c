@@ -35,6 +35,9 @@ static const char *check_url(const char *url, const char *host, bool is_plain)
     if (strpbrk(url, "?#") != NULL) {
         return "the URL of a gateway has no ? or #";
     }
+    if (strstr(url, "/api/v1") != NULL) {
+        return "the URL of a gateway is that of its first page: leave out /api/v1";
+    }
     if (strlen(url) >= CLIENT_HTTP_URL_BYTES) {
         return "the URL has more than 2,047 bytes";
     }
@@ -90,16 +93,19 @@ static void fail(struct client_transfer *transfer, enum conclave_code code, cons
 
 static void fail_by_proxy(struct client_transfer *transfer, long status)
 {
-    transfer->code = status >= 500 || status == 408 || status == 429 ? CONCLAVE_UNREACHABLE
-                                                                     : CONCLAVE_UNAUTHORISED;
-    snprintf(transfer->why, sizeof transfer->why, "the proxy %s (status %ld)%s",
-             status == 407   ? "wants a password, or refuses this one"
-             : status >= 500 ? "cannot reach the gateway"
-                             : "refuses to connect to the gateway",
-             status,
-             status == 407   ? ": set https_proxy=http://USER:PASSWORD@HOST:PORT"
-             : status >= 500 ? ""
-                             : ": ask its operator, or add the gateway's host to no_proxy");
+    const char *what = "refuses to connect to the gateway";
+    const char *cure = "ask its operator, or add the gateway's host to no_proxy";
+    transfer->code = CONCLAVE_UNAUTHORISED;
+    if (status == 407 || status == 401) { /* tinyproxy answers 401 to a wrong password */
+        what = "wants a password, or refuses this one";
+        cure = "set https_proxy=http://USER:PASSWORD@HOST:PORT";
+    } else if (status >= 500 || status == 408 || status == 429) {
+        transfer->code = CONCLAVE_UNREACHABLE;
+        what = "cannot reach the gateway";
+        cure = "check the URL, and that the gateway runs";
+    }
+    snprintf(transfer->why, sizeof transfer->why, "the proxy %s (status %ld): %s", what, status,
+             cure);
 }
 
 static void fail_by_certificate(struct client_transfer *transfer, const char *reason)
@@ -133,7 +139,12 @@ static void explain(struct client_transfer *transfer, CURLcode code)
     } else if (transfer->body.status != CONCLAVE_OK) {
         fail(transfer, CONCLAVE_UNREACHABLE, "the answer is larger than any of a gateway");
     } else if (transfer->sent) {
-        fail(transfer, CONCLAVE_UNREACHABLE, "the connection was closed before the answer ended");
+        bool may_need_tls = transfer->server->is_plain && transfer->new_connection &&
+                            transfer->status == 0;
+        fail(transfer, CONCLAVE_UNREACHABLE,
+             may_need_tls
+                 ? "the server closed the connection without an answer; it may need https://"
+                 : "the connection was closed before the answer ended");
     } else if (proxy_status >= 300) {
         fail_by_proxy(transfer, proxy_status);
     } else if (code == CURLE_PEER_FAILED_VERIFICATION) {

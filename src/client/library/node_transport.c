@@ -82,4 +82,4 @@ const struct client_transport client_node_transport = {.open = open_connection,
                                                        .call = call,
                                                        .prove = prove,
                                                        .next_event = next_event,
-                                                       .watch_try_ms = 1000};
+                                                       .first_try_ms = 1000};

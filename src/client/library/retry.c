@@ -7,10 +7,9 @@
 #include "common/codec/reply.h"
 #include "common/codec/writer.h"
 
-/* The timeout of one try. In the first round it is TRY_FIRST_MS at most, because a node may hang
- * and another one may answer. Later tries, and commands to a node that has already answered, get at
- * least TRY_LEAST_MS, which is enough for a slow cluster. */
-#define TRY_FIRST_MS 1000u
+/* In the first round, a try gets the transport's `first_try_ms` at most. Later tries, and commands
+ * to a node that has already answered, get at least TRY_LEAST_MS, which is enough for a slow
+ * cluster. */
 #define TRY_LEAST_MS 1000u
 /* After the first round, a try gets 1/TRY_SHARE of the call's timeout, but at least
  * TRY_LEAST_MS. */
@@ -238,6 +237,9 @@ static void list_reasons(const struct conclave_client *client, bool taken, char 
         const char *why = taken && endpoint->refused != CONCLAVE_OK
                               ? conclave_code_text(endpoint->refused)
                               : endpoint->why;
+        if (i > 0 && endpoint->gateway != NULL && strcmp(why, client->endpoints[i - 1].why) == 0) {
+            why = "the same"; /* these reasons are long, and the message has a fixed size */
+        }
         int rv = snprintf(text + used, size - used, "%s%s: %s", used == 0 ? "" : "; ",
                           endpoint->address.text, why);
         ASSERT(rv >= 0);
@@ -317,8 +319,11 @@ static enum conclave_code final_answer(struct conclave_client *client,
                                        const struct client_rpc_outcome *outcome)
 {
     ASSERT(outcome->code != CONCLAVE_OK);
-    if (call->command && seen->taken && outcome->answered &&
-        !depends_on_bytes_only(outcome->code)) {
+    /* Without an answer, TOO_LARGE is the limit of one proxy, and says nothing about the command.
+     */
+    if (call->command && seen->taken &&
+        (outcome->answered ? !depends_on_bytes_only(outcome->code)
+                           : outcome->code == CONCLAVE_TOO_LARGE)) {
         /* An earlier try may have taken effect, and may even be the reason for this refusal. */
         return fail_unsettled(client, endpoint, outcome->message);
     }
@@ -333,7 +338,8 @@ static uint64_t try_ms(const struct conclave_client *client, const struct client
     bool others = client->endpoint_count > 1 && seen->failures < client->endpoint_count;
     bool answered_before = call->command && client_connection_is_open(&endpoint->connection);
     if (others && !answered_before) {
-        uint64_t part_ms = least(TRY_FIRST_MS, total_ms / client->endpoint_count);
+        uint64_t part_ms =
+            least(endpoint->transport->first_try_ms, total_ms / client->endpoint_count);
         return part_ms == 0 ? 1 : part_ms; /* nodes refuse a timeout of 0 */
     }
     uint64_t share_ms = total_ms / TRY_SHARE;

@@ -28,8 +28,9 @@ struct client_transport {
     /* Returns the next event after a call of `watch`, as client_rpc_next_notification does. */
     enum conclave_code (*next_event)(struct client_route route, uint64_t deadline_ms,
                                      struct slice *event);
-    /* The time that conclave_watch allows for connecting and the first answer. */
-    uint64_t watch_try_ms;
+    /* The time for connecting and the first answer, while other endpoints are still to be tried. It
+     * is short, because an endpoint may hang and another one may answer. */
+    uint64_t first_try_ms;
 };
 
 extern const struct client_transport client_node_transport, client_gateway_transport;

@@ -34,7 +34,7 @@ enum conclave_code conclave_watch(struct conclave_client *client, uint64_t *inde
     /* Try each endpoint once. The caller repeats the call if all fail. */
     for (size_t i = 0; i < client->endpoint_count; i++) {
         struct client_endpoint *endpoint = &client->endpoints[client->watch_endpoint];
-        uint64_t try_ms = endpoint->transport->watch_try_ms;
+        uint64_t try_ms = endpoint->transport->first_try_ms;
         client_connection_close(&client->watch);
         client_try(client, endpoint, &client->watch, &call,
                    client->timeout_ms < try_ms ? client->timeout_ms : try_ms, &outcome);
@@ -43,6 +43,9 @@ enum conclave_code conclave_watch(struct conclave_client *client, uint64_t *inde
         }
         if (outcome.code == CONCLAVE_OK) {
             outcome.code = CONCLAVE_INTERNAL;
+        }
+        if (endpoint->gateway != NULL && outcome.lasting != CONCLAVE_OK) {
+            outcome.code = outcome.lasting;
         }
         (void)client_fail(client, outcome.code, endpoint->address.text,
                           outcome.message[0] == '\0' ? conclave_code_text(outcome.code)

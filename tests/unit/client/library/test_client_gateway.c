@@ -1,0 +1,360 @@
+/* Tests libconclave with a scripted HTTP server in the place of a gateway. The real one, proxies
+ * and events are in tests/web/test_url_endpoints.mjs. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "client/library/client.h"
+#include "unit/support/client_calls.h"
+#include "unit/support/fake_http.h"
+
+#define PACKED_HEAD "\r\nContent-Type: application/vnd.msgpack"
+#define MINUTE_MS   60000u
+#define STEPS_MOST  8u
+
+/* A step of the server. With `response`, it answers 200 with "[1, msgid," and these bytes. */
+struct step {
+    const char *head, *body; /* `head`: the status and further headers; NULL: close at once */
+    const char *response;
+    struct conclave_client *interrupts; /* interrupt this client, and do not answer */
+};
+
+struct script {
+    struct step steps[STEPS_MOST];
+    size_t count; /* requests so far */
+    char tokens[STEPS_MOST][256];
+    uint64_t at_ms[STEPS_MOST];
+};
+
+/* The bytes are from the MessagePack specification. `hello` reports the clock CLOCK_MS. */
+#define OK_STEP                    \
+    {                              \
+        .response = "\xc0\x81\xa4" \
+                    "code\xa2ok"   \
+    }
+#define CLOSED_STEP                                    \
+    {                                                  \
+        .response = "\x93\xabpoll_closed\xa1x\x80\xc0" \
+    }
+#define HELLO_STEP                              \
+    {                                           \
+        .response = "\xc0\x82\xa7"              \
+                    "cluster\xc4\x10"           \
+                    "0123456789abcdef\xa5"      \
+                    "clock\xce\x7f\x02\x03\x04" \
+    }
+#define CLOCK_MS 0x7f020304u
+#define PROOF_STEP                                                                   \
+    {                                                                                \
+        .head = "403 Forbidden" PACKED_HEAD, .body = "\x93\xacproof_needed\xa1x\x80" \
+    }
+
+static void play(void *context, int client, const char *request)
+{
+    static const char name[] = "Conclave-Authorization: ";
+    struct script *script = context;
+    ASSERT(script->count < STEPS_MOST);
+    const struct step *step = &script->steps[script->count];
+    const char *token = strstr(request, name) + strlen(name);
+    snprintf(script->tokens[script->count], sizeof script->tokens[0], "%.*s",
+             (int)strcspn(token, "\r"), token);
+    script->at_ms[script->count++] = client_clock_ms();
+    if (step->response != NULL) {
+        char body[128];
+        snprintf(body, sizeof body, "\x94\x01%c%s", strstr(request, "\r\n\r\n")[6], step->response);
+        (void)fake_http_reply(client, "200 OK\r\nConnection: close" PACKED_HEAD, body);
+    } else if (step->head != NULL) {
+        char head[160];
+        snprintf(head, sizeof head, "%s\r\nConnection: close", step->head);
+        (void)fake_http_reply(client, head, step->body == NULL ? "" : step->body);
+    } else if (step->interrupts != NULL) {
+        conclave_interrupt(step->interrupts);
+        fake_http_await_close(client);
+    }
+}
+
+static struct conclave_client *client_of_server(const struct fake_http *server)
+{
+    const char *url = fake_http_url(server);
+    return client_of(&url, 1, ENOUGH_MS);
+}
+
+static enum conclave_code submit(struct conclave_client *client)
+{
+    struct conclave_bytes reply;
+    return conclave_submit_signed(client, "signed", 6, &reply);
+}
+
+static enum conclave_code query(struct conclave_client *client)
+{
+    struct conclave_bytes result;
+    return conclave_query(client, "poll.list", NULL, 0, &result);
+}
+
+static void urls_are_checked(void **state)
+{
+    (void)state;
+    static const char *const good[] = {"https://vote.example.org", "HTTPS://a.example:8443/b/",
+                                       "https://u:p@a.example",    "http://localhost:1",
+                                       "http://127.9.9.9",         "http://[::1]:8080/vote"};
+    static const char *const bad[] = {"http://a.example",
+                                      "http://127.0.0.1.example",
+                                      "http://127.0.0.1@a.example",
+                                      "http://localhost.example",
+                                      "http://[::2]",
+                                      "ftp://localhost",
+                                      "https://",
+                                      "https://a.example/join#secret",
+                                      "https://a.example/?x",
+                                      "https://u:sesame@a.example:99999",
+                                      "https://u:ses/ame@a.example",
+                                      "https://a b",
+                                      "https://a.example/api/v1"};
+    for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
+        conclave_close(client_of(&good[i], 1, ENOUGH_MS));
+    }
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        struct conclave_failure failure;
+        struct conclave_client *client;
+        const struct conclave_options options = {
+            .endpoints = &bad[i], .endpoint_count = 1, .failure = &failure};
+        assert_int_equal(conclave_open(&options, &client), CONCLAVE_USAGE);
+        assert_null(strstr(failure.endpoint, "ame"));
+        assert_null(strstr(failure.endpoint, "secret"));
+    }
+}
+
+static void a_long_url_is_used_whole_and_shown_short(void **state)
+{
+    (void)state;
+    struct script script = {.steps = {CLOSED_STEP}};
+    struct fake_http *server = fake_http_start(play, &script);
+    char url[1200], line[1200];
+    const char *endpoint = url;
+    snprintf(url, sizeof url, "http://ada:sesame@%s/%01000d/",
+             fake_http_url(server) + strlen("http://"), 7);
+    snprintf(line, sizeof line, "POST /%01000d/api/v1/rpc HTTP/1.1\r\n", 7);
+    struct conclave_client *client = client_of(&endpoint, 1, ENOUGH_MS);
+    assert_int_equal(query(client), CONCLAVE_POLL_CLOSED);
+    char *request = fake_http_request(server);
+    assert_memory_equal(request, line, strlen(line));
+    assert_non_null(strstr(request, "\r\nAuthorization: Basic YWRhOnNlc2FtZQ==\r\n"));
+    const char *shown = conclave_last_failure(client)->endpoint;
+    assert_memory_equal(shown, fake_http_url(server), strlen(fake_http_url(server)));
+    assert_string_equal(shown + 90, "00...");
+    free(request);
+    conclave_close(client);
+    fake_http_stop(server);
+}
+
+/* After the first answer, the second one is a refusal. It is final only if the first copy of the
+ * command cannot have taken effect. */
+static void a_command_that_may_have_arrived_has_an_unknown_outcome(void **state)
+{
+    (void)state;
+    static const struct {
+        struct step first;
+        enum conclave_code code;
+    } cases[] = {
+        {{.head = NULL}, CONCLAVE_UNKNOWN_OUTCOME},
+        {{.head = "500 Error"}, CONCLAVE_UNKNOWN_OUTCOME},
+        {{.head = "502 Bad Gateway"}, CONCLAVE_UNKNOWN_OUTCOME},
+        {{.head = "503 Unavailable\r\nContent-Type: application/problem+json"},
+         CONCLAVE_UNKNOWN_OUTCOME},
+        {{.head = "504 Gateway Timeout"}, CONCLAVE_UNKNOWN_OUTCOME},
+        {{.head = "200 OK\r\nContent-Type: text/html", .body = "<p>"}, CONCLAVE_UNKNOWN_OUTCOME},
+        {{.head = "200 OK" PACKED_HEAD}, CONCLAVE_UNKNOWN_OUTCOME},
+        {{.response = "\xc0\x81"}, CONCLAVE_UNKNOWN_OUTCOME}, /* the response is cut off */
+        {{.head = "500 Error" PACKED_HEAD, .body = "\x93\xa8internal\xa1x\x80"},
+         CONCLAVE_UNKNOWN_OUTCOME},
+        {{.head = "503 Unavailable" PACKED_HEAD,
+          .body = "\x93\xa4"
+                  "busy\xa1x\x80"},
+         CONCLAVE_POLL_CLOSED},
+        {{.head = "429 Too Many Requests"}, CONCLAVE_POLL_CLOSED},
+        {{.head = "408 Request Timeout"}, CONCLAVE_POLL_CLOSED},
+        {{.response = "\x93\xa9no_leader\xa1x\x80\xc0"}, CONCLAVE_POLL_CLOSED},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct script script = {.steps = {cases[i].first, CLOSED_STEP}};
+        struct fake_http *server = fake_http_start(play, &script);
+        struct conclave_client *client = client_of_server(server);
+        assert_int_equal(submit(client), cases[i].code);
+        conclave_close(client);
+        fake_http_stop(server);
+        assert_int_equal(script.count, 2);
+    }
+}
+
+static void a_proxys_size_limit_does_not_settle_an_earlier_copy(void **state)
+{
+    (void)state;
+    struct script script = {.steps = {{.head = "502 Bad Gateway"}, {.head = "413 Too Large"}}};
+    struct fake_http *server = fake_http_start(play, &script);
+    struct conclave_client *client = client_of_server(server);
+    assert_int_equal(submit(client), CONCLAVE_UNKNOWN_OUTCOME);
+    conclave_close(client);
+    fake_http_stop(server);
+}
+
+static void other_servers_are_named_at_once(void **state)
+{
+    (void)state;
+    static const struct {
+        struct step step;
+        enum conclave_code code;
+        const char *words;
+    } cases[] = {
+        {{.head = "200 OK\r\nContent-Type: text/html", .body = "<p>"},
+         CONCLAVE_CONFIG,
+         "no gateway answers"},
+        {{.head = "404 Not Found"}, CONCLAVE_CONFIG, "port and path (status 404)"},
+        {{.head = "405 Method Not Allowed", .body = "This path does not have this method.\n"},
+         CONCLAVE_CONFIG,
+         "release is too old"}, /* as release d420952a answers */
+        {{.head = "308 Moved\r\nLocation: /other"}, CONCLAVE_CONFIG, "redirects"},
+        {{.head = "401 Unauthorized"}, CONCLAVE_UNAUTHORISED, "https://USER:PASSWORD@HOST"},
+        {{.head = "403 Forbidden"}, CONCLAVE_UNAUTHORISED, "refuses the request"},
+        {{.head = "413 Too Large"}, CONCLAVE_TOO_LARGE, "too large"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct script script = {.steps = {cases[i].step}};
+        struct fake_http *server = fake_http_start(play, &script);
+        struct conclave_client *client = client_of_server(server);
+        assert_int_equal(query(client), cases[i].code);
+        assert_non_null(strstr(conclave_last_failure(client)->message, cases[i].words));
+        conclave_close(client);
+        fake_http_stop(server);
+        assert_int_equal(script.count, 1);
+    }
+}
+
+static void a_url_that_has_worked_is_tried_again(void **state)
+{
+    (void)state;
+    struct script script = {.steps = {OK_STEP, {.head = "404 Not Found"}, OK_STEP}};
+    struct fake_http *server = fake_http_start(play, &script);
+    struct conclave_client *client = client_of_server(server);
+    assert_int_equal(query(client), CONCLAVE_OK);
+    assert_int_equal(query(client), CONCLAVE_OK);
+    conclave_close(client);
+    fake_http_stop(server);
+    assert_int_equal(script.count, 3);
+}
+
+static void retry_after_is_obeyed(void **state)
+{
+    (void)state;
+    struct script script = {.steps = {{.head = "503 Unavailable\r\nRetry-After: 1"},
+                                      OK_STEP,
+                                      {.head = "429 Too Many Requests\r\nRetry-After: 500"}}};
+    struct fake_http *server = fake_http_start(play, &script);
+    struct conclave_client *client = client_of_server(server);
+    struct conclave_bytes result;
+    assert_int_equal(query(client), CONCLAVE_OK);
+    for (unsigned i = 0; i < 2; i++) { /* the second call sends nothing */
+        assert_int_equal(conclave_ask(client, 0, "status", NULL, 0, ENOUGH_MS, &result),
+                         CONCLAVE_RATE_LIMITED);
+    }
+    conclave_close(client);
+    fake_http_stop(server);
+    assert_int_equal(script.count, 3);
+    assert_true(script.at_ms[1] >= script.at_ms[0] + 1000);
+}
+
+static void an_interrupt_ends_the_wait_for_an_answer(void **state)
+{
+    (void)state;
+    struct script script = {.count = 0};
+    struct fake_http *server = fake_http_start(play, &script);
+    struct conclave_client *client = client_of_server(server);
+    script.steps[0].interrupts = client;
+    conclave_set_timeout(client, 24u * 60u * MINUTE_MS);
+    assert_int_equal(submit(client), CONCLAVE_UNKNOWN_OUTCOME);
+    assert_int_equal(submit(client), CONCLAVE_UNREACHABLE);
+    conclave_close(client);
+    fake_http_stop(server);
+    assert_int_equal(script.count, 1);
+}
+
+static uint64_t read_set_clock(void *now_ms)
+{
+    return *(const uint64_t *)now_ms;
+}
+
+/* Checks a token by docs/reference/HTTP.md, and returns when it expires. */
+static uint64_t check_token(const char *header, const uint8_t *public_key)
+{
+    static const char start[] = "conclave web v1\n0123456789abcdef";
+    const size_t text_size = strlen(start) + 8 + strlen("ada");
+    uint8_t bytes[256];
+    size_t size;
+    uint64_t not_after_ms = 0;
+    assert_memory_equal(header, "Bearer ", 7);
+    assert_int_equal(sodium_base642bin(bytes, sizeof bytes, header + 7, strlen(header + 7), NULL,
+                                       &size, NULL, sodium_base64_VARIANT_URLSAFE_NO_PADDING),
+                     0);
+    assert_int_equal(size, text_size + crypto_sign_BYTES);
+    assert_memory_equal(bytes, start, strlen(start));
+    assert_memory_equal(bytes + text_size - 3, "ada", 3);
+    assert_int_equal(crypto_sign_verify_detached(bytes + text_size, bytes, text_size, public_key),
+                     0);
+    for (size_t i = 0; i < 8; i++) {
+        not_after_ms = not_after_ms << 8u | bytes[strlen(start) + i];
+    }
+    return not_after_ms;
+}
+
+static void tokens_follow_the_clusters_clock_and_are_renewed(void **state)
+{
+    (void)state;
+    struct script script = {
+        .steps = {PROOF_STEP, HELLO_STEP, HELLO_STEP, OK_STEP, OK_STEP, OK_STEP, OK_STEP}};
+    struct fake_http *server = fake_http_start(play, &script);
+    struct conclave_client *client = client_of_server(server);
+    struct conclave_key key = {.member = "ada"};
+    uint8_t public_key[crypto_sign_PUBLICKEYBYTES];
+    uint64_t now_ms = 5;
+    const struct clock clock = {&now_ms, read_set_clock, read_set_clock, NULL};
+    assert_int_equal(crypto_sign_keypair(public_key, key.secret_key), 0);
+    client->clock = &clock;
+    client->identify = conclave_identify_key;
+    client->identify_context = &key;
+    assert_int_equal(query(client), CONCLAVE_OK);
+    now_ms += MINUTE_MS;
+    assert_int_equal(query(client), CONCLAVE_OK);
+    now_ms += 59 * MINUTE_MS;
+    assert_int_equal(query(client), CONCLAVE_OK);
+    assert_int_equal(submit(client), CONCLAVE_OK);
+    conclave_close(client);
+    fake_http_stop(server);
+    assert_string_equal(script.tokens[0], "none");
+    uint64_t first_ms = check_token(script.tokens[3], public_key);
+    assert_in_range(first_ms, CLOCK_MS + MINUTE_MS, CLOCK_MS + 15 * MINUTE_MS);
+    assert_string_equal(script.tokens[4], script.tokens[3]);
+    assert_int_equal(check_token(script.tokens[5], public_key), first_ms + 60 * MINUTE_MS);
+    assert_string_equal(script.tokens[6], "none"); /* a command is signed itself */
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(urls_are_checked),
+        cmocka_unit_test(a_long_url_is_used_whole_and_shown_short),
+        cmocka_unit_test(a_command_that_may_have_arrived_has_an_unknown_outcome),
+        cmocka_unit_test(a_proxys_size_limit_does_not_settle_an_earlier_copy),
+        cmocka_unit_test(other_servers_are_named_at_once),
+        cmocka_unit_test(a_url_that_has_worked_is_tried_again),
+        cmocka_unit_test(retry_after_is_obeyed),
+        cmocka_unit_test(an_interrupt_ends_the_wait_for_an_answer),
+        cmocka_unit_test(tokens_follow_the_clusters_clock_and_are_renewed),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
