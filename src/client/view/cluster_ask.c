@@ -11,7 +11,8 @@
 #include "client/view/cluster_node.h"
 #include "common/json/convert.h"
 
-#define ASK_MOST_MS 1000u
+#define ASK_MOST_MS         1000u
+#define ASK_GATEWAY_MOST_MS 4000u /* a gateway may be far away, and behind proxies */
 /* The time limit for an address that is probably unreachable from this machine, in addition to the
  * time that the first answer took. After PROBES_LOST timeouts, the remaining addresses are not
  * tried. */
@@ -24,6 +25,9 @@
 #define AGAIN_LOOKS 8u
 #define AGAIN_MS    250
 #define HUNG        "timed out"
+
+_Static_assert(sizeof((struct cluster_node){0}).address >= CLIENT_ADDRESS_TEXT_BYTES,
+               "every endpoint fits");
 
 /* --- Requests --- */
 
@@ -54,7 +58,8 @@ static uint64_t ask_ms(const struct cluster_view *view, size_t to_ask)
     uint64_t now_ms = client_now_ms();
     uint64_t left_ms = view->deadline_ms > now_ms ? view->deadline_ms - now_ms : 0;
     uint64_t fair_ms = left_ms / to_ask;
-    return fair_ms == 0 ? 1 : fair_ms < ASK_MOST_MS ? fair_ms : ASK_MOST_MS;
+    uint64_t most_ms = view->is_gateway ? ASK_GATEWAY_MOST_MS : ASK_MOST_MS;
+    return fair_ms == 0 ? 1 : fair_ms < most_ms ? fair_ms : most_ms;
 }
 
 /* Sends one request to one endpoint. The answer is missing after a failure. */
@@ -144,7 +149,7 @@ void cluster_view_look_up(struct cluster_view *view, struct conclave_client *cli
         struct cluster_node unnamed = {0};
         struct cluster_node *node = view->named ? &unnamed : &view->nodes[view->node_count++];
         snprintf(node->node, sizeof node->node, "?");
-        snprintf(node->address, sizeof node->address, "%s", endpoints[i]);
+        (void)client_endpoint_shown(endpoints[i], node->address);
         uint64_t asked_ms = client_now_ms();
         /* the + 1 reserves a share of the time for the later status requests */
         struct answer hello =
@@ -335,7 +340,7 @@ static void ask_round(struct cluster_view *view, bool patiently)
     ask_endpoints(view);
     bool entered = count_missing(view) < view->node_count;
     bool is_settled = view->is_forwarded && cluster_view_any_has_quorum(view);
-    if (!entered || (!is_settled && probe_addresses(view))) {
+    if (!view->is_gateway && (!entered || (!is_settled && probe_addresses(view)))) {
         for (size_t i = 0; i < view->node_count && count_missing(view) > 0; i++) {
             /* The address of a node that has answered elsewhere may lead to a missing node. */
             if (!view->nodes[i].up || !is_direct(view)) {
@@ -344,7 +349,9 @@ static void ask_round(struct cluster_view *view, bool patiently)
         }
     }
     for (size_t i = 0; i < view->entrance->endpoint_count && !is_direct(view); i++) {
-        if (is_other_way(view, i) && (patiently || !cluster_view_any_has_quorum(view))) {
+        /* A new connection to a gateway does not lead to another node. */
+        if (!view->is_gateway && is_other_way(view, i) &&
+            (patiently || !cluster_view_any_has_quorum(view))) {
             redial(view, i);
         }
     }
@@ -352,7 +359,10 @@ static void ask_round(struct cluster_view *view, bool patiently)
     for (size_t i = 0; i < view->node_count; i++) {
         struct cluster_node *node = &view->nodes[i];
         if (!node->up && node->why[0] == '\0') {
-            cluster_node_problem(node, "%s", node->failure[0] == '\0' ? HUNG : node->failure);
+            cluster_node_problem(node, "%s",
+                                 node->failure[0] != '\0' ? node->failure
+                                 : view->is_gateway       ? "no answer through the gateway"
+                                                          : HUNG);
         }
     }
     cluster_view_judge(view);
@@ -394,7 +404,7 @@ static bool may_change(const struct cluster_view *view)
 
 void cluster_view_update(struct cluster_view *view, bool patiently)
 {
-    ASSERT(view->client != NULL && view->entrance != NULL);
+    ASSERT((view->client != NULL || view->is_gateway) && view->entrance != NULL);
     for (size_t i = 0; i < LIMIT_ENDPOINTS && !patiently; i++) {
         view->nodes[i].failure[0] = '\0';
         view->endpoint_failed[i] = false;

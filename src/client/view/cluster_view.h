@@ -53,6 +53,9 @@ struct cluster_view {
     /* True if nodes answer, but none at its address from the log: this machine is behind NAT, a
      * load balancer or a forwarded port. Nodes that cannot be asked are then judged by reports. */
     bool is_forwarded;
+    /* True if the user's endpoints include a gateway. The nodes' addresses are then not tried, and
+     * `client` stays NULL. */
+    bool is_gateway;
     bool is_balanced;     /* one endpoint has led to several nodes */
     uint64_t began_ms;    /* when the first request was sent */
     uint64_t greeting_ms; /* how long it took to connect and to get the list of nodes */

@@ -85,7 +85,7 @@ static int connect_in_order(struct save *save, const struct cluster_view *view)
             endpoints[count++] = node->up ? node->via : node->address;
         }
     }
-    if (rank(view, order[0]) == RANK_DOWN || view->is_balanced) {
+    if (rank(view, order[0]) == RANK_DOWN || view->is_balanced || view->is_gateway) {
         /* no node can be chosen by its address: use the endpoints that the user gave */
         return 0;
     }

@@ -21,6 +21,7 @@
 #include "cluster/cluster_view.h"
 #include "files/kept_file.h"
 #include "arguments/node_address.h"
+#include "frame/endpoint_kind.h"
 #include "frame/session.h"
 
 #define OPTION_PEER                                                                           \
@@ -359,7 +360,11 @@ int cluster_parse_address(struct cli *cli, const char *option, const char **addr
     }
     bool loopback;
     const char *what = scope_format(&cli->scope, "--%s", option);
-    int status = node_address_check(cli, what, given, &loopback);
+    int status = endpoint_kind_require_nodes(cli, "it needs to know the nodes' certificates");
+    if (status != 0) {
+        return status;
+    }
+    status = node_address_check(cli, what, given, &loopback);
     if (status == 0 && !loopback && cli->ca == NULL) {
         status = cli_usage(cli,
                            "%s %s: the cluster has no certificates, so its nodes can only use "

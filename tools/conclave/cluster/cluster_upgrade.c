@@ -69,7 +69,7 @@ static int go_to_leader(struct cli *cli, const struct cluster_view *view, uint64
     }
     const struct cluster_node *leader = &view->nodes[view->leader];
     if (cluster_rules_known(leader) > STATE_VERSION_2) {
-        return session_connect_to(cli, leader->via);
+        return view->is_gateway ? 0 : session_connect_to(cli, leader->via);
     }
     return cli_error(cli, CONCLAVE_NOT_SUPPORTED, NULL,
                      "version %" PRIu64

@@ -1,6 +1,8 @@
 /* See cluster_view.h. */
 #include "cluster/cluster_view.h"
 
+#include "client/library/connection.h"
+#include "frame/endpoint_kind.h"
 #include "frame/session.h"
 
 #define CLIENT_MS 1000u
@@ -8,6 +10,13 @@
 int cluster_view_find(struct cli *cli, struct cluster_view *view)
 {
     int status = session_connect(cli);
+    view->is_gateway = endpoint_kind_has_gateway(cli);
+    if (status == 0 && view->is_gateway) {
+        /* A gateway that cannot be used says nothing about the nodes, so that is a plain error. */
+        uint64_t began_ms = client_now_ms();
+        status = cli_ask(cli, "hello").json == NULL ? cli->status : 0;
+        view->deadline_ms += client_now_ms() - began_ms;
+    }
     if (status == 0) {
         cluster_view_look_up(view, cli->client, cli->endpoints, cli->endpoint_count);
     }
@@ -23,7 +32,7 @@ static int open_client(struct cli *cli, struct cluster_view *view)
 
 int cluster_view_ask(struct cli *cli, struct cluster_view *view, bool patiently)
 {
-    int status = view->client == NULL ? open_client(cli, view) : 0;
+    int status = view->client == NULL && !view->is_gateway ? open_client(cli, view) : 0;
     if (status == 0) {
         cluster_view_update(view, patiently);
     }

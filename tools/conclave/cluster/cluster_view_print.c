@@ -55,7 +55,9 @@ void cluster_view_print_unasked(const struct output *output, const struct cluste
     }
     if (count > 0) {
         output_print(output, OUTPUT_PLAIN,
-                     " (this machine cannot reach the cluster's own addresses)\n");
+                     view->is_gateway
+                         ? " (a gateway asks one node)\n"
+                         : " (this machine cannot reach the cluster's own addresses)\n");
     }
 }
 

@@ -111,11 +111,11 @@ static int run_status(struct cli *cli)
 
 static const struct command status_commands[] = {
     {.summary = "Show the cluster's health, and each node's role, lag and problem",
-     .details =
-         "Finds all nodes through one endpoint, and asks each of them. Behind NAT, a load balancer "
-         "or a forwarded port, the nodes that answer report on the others. The first line says "
-         "healthy, degraded, halted or no quorum. Exit status: 0 if healthy or degraded, "
-         "otherwise 5.",
+     .details = "Finds all nodes through one endpoint, and asks each of them. Behind a gateway, "
+                "NAT or a load "
+                "balancer, the nodes that answer report on the others. The first line says "
+                "healthy, degraded, halted or no quorum. Exit status: 0 if healthy or degraded, "
+                "otherwise 5.",
      .examples = "conclave status\nconclave status --endpoint 127.0.0.1:7202\n"
                  "conclave status --json | jq -r .health\n",
      .run = run_status},

@@ -14,6 +14,7 @@
 #include "common/base/decimal.h"
 #include "common/json/convert.h"
 #include "common/net/endpoint.h"
+#include "frame/endpoint_kind.h"
 #include "frame/session.h"
 #include "host/settings.h"
 
@@ -141,6 +142,9 @@ int host_fetch_ca(struct cli *cli, const struct token *token, uint64_t deadline_
     bool said = false;
     if (pem == NULL) {
         return cli_no_memory(cli);
+    }
+    if (endpoint_kind_has_gateway(cli)) {
+        return endpoint_kind_refuse_gateway(cli, "a host joins the nodes themselves");
     }
     do {
         builder_cut(&reasons, 0);

@@ -8,6 +8,8 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "client/library/address.h"
+#include "frame/endpoint_kind.h"
 #include "common/base/whole_file.h"
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
@@ -230,6 +232,9 @@ int home_read_target(struct cli *cli, struct home *home)
     for (size_t i = 0; i < home->endpoint_count; i++) {
         struct conclave_client *client;
         struct conclave_failure failure;
+        if (client_endpoint_is_url(home->endpoints[i])) {
+            return endpoint_kind_refuse_gateway(cli, HOME_NEEDS_NODES);
+        }
         if (home_open_client(home, home->endpoints[i], &client, &failure) != CONCLAVE_OK) {
             return cli_error(cli, failure.code, "", "the endpoint %s: %s", home->endpoints[i],
                              failure.message);

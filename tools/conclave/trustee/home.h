@@ -35,6 +35,8 @@ struct home_secrets {
     struct home_notes poll; /* of the poll that is being worked on */
 };
 
+#define HOME_NEEDS_NODES "a trustee compares the answers of all nodes"
+
 struct home {
     const char *directory;
     const char *id;

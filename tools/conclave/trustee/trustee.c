@@ -1,6 +1,7 @@
 /* conclave trustee: makes, names, lists and runs the trustees of sealed and secret polls. */
 #include <unistd.h>
 
+#include "frame/endpoint_kind.h"
 #include "frame/commands.h"
 #include "people/key.h"
 #include "proof/record_ask.h"
@@ -31,6 +32,7 @@ static int run_point(struct cli *cli)
     uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
     struct home home;
     int status = home_open(cli, args_word(&cli->args, 0), &home);
+    status = status == 0 ? endpoint_kind_require_nodes(cli, HOME_NEEDS_NODES) : status;
     status = status == 0 ? record_cluster(cli, cluster) : status;
     status = status == 0 ? point(cli, home.directory, cluster) : status;
     if (status == 0) {
@@ -75,7 +77,8 @@ static int run_new(struct cli *cli)
         return cli_error(cli, CONCLAVE_USAGE, "use a separate directory for each trustee",
                          "a trustee has already run in %s", directory);
     }
-    int status = adds ? session_load_key(cli) : 0;
+    int status = endpoint_kind_require_nodes(cli, HOME_NEEDS_NODES);
+    status = status == 0 && adds ? session_load_key(cli) : status;
     status = status == 0 ? record_cluster(cli, cluster) : status;
     status = status == 0 ? home_make(cli, directory, id, key) : status;
     status = status == 0 ? point(cli, directory, cluster) : status;
