@@ -52,9 +52,9 @@ start_node() { # FLAG...
     settle
 }
 
-start_gateway() {
+start_gateway() { # FLAG...
     LD_PRELOAD=$preload "$programs/conclave-web" --listen $GATEWAY --endpoints $NODE --site https://vote.example.org \
-        --address-requests 0 2>.gateway.log &
+        --address-requests 0 "$@" 2>.gateway.log &
     servers+=($!)
     wait_for curl -fs "http://$GATEWAY/api/v1/cluster"
 }

@@ -1,4 +1,5 @@
-// Runs nginx and HAProxy with the configurations in docs/examples. Only addresses and files are replaced, unless a test asks for more.
+// Runs real proxies: tinyproxy as a forward proxy, and nginx and HAProxy with the configurations in docs/examples. Only addresses and files are
+// replaced, unless a test asks for more.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -71,4 +72,23 @@ export async function startHaproxy(t, cluster, port, gateways) {
   const text = example('haproxy.cfg', [['bind :80\n', `bind 127.0.0.1:${port + 1}\n`], ['bind :443', `bind 127.0.0.1:${port}`],
     ['/etc/haproxy/vote.example.org.pem', pem], ...gateways.map((gateway, i) => [`10.0.0.1${i + 1}:8080`, new URL(gateway).host])]);
   return serve(t, port, 'haproxy', '-db', '-f', write('haproxy.cfg', text));
+}
+
+// Starts a forward proxy that wants USER and PASSWORD, and connects only to these ports. Returns {address, log}: HOST:PORT, and a function that
+// returns its log.
+export async function startTinyproxy(t, cluster, port, ports) {
+  const directory = fs.mkdtempSync(path.join(cluster.directory, 'proxy-'));
+  const [file, log] = ['conf', 'log'].map((name) => path.join(directory, name));
+  fs.writeFileSync(file, [`Port ${port}`, 'Listen 127.0.0.1', `LogFile "${log}"`, 'LogLevel Connect', `BasicAuth ${USER} ${PASSWORD}`,
+    ...ports.map((allowed) => `ConnectPort ${allowed}`), ''].join('\n'));
+  await serve(t, port, 'tinyproxy', '-d', '-c', file);
+  return { address: `127.0.0.1:${port}`, log: () => fs.readFileSync(log, 'utf8') };
+}
+
+// Returns a file with the certificates of all reverse proxies so far.
+export function proxyCertificates(cluster) {
+  const files = fs.readdirSync(cluster.directory).map((name) => path.join(cluster.directory, name, 'localhost.pem')).filter(fs.existsSync);
+  const all = path.join(cluster.directory, 'proxies.pem');
+  fs.writeFileSync(all, files.map((file) => fs.readFileSync(file, 'utf8')).join(''));
+  return all;
 }
