@@ -66,6 +66,7 @@ set(CPACK_DEBIAN_CONCLAVE_PACKAGE_CONTROL_EXTRA
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_LIBCONCLAVE-DEV_PACKAGE_NAME libconclave-dev)
 set(CPACK_DEBIAN_LIBCONCLAVE-DEV_PACKAGE_SECTION libdevel)
+set(CPACK_DEBIAN_LIBCONCLAVE-DEV_PACKAGE_RECOMMENDS "libcurl4t64 | libcurl4") # loaded if an endpoint is a URL
 set(CPACK_DEBIAN_LIBCONCLAVE-DEV_PACKAGE_DEPENDS
     "libsodium-dev, libmsgpack-dev | libmsgpack-c-dev, libssl-dev")
 set(CPACK_DEBIAN_LIBCONCLAVE-DEV_DESCRIPTION "What programs in C need to talk to a Conclave cluster: the static library,

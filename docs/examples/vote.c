@@ -1,5 +1,6 @@
-/* Votes on a question and prints its tally:   vote 127.0.0.1:7201 ada.key lunch pizza yes
- * CONCLAVE_PASSPHRASE unlocks a locked key file; CONCLAVE_CA names the CA of a cluster with TLS. */
+/* Votes on a question and prints its tally:   vote ENDPOINT ada.key lunch pizza yes
+ * ENDPOINT is a gateway's URL, or a node's address such as 127.0.0.1:7201. CONCLAVE_PASSPHRASE
+ * unlocks a locked key file. CONCLAVE_CA names the certificates to trust. */
 #include <conclave/voting.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -9,7 +10,7 @@ int main(int argc, char **argv)
 {
     struct conclave_key key = {0};
     struct conclave_failure failure = {.code = CONCLAVE_USAGE, .message = "see the top of vote.c"};
-    const char *endpoints[] = {argv[1]}; /* a real program names every node */
+    const char *endpoints[] = {argv[1]}; /* a real program names several */
     struct conclave_options options = {.endpoints = endpoints,
                                        .endpoint_count = 1,
                                        .ca_file = getenv("CONCLAVE_CA"),
