@@ -99,7 +99,7 @@ test('URLs as endpoints', { timeout: 600_000 }, async (t) => {
     await assembly.json(['audit']);
     const log = path.join(cluster.directory, 'log');
     await assembly.json(['export', '--out', log]);
-    await assembly.json(['verify', '--log', log, '--cluster', directory]);
+    await assembly.json(['verify', '--export', log, '--cluster', directory]);
     const status = await assembly.json(['status']);
     assert.deepEqual(status.nodes.map((node) => node.via).filter(Boolean).filter((via) => !urls.includes(via)), []);
     assert.match(proxy.log(), new RegExp(`CONNECT localhost:${ports[0]}`));
