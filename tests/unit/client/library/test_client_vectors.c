@@ -174,17 +174,9 @@ static void test_statements(void **state)
     buffer_init(&text, BYTES_MAX);
     statement_new_key(&text, cluster.data, member, key.public_key);
     assert_statement("new_key", &text);
-
-    const json_t *web = json_object_get(json_object_get(vectors, "statements"), "web");
-    struct bytes statement;
-    uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
-    uint64_t until_ms;
-    struct slice reader;
-    assert_true(
-        statement_web_read(bytes_of(web, "statement", &statement), cluster_id, &until_ms, &reader));
-    assert_memory_equal(cluster_id, cluster.data, sizeof cluster_id);
-    assert_int_equal(until_ms, not_after_ms);
-    assert_true(slice_equal(reader, member));
+    buffer_init(&text, BYTES_MAX);
+    statement_web(&text, cluster.data, not_after_ms, member);
+    assert_statement("web", &text);
 }
 
 static void test_links(void **state)
