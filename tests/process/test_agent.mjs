@@ -101,6 +101,15 @@ const cases = {
     assert.equal(ada.error, 'no JSON\n');
   },
 
+  async 'a conclave that the command runs acts as the member, not as the default key'(ada) {
+    await ada.open('1');
+    const vote = `cd / && '${path.join(binaryDirectory, 'conclave')}' vote ${ada.id}-1 yes`;
+    await ada.start(['--key', `../${ada.id}.key`, '--endpoint', ada.cluster.endpoints()], vote,
+      { CONCLAVE_KEY: path.join(ada.cluster.data, 'chair.key'), CONCLAVE_ENDPOINTS: ada.cluster.endpoint(7) });
+    assert.deepEqual(await ada.log(1), [`done vote ${ada.id}-1#1`], ada.error);
+    assert.match((await ada.cluster.conclave(['ballot', 'show', `${ada.id}-1`, ada.id])).out, /yes/);
+  },
+
   async 'items share a run, later ones get the next, and a restart repeats none'(ada) {
     const script = 'echo >begun; until [ -e go ]; do sleep 0.05; done';
     for (const name of ['1', '2']) await ada.open(name);

@@ -189,8 +189,10 @@ struct run_result run_command(struct scope *scope, const struct program_options 
     const char *problem = open_files(scope, path, &files);
     problem = problem != NULL ? problem : start_guard(scope, &files, &guard);
     problem = problem != NULL ? problem : start_command(scope, command, &files, &program);
-    struct run_result result = problem != NULL ? (struct run_result){.problem = problem}
-                                               : await(scope, &program);
+    struct run_result result = {.problem = problem};
+    if (problem == NULL) {
+        result = await(scope, &program);
+    }
     if (guard.id != 0) {
         program_kill(&guard);
     }

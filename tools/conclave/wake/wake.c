@@ -22,6 +22,7 @@
 #include "files/directory.h"
 #include "files/kept_file.h"
 #include "frame/session.h"
+#include "frame/target.h"
 #include "notify/service.h"
 #include "wake/run.h"
 
@@ -142,6 +143,13 @@ static int prepare(struct wake *wake, struct answer items, const char **value)
     return state_write(cli, &wake->state, "", "items", json_incref(items.json));
 }
 
+/* Returns "NAME=PATH" with an absolute path, or "NAME=" if `path` is NULL. */
+static const char *file_variable(struct scope *scope, const char *name, const char *path)
+{
+    return scope_format(scope, "%s=%s", name,
+                        path == NULL ? "" : directory_absolute_path(scope, path));
+}
+
 /* Runs the command for the items. Returns 0 or the exit status. */
 static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
 {
@@ -158,14 +166,16 @@ static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
         scope_format(scope, "CONCLAVE_MEMBER=%s", settings->member),
         scope_format(scope, "CONCLAVE_ITEMS=%s", value),
         scope_format(scope, "CONCLAVE_MCP_CONFIG=%s", path_of(wake, scope, "mcp.json")),
-        /* Without the rest, a `conclave` that the command runs would act in the current context,
-         * which may be the operator's. An empty variable counts as unset. */
-        cli->context == NULL ? NULL
-                             : scope_format(scope, "CONCLAVE_CONTEXT=%s", cli->context->name),
-        scope_format(scope, "CONCLAVE_KEY=%s", directory_absolute_path(scope, cli->key_path)),
-        scope_format(scope, "CONCLAVE_CA=%s",
-                     cli->ca == NULL ? "" : directory_absolute_path(scope, cli->ca)),
-        "CONCLAVE_ENDPOINTS=", "CONCLAVE_CLUSTER=", NULL};
+        /* Without the rest, a `conclave` that the command runs would use the default key or
+         * context, which may be the operator's. An empty variable counts as unset. */
+        scope_format(scope, "CONCLAVE_CONTEXT=%s", cli->context == NULL ? "" : cli->context->name),
+        scope_format(scope, "CONCLAVE_ENDPOINTS=%s",
+                     cli->context == NULL ? target_endpoints(cli, scope) : ""),
+        file_variable(scope, "CONCLAVE_KEY", cli->key_path),
+        file_variable(scope, "CONCLAVE_CA", cli->ca),
+        file_variable(scope, "CONCLAVE_CERT", cli->certificate),
+        file_variable(scope, "CONCLAVE_CERT_KEY", cli->certificate_key),
+        cli->context == NULL ? NULL : "CONCLAVE_CLUSTER=", NULL};
     const struct program_options command = {
         .words = settings->words,
         .variables = variables,
