@@ -17,7 +17,7 @@
 #include <signal.h>
 
 #include "trustee/home.h"
-#include "trustee/replay.h"
+#include "proof/replay.h"
 
 struct follower {
     const struct home *home;

@@ -1,11 +1,11 @@
-/* A trustee's own replay of the log. The auditor applies each entry and checks each signature
+/* A client's own replay of the log. The auditor applies each entry and checks each signature
  * (`proof_only`), with the state in a temporary file. This code does not use the network.
  *
  * The replay is advanced exactly to the size of a final checkpoint, and then compared with it. Only
  * then is it *covered*, and only a covered state may be acted on. An entry cannot be undone, so a
  * replay that has taken a false entry must be closed. */
-#ifndef CONCLAVE_TRUSTEE_REPLAY_H
-#define CONCLAVE_TRUSTEE_REPLAY_H
+#ifndef CONCLAVE_REPLAY_H
+#define CONCLAVE_REPLAY_H
 
 #include "common/base/resident.h"
 #include "proof/audit/audit.h"

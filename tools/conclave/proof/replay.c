@@ -1,5 +1,5 @@
 /* See replay.h. */
-#include "trustee/replay.h"
+#include "proof/replay.h"
 
 #include <inttypes.h>
 
