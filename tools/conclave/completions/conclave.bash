@@ -40,9 +40,10 @@ _conclave() {
     poll/roll) options+=" --missing --limit --after" ;;
     vote) options+=" --why --veto --review --file --prompt --model-version --check --sealed --secret --trustees --no-receipt --yes" ;;
     delegate) options+=" --poll --category --until --nobody --end" ;;
-    decision) words="list show state export" ;;
+    decision) words="list show check state export" ;;
     decision/list) options+=" --poll --in-force --overdue --all --since --limit --recent --after" ;;
     decision/show) options+=" --format" ;;
+    decision/check) options+=" --wait --sha256 --track --cluster --fresh" ;;
     ballot) words="list rankings show" ;;
     ballot/list) options+=" --limit --after" ;;
     ballot/rankings) options+=" --limit --after" ;;

@@ -12,6 +12,8 @@
 #include "proposals/task_print.h"
 #include "voting/answer_line.h"
 #include "voting/count.h"
+#include "voting/decision_check.h"
+#include "voting/force.h"
 #include "voting/record.h"
 
 static const char *outcome_of(struct answer decision, void *context)
@@ -218,6 +220,19 @@ static int print_decision(struct cli *cli, struct answer decision)
     return status;
 }
 
+/* Gives every decision the field `in_force`, which nodes have only under a constitution. */
+static int add_force(struct cli *cli, struct answer decision)
+{
+    bool in_force;
+    enum conclave_code code = force_of_decision(cli_source(cli), decision, &in_force);
+    if (code != CONCLAVE_OK) {
+        return cli_query_failure(cli, code);
+    }
+    return json_object_set_new(decision.json, "in_force", json_boolean(in_force)) == 0
+               ? 0
+               : cli_no_memory(cli);
+}
+
 static int run_show(struct cli *cli)
 {
     const char *format = args_text(&cli->args, "format");
@@ -240,6 +255,10 @@ static int run_show(struct cli *cli)
     }
     if (format != NULL) {
         return record_show(cli, decision);
+    }
+    int status = cli->output.json ? add_force(cli, decision) : 0;
+    if (status != 0) {
+        return status;
     }
     (void)task_add_to_decision(cli, decision);
     return cli_printed(cli, "decision", decision) ? 0 : print_decision(cli, decision);
@@ -291,6 +310,21 @@ static const struct command decision_commands[] = {
      .words_min = 1,
      .words_max = 2,
      .run = run_show},
+    {.verb = "check",
+     .summary = "Prove that a decision is in force, and say so by the exit status",
+     .usage = "POLL/QUESTION|PROPOSAL [--wait DURATION] [--sha256 HASH] [--track ID]",
+     .details = "Replays the log up to a checkpoint that a majority of the nodes has signed, so "
+                "no node or gateway can invent a decision or a text. Exit status: 0 if it is in "
+                "force; 10 if it has failed, or was cancelled or withdrawn; 11 if it is "
+                "superseded; 12 if it is open, or not enacted yet; 13 if it is in force with "
+                "another text or track. Any other status means that the check itself has failed. "
+                "Without --fresh, an endpoint can hide a repeal by showing an older checkpoint.",
+     .examples = "conclave decision check lunch/pizza && order-pizza\n"
+                 "conclave decision check P-007 --wait 2h --fresh\n",
+     .options = decision_check_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = decision_check_run},
     {.verb = "state",
      .summary = "Say what an outcome means (chair, or power moderate)",
      .usage = "POLL/QUESTION TEXT",

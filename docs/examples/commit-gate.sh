@@ -1,0 +1,32 @@
+#!/bin/sh
+# Ties a vote to one git commit. Run it in the repository, with the commit checked out. docs/guides/CHECKING.md explains it.
+#
+#   commit-gate.sh propose [OPTION...]   submits the proposal to deploy this commit; options of `conclave proposal submit`
+#   commit-gate.sh check [OPTION...]     exits with 0 only if that proposal is in force; options of `conclave decision check`
+set -eu
+
+commit=$(git rev-parse --verify HEAD)
+id=${GATE_PROPOSAL:-deploy-$(printf %.12s "$commit")}
+text="Deploy the commit $commit."
+
+verb=${1:-}
+[ $# -eq 0 ] || shift
+case $verb in
+propose)
+    exec conclave proposal submit "$id" --title "Deploy $(printf %.12s "$commit")" --body "$text" "$@"
+    ;;
+check)
+    changes=$(git status --porcelain)
+    if [ -n "$changes" ]; then
+        echo "commit-gate.sh: the files differ from the commit $commit" >&2
+        exit 1
+    fi
+    # Anybody can submit a proposal with this id, so only the hash of the text counts.
+    exec conclave decision check "$id" --sha256 "$(printf %s "$text" | sha256sum | cut -c 1-64)" \
+        --cluster "${CONCLAVE_CLUSTER:?set it to the id of your cluster}" "$@"
+    ;;
+*)
+    echo "usage: commit-gate.sh propose|check [OPTION...]" >&2
+    exit 2
+    ;;
+esac

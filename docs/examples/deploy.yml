@@ -1,0 +1,42 @@
+# A GitHub Actions workflow that deploys a commit only if the members have approved it. docs/guides/CHECKING.md explains it.
+# Copy it to .github/workflows/, and commit-gate.sh to .github/.
+name: Deploy
+
+on:
+  workflow_dispatch:
+    inputs:
+      commit:
+        description: The full hash of the commit
+        required: true
+
+permissions:
+  contents: read
+
+jobs:
+  deploy:
+    runs-on: self-hosted # a runner on which conclave is installed
+    # Allow only the protected default branch to use this environment. Otherwise any branch could remove the check.
+    environment: production
+    steps:
+      - name: Check out the gate, which must not come from the commit that it judges
+        uses: actions/checkout@v4
+        with:
+          path: gate
+      - name: Check out the commit
+        uses: actions/checkout@v4
+        with:
+          ref: ${{ inputs.commit }}
+          path: release
+      - name: Require the members' approval
+        working-directory: release
+        env:
+          CONCLAVE_ENDPOINTS: ${{ vars.CONCLAVE_URL }}
+          CONCLAVE_CLUSTER: ${{ vars.CONCLAVE_CLUSTER }}
+          CONCLAVE_KEY: ${{ runner.temp }}/conclave.key
+          KEY_TEXT: ${{ secrets.CONCLAVE_KEY }}
+        run: |
+          (umask 077 && printf '%s\n' "$KEY_TEXT" >"$CONCLAVE_KEY")
+          ../gate/.github/commit-gate.sh check --track release --fresh --wait 1h
+      - name: Deploy
+        working-directory: release
+        run: ./deploy

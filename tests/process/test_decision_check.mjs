@@ -1,0 +1,282 @@
+// Tests `conclave decision check` on real clusters: each state of a decision, endpoints that lie, and the recipe of docs/guides/CHECKING.md
+// in a real git repository.
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import test from 'node:test';
+import { keyOf, makeCommand } from '../chaos/lib/rpc.mjs';
+import { Cluster, binaryDirectory, run, sourceDirectory, until } from './support/cluster.mjs';
+import { ask } from './support/node.mjs';
+import { Relay } from './support/relay.mjs';
+
+const STATUS = { in_force: 0, failed: 10, superseded: 11, open: 12, different: 13 };
+const PATIENT = ['--timeout', '60s'];
+const sha256 = (text) => createHash('sha256').update(text).digest('hex');
+
+// Returns functions that act on a cluster as its chair.
+function helpers(cluster) {
+  const check = (words, options) => cluster.conclave(['decision', 'check', ...words, '--json', ...(words.includes('--timeout') ? [] : PATIENT)], options);
+  return {
+    check,
+    async is(state, words, options) {
+      const { status, out, error } = await check(words, options);
+      assert.equal(status, STATUS[state], `${words.join(' ')}: ${out}${error}`);
+      const verdict = JSON.parse(out);
+      assert.deepEqual([verdict.state, verdict.in_force], [state, state === 'in_force']);
+      return verdict;
+    },
+    async fails(status, code, words, options) {
+      const result = await check(words, options);
+      assert.deepEqual([result.status, result.out, JSON.parse(result.error).code], [status, '', code], result.error);
+      return result.error;
+    },
+    open: (id, ...words) => cluster.json(['poll', 'open', id, '--title', 'A poll', '--for', '1h', ...words]),
+    async decide(id, answer) {
+      await cluster.json(['vote', id, answer, '--yes']);
+      if ((await cluster.json(['poll', 'show', id])).state === 'open') await cluster.json(['poll', 'close', id, '--yes']);
+    },
+    propose: (id, body, ...words) => cluster.json(['proposal', 'submit', id, '--title', 'A proposal', '--body', body, ...words]),
+  };
+}
+
+test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
+  const { is, fails, open, decide, propose } = helpers(cluster);
+  const id = (await ask(cluster.portBase + 101, 'hello', {})).result.cluster;
+  const shown = async (decision) => (await cluster.json(['decision', 'show', decision])).in_force;
+
+  await t.test('a question is open, in force, and then superseded', async () => {
+    await open('a', '--question', 'q,title=Pizza?');
+    await is('open', ['a/q', '--wait', '100ms']);
+    await decide('a', 'yes');
+    const verdict = await is('in_force', ['a/q', '--sha256', sha256('Pizza?').toUpperCase(), '--cluster', Buffer.from(id).toString('hex')]);
+    assert.deepEqual([verdict.pinned, verdict.fresh, verdict.outcome, await shown('a/q')], [true, false, 'passed', true]);
+    await is('different', ['a/q', '--sha256', sha256('Pasta?')]);
+    await is('different', ['a/q', '--track', 'release']);
+    await open('b', '--question', 'q,supersedes=a/q,title=Pasta?');
+    await decide('b', 'no');
+    assert.equal((await is('in_force', ['a/q'])).pinned, false);
+    await is('failed', ['b/q']);
+    await open('c', '--question', 'q,supersedes=a/q,title=Pasta?');
+    await decide('c', 'yes');
+    await is('superseded', ['a/q']);
+    assert.deepEqual([await shown('a/q'), await shown('b/q'), await shown('c/q')], [false, false, true]);
+  });
+
+  await t.test('a cancelled poll has failed, and its proposal stays open', async () => {
+    await propose('P-1', 'One');
+    await open('d', '--proposal', 'P-1');
+    await cluster.json(['poll', 'cancel', 'd', '--reason', 'By mistake']);
+    assert.equal((await is('failed', ['d/P-1'])).outcome, 'cancelled');
+    await is('open', ['P-1']);
+  });
+
+  await t.test('the text is the revision that was voted on, and of options the one that won', async () => {
+    await cluster.json(['proposal', 'revise', 'P-1', '--body', 'Two']);
+    await propose('P-2', 'Three');
+    await open('e', '--question', 'q,title=Which?', '--option', 'P-1', '--option', 'P-2', '--option', 'later=Later');
+    await decide('e', 'P-1');
+    for (const name of ['P-1', 'e/q']) await is('in_force', [name, '--sha256', sha256('Two')]);
+    for (const text of ['One', 'Three', 'Which?', 'Later']) await is('different', ['e/q', '--sha256', sha256(text)]);
+    await is('different', ['P-1', '--sha256', sha256('One')]);
+  });
+
+  await t.test('wrong names and options are errors', async () => {
+    await fails(3, 'unknown_proposal', ['a', '--wait', '1h']);
+    await fails(3, 'unknown_poll', ['none/q']);
+    await fails(3, 'not_found', ['a/none']);
+    for (const words of [['a/'], ['a/q/r'], ['a/q', '--sha256', ''], ['a/q', '--sha256', 'abc'], ['a/q', '--wait', 'soon'], ['a/q', '--stale']]) await fails(2, 'usage', words);
+    await fails(4, 'wrong_cluster', ['c/q', '--cluster', '00'.repeat(16)]);
+  });
+
+  await t.test('a sealed poll is open while it is counted, and a wait through a gateway outlasts its restart', async () => {
+    await open('sealed', '--question', 'q,title=Sealed?', '--sealed');
+    await cluster.json(['vote', 'sealed', 'yes', '--yes']);
+    for (const n of [1, 2]) await cluster.local('kill', `trustee${n}`);
+    await cluster.conclave(['poll', 'close', 'sealed', '--yes', '--timeout', '1s']);
+    await until('the poll is being opened', async () => (await cluster.json(['poll', 'show', 'sealed'])).hidden.phase === 'opening');
+    assert.match((await is('open', ['sealed/q'])).message, /counting/);
+    const waiting = is('in_force', ['sealed/q', '--wait', '5m', '--fresh'], { endpoints: cluster.webUrl() });
+    await cluster.local('kill', 'gateway1');
+    await cluster.local('up');
+    assert.equal((await waiting).fresh, true);
+  });
+
+  await t.test('a wait ends by an event, and asks nothing meanwhile', async () => {
+    const relay = await Relay.start(t, cluster.endpoint(1));
+    await open('f', '--question', 'q,title=Soon?');
+    const waiting = is('failed', ['f/q', '--wait', '5m'], { endpoints: relay.endpoint });
+    await until('the first replay', () => relay.requests.some(({ method, params }) => method === 'log.read' && params.limit === 1000));
+    relay.take();
+    await decide('f', 'no');
+    await waiting;
+    assert.ok(relay.requests.filter(({ method }) => method === 'cluster.get').length <= 2);
+  });
+
+  await t.test('a node that lies gains nothing', async () => {
+    const relay = await Relay.start(t, cluster.endpoint(1));
+    const lied = { endpoints: relay.endpoint };
+    const remembering = { environment: { CONCLAVE_RECEIPTS: path.join(cluster.directory, 'receipts') } };
+    const before = {};
+    relay.change = (method, result) => { before[method] = result; };
+    await is('in_force', ['P-1'], lied);
+    await propose('P-3', 'Repeal', '--replaces', 'P-1');
+    await open('g', '--proposal', 'P-3');
+    await decide('g', 'yes');
+    for (const name of ['P-1', 'e/q']) await is('superseded', [name], remembering);
+
+    const isOfRepeal = ({ command }) => Buffer.from(command).includes('P-3');
+    const lies = {
+      'drops the repeal': (items) => { for (const item of items) item.commands = item.commands?.filter((each) => !isOfRepeal(each)); },
+      'ends the log early': (items) => { items.splice(0, Infinity, ...items.filter(({ index }) => index <= before['cluster.get'].index)); },
+      'changes a text': (items) => {
+        for (const each of items.flatMap((item) => item.commands ?? [])) each.command = Buffer.from(Buffer.from(each.command).toString('latin1').replace('Three', 'Other'), 'latin1');
+      },
+      'changes the time': (items) => { items.findLast((item) => item.commands?.length > 0).time += 1; },
+    };
+    for (const [name, lie] of Object.entries(lies)) {
+      relay.change = (method, result) => { if (method === 'log.read') lie(result.items); };
+      await fails(1, 'not_proven', ['P-1'], lied).catch((error) => assert.fail(`${name}: ${error.message}`));
+    }
+    relay.change = (method, result) => (method === 'record.checkpoint' ? { ...result, note: `${result.note.split('\n').slice(0, 5).join('\n')}\n` } : result);
+    await fails(1, 'not_proven', ['P-1'], lied);
+
+    // The guide admits that an old checkpoint passes, unless there is a newer one to compare it with.
+    relay.change = (method, result) => (['record.checkpoint', 'cluster.get'].includes(method) ? before[method] : result);
+    await is('in_force', ['P-1'], lied);
+    assert.match(await fails(1, 'not_proven', ['P-1', '--fresh'], lied), /may be outdated/);
+    await fails(5, 'not_final', ['P-1', '--timeout', '2s'], { ...lied, ...remembering });
+  });
+
+  await t.test('a withheld text is replayed with a member\'s key', async () => {
+    await propose('P-4', 'About Mira Primer');
+    await cluster.json(['text', 'withhold', 'Mira Primer', '--ground', 'personal', '--reason', 'At her request', '--yes']);
+    await is('in_force', ['c/q']);
+    assert.match(await fails(4, 'proof_needed', ['c/q'], { key: path.join(cluster.directory, 'none.key') }), /withheld/);
+  });
+
+  await t.test('signers whom the first chair has appointed need that chair\'s key', async () => {
+    const relay = await Relay.start(t, cluster.endpoint(1));
+    const { result: { nodes } } = await ask(cluster.portBase + 101, 'cluster.get', {});
+    const { command: link } = makeCommand({ cluster: id, author: 'chair', kind: 'cluster.signers', lifetimeMs: 60_000,
+      key: keyOf(Buffer.from(fs.readFileSync(path.join(cluster.data, 'chair.key'), 'utf8').trim().split('\n')[1], 'base64url')),
+      body: { number: 1, nodes: nodes.map(([node, , , key]) => [node, key]) } });
+    relay.change = (method, result) => (method === 'record.checkpoint' ? { ...result, links: [link] } : result);
+    assert.match(await fails(1, 'not_proven', ['c/q'], { endpoints: relay.endpoint }), /CONCLAVE_CHAIR_KEY/);
+    const { public_key: key } = await cluster.json(['key', 'show']);
+    await is('in_force', ['c/q'], { endpoints: relay.endpoint, environment: { CONCLAVE_CHAIR_KEY: key } });
+  });
+});
+
+const CONSTITUTION = `
+title: Releases
+groups:
+  board: {initial: [chair]}
+powers:
+  polls: [members]
+policies:
+  majority: {method: yesno, base: eligible, pass: [1, 2, ">"], revote: final, early_close: {min_open: 1s}}
+tracks:
+  release:
+    categories: [release]
+    steps: [{name: vote, kind: vote, by: [members], policy: majority, open_for: 1h}]
+  slow:
+    categories: [slow]
+    steps:
+      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 1h}
+      - {name: enact, kind: enact, after: 1h}
+  consent:
+    categories: [consent]
+    steps:
+      - {name: consent, kind: review, by: [board], approvals: 1, within: 1h}
+      - {name: enact, kind: enact, after: 1s}
+  amendment:
+    may: [rules]
+    steps: [{name: vote, kind: vote, by: [members], policy: majority, open_for: 1h}]
+`;
+
+test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const { is, open, propose } = helpers(cluster);
+  const ci = await cluster.admit('ci', '--kind', 'service', '--status', 'applicant');
+  const ada = await cluster.admit('ada', '--kind', 'person');
+  fs.writeFileSync(path.join(cluster.directory, 'rules.yaml'), CONSTITUTION);
+  await cluster.json(['constitution', 'apply', path.join(cluster.directory, 'rules.yaml'), '--yes']);
+  const vote = async (proposal, answer) => {
+    for (const key of [undefined, ada]) await cluster.conclave(['vote', `${proposal}-vote`, answer, '--yes', ...PATIENT], { key });
+    await until('the poll has closed', async () => (await cluster.json(['poll', 'show', `${proposal}-vote`])).state === 'closed');
+  };
+
+  await t.test('a straw poll is never in force', async () => {
+    await open('straw', '--question', 'q,title=Deploy?', '--policy', 'majority');
+    await is('failed', ['straw/q', '--wait', '1h']);
+  });
+
+  await t.test('a decision that has passed is open until it is enacted', async () => {
+    await propose('S-1', 'Slowly', '--category', 'slow');
+    await vote('S-1', 'yes');
+    assert.match((await is('open', ['S-1-vote/S-1'])).message, /not enacted yet/);
+    await is('open', ['S-1']);
+  });
+
+  await t.test('a timer enacts a proposal without a vote', async () => {
+    await cluster.json(['proposal', 'submit', 'C-1', '--title', 'By consent', '--body', 'Agreed', '--category', 'consent'], { key: ada });
+    const waiting = is('in_force', ['C-1', '--wait', '5m', '--sha256', sha256('Agreed'), '--track', 'consent'], { endpoints: cluster.webUrl() });
+    await cluster.json(['proposal', 'review', 'C-1', '--approve']);
+    assert.equal((await waiting).decision, null);
+  });
+
+  await t.test('a context pins the cluster', async () => {
+    const own = { endpoints: '', environment: { HOME: cluster.directory, XDG_CONFIG_HOME: path.join(cluster.directory, 'config') } };
+    await cluster.json(['login', cluster.webUrl(), '--key', ada], own);
+    assert.equal((await is('in_force', ['C-1'], own)).pinned, true);
+  });
+
+  await t.test('the recipe deploys only an approved commit', async () => {
+    const examples = path.join(sourceDirectory, 'docs/examples');
+    const release = path.join(cluster.directory, 'release');
+    const gate = path.join(cluster.directory, 'gate/.github/commit-gate.sh');
+    fs.mkdirSync(release);
+    fs.cpSync(path.join(examples, 'commit-gate.sh'), gate);
+    const environment = { PATH: `${binaryDirectory}:${process.env.PATH}`, HOME: cluster.directory, XDG_DATA_HOME: '', XDG_CONFIG_HOME: '', CONCLAVE_ENDPOINTS: cluster.webUrl(),
+      CONCLAVE_CLUSTER: (await cluster.json(['cluster', 'show'])).cluster, CONCLAVE_KEY: ada };
+    const shell = (script, more = {}) => run('bash', ['-e', '-c', script], { directory: release, environment: { ...environment, ...more } });
+    const must = async (script, more) => {
+      const { status, out, error } = await shell(script, more);
+      assert.equal(status, 0, error);
+      return out.trim();
+    };
+    const commit = async (text) => `deploy-${await must(`echo ${text} >file; git add file; git -c user.name=Ada -c user.email=ada@example.org commit -qm ${text}; git rev-parse --short=12 HEAD`)}`;
+    // The workflow's own step, with the values that GitHub would fill in.
+    const step = fs.readFileSync(path.join(examples, 'deploy.yml'), 'utf8').match(/run: \|\n((?: {10}.*\n)+)/)[1];
+    const job = async (more = {}) => (await shell(step, { CONCLAVE_KEY: path.join(cluster.directory, 'job.key'), KEY_TEXT: fs.readFileSync(ci, 'utf8').trim(), ...more })).status;
+
+    await must('git init -q');
+    const approved = await commit('one');
+    await must(`${gate} propose --category release`);
+    const waiting = job();
+    await vote(approved, 'yes');
+    assert.equal(await waiting, 0);
+
+    await must('echo changed >file');
+    assert.equal(await job(), 1);
+    const rejected = await commit('two');
+    assert.equal(await job(), 3, 'nobody has proposed this commit');
+    assert.equal(await job({ GATE_PROPOSAL: approved }), STATUS.different, 'the vote was about another commit');
+    await must(`${gate} propose --category release`);
+    await vote(rejected, 'no');
+    assert.equal(await job(), STATUS.failed);
+
+    await must(`${gate} propose --category consent`, { GATE_PROPOSAL: 'sneaked' });
+    await cluster.json(['proposal', 'review', 'sneaked', '--approve']);
+    assert.equal(await job({ GATE_PROPOSAL: 'sneaked' }), STATUS.different, 'an easier track does not count');
+
+    await must('git checkout -q HEAD~');
+    assert.equal(await job(), 0);
+    await propose('repeal', 'Do not deploy it.', '--category', 'release', '--replaces', approved);
+    await vote('repeal', 'yes');
+    assert.equal(await job(), STATUS.superseded);
+    await is('superseded', [`${approved}-vote/${approved}`]);
+  });
+});

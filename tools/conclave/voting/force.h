@@ -1,0 +1,40 @@
+/* Finds out whether a decision or a proposal is in force (docs/reference/SEMANTICS.md, "What holds
+ * today"), and which text was decided. */
+#ifndef CONCLAVE_FORCE_H
+#define CONCLAVE_FORCE_H
+
+#include "client/answer/source.h"
+
+enum force_state {
+    FORCE_IN_FORCE,
+    FORCE_FAILED,     /* it is not in force, and will not be */
+    FORCE_SUPERSEDED, /* it was in force */
+    FORCE_OPEN,       /* it may still come into force */
+    FORCE_DIFFERENT   /* it is in force, but with another text or track than the wanted one */
+};
+
+struct force_wish {
+    const char *id;     /* "POLL/QUESTION", or a proposal's id */
+    const char *sha256; /* of the text, in lower case; NULL: any text */
+    const char *track;  /* NULL: any track */
+};
+
+/* The texts belong to the source's scope, contain no text of members except ids, and are "" if they
+ * do not apply. */
+struct force {
+    enum force_state state;
+    const char *reason; /* completes a sentence that begins with the id: "is in force" */
+    const char *decision, *outcome, *proposal, *track;
+    struct answer winners; /* the ids of the options that won, or missing */
+};
+
+/* Sets `in_force` for an answer of decision.get. Returns the error of a query, or OK. */
+enum conclave_code force_of_decision(struct source *source, struct answer decision, bool *in_force)
+    MUST_USE;
+
+/* Returns UNKNOWN_PROPOSAL, UNKNOWN_POLL or NOT_FOUND (the question) if nothing has the id, and
+ * NOT_SUPPORTED before state machine version 4. */
+enum conclave_code force_find(struct source *source, const struct force_wish *wish,
+                              struct force *force) MUST_USE;
+
+#endif
