@@ -147,7 +147,7 @@ test('agents live under the constitution of a team', { timeout: 600_000 }, async
     endStep();
     await reaches('lower', 'accepted');
     assert.match(await ruleOf(), /three quarters/);
-    const { settings, tracks, policies } = await ada.call('rules_get');
+    const { settings, tracks } = await ada.call('rules_get');
     assert.match(settings[0], /^Version 2 of the constitution/);
     assert.match(tracks.charter.steps.join('\n'), /^initial-review: .*\ntechnical-review: /);
   });
