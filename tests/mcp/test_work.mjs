@@ -17,7 +17,7 @@ test('agents work unattended', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
-  await team.admit('ada', { name: 'Ada Lovelace', kind: 'model', model: 'gpt-oss', roles: ['reviewer'] });
+  await team.admit('ada', { name: 'Ada Lovelace', kind: 'model', roles: ['reviewer'] });
   for (const id of ['bob', 'cyd']) await team.admit(id, { name: id.toUpperCase(), kind: 'person' });
   const open = (id, more) => team.submit('chair', 'poll.open', { id, title: id, open_for_ms: HOUR_MS, questions: [{ id: 'q', title: 'Yes?', policy: 'simple-majority' }], ...more });
   const subjects = ({ items }) => items.map(({ read }) => read.arguments.id);
@@ -79,7 +79,7 @@ test('agents work unattended', { timeout: 600_000 }, async (t) => {
     assert.deepEqual([...items.map(({ id }) => id), ...await ids(next)], ['ada', 'bob', 'chair', 'cyd']);
     assert.deepEqual(await ids({ named: 'lovelace' }), ['ada']);
     const { items: [ada] } = await bob.call('member_list', { id: 'ADA' });
-    assert.deepEqual([ada.id, ada.name.quote, ada.kind, ada.model.quote, ada.roles], ['ada', 'Ada Lovelace', 'model', 'gpt-oss', ['reviewer']]);
+    assert.deepEqual([ada.id, ada.name.quote, ada.kind, ada.roles], ['ada', 'Ada Lovelace', 'model', ['reviewer']]);
     assert.match(await bob.refusal('member_list', { id: 'eve' }), /unknown_member/);
   });
 

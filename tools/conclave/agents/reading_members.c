@@ -3,7 +3,8 @@
 #include "agents/reading.h"
 #include "common/json/convert.h"
 
-/* Officers can set these texts too, and the cluster does not report who did. */
+/* Officers can set these texts too, and the cluster does not report who did. `model` is left out,
+ * because no page shows it to people, so it could hide an instruction. */
 static json_t *show_member(struct agent *agent, struct answer member, uint64_t index)
 {
     (void)agent;
@@ -11,7 +12,7 @@ static json_t *show_member(struct agent *agent, struct answer member, uint64_t i
     json_t *shown = json_object();
     quote_words(shown, member, "id kind status classes roles groups inactive_in powers");
     quote_numbers(shown, member, answer_u64(member, "weight") == 1 ? "" : "weight");
-    quote_texts(shown, member, "name model affiliation", QUOTE_SOMEBODY);
+    quote_texts(shown, member, "name affiliation", QUOTE_SOMEBODY);
     return shown;
 }
 
