@@ -13,6 +13,7 @@
 #include "frame/message_times.h"
 #include "frame/target.h"
 #include "arguments/nearest.h"
+#include "frame/endpoint_kind.h"
 #include "common/json/convert.h"
 #include "proof/receipts.h"
 
@@ -90,6 +91,10 @@ static const char *hint_for(const struct cli *cli, struct scope *scope, enum con
     }
     switch (code) {
     case CONCLAVE_UNREACHABLE:
+        if (endpoint_kind_has_gateway(cli)) {
+            return "check that the URL opens in a browser. If this machine needs a proxy, set "
+                   "https_proxy";
+        }
         return "check that the cluster runs, and that --endpoint or CONCLAVE_ENDPOINTS has its "
                "client addresses. `conclave login URL` stores an address";
     case CONCLAVE_NO_LEADER:
