@@ -162,6 +162,7 @@ static void explain(struct client_transfer *transfer, CURLcode code)
 /* Is called just before libcurl sends the request. If a reused connection closes without an answer,
  * libcurl sends the request again by itself. That is refused here, because the caller must learn
  * that the first copy may have taken effect. */
+/* NOLINTNEXTLINE(readability-non-const-parameter): libcurl's signature */
 static int before_sending(void *context, char *server_ip, char *own_ip, int server_port,
                           int own_port)
 {

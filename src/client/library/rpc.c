@@ -26,8 +26,12 @@ bool client_rpc_element(struct slice array, uint32_t position, struct slice *ele
     } else if (first == 0xdcu && array.size >= 3) {
         count = (uint32_t)array.data[1] << 8 | array.data[2];
         offset = 3;
+    } else if (first == 0xddu && array.size >= 5) {
+        count = (uint32_t)array.data[1] << 24 | (uint32_t)array.data[2] << 16 |
+                (uint32_t)array.data[3] << 8 | array.data[4];
+        offset = 5;
     } else {
-        return false; /* no message of the protocol has 65536 elements */
+        return false;
     }
     for (uint32_t i = 0; i < count; i++) {
         struct codec_scan scan = {0};

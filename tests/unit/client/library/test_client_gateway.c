@@ -249,6 +249,26 @@ static void a_url_that_has_worked_is_tried_again(void **state)
     assert_int_equal(script.count, 3);
 }
 
+static void answer_with_long_header(void *context, int client, const char *request)
+{
+    /* [1, 1, nil, {}] as an array 32, which is valid although no node writes it */
+    static const char answer[] = "HTTP/1.1 200 OK\r\nContent-Length: 9" PACKED_HEAD
+                                 "\r\n\r\n\xdd\0\0\0\4\1\1\xc0\x80";
+    (void)context;
+    (void)request;
+    (void)fake_http_send(client, slice_of(answer, sizeof answer - 1));
+}
+
+static void any_form_of_an_array_is_read(void **state)
+{
+    (void)state;
+    struct fake_http *server = fake_http_start(answer_with_long_header, NULL);
+    struct conclave_client *client = client_of_server(server);
+    assert_int_equal(query(client), CONCLAVE_OK);
+    conclave_close(client);
+    fake_http_stop(server);
+}
+
 static void retry_after_is_obeyed(void **state)
 {
     (void)state;
@@ -352,6 +372,7 @@ int main(void)
         cmocka_unit_test(a_proxys_size_limit_does_not_settle_an_earlier_copy),
         cmocka_unit_test(other_servers_are_named_at_once),
         cmocka_unit_test(a_url_that_has_worked_is_tried_again),
+        cmocka_unit_test(any_form_of_an_array_is_read),
         cmocka_unit_test(retry_after_is_obeyed),
         cmocka_unit_test(an_interrupt_ends_the_wait_for_an_answer),
         cmocka_unit_test(tokens_follow_the_clusters_clock_and_are_renewed),
