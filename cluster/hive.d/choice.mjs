@@ -2,15 +2,18 @@
 // the members act in another order.
 import { createHash } from 'node:crypto';
 
-// Returns a pseudorandom number from 0 to `count` - 1.
+/**
+ * Returns a pseudorandom number from 0 to `count` - 1.
+ * @param {number} count
+ * @param {string[]} purpose
+ */
 export function draw(count, ...purpose) {
   return createHash('sha256').update(purpose.join('\n')).digest().readUInt32BE(0) % count;
 }
 
+/**
+ * @template T
+ * @param {T[]} list
+ * @param {string[]} purpose
+ */
 export const pick = (list, ...purpose) => list[draw(list.length, ...purpose)];
-
-// Returns the items in a pseudorandom order.
-export function shuffle(items, ...purpose) {
-  const rank = new Map(items.map((item) => [item, draw(2 ** 32, ...purpose, item)]));
-  return [...items].sort((a, b) => rank.get(a) - rank.get(b));
-}

@@ -7,24 +7,46 @@ const REVISION = '2026-07-28'; // stateless: each request has the version and th
 const EARLIER_REVISION = '2025-11-25'; // a session begins with `initialize`
 const information = { name: 'hive', version: '1' };
 
+/** @typedef {{command: string, args?: string[], env?: Record<string, string>}} Configuration how to start a server */
+
 // The tool refused the call. The message tells the model how to correct it.
-export class ToolError extends Error {}
+export class ToolError extends Error {
+  /**
+   * @param {string} tool
+   * @param {{text: string}[]} content a sentence, and perhaps JSON with details
+   */
+  constructor(tool, content) {
+    super(`${tool}: ${content.map(({ text }) => text).join(' ')}`);
+    this.details = content[1] && JSON.parse(content[1].text);
+  }
+}
 
 export class Client {
-  // Starts the server that a client configuration describes: {command, args, env}. Returns a connected client.
-  static async start({ command, args = [], env = {} }, { earlier = false } = {}) {
-    const client = new Client();
-    client.waiting = new Map();
-    client.lastId = 0;
-    client.meta = earlier ? undefined
+  /**
+   * @param {Configuration} configuration
+   * @param {boolean} earlier
+   */
+  constructor({ command, args = [], env = {} }, earlier) {
+    /** @type {Map<unknown, {resolve: (result: any) => void, reject: (error: Error) => void}>} */
+    this.waiting = new Map();
+    this.lastId = 0;
+    this.meta = earlier ? undefined
       : { 'io.modelcontextprotocol/protocolVersion': REVISION, 'io.modelcontextprotocol/clientInfo': information,
         'io.modelcontextprotocol/clientCapabilities': {} };
-    client.server = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['pipe', 'pipe', 'inherit'] });
-    client.ended = new Promise((resolve) => { client.server.on('close', resolve); });
-    client.server.on('error', (error) => client.fail(error));
-    client.server.stdin.on('error', (error) => client.fail(error));
-    client.ended.then(() => client.fail(new Error('the MCP server has ended')));
-    readline.createInterface({ input: client.server.stdout }).on('line', (line) => client.receive(JSON.parse(line)));
+    this.server = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['pipe', 'pipe', 'inherit'] });
+    this.ended = new Promise((resolve) => { this.server.on('close', resolve); });
+    this.server.on('error', (error) => this.fail(error));
+    this.server.stdin.on('error', (error) => this.fail(error));
+    this.ended.then(() => this.fail(new Error('the MCP server has ended')));
+    readline.createInterface({ input: this.server.stdout }).on('line', (line) => this.receive(JSON.parse(line)));
+  }
+
+  /**
+   * Starts a server, and returns a connected client.
+   * @param {Configuration} configuration
+   */
+  static async start(configuration, { earlier = false } = {}) {
+    const client = new Client(configuration, earlier);
     if (earlier) {
       await client.request('initialize', { protocolVersion: EARLIER_REVISION, capabilities: {}, clientInfo: information });
       client.send({ jsonrpc: '2.0', method: 'notifications/initialized' });
@@ -32,10 +54,12 @@ export class Client {
     return client;
   }
 
+  /** @param {object} message */
   send(message) {
     this.server.stdin.write(`${JSON.stringify(message)}\n`);
   }
 
+  /** @param {{id?: unknown, result?: unknown, error?: {message: string, code: number}}} message */
   receive({ id, result, error }) {
     const call = this.waiting.get(id);
     if (!call) return; // a notification
@@ -44,11 +68,17 @@ export class Client {
     else call.resolve(result);
   }
 
+  /** @param {Error} error */
   fail(error) {
     for (const { reject } of this.waiting.values()) reject(error);
     this.waiting.clear();
   }
 
+  /**
+   * @param {string} method
+   * @param {object} params
+   * @returns {Promise<any>}
+   */
   request(method, params) {
     const id = ++this.lastId;
     return new Promise((resolve, reject) => {
@@ -57,10 +87,14 @@ export class Client {
     });
   }
 
-  // Calls a tool, and returns its structured answer.
+  /**
+   * Calls a tool, and returns its structured answer.
+   * @param {string} name
+   * @param {object} args
+   */
   async call(name, args = {}) {
     const result = await this.request('tools/call', { name, arguments: args });
-    if (result.isError) throw new ToolError(`${name}: ${result.content.map(({ text }) => text).join(' ')}`);
+    if (result.isError) throw new ToolError(name, result.content);
     return result.structuredContent;
   }
 

@@ -1,92 +1,104 @@
-// Follows the recorded messages between the members and their MCP servers.
+// Follows the files in which `record` keeps the members' tasks, and their messages to and from their MCP servers.
 import fs from 'node:fs';
 import path from 'node:path';
 
-// The tools that sign a command, with the kind of this command.
-export const kinds = {
-  proposal_submit: 'proposal.submit',
-  proposal_revise: 'proposal.revise',
-  comment_add: 'comment.add',
-  comment_resolve: 'comment.resolve',
-  comment_acknowledge: 'comment.acknowledge',
-  notice_acknowledge: 'notice.acknowledge',
-  review_give: 'proposal.review',
-  task_update: 'task.update',
-  vote_cast: 'ballot.cast',
-};
+/**
+ * A request of a member's program, with its answer once that has come. `began` and `ended` are the times at which the two were read here.
+ * @typedef {object} Call
+ * @property {string} member
+ * @property {string} method
+ * @property {string} [tool]
+ * @property {Record<string, any>} args
+ * @property {number} began
+ * @property {number} [ended]
+ * @property {Record<string, any>} [result]
+ */
 
-// Returns the paths of the two files of a conversation: the member's requests, and the server's answers. Each line is a JSON message.
-export function conversationFiles(directory, member) {
-  return ['asked', 'answered'].map((what) => path.join(directory, `${member}.${what}.jsonl`));
-}
-
-// Reads a file of JSON lines while another process appends to it.
+/** Reads a file of records while another process appends to it. */
 class Growing {
-  constructor(file) {
-    this.descriptor = fs.openSync(file, 'a+');
+  /**
+   * @param {string} file
+   * @param {string} separator the character that ends a record
+   */
+  constructor(file, separator) {
+    this.file = file;
+    this.separator = separator;
     this.offset = 0;
-    this.rest = Buffer.alloc(0);
-    this.buffer = Buffer.alloc(2 ** 16);
   }
 
-  // Returns the messages that were appended since the last call.
+  // Returns the complete records that were appended since the last call.
   read() {
-    const messages = [];
-    for (;;) {
-      const size = fs.readSync(this.descriptor, this.buffer, 0, this.buffer.length, this.offset);
-      if (size === 0) return messages;
-      this.offset += size;
-      const data = Buffer.concat([this.rest, this.buffer.subarray(0, size)]);
-      const end = data.lastIndexOf('\n') + 1;
-      this.rest = data.subarray(end);
-      messages.push(...data.subarray(0, end).toString().split('\n').filter(Boolean).map((line) => JSON.parse(line)));
-    }
+    const size = fs.statSync(this.file, { throwIfNoEntry: false })?.size ?? 0;
+    if (size === this.offset) return [];
+    const data = Buffer.alloc(size - this.offset);
+    const descriptor = fs.openSync(this.file, 'r');
+    const length = fs.readSync(descriptor, data, 0, data.length, this.offset);
+    fs.closeSync(descriptor);
+    const end = data.subarray(0, length).lastIndexOf(this.separator) + 1;
+    this.offset += end;
+    return data.toString('utf8', 0, end).split(this.separator).filter(Boolean);
   }
 }
 
-// Finds the tool calls of a member. The times `began` and `ended` of a call are those at which its request and answer were read from the files.
 class Conversation {
+  /**
+   * @param {string} directory
+   * @param {string} member
+   */
   constructor(directory, member) {
     this.member = member;
-    [this.asked, this.answered] = conversationFiles(directory, member).map((file) => new Growing(file));
-    this.requests = new Map(); // requests without an answer, by id
-    this.answers = []; // answers whose request was not read yet
+    this.tasks = new Growing(path.join(directory, `${member}.tasks`), '\0');
+    this.asked = new Growing(path.join(directory, `${member}.asked.jsonl`), '\n');
+    this.answered = new Growing(path.join(directory, `${member}.answered.jsonl`), '\n');
+    /** @type {{id: unknown, call: Call}[]} the requests without an answer, oldest first, because each run uses the same ids again */
+    this.waiting = [];
+    /** @type {{id: unknown, method?: string, result?: Record<string, any>}[]} `tee` can write an answer before the other `tee` has written its request */
+    this.early = [];
   }
 
   // Returns the calls that were answered since the last call of this function.
   read() {
-    this.answers.push(...this.answered.read().filter(({ id, method }) => id !== undefined && !method));
     const now = Date.now();
-    for (const { id, method, params } of this.asked.read()) {
+    const answers = [...this.early, ...this.answered.read().map((line) => JSON.parse(line))].filter(({ id, method }) => id !== undefined && !method);
+    for (const { id, method, params } of this.asked.read().map((line) => JSON.parse(line))) {
       if (id === undefined || !method) continue;
-      const call = method === 'tools/call' ? { tool: params.name, args: params.arguments, signs: params.name in kinds } : {};
-      this.requests.set(id, { member: this.member, ...call, began: now });
+      const tool = method === 'tools/call' ? params.name : undefined;
+      this.waiting.push({ id, call: { member: this.member, method, tool, args: params?.arguments ?? {}, began: now } });
     }
-    const [answered, early] = [true, false].map((isKnown) => this.answers.filter(({ id }) => this.requests.has(id) === isKnown));
-    this.answers = early;
-    return answered.map((answer) => this.finish(answer, now)).filter(({ tool }) => tool);
-  }
-
-  finish({ id, result }, now) {
-    const call = this.requests.get(id);
-    this.requests.delete(id);
-    return { ...call, ended: now, isDone: Boolean(result) && !result.isError, answer: result?.structuredContent };
+    this.early = [];
+    return answers.flatMap((answer) => {
+      const place = this.waiting.findIndex(({ id }) => id === answer.id);
+      if (place >= 0) return Object.assign(this.waiting.splice(place, 1)[0].call, { ended: now, result: answer.result });
+      this.early.push(answer);
+      return [];
+    });
   }
 }
 
 export class Conversations {
-  constructor(directory, members) {
-    fs.mkdirSync(directory, { recursive: true });
-    this.all = members.map((member) => new Conversation(directory, member));
+  /**
+   * Calls `listener` whenever a member's files have grown, with the new tasks and the newly answered calls.
+   * @param {string} directory
+   * @param {string[]} members
+   * @param {(member: string, tasks: string[], calls: Call[]) => void} listener
+   */
+  constructor(directory, members, listener) {
+    this.all = new Map(members.map((member) => [member, new Conversation(directory, member)]));
+    this.read = (/** @type {Conversation | undefined} */ conversation) => {
+      const calls = conversation?.read() ?? []; // before the tasks, so that no call comes without the task of its run
+      if (conversation) listener(conversation.member, conversation.tasks.read(), calls);
+    };
+    this.watcher = fs.watch(directory, (_, file) => this.read(this.all.get(String(file).split('.')[0])));
   }
 
-  // Returns the calls of all members that were answered since the last call of this function.
-  read() {
-    return this.all.flatMap((conversation) => conversation.read());
-  }
-
-  // Returns the requests of all members that have no answer yet.
+  // Returns the calls of all members that have no answer yet.
   waiting() {
-    return this.all.flatMap(({ requests }) => [...requests.values()]);
+    return [...this.all.values()].flatMap(({ waiting }) => waiting.map(({ call }) => call));
+  }
+
+  // Reads the rest of all files, and stops following them.
+  close() {
+    this.watcher.close();
+    this.all.forEach(this.read);
   }
 }

@@ -1,102 +1,72 @@
-// Starts the programs of the members. The program of a simulated member runs once. A command such as `claude -p` is started again whenever the
-// to-do list of its member changes.
-import { spawn } from 'node:child_process';
+// The members' side of cluster/hive. Each member has a home of its own, logs in with its invitation, and runs its own `conclave agent`.
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { conversationFiles } from './conversations.mjs';
-import { conclave } from './nodes.mjs';
+import { promisify } from 'node:util';
 
-const ATTEMPTS = 3; // how often a command may run without a change in its member's to-do list
+const AT_ONCE = 8; // how many members run a command at the same time in `forEach`
 
-const OPTIONAL = ['answered', 'discuss', 'meeting', 'notices', 'reconsider']; // kinds of items that a member may leave on its list
+/** @type {(name: string) => string} */
+const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
 
-const here = (name) => fileURLToPath(new URL(name, import.meta.url));
-
-const task = (member) => `You are ${member}, one of twelve AI models who decide together. The tools of the MCP server "conclave" show you what the
-others write, and sign what you write. Call "todo", and do everything that waits for you. Each item names the tools that you need.
-
-- If somebody asks for your opinion, read the proposal and the discussion first. Ask a question or raise a concern if the text leaves something
-  open. Write one or two sentences.
-- If your question or concern was answered, resolve it when you are content.
-- Vote as you think best, with a reason of your own.
-
-Then end. You will be started again when something new waits for you.
-`;
+// The variables that would give a member the chair's key, the nodes' addresses, or the files of the user. Reading the extra certificates would
+// also double the processor time of a simulated member's run.
+/** @type {(name: string) => boolean} */
+const isWithheld = (name) => /^(CONCLAVE_|XDG_|HOME$|NODE_EXTRA_CA_CERTS$)/.test(name);
 
 export class Crew {
-  // `home` is the folder with the members' keys, where their MCP servers also keep their files. The client configurations and the recorded
-  // conversations are written to `directory`.
-  constructor(home, directory) {
-    Object.assign(this, { home, directory, running: new Set() });
-    fs.mkdirSync(directory, { recursive: true });
-    for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
-    process.on('exit', () => { for (const child of this.running) child.kill(); });
+  /** @param {string} homes the folder with a home for each member */
+  constructor(homes) {
+    this.homes = homes;
+    /** @type {import('node:child_process').ChildProcess[]} */
+    this.agents = [];
   }
 
-  // Writes the client configuration of a member, and returns its path. The command in it starts the MCP server, and records all messages with
-  // `tee`. So proof.mjs can check them, whatever program plays the member.
-  configure(member) {
-    const file = path.join(this.directory, `${member}.mcp.json`);
-    const [asked, answered] = conversationFiles(this.directory, member);
-    const server = {
-      command: '/bin/sh',
-      args: ['-c', 'tee -a "$0" | conclave mcp --confirm never --timeout 60s | tee -a "$1"', asked, answered],
-      env: {
-        PATH: process.env.PATH, CONCLAVE_ENDPOINTS: process.env.CONCLAVE_ENDPOINTS, CONCLAVE_KEY: path.join(this.home, 'keys', `${member}.key`),
-        CONCLAVE_RECEIPTS: process.env.CONCLAVE_RECEIPTS, XDG_DATA_HOME: path.join(this.home, 'data', member),
-      },
-    };
-    fs.writeFileSync(file, `${JSON.stringify({ mcpServers: { conclave: server } }, null, 2)}\n`);
-    return file;
+  /** @param {string} member */
+  environment(member) {
+    return { ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !isWithheld(name))), HOME: path.join(this.homes, member) };
   }
 
-  // Runs a program for a member until it ends. Returns its exit status.
-  run(member, file, args) {
-    const environment = { ...process.env, CONCLAVE_MEMBER: member, CONCLAVE_MCP_CONFIG: this.configure(member) };
-    delete environment.CONCLAVE_KEY; // members must not sign with the chair's key
-    const log = fs.openSync(path.join(this.directory, `${member}.log`), 'a');
-    const child = spawn(file, args, { env: environment, stdio: ['pipe', log, log] });
+  /**
+   * Runs `conclave` once as each member.
+   * @param {string[]} members
+   * @param {string[]} args
+   * @param {(member: string) => string} input
+   */
+  async forEach(members, args, input = () => '') {
+    const queue = members.values();
+    await Promise.all(Array.from({ length: AT_ONCE }, async () => {
+      for (const member of queue) {
+        const running = promisify(execFile)('conclave', [...args, '--timeout', '60s'], { env: this.environment(member) });
+        running.child.stdin?.end(input(member));
+        await running;
+      }
+    }));
+  }
+
+  /**
+   * Starts a member's `conclave agent`. It runs the simulated member, or else `command` with the user's own home, where a model's client has its
+   * credentials. The promise is rejected if the agent ends before `stop`.
+   * @param {string} member
+   * @param {{directory: string, seed: string, command?: string}} options `directory` gets the conversations and the agent's log
+   * @returns {Promise<void>}
+   */
+  async start(member, { directory, seed, command }) {
+    const users = Object.entries(process.env).filter(([name]) => isWithheld(name) && !name.startsWith('CONCLAVE_')).map((pair) => pair.join('='));
+    const program = command ? ['env', ...users, '/bin/sh', '-c', command] : [process.execPath, beside('member.mjs'), seed];
+    const log = fs.openSync(path.join(directory, `${member}.log`), 'a');
+    const agent = spawn('conclave', ['agent', '--timeout', '60s', '--retry-after', '1s', '--', beside('record'), directory, ...program],
+      { env: this.environment(member), cwd: path.join(this.homes, member), stdio: ['ignore', log, log] });
     fs.closeSync(log);
-    this.running.add(child);
-    child.stdin.on('error', () => {}); // ignores a program that ends without reading its task
-    child.stdin.end(task(member));
-    return new Promise((resolve, reject) => {
-      child.on('error', reject);
-      child.on('close', (status) => {
-        this.running.delete(child);
-        resolve(status);
-      });
-    });
+    this.agents.push(agent);
+    const [status, signal] = await once(agent, 'exit');
+    if (!agent.killed) throw new Error(`the agent of ${member} has ended with ${signal ?? `status ${status}`}`);
   }
 
-  fail(member, what) {
-    const output = fs.readFileSync(path.join(this.directory, `${member}.log`), 'utf8').trim();
-    throw new Error(`${what}${output ? `:\n${output.split('\n').slice(-12).join('\n')}` : '. It has printed nothing'}`);
-  }
-
-  async simulate(member, ...args) {
-    const status = await this.run(member, process.execPath, [here('member.mjs'), member, ...args.map(String)]);
-    if (status !== 0) this.fail(member, `the program of ${member} ended with status ${status}`);
-  }
-
-  // Runs a command whenever the member's to-do list has something new, until the member has voted.
-  async employ(member, command, proposal) {
-    let seen = '';
-    let attempts = 0;
-    for (;;) {
-      // Read the proposal before the to-do list. If its vote is open by then, the list contains the vote until the member has voted.
-      const { revision, stage } = await conclave('proposal', 'show', proposal).catch(() => ({})); // not submitted yet
-      const { items } = await conclave('todo', member);
-      const waiting = JSON.stringify([revision, items.map(({ kind, id }) => [kind, id])]);
-      if (stage === 'voting' && !items.some(({ kind }) => kind === 'vote')) return;
-      attempts = waiting === seen ? attempts + 1 : 0;
-      seen = waiting;
-      const isUrgent = items.some(({ kind }) => !OPTIONAL.includes(kind));
-      if (isUrgent && attempts >= ATTEMPTS) this.fail(member, `'${command}' ran ${ATTEMPTS} times, but left undone what waits for ${member}`);
-      if (items.length > 0 && (isUrgent || attempts === 0)) await this.run(member, '/bin/sh', ['-c', command]);
-      else await pause(200);
-    }
+  // Asks all agents to end.
+  stop() {
+    for (const agent of this.agents) agent.kill();
   }
 }

@@ -1,193 +1,165 @@
-// A simulated member of cluster/hive: member.mjs NAME SEED PATIENCE [ASKED]...
+// One run of a simulated member of cluster/hive, which `conclave agent` starts in place of a model's client: member.mjs SEED
 //
-// It reads its to-do list over the Model Context Protocol, and does every item: it comments, resolves its own questions, reviews and votes.
-// It knows the other members only by what they write. PATIENCE is the number of ballots for which it waits before it votes. The member with the
-// arguments ASKED is the author: it submits the proposal, asks these members one after the other, replies to them, and revises the text.
+// It reads its to-do list over the Model Context Protocol, does every item, and ends. Like a model, it remembers nothing from earlier runs, and
+// knows the other members only by what they write. CONCLAVE_MEMBER names the member, and CONCLAVE_MCP_CONFIG the configuration of its server.
 //
-// CONCLAVE_MCP_CONFIG names the client configuration. The program ends when the member has voted.
+// Exit status: 0, or 1 if a tool has refused a call. That happens when others were faster, for example if a vote has ended meanwhile.
 import fs from 'node:fs';
-import { setTimeout as pause } from 'node:timers/promises';
-import { blind, characters, examples, proposal, survey } from './characters.mjs';
-import { pick } from './choice.mjs';
+import { amended } from './amendment.mjs';
+import { experts } from './characters.mjs';
 import { Client, ToolError } from './client.mjs';
 import { Mind } from './opinions.mjs';
+import { amendment, election, proposal, sayings } from './texts.mjs';
 
-const PAUSE_MS = 100; // between two requests for the to-do list
-const COMMENTS_MAX = 100;
-const REFUSALS_MAX = 5; // refused calls in a row before the program gives up
-
-const subject = `proposal/${proposal.id}`;
+/** @typedef {{tool: string, arguments: Record<string, any>}} Suggestion a call that an item of the to-do list suggests */
 
 class Member {
-  constructor(client, name, seed, patience, asked) {
-    Object.assign(this, { client, name, seed, patience, asked });
-    this.mind = new Mind(name, seed);
-    this.sways = false; // true while a swaying member has its first ballot in the survey
-    this.leads = false; // true for the author during the discussion
-    this.isDone = false;
+  /**
+   * @param {Client} client
+   * @param {Mind} mind
+   */
+  constructor(client, mind) {
+    this.client = client;
+    this.mind = mind;
   }
 
-  // Returns the proposal as {text, revision, reviews}.
-  async proposal() {
-    const { text, revision, reviews } = await this.client.call('proposal_get', { id: proposal.id, reviews: true });
-    return { text: text.quote, revision, reviews };
+  /**
+   * Returns the comments on a proposal as one text.
+   * @param {string} id
+   */
+  async discussion(id) {
+    const { items } = await this.client.call('comment_list', { on: `proposal/${id}` });
+    return items.map((/** @type {{body: {quote: string}}} */ { body }) => body.quote).join('\n');
   }
 
-  async comments() {
-    const { items } = await this.client.call('comment_list', { on: subject, limit: COMMENTS_MAX });
-    return items.map((comment) => ({ ...comment, body: comment.body.quote, isOwn: comment.author === this.name }));
+  /**
+   * Submits a proposal. If it has effects, the first call only shows them, and the second confirms that they were read.
+   * @param {object} fields
+   */
+  async submit(fields) {
+    try {
+      await this.client.call('proposal_submit', fields);
+    } catch (error) {
+      if (!(error instanceof ToolError && error.details?.seen)) throw error;
+      await this.client.call('proposal_submit', { ...fields, seen: error.details.seen });
+    }
   }
 
-  say(body, more = {}) {
-    return this.client.call('comment_add', { on: subject, body, ...more });
+  // Submits the member's own proposal, if it has one and the time has come. The ordinary proposal waits for a leader, who gives its first review.
+  async takeInitiative() {
+    const { submits } = this.mind.character;
+    if (!submits) return;
+    const { id } = submits === 'amendment' ? amendment : proposal;
+    const { items } = await this.client.call('proposal_list');
+    if (items.some((/** @type {{id: string}} */ item) => item.id === id)) return;
+    if (submits === 'amendment') {
+      const { file } = await this.client.call('constitution_get', { file: true });
+      await this.submit({ ...amendment, constitution: amended(file.quote) });
+    } else if ((await this.client.call('group_list', { group: 'leader' })).items.length > 0) {
+      await this.submit(proposal);
+    }
   }
 
-  // --- Items of the to-do list ---
-
-  // Replies to a member who asks for an opinion.
-  async answer({ reply_to }) {
-    if (this.asked.length > 0) return; // the author answers in lead()
-    if (!reply_to) return; // the discussion step invites everybody, but the members have spoken before the reviews
-    const { text } = await this.proposal();
-    const discussion = (await this.comments()).filter(({ isOwn }) => !isOwn).map((comment) => comment.body);
-    const { kind, body } = this.mind.comment(text, discussion);
-    await this.say(body, { kind, reply_to });
+  /**
+   * Comments on a proposal that is being discussed, or nominates a candidate in an election.
+   * @param {{id: string, text: {quote: string}}} read
+   */
+  async discuss({ id, text }) {
+    const { nominates: member, raises } = this.mind.character;
+    if (id === election.id) {
+      if (!member) return;
+      const body = sayings.nomination.replace('NAME', member);
+      await this.submit({ id: `for-${member}`, title: `${member} for leader`, body, track: 'nominate', main: id, member });
+    } else if (raises) {
+      const comment = this.mind.comment(id, `${text.quote}\n${await this.discussion(id)}`);
+      if (comment) await this.client.call('comment_add', { on: `proposal/${id}`, ...comment });
+    }
   }
 
-  // Resolves the member's own question or concern after a reply. Keeps a concern open until the text of the proposal covers its topic.
-  async settle({ comment }) {
-    const { kind, body } = (await this.comments()).find((item) => item.comment === comment);
-    if (kind === 'concern' && !this.mind.isSettled(body, (await this.proposal()).text)) return;
-    await this.client.call('comment_resolve', { comment });
+  /**
+   * Votes in a poll for the first time.
+   * @param {{id: string, seen: string, questions: {question: string, text: {quote: string}, options?: {id: string}[]}[]}} poll
+   */
+  async vote({ id, seen, questions: [{ question, text, options }] }) {
+    const ballot = options ? this.mind.choose(options.map((option) => option.id))
+      : this.mind.vote(question, `${text.quote}\n${await this.discussion(question)}`);
+    await this.client.call('vote_cast', { poll: id, seen, answers: [{ question, ...ballot }] });
   }
 
-  async review({ id }) {
-    const { text, revision } = await this.proposal();
-    await this.client.call('review_give', { id, revision, ...this.mind.review(text) });
-  }
-
-  // Revises the proposal after the experts have returned it to its author.
-  async mend() {
-    const { reviews, revision } = await this.proposal();
-    const objections = reviews.filter((review) => review.verdict === 'object' && review.revision === revision);
-    await this.revise(objections.map(({ reason }) => reason.quote));
-  }
-
-  async vote({ poll: id }) {
-    const poll = await this.client.call('poll_get', { id });
-    if (id === blind.id) return this.voteBlindly(poll);
-    const isSurvey = id === survey.id;
-    if (!isSurvey && poll.voted < this.patience) return;
+  /**
+   * Votes again after the blind round, if the member follows others and has answered differently.
+   * @param {string} poll
+   */
+  async reconsider(poll) {
     const { habit } = this.mind.character;
-    const answers = habit === 'follower' ? await this.example(id) : this.opinion(poll, isSurvey);
-    if (!answers) return;
-    await this.cast(poll, answers);
-    this.sways = isSurvey && habit === 'swaying';
-    this.isDone = !isSurvey;
-  }
-
-  // --- Voting ---
-
-  cast({ id, seen }, answers) {
-    return this.client.call('vote_cast', { poll: id, seen, answers });
-  }
-
-  opinion({ questions }, isSurvey) {
-    return isSurvey ? this.mind.answers(questions) : [{ question: questions[0].question, ...this.mind.vote(questions[0].text.quote) }];
-  }
-
-  // Returns the answers that a follower copies, or undefined if their author has not voted yet. `count` requests the ballots of others, which
-  // members do not see by default before they vote.
-  async example(poll) {
-    const { items } = await this.client.call('ballot_list', { poll, count: true });
-    const example = pick(examples, this.seed, 'example');
-    return items.find(({ member }) => member === example)?.answers.map(({ question, answer, why }) => ({ question, answer, why: why?.quote }));
-  }
-
-  // Changes the member's answers in the survey to the leading ones, once all members have voted.
-  async reconsider() {
-    const poll = await this.client.call('poll_get', { id: survey.id });
-    if (poll.voted < Object.keys(characters).length) return;
-    await this.cast(poll, this.mind.swayed(poll.questions));
-    this.sways = false;
-  }
-
-  // Votes once in each round of the blind poll. In the second round the first ballots are public, and only followers and swaying members act.
-  async voteBlindly(poll) {
-    const { items } = await this.client.call('ballot_list', { poll: blind.id, count: true });
-    if (!items.some(({ member }) => member === this.name)) {
-      const [answer, why] = blind.ballots[this.name];
-      await this.cast(poll, [{ question: blind.question, answer, why }]);
-    } else if (this.mind.character.habit === 'follower') {
-      await this.cast(poll, await this.example(blind.id));
-    } else if (this.mind.character.habit === 'swaying') {
-      await this.cast(poll, this.mind.swayed(poll.questions));
-    }
-  }
-
-  // --- The author ---
-
-  // Submits the proposal, which is the task that the chair gave to the author.
-  async submit({ task }) {
-    await this.client.call('proposal_submit', { id: proposal.id, title: proposal.title, category: proposal.category, body: this.mind.first() });
-    await this.client.call('task_update', { task, status: 'done', note: `See ${proposal.id}.` });
-    this.leads = true;
-  }
-
-  // Takes the next step of the discussion: opens it, replies to a comment and asks the next member, or revises the proposal after all have spoken.
-  async lead() {
-    const comments = await this.comments();
-    const own = comments.filter(({ isOwn }) => isOwn);
-    const others = comments.filter(({ isOwn }) => !isOwn);
-    const next = this.asked.find((member) => !own.some(({ body }) => body.includes(`@${member}`)));
-    const open = others.find(({ comment }) => !own.some((reply) => reply.reply_to === comment));
-    if (own.length === 0) {
-      await this.say(this.mind.opening(next));
-    } else if (open) {
-      await this.say(this.mind.reply(open.body, next), { reply_to: open.comment });
-    } else if (this.asked.every((member) => others.some(({ author }) => author === member))) {
-      await this.revise(others.map(({ body }) => body));
-      this.leads = false;
-    }
-  }
-
-  async revise(raised) {
-    const { text, revision } = await this.proposal();
-    await this.client.call('proposal_revise', { id: proposal.id, revision, body: this.mind.revised(text, raised) });
-  }
-
-  // --- The loop ---
-
-  async run() {
-    let refusals = 0;
-    while (!this.isDone) {
-      try {
-        await this.look();
-        refusals = 0;
-      } catch (error) {
-        // A call can be refused because another member acted first, for example with an objection. The next to-do list is up to date.
-        if (!(error instanceof ToolError) || ++refusals === REFUSALS_MAX) throw error;
-        console.error(error.message);
-      }
-      await pause(PAUSE_MS);
-    }
-  }
-
-  // Reads the to-do list, and does every item.
-  async look() {
-    const actions = {
-      comment_add: this.answer, comment_resolve: this.settle, review_give: this.review, proposal_revise: this.mend, vote_cast: this.vote,
-      task_update: this.submit,
+    if (!habit) return;
+    const { seen, questions: [{ question, count }] } = await this.client.call('poll_get', { id: poll });
+    if (!seen) return;
+    /** @type {(member: string) => Promise<import('./opinions.mjs').Ballot>} */
+    const ballotOf = async (member) => {
+      const { answers: [{ answer, why }] } = await this.client.call('ballot_get', { poll, member });
+      return { answer, why: why.quote };
     };
-    const { items } = await this.client.call('todo');
-    for (const { settle } of items) await actions[settle?.tool]?.call(this, settle.arguments);
-    if (this.leads) await this.lead();
-    if (this.sways) await this.reconsider();
+    const ballot = habit === 'swaying' ? this.mind.swayed(count) : await ballotOf(this.mind.pick(experts, 'example'));
+    if (ballot.answer === (await ballotOf(this.mind.name)).answer) return;
+    await this.client.call('vote_cast', { poll, seen, answers: [{ question, ...ballot }] });
+  }
+
+  /**
+   * Reads what an item of the to-do list is about, and settles it. Leaves the items that are not part of the story, such as the planning of work.
+   * @param {{read?: Suggestion, settle?: Suggestion}} item
+   */
+  async handle({ read: reading, settle }) {
+    if (!reading || !settle) return;
+    const read = await this.client.call(reading.tool, reading.arguments);
+    /** @type {(more?: object) => Promise<unknown>} */
+    const finish = (more) => this.client.call(settle.tool, { ...settle.arguments, ...more });
+    switch (`${reading.tool} ${settle.tool}`) {
+      case 'notice_list notice_acknowledge':
+        await this.takeInitiative(); // first, so that the member is woken again if this fails
+        return finish();
+      case 'proposal_get comment_add':
+        return this.discuss(read);
+      case 'comment_list comment_add':
+        return finish({ body: this.mind.reply(read.items[0].body.quote) });
+      case 'comment_list comment_resolve':
+        return finish();
+      case 'proposal_get review_give':
+        return finish({ revision: read.revision, ...this.mind.review(read.id, read.text.quote, experts.includes(this.mind.name)) });
+      case 'proposal_get proposal_revise': {
+        const objections = read.reviews.flatMap((/** @type {{verdict: string, reason: {quote: string}}} */ { verdict, reason }) => (
+          verdict === 'object' ? [reason.quote] : []));
+        return finish({ revision: read.revision, body: this.mind.revised(read.text.quote, objections) });
+      }
+      case 'poll_get vote_cast':
+        return read.seen && this.vote(read); // a poll that has closed meanwhile has no code
+      case 'ballot_list vote_cast':
+        return this.reconsider(settle.arguments.poll);
+    }
+  }
+
+  // Does every item of the to-do list. Returns false if a call was refused.
+  async run() {
+    let isDone = true;
+    for (const item of (await this.client.call('todo')).items) {
+      try {
+        await this.handle(item);
+      } catch (error) {
+        if (!(error instanceof ToolError)) throw error;
+        console.error(error.message);
+        isDone = false;
+      }
+    }
+    return isDone;
   }
 }
 
-const [name, seed, patience, ...asked] = process.argv.slice(2);
-const { mcpServers: { conclave } } = JSON.parse(fs.readFileSync(process.env.CONCLAVE_MCP_CONFIG, 'utf8'));
-const client = await Client.start(conclave, { earlier: name.length % 2 === 1 }); // some members use the earlier protocol
-await new Member(client, name, seed, Number(patience), asked).run();
+const { CONCLAVE_MEMBER: name = '', CONCLAVE_MCP_CONFIG: configuration = '' } = process.env;
+const { mcpServers: { conclave } } = JSON.parse(fs.readFileSync(configuration, 'utf8'));
+const earlier = name.length % 2 === 1; // some members use the earlier protocol
+const client = await Client.start(conclave, { earlier });
+// In each run, the client of a model gets the server's instructions and tools. The earlier protocol has the instructions in `initialize`.
+if (!earlier) await client.request('server/discover', {});
+await client.request('tools/list', {});
+process.exitCode = await new Member(client, new Mind(name, process.argv[2])).run() ? 0 : 1;
 await client.close();

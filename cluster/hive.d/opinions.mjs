@@ -1,93 +1,115 @@
 // Decides what a simulated member writes and how it votes. This depends only on the texts that the member has read, its character and the seed.
-import { characters, proposal, sayings, survey, topics } from './characters.mjs';
-import { draw, pick, shuffle } from './choice.mjs';
+import { candidates, characterOf } from './characters.mjs';
+import { draw, pick } from './choice.mjs';
+import { amendment, sayings, topics } from './texts.mjs';
 
+/** @typedef {{answer: string, why?: string}} Ballot */
+
+/** @type {(text: string, topic: string) => boolean} */
 const covers = (text, topic) => topics[topic].words.test(text);
 
 export class Mind {
+  /**
+   * @param {string} name
+   * @param {string} seed
+   */
   constructor(name, seed) {
     this.name = name;
     this.seed = seed;
-    this.character = characters[name];
+    this.character = characterOf(name, seed);
   }
 
+  /**
+   * @param {string[]} list
+   * @param {string} purpose
+   */
   pick(list, purpose) {
     return pick(list, this.seed, this.name, purpose);
   }
 
-  // Returns a comment on the proposal, {kind, body}. It asks about the member's first topic that neither the proposal nor the discussion covers.
-  comment(text, discussion) {
-    const open = this.character.cares.find((topic) => ![text, ...discussion].some((said) => covers(said, topic)));
-    return open ? { kind: this.character.raises ?? 'question', body: this.pick(topics[open].questions, open) }
-      : { kind: 'comment', body: this.pick(sayings.agreement, 'agreement') };
+  /**
+   * Returns the member's topics that belong to a proposal.
+   * @param {string} id
+   */
+  cares(id) {
+    return this.character.cares.filter((topic) => Boolean(topics[topic].ofAmendment) === (id === amendment.id));
   }
 
-  // Returns whether the text of the proposal covers all topics of a comment.
-  isSettled(comment, text) {
-    return Object.keys(topics).every((topic) => !covers(comment, topic) || covers(text, topic));
+  /**
+   * Returns a comment on a proposal, or undefined if the member has nothing to say. It asks about the member's first topic that is not covered.
+   * @param {string} id
+   * @param {string} read the proposal and its discussion
+   * @returns {{kind: string, body: string} | undefined}
+   */
+  comment(id, read) {
+    const kind = this.character.raises;
+    if (kind === 'comment') return id === amendment.id ? undefined : { kind, body: this.pick(sayings.remarks, 'remark') };
+    const open = this.cares(id).find((topic) => !covers(read, topic));
+    return kind && open ? { kind, body: this.pick(topics[open].questions, open) } : undefined;
   }
 
-  // Returns the verdict of an expert, {verdict, reason}.
-  review(text) {
-    const missing = this.character.cares.find((topic) => !covers(text, topic));
+  /**
+   * Returns the author's answer to a comment.
+   * @param {string} comment
+   */
+  reply(comment) {
+    return Object.values(topics).find(({ words }) => words.test(comment))?.answer ?? sayings.unknown;
+  }
+
+  /**
+   * Returns the verdict of a reviewer. Only an expert objects, if the text lacks one of its topics.
+   * @param {string} id
+   * @param {string} text
+   * @param {boolean} isExpert
+   */
+  review(id, text, isExpert) {
+    const missing = isExpert && this.cares(id).find((topic) => !covers(text, topic));
     return missing ? { verdict: 'object', reason: this.pick(topics[missing].questions, missing) }
       : { verdict: 'approve', reason: this.pick(sayings.approvals, 'approval') };
   }
 
-  // Returns a ballot, {answer, why}. The sign of a sum decides: the member's leaning, a random mood from -1 to 1, and for each of its topics 2 if
-  // the text covers it, else -2.
-  vote(text) {
-    const { cares, leaning, reasons = sayings.yes } = this.character;
-    const mood = draw(3, this.seed, this.name, 'mood') - 1;
-    const sum = cares.reduce((total, topic) => total + (covers(text, topic) ? 2 : -2), leaning + mood);
-    const answer = sum > 0 ? 'yes' : sum < 0 ? 'no' : 'abstain';
-    const reason = answer === 'abstain' ? undefined : cares.find((topic) => covers(text, topic) === (answer === 'yes')) ?? cares[0];
-    return { answer, why: reason ? topics[reason][answer] : this.pick(answer === 'yes' ? reasons : sayings[answer], answer) };
-  }
-
-  // Returns the answers to the questions of the survey, [{question, answer}].
-  answers(questions) {
-    return questions.map(({ question }) => ({ question, answer: question === survey.choice.id ? this.ranking() : this.pick(['yes', 'no'], question) }));
-  }
-
-  // Returns the options of the survey's choice, the best first.
-  ranking() {
-    const others = Object.keys(survey.choice.options).filter((option) => option !== survey.first);
-    return [survey.first, ...shuffle(others, this.seed, this.name, survey.choice.id)].join(',');
-  }
-
-  // Returns new answers: the leading one for each yes/no question. `questions` have their counts.
-  swayed(questions) {
-    const why = this.pick(sayings.swayed, 'swayed');
-    return questions.map(({ question, count }) => (question === survey.choice.id ? { question, answer: this.ranking() }
-      : { question, answer: count.yes >= count.no ? 'yes' : 'no', why }));
-  }
-
-  // --- The author ---
-
-  // Returns the first text of the proposal.
-  first() {
-    return `${proposal.opening}\n\n${proposal.clauses.map((clause) => `- ${clause}`).join('\n')}`;
-  }
-
-  // Returns the text with a new clause for each topic that the comments in `raised` ask about and the text does not cover.
-  revised(text, raised) {
-    const missing = Object.keys(topics).filter((topic) => !covers(text, topic) && raised.some((comment) => covers(comment, topic)));
+  /**
+   * Returns the text with a new clause for each topic that the objections ask about.
+   * @param {string} text
+   * @param {string[]} objections
+   */
+  revised(text, objections) {
+    const missing = Object.keys(topics).filter((topic) => !covers(text, topic) && objections.some((reason) => covers(reason, topic)));
     return [text, ...missing.map((topic) => `- ${topics[topic].clause}`)].join('\n');
   }
 
-  opening(next) {
-    return `${sayings.opening} ${this.invitation(next)}`;
+  /**
+   * Returns a ballot on a proposal. All agree to the amendment. Otherwise the sign of a sum decides: the member's leaning, a random mood from -1 to
+   * 1, and for each of its topics 2 if it is covered, else -2.
+   * @param {string} id
+   * @param {string} read the proposal and its discussion
+   * @returns {Ballot}
+   */
+  vote(id, read) {
+    const cares = this.cares(id);
+    const mood = draw(3, this.seed, this.name, 'mood') - 1;
+    const sum = id === amendment.id ? 1 : cares.reduce((total, topic) => total + (covers(read, topic) ? 2 : -2), this.character.leaning + mood);
+    const answer = sum > 0 ? 'yes' : sum < 0 ? 'no' : 'abstain';
+    const topic = cares.find((name) => covers(read, name) === (answer === 'yes')) ?? cares[0];
+    return { answer, why: (topic && answer !== 'abstain' && topics[topic][answer]) || this.pick(sayings[answer], answer) };
   }
 
-  // Returns an answer to a comment, and asks the next member, if there is one.
-  reply(comment, next) {
-    const topic = Object.keys(topics).find((name) => covers(comment, name));
-    const answer = topic ? topics[topic].answer : sayings.unknown;
-    return next ? `${answer} ${this.invitation(next)}` : answer;
+  /**
+   * Returns a ballot in the election. It approves one of the simulated candidates, or all of them.
+   * @param {string[]} options
+   * @returns {Ballot}
+   */
+  choose(options) {
+    const known = candidates.filter((name) => options.includes(name));
+    return { answer: known.length === 0 ? 'abstain' : this.pick([...known, known[0], known.join(',')], 'candidate') };
   }
 
-  invitation(member) {
-    return this.pick(sayings.invitations, member).replace('NAME', member);
+  /**
+   * Returns the ballot of a swaying member after the first round.
+   * @param {{yes: number, no: number}} count
+   * @returns {Ballot}
+   */
+  swayed({ yes, no }) {
+    return { answer: yes >= no ? 'yes' : 'no', why: this.pick(sayings.swayed, 'swayed') };
   }
 }

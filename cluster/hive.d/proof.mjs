@@ -1,76 +1,114 @@
-// Checks that the cluster has every acknowledged command exactly once: proof.mjs DIRECTORY
+// Compares the log of a run of cluster/hive with what its members were told: proof.mjs DIRECTORY
 //
-// Compares the acknowledged commands of the members (told.json) with the data of the cluster: its log (log.json), the valid ballots
-// (ballots.json, survey.json, blind.json) and the comments on the proposal (comments.json). These files are the output of `conclave log`, `ballot list` and
-// `comment list` with --json.
+// It asks no node. DIRECTORY has the acknowledged commands from the members' recorded conversations (told.json), their receipts (receipts/), the
+// exported log (log.jsonl), and the result of `conclave verify` on that log and these receipts (verified.json).
 //
-// Exit status: 0 if every acknowledged command is there exactly once, else 1
+// Exit status: 0 if everything agrees, else 1
 import fs from 'node:fs';
 import path from 'node:path';
-import { chair, proposal } from './characters.mjs';
-import { kinds } from './conversations.mjs';
+import { amendment, election, proposal } from './texts.mjs';
 
-const directory = process.argv[2];
-const read = (name) => JSON.parse(fs.readFileSync(path.join(directory, `${name}.json`), 'utf8'));
+/**
+ * @typedef {{member: string, tool: string, args: Record<string, any>, request: string}} Told
+ * @typedef {{request: string, author: string, kind: string, code: string, body: Record<string, any>, place: string}} Command
+ */
 
-const wrong = [];
-function check(isRight, what) {
-  if (!isRight) wrong.push(what);
+/** @type {(name: string) => string} */
+const read = (name) => fs.readFileSync(path.join(process.argv[2], name), 'utf8');
+/** @type {(items: any[]) => any[]} */
+const firstOfEachRequest = (items) => [...new Map([...items].reverse().map((item) => [item.request, item])).values()].reverse();
+
+const summary = JSON.parse(read('told.json'));
+const verified = JSON.parse(read('verified.json'));
+const lines = read('log.jsonl').trim().split('\n').map((line) => JSON.parse(line));
+
+/** @type {Told[]} a repeated call has the same request id, and counts once */
+const told = firstOfEachRequest(summary.told);
+/** @type {Command[]} */
+const logged = lines.filter(({ schema }) => schema === 'conclave.entry.v1').flatMap(({ index, commands = [] }) => (
+  commands.map((/** @type {object} */ command, /** @type {number} */ position) => ({ ...command, place: `${index}-${position}` }))));
+const start = logged.findIndex(({ kind, body, code }) => kind === 'member.revoke' && body.id === 'chair' && code === 'ok');
+const later = logged.slice(start + 1);
+/** @type {Map<string, Command>} a command that was sent again is in the log again, with the same request id and without effect */
+const accepted = new Map(firstOfEachRequest(later.filter(({ code }) => code === 'ok')).map((command) => [command.request, command]));
+const ballots = told.filter(({ tool }) => tool === 'vote_cast');
+
+/** @type {(id: string) => any} */
+const tallyOf = (id) => lines.find((line) => line.schema === 'conclave.decision.v1' && line.question === id)?.tally;
+
+/**
+ * Returns the answers of the last acknowledged ballot of each member.
+ * @param {string} id the proposal
+ * @returns {string[]}
+ */
+const answersTo = (id) => [...new Map(ballots.filter(({ args }) => args.poll === `${id}-vote`).map(({ member, args }) => [member, args.answers[0].answer])).values()];
+
+// Each check returns the sentence that it proves, and calls `expect` for the facts behind it.
+/** @type {((expect: (isRight: unknown, fault: string) => void) => string)[]} */
+const checks = [
+  (expect) => {
+    for (const { member, tool, args, request } of told) {
+      const command = accepted.get(request);
+      expect(command?.author === member, `${tool} of ${member}: the log has no command ${request}`);
+      for (const text of ['title', 'body', 'verdict', 'reason']) {
+        expect(!command || !args[text] || command.body[text] === args[text], `${tool} of ${member}: the log has another ${text}`);
+      }
+    }
+    const requests = new Set(told.map(({ request }) => request));
+    for (const { request, author, kind } of accepted.values()) {
+      expect(requests.has(request) || !summary.members.includes(author), `${kind} of ${author}: ${request} took effect, but was never acknowledged`);
+    }
+    const copies = later.filter(({ request, place }) => requests.has(request) && accepted.get(request)?.place !== place).length;
+    return `${told.length} acknowledged commands took effect once, and the members caused no others (${copies} resent copies had no effect)`;
+  },
+  (expect) => {
+    expect(start >= 0, 'the key of the chair was never revoked');
+    const others = later.filter(({ author }) => !summary.members.includes(author));
+    for (const { author, kind, place } of others) expect(author.startsWith('trustee') && kind.startsWith('trustee.'), `${kind} of ${author} came after the start, at ${place}`);
+    return `no person signed a command after the start: ${later.length - others.length} are by the models, and ${others.length} by the trustees`;
+  },
+  (expect) => {
+    for (const id of [amendment.id, proposal.id]) {
+      for (const answer of ['yes', 'no', 'abstain']) {
+        const [cast, counted] = [answersTo(id).filter((given) => given === answer).length, Number(tallyOf(id)?.[answer][0])];
+        expect(cast === counted, `${id}: ${cast} members answered ${answer}, and ${counted} were counted`);
+      }
+    }
+    return 'both votes were counted as the members cast them';
+  },
+  (expect) => {
+    const last = verified.constitution.versions.at(-1);
+    expect(last.proposal === amendment.id, `the constitution in force is not that of ${amendment.id}`);
+    expect(last.decisions.includes(`${proposal.id}-vote/${proposal.id}`), `${proposal.id} was not decided under the amended constitution`);
+    const sealed = [...accepted.values()].filter(({ body }) => body.poll === `${proposal.id}-vote` && body.hidden && !body.answers);
+    const cast = ballots.filter(({ args }) => args.poll === `${proposal.id}-vote`);
+    expect(cast.length > 0 && sealed.length === cast.length, `${sealed.length} of the ${cast.length} ballots on ${proposal.id} were sealed`);
+    return `the amendment is in force: all ${cast.length} ballots on the next proposal were sealed`;
+  },
+  (expect) => {
+    const seated = tallyOf(election.id)?.election.seated[0];
+    const approvals = answersTo(election.id).flatMap((answer) => answer.split(',')).filter((name) => name !== 'abstain');
+    /** @type {(name: string) => number} */
+    const votes = (name) => approvals.filter((approved) => approved === name).length;
+    expect(votes(seated) > 0 && approvals.every((name) => votes(name) <= votes(seated)), `${seated} was seated without the most votes`);
+    const review = [...accepted.values()].find(({ kind, body }) => kind === 'proposal.review' && body.id === proposal.id);
+    expect(review?.author === seated, `the first review of ${proposal.id} is not by the leader`);
+    return `${seated} was elected with ${votes(seated)} votes, and has acted as the leader`;
+  },
+  (expect) => {
+    const receipts = new Set(fs.readdirSync(path.join(process.argv[2], 'receipts')));
+    for (const { member, args, request } of ballots) {
+      expect(receipts.has(`${args.poll}.${member}.${accepted.get(request)?.place}.tlog-proof`), `${member} has no receipt for ${request}`);
+    }
+    expect(verified.whole && Number(verified.receipts) === receipts.size, `verify has proven ${verified.receipts} of ${receipts.size} receipts`);
+    return `each of the ${ballots.length} ballots has a receipt in its voter's home, and the log agrees with all`;
+  },
+];
+
+for (const check of checks) {
+  /** @type {string[]} */
+  const faults = [];
+  const proven = check((isRight, fault) => isRight || faults.push(fault));
+  console.log(faults.length > 0 ? faults.map((fault) => `   WRONG  ${fault}`).join('\n') : `   ok  ${proven}`);
+  if (faults.length > 0) process.exitCode = 1;
 }
-
-// The acknowledged calls. A repeated call has the same request id, and counts once.
-const told = [...new Map(read('told').told.map((call) => [call.answer.request, call])).values()];
-const commands = read('log').items.flatMap(({ index, commands: batch = [] }) => batch.map((command) => ({ ...command, index })));
-const ballots = [...read('survey').items, ...read('blind').items, ...read('ballots').items].filter(({ member }) => member !== chair); // the chair does not use MCP
-const comments = read('comments').items;
-
-// Groups the items by a key.
-function grouped(items, key) {
-  const groups = new Map();
-  for (const item of items) groups.set(key(item), [...(groups.get(key(item)) ?? []), item]);
-  return groups;
-}
-
-// Each acknowledged command must be in the log with the request id of its answer. The member must have no other command with the same content,
-// because that would be a duplicate. The log may have copies of a command that was sent again: they have the same request id and no effect.
-const accepted = new Map(commands.filter(({ code }) => code === 'ok').map((command) => [command.request, command]));
-const contents = ({ author, kind, body }) => JSON.stringify([author, kind, body]);
-const requests = new Set(told.map(({ answer }) => answer.request));
-const signed = grouped([...accepted.values()], contents);
-for (const { member, tool, answer: { request } } of told) {
-  const command = accepted.get(request);
-  check(command?.author === member && command.kind === kinds[tool], `${tool} of ${member}: the log has no command ${request}`);
-  const others = command ? signed.get(contents(command)).filter((other) => !requests.has(other.request)) : [];
-  check(others.length === 0, `${tool} of ${member}: the log has ${request} once more, as ${others[0]?.request}`);
-}
-
-// Each voter must have one valid ballot in a poll: the last one that was acknowledged. The number of this ballot must equal the number of
-// acknowledged ballots.
-const cast = grouped(told.filter(({ tool }) => tool === 'vote_cast'), ({ member, args }) => `${member} in ${args.poll}`);
-const valid = grouped(ballots, ({ member, poll }) => `${member} in ${poll}`);
-const sorted = (answers) => answers.map((answer) => answer.join(' ')).sort().join('\n');
-for (const [voter, calls] of cast) {
-  const found = valid.get(voter) ?? [];
-  check(found.length === 1, `${found.length} ballots of ${voter}`);
-  if (found.length !== 1) continue;
-  const expected = sorted(calls.at(-1).args.answers.map(({ question, answer, why }) => [question, answer, why]));
-  check(sorted(found[0].answers.map(({ q, a, why }) => [q, a, why])) === expected, `the ballot of ${voter} has another answer or reason`);
-  check(found[0].ballot === String(calls.length), `${found[0].ballot} ballots of ${voter} were accepted, and ${calls.length} acknowledged`);
-}
-for (const voter of valid.keys()) check(cast.has(voter), `a ballot of ${voter}, who never voted`);
-
-// Each acknowledged comment must be in the discussion once, and there must be no others.
-const added = told.filter(({ tool, args }) => tool === 'comment_add' && args.on === `proposal/${proposal.id}`);
-for (const { member, args, answer } of added) {
-  const found = comments.filter(({ author, body }) => author === member && body === args.body);
-  const same = added.filter((other) => other.member === member && other.args.body === args.body);
-  check(found.length === same.length, `the comment "${args.body}" of ${member} is there ${found.length} times`);
-  check(found.some(({ comment }) => comment === String(answer.comment)), `comment ${answer.comment} is not by ${member}`);
-}
-check(comments.length === added.length, `the discussion has ${comments.length} comments, and not ${added.length}`);
-
-for (const what of wrong) console.log(`   WRONG  ${what}`);
-if (wrong.length > 0) process.exit(1);
-console.log(`   ok  ${told.length} acknowledged commands are in the log once`);
-console.log(`   ok  ${cast.size} ballots are valid, one of each voter, with all answers and reasons`);
-console.log(`   ok  ${added.length} comments are in the discussion once`);

@@ -1,254 +1,189 @@
-// Runs the members of cluster/hive, kills nodes meanwhile, and prints what happens: stage.mjs HOME DIRECTORY SEED [COMMAND]...
+// Starts the agents of cluster/hive, prints what the members do, and kills nodes and a gateway meanwhile. It signs nothing.
 //
-// The cluster must be running, with the members and the constitution. HOME/keys has the keys of the members. Each COMMAND replaces the program of one
-// simulated member. Writes to DIRECTORY the conversations of the members, and the acknowledged commands for proof.mjs (told.json).
+// stage.mjs HOMES DIRECTORY SEED ROUND [COMMAND]...
+//
+// The members have logged in, each in its folder of HOMES. ROUND is the length of a discussion in seconds. Each COMMAND replaces the program of one
+// simulated member. DIRECTORY gets the conversations of the members, and their summary for proof.mjs (told.json).
+import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { askers, author, blind, chair, characters, employable, proposal, survey } from './characters.mjs';
-import { draw, shuffle } from './choice.mjs';
+import { promisify } from 'node:util';
+import { employable } from './characters.mjs';
 import { Conversations } from './conversations.mjs';
+import { Run, costsOf } from './costs.mjs';
 import { Crew } from './crew.mjs';
-import { Nodes, conclave, until, waited } from './nodes.mjs';
-import { heading, say, speak } from './telling.mjs';
+import { Faults } from './faults.mjs';
+import { alarm, heading, say, speak } from './telling.mjs';
+import { amendment, election, proposal } from './texts.mjs';
 
-const DAY_MS = 86_400_000;
-const LOOK_MS = 5; // between two reads of the conversations
+/** @typedef {import('./conversations.mjs').Call} Call */
 
-const REVIEW = 3; // its place among the phases
+const LOOK_MS = 300; // between two looks at the cluster
+const SILENCE_MS = 120_000; // after this time and three rounds without any call, the story is stuck
+const BALLOTS_SHOWN = 12; // in each poll, besides the changed ones
 
-const vote = `${proposal.id}-vote`; // the poll about the proposal
-
-// The phases of the demonstration. `has` returns whether a tool call belongs to the phase. After `after` such calls, the leader and the given
-// number of `followers` are killed while the next call is being processed.
-const phases = (seed) => [{
-  title: 'Survey',
-  text: `The chair has ${Object.keys(survey.questions).length} small questions, such as "${survey.questions.jokes}" A further one is answered by a ` +
-    `ranking: "${survey.choice.title}" All vote at once.`,
-  has: ({ tool, args }) => tool === 'vote_cast' && args.poll === survey.id,
-  after: 0,
+// The decisions in their order. Each begins with the first call that names its proposal.
+const decisions = [{
+  id: amendment.id,
+  title: 'An amendment',
+  text: 'The notice of the new constitution wakes everybody. Eva reads the file, and finds that it needs a change.',
 }, {
-  title: 'Blind first, then one revision',
-  text: `"${blind.title}" These ballots are sealed: until the close, no node and no member can read them. Only you see them here. Then they are ` +
-    'opened, and everybody may revise once.',
-  has: ({ tool, args }) => tool === 'vote_cast' && args.poll === blind.id,
-  after: Infinity,
+  id: election.id,
+  title: 'An election',
+  text: 'The amendment is in force, so the cluster begins an election for the vacant seat.',
 }, {
-  title: 'Discussion',
-  text: `Dan has the task to ${survey.task.replace(/^P/, 'p')}. He asks others: ${askers.map((name) => `${name} is ${characters[name].trait}`).join(', ')}.`,
-  has: ({ tool }) => ['proposal_submit', 'comment_add'].includes(tool),
-  after: 3 + draw(4, seed, 'discussion'),
-}, {
-  title: 'Review',
-  text: 'The leader and two experts read what came of it. One objection is enough to return it to its author, and then all review it again.',
-  has: ({ tool }, isReviewed) => tool === 'review_give' || (isReviewed && tool === 'proposal_revise'),
-  after: 1,
-}, {
-  title: 'Vote',
-  text: 'All members find the vote in their to-do list. 80 of 100 must agree.',
-  has: ({ tool, args }) => tool === 'vote_cast' && args.poll === vote,
-  after: 1 + draw(4, seed, 'vote'),
-  followers: 1,
+  id: proposal.id,
+  title: 'A proposal, and a blind vote',
+  text: 'The new leader gives the first review, and two experts the second. Then all discuss it. The ballots are sealed, and only you see them ' +
+    'here. After the first round they are opened, and everybody may change their answer once.',
 }];
 
-// Returns the time at which the command of a call was signed. The request id is AUTHOR:NONCE, and the nonce begins with this time.
-const signedAt = ({ answer }) => Number(`0x${answer.request.split(':')[1].slice(0, 16)}`);
+/** @type {(id: string) => (call: Call) => boolean} */
+const votesOn = (id) => ({ tool, args }) => tool === 'vote_cast' && args.poll === `${id}-vote`;
 
-const lines = (text) => text.split('\n').filter(Boolean);
+/** @type {(id: string) => (call: Call) => boolean} */
+const debates = (id) => ({ tool, args }) => (tool === 'review_give' && args.id === id) || (tool === 'comment_add' && args.on === `proposal/${id}`);
 
-// For each tool, a function from the arguments of a call to the text that is printed about it, and a short remark. `text` is the previous text of
-// the proposal.
+// The victims are killed while a call that `hits` waits for its answer, once `after` such calls for each member have been acknowledged.
+/** @type {{during: string, victims: import('./faults.mjs').Victim[], hits: (call: Call) => boolean, after: number}[]} */
+const plan = [
+  { during: 'the vote on the amendment', victims: ['leader'], hits: votesOn(amendment.id), after: 0.1 },
+  { during: 'the election', victims: ['gateway'], hits: votesOn(election.id), after: 0.1 },
+  { during: 'reviews and discussion', victims: ['leader'], hits: debates(proposal.id), after: 0 },
+  { during: 'the blind round', victims: ['leader', 'follower'], hits: votesOn(proposal.id), after: 0.1 },
+];
+
+// For each tool, a function from the arguments of a call to the text that is printed about it, and a short remark.
+/** @type {Record<string, (args: Record<string, any>) => [string, string?]>} */
 const tellings = {
-  proposal_submit: ({ title, body }) => [`proposes "${title}":\n${lines(body).join('\n')}`],
-  proposal_revise: ({ body }, text) => [`revises the text, and adds:\n${lines(body).filter((line) => !text.includes(line)).join('\n')}`],
-  comment_add: ({ body, kind }) => [body, kind === 'comment' ? '' : kind],
-  review_give: ({ verdict, reason }) => [reason, verdict === 'approve' ? 'approves' : 'objects'],
-  vote_cast: ({ answers }) => [answers.length > 1 ? answers.map(({ answer }) => answer.padEnd(3)).join(' ') : `${answers[0].answer}: ${answers[0].why ?? ''}`],
+  proposal_submit: ({ title, body, member }) => (member ? [body, 'nominates'] : [`proposes "${title}":\n${body.replaceAll('\n\n', '\n')}`]),
+  proposal_revise: ({ body }) => [body?.split('\n').at(-1) ?? '', 'revises'],
+  comment_add: ({ body, kind }) => [body, kind === 'comment' ? undefined : kind],
+  review_give: ({ verdict, reason }) => [reason ?? '', verdict === 'approve' ? 'approves' : 'objects'],
+  vote_cast: ({ answers: [{ answer, why }] }) => [why ? `${answer}: ${why}` : `votes for ${answer}`],
 };
 
 class Stage {
-  constructor(home, directory, seed, commands) {
-    Object.assign(this, { home, directory, seed, commands });
-    this.members = Object.keys(characters);
-    this.conversations = new Conversations(directory, this.members);
-    this.nodes = new Nodes();
-    this.calls = [];
-    this.told = []; // the acknowledged calls that signed a command
-    this.text = ''; // the present text of the proposal
-    this.phases = phases(seed).map((phase) => ({ ...phase, calls: 0, hasBegun: false, isStruck: false }));
+  /** @param {string[]} args */
+  constructor([homes, directory, seed, round, ...commands]) {
+    this.options = { directory, seed, commands, limitMs: SILENCE_MS + 3000 * Number(round) };
+    this.members = fs.readdirSync(homes);
+    this.crew = new Crew(homes);
+    this.faults = new Faults();
+    this.plan = plan.map((step) => ({ ...step, acknowledged: 0 }));
+    this.begun = 0; // how many decisions have begun
+    /** @type {Map<string, Run[]>} */
+    this.runs = new Map(this.members.map((member) => [member, []]));
+    /** @type {{member: string, tool: string, args: object, request: string}[]} the acknowledged commands */
+    this.told = [];
+    this.ballots = 0; // in the decision that is under way
+    this.lastCall = Date.now();
+    this.conversations = new Conversations(directory, this.members, (member, tasks, calls) => this.hear(member, tasks, calls));
   }
 
-  // Returns the phase to which a call belongs, or undefined.
-  phaseOf(call) {
-    return this.phases.find(({ has }) => has(call, this.phases[REVIEW].calls > 0));
+  // Begins the next decision.
+  begin() {
+    const { title, text } = decisions[this.begun++];
+    this.sumUp();
+    heading(title);
+    say(text);
   }
 
-  // Reads new messages, prints the commands in them, and kills nodes if the current phase requires it.
-  look() {
-    const answered = this.conversations.read();
-    this.calls.push(...answered);
-    const signed = answered.filter(({ signs, isDone }) => signs && isDone).sort((a, b) => signedAt(a) - signedAt(b));
-    for (const call of signed) {
-      this.tell(call);
-      this.told.push(call);
-      this.nodes.revive(call);
+  sumUp() {
+    if (this.ballots > BALLOTS_SHOWN) say(`${this.ballots - BALLOTS_SHOWN} more ballots are not shown.`);
+    this.ballots = 0;
+  }
+
+  /**
+   * Takes note of a member's new runs and answered calls. A run counts for the decision that is under way at its last call.
+   * @param {string} member
+   * @param {string[]} tasks
+   * @param {Call[]} calls
+   */
+  hear(member, tasks, calls) {
+    const runs = this.runs.get(member) ?? [];
+    runs.push(...tasks.map((task) => new Run(task, decisions[this.begun - 1].id)));
+    for (const call of calls) {
+      if (call.args.id && call.args.id === decisions[this.begun]?.id) this.begin();
+      runs[runs.length - 1].add(call);
+      runs[runs.length - 1].decision = decisions[this.begun - 1].id;
+      this.lastCall = Date.now();
+      if (call.result?.structuredContent?.repeated !== undefined) this.acknowledge(call);
     }
     this.strike();
   }
 
-  // Kills the leader while a command waits for its answer, once in each phase.
+  /** @param {Call} call */
+  acknowledge(call) {
+    const { member, tool = '', args, result } = call;
+    const { request, repeated, replaced } = result?.structuredContent ?? {};
+    this.told.push({ member, tool, args, request });
+    if (repeated) return;
+    this.faults.revive(call.began);
+    for (const step of this.plan) step.acknowledged += Number(step.hits(call));
+    if (!tellings[tool] || (tool === 'vote_cast' && !replaced && ++this.ballots > BALLOTS_SHOWN)) return;
+    const [text, mark] = tellings[tool](args);
+    speak(member, text, replaced ? 'changes' : mark);
+  }
+
+  // Kills the victims of a step of the plan if its time has come.
   strike() {
     const waiting = this.conversations.waiting();
-    for (const call of waiting.filter(({ signs }) => signs)) {
-      const phase = this.phaseOf(call);
-      if (!phase || phase.isStruck || phase.calls < phase.after) continue;
-      this.begin(phase);
-      phase.isStruck = this.nodes.strike(phase.title.toLowerCase(), phase.followers ?? 0, call.member, waiting.length);
-      return;
-    }
+    const step = this.plan.find(({ hits, after, acknowledged }) => acknowledged >= Math.floor(after * this.members.length) && waiting.some(hits));
+    const killing = step && this.faults.strike(step.during, step.victims, waiting.filter(step.hits));
+    if (!killing) return;
+    this.plan.splice(this.plan.indexOf(step), 1);
+    alarm(`killed: ${killing.names.join(' and ')}${step.victims[0] === 'leader' ? `; ${killing.names[0]} was leading` : ''}`);
   }
 
-  // Prints the title and description of a phase before its first call.
-  begin(phase) {
-    if (phase.hasBegun) return;
-    phase.hasBegun = true;
-    heading(phase.title);
-    say(phase.text);
+  // Returns whether the last decision has been made. Throws if the story cannot go on.
+  async isOver() {
+    if (Date.now() - this.lastCall > this.options.limitMs) throw new Error(`no member has done anything for ${this.options.limitMs / 1000} seconds`);
+    if (Date.now() - this.lastCall < LOOK_MS * 2 || this.conversations.waiting().length > 0) return false;
+    const { stdout } = await promisify(execFile)('conclave', ['proposal', 'list', '--json', '--timeout', '60s']);
+    /** @type {{id: string, stage: string, step?: {stuck: string | null}}[]} */
+    const items = JSON.parse(stdout).items;
+    const failed = items.find(({ id, stage, step }) => step?.stuck || (stage === 'rejected' && [amendment.id, election.id].includes(id)));
+    if (failed) throw new Error(`${failed.id} has failed. If the members came too late, give them more time with --thinking`);
+    return items.some(({ id, stage }) => id === proposal.id && ['accepted', 'rejected'].includes(stage));
   }
 
-  tell(call) {
-    const { member, tool, args } = call;
-    const phase = this.phaseOf(call);
-    if (phase) {
-      this.begin(phase);
-      phase.calls++;
-    }
-    if (!tellings[tool]) return;
-    const [text, mark] = tellings[tool](args, this.text);
-    this.text = tool.startsWith('proposal_') ? args.body : this.text;
-    speak(member, text, mark);
-  }
-
-  // Runs the programs of all members. The returned promise resolves when all have voted.
-  perform() {
-    const crew = new Crew(this.home, this.directory);
-    const employed = employable.slice(0, this.commands.length);
-    // The author asks all but one of these members, so that the experts may find a missing topic.
-    const [forgotten] = shuffle(employable.filter((name) => !employed.includes(name)), this.seed, 'forgotten');
-    const asked = shuffle(askers.filter((name) => name !== forgotten), this.seed, 'asked');
-    // The place in this order is the number of ballots for which a member waits. The hasty and the swaying member vote first. The follower is not
-    // in the list, because it waits for the ballot of one member.
-    const others = this.members.filter((name) => !employed.includes(name) && !characters[name].habit);
-    const order = ['hugo', 'bob', ...shuffle(others, this.seed, 'order')];
-    return Promise.all(this.members.map((name) => (employed.includes(name)
-      ? crew.employ(name, this.commands[employed.indexOf(name)], proposal.id)
-      : crew.simulate(name, this.seed, Math.max(0, order.indexOf(name)), ...(name === author ? asked : [])))));
-  }
-
-  async openSurvey() {
-    const file = path.join(this.home, 'survey.json');
-    const { id, title, options } = survey.choice;
-    const questions = Object.entries(survey.questions).map(([question, text]) => ({ id: question, title: text, policy: 'survey' }));
-    questions.push({ id, title, policy: 'ranked', options: Object.entries(options).map(([option, text]) => ({ id: option, title: text })) });
-    fs.writeFileSync(file, JSON.stringify({ title: survey.title, open_for_ms: DAY_MS, questions }));
-    await conclave('poll', 'open', survey.id, '--file', file);
-  }
-
-  // Holds the survey until all members have voted, and the swaying one has changed its mind.
-  async survey() {
-    await this.openSurvey();
-    const swaying = this.members.find((name) => characters[name].habit === 'swaying');
-    await until('all have voted', async () => {
-      const { items } = await conclave('ballot', 'list', survey.id);
-      return items.length === this.members.length && items.some(({ member, ballot }) => member === swaying && ballot === '2');
-    });
-    await conclave('poll', 'close', survey.id, '--yes');
-  }
-
-  // Holds the blind round until all members have voted, and the second one until those have revised who follow others.
-  async blindVote() {
-    const file = path.join(this.home, 'blind.json');
-    const questions = [{ id: blind.question, title: blind.title, policy: 'survey' }];
-    fs.writeFileSync(file, JSON.stringify({ title: blind.title, open_for_ms: DAY_MS, hidden: 'sealed', second: { for_ms: DAY_MS }, questions }));
-    await conclave('poll', 'open', blind.id, '--file', file);
-    const ballotsOf = (member) => this.told.filter((call) => call.member === member && call.tool === 'vote_cast' && call.args.poll === blind.id).length;
-    await until('all have voted blindly', () => this.members.every((member) => ballotsOf(member) > 0));
-    say('The chair closes the first round. The trustees open it, and make a new key for the second.');
-    await conclave('poll', 'close', blind.id, '--yes');
-    const followers = this.members.filter((name) => ['follower', 'swaying'].includes(characters[name].habit));
-    await until('the followers have revised', () => followers.every((member) => ballotsOf(member) > 1));
-    await conclave('poll', 'close', blind.id, '--yes');
-    await until('the second round is opened', async () => (await conclave('poll', 'show', blind.id)).state !== 'open');
-  }
-
-  // Gives the first review to each revision of the proposal, until its vote opens.
-  async review() {
-    await until('the vote is open', async () => {
-      const { stage, step } = await conclave('proposal', 'show', proposal.id);
-      if (stage === 'submitted' && step.name === 'initial-review') {
-        this.look();
-        this.begin(this.phases[REVIEW]);
-        const reason = 'All have spoken, and no concern is open.';
-        speak(chair, reason, 'approves');
-        await conclave('proposal', 'review', proposal.id, '--approve', '--reason', reason);
-      }
-      return stage === 'voting';
-    });
-  }
-
-  // Acts as the chair: holds two polls, gives the author the task, reviews the proposal after its discussion, and casts the last ballot.
-  async preside(performance) {
-    await this.survey();
-    await this.blindVote();
-    await conclave('task', 'add', `${survey.id}/${survey.choice.id}`, survey.task, '--owner', author);
-    await until('the discussion is over', async () => {
-      const { revision } = await conclave('proposal', 'show', proposal.id).catch(() => ({})); // not submitted yet
-      return Number(revision) > 1 && (await conclave('comment', 'list', proposal.id)).items.every(({ kind, open }) => kind !== 'concern' || !open);
-    });
-    await this.review();
-    await performance;
-    this.look();
-    const reason = 'You have to live with it, so you decide.';
-    speak(chair, `abstain: ${reason}`);
-    await conclave('vote', vote, `${proposal.id}=abstain`, '--why', `${proposal.id}=${reason}`, '--yes');
-    await until('the vote has ended', async () => (await conclave('poll', 'show', vote)).state !== 'open');
+  async watch() {
+    while (!await this.isOver()) await Promise.all([this.faults.look(), pause(LOOK_MS)]);
+    this.crew.stop();
   }
 
   async run() {
-    const performance = this.perform();
-    let isOver = false;
-    let failure = null;
-    const watching = this.nodes.watch(() => isOver);
-    Promise.all([performance, this.preside(performance)]).catch((error) => { failure = error; }).finally(() => { isOver = true; });
-    while (!isOver) {
-      this.look();
-      await pause(LOOK_MS);
-    }
-    if (failure) throw failure;
-    this.look();
-    await watching;
-    await this.nodes.settle();
+    const { directory, seed, commands } = this.options;
+    await this.faults.look();
+    this.begin();
+    const agents = this.members.map((member) => this.crew.start(member, { directory, seed, command: commands[employable.indexOf(member)] }));
+    await Promise.all([this.watch(), ...agents]);
+    this.conversations.close();
+    this.sumUp();
+    this.faults.revive(Infinity);
+    await this.faults.restarting;
+    await this.crew.forEach(this.members, ['receipt', '--pending']);
+    const killings = this.faults.killings.map(({ during, names, calls, at }) => (
+      { during, names, waiting: calls.length, longest_ms: Math.max(...calls.map(({ ended = at }) => ended - at)) }));
+    const costs = await costsOf(decisions.map(({ id }) => id), [...this.runs.values()].flat());
+    const summary = { members: this.members, employed: commands.length, told: this.told, killings, costs };
+    fs.writeFileSync(path.join(directory, 'told.json'), `${JSON.stringify(summary, null, 1)}\n`);
   }
 
-  // Prints the longest wait for an answer after each killing.
-  tellWaits() {
-    heading('The killed nodes');
-    for (const killing of this.nodes.killings) {
-      const { phase, nodes, member, waiting } = killing;
-      killing.longest_ms = Math.max(...this.calls.map((call) => waited(call, killing)));
-      say(`In the ${phase}: ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(' and ')}, during a command of ${member}. Requests under way: ` +
-        `${waiting}. The longest wait for an answer: ${killing.longest_ms} ms.`);
-    }
+  // Returns the last lines that the agents of the first members and of the commands have printed.
+  logs() {
+    const shown = [...employable.slice(0, this.options.commands.length), 'eva', 'dan'];
+    return shown.map((member) => `${member}.log ends with:\n${
+      fs.readFileSync(path.join(this.options.directory, `${member}.log`), 'utf8').trim().split('\n').slice(-6).join('\n')}`).join('\n');
   }
 }
 
-const [home, directory, seed, ...commands] = process.argv.slice(2);
-const stage = new Stage(home, directory, seed, commands);
-try {
-  await stage.run();
-  stage.tellWaits();
-  fs.writeFileSync(path.join(directory, 'told.json'), `${JSON.stringify({ told: stage.told, killings: stage.nodes.killings }, null, 1)}\n`);
-} catch (error) {
-  console.error(`cluster/hive: ${error.message}`);
+const stage = new Stage(process.argv.slice(2));
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
+process.on('exit', () => stage.crew.stop());
+await stage.run().catch((error) => {
+  console.error(`cluster/hive: ${error.message}\n${stage.logs()}`);
   process.exit(1);
-}
+});

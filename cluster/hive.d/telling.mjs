@@ -1,5 +1,6 @@
-// Prints the output of cluster/hive: the comments and votes of the members, and the killed nodes.
+// Prints the output of cluster/hive: the comments and votes of the members, the faults, and tables.
 const isColoured = process.stdout.isTTY && !process.env.NO_COLOR;
+/** @type {(code: string) => (text: string) => string} */
 const paint = (code) => (text) => (isColoured ? `\x1b[${code}m${text}\x1b[0m` : text);
 const [bold, dim, red] = ['1', '2', '31'].map(paint);
 
@@ -9,7 +10,11 @@ const width = () => Math.min(process.stdout.columns || Number(process.env.COLUMN
 
 let chapter = Number(process.env.HIVE_CHAPTER ?? 0);
 
-// Wraps a text to the width of the terminal. The first line is not indented.
+/**
+ * Wraps a text to the width of the terminal. The first line is not indented.
+ * @param {string} text
+ * @param {string} indent
+ */
 function wrap(text, indent) {
   const lines = [];
   for (const paragraph of text.split('\n')) {
@@ -26,23 +31,42 @@ function wrap(text, indent) {
   return lines.join(`\n${indent}`).replace(/ +$/gm, '');
 }
 
+/** @param {string} text */
 export function heading(text) {
   console.log(`\n${bold(`${++chapter}. ${text}`)}`);
 }
 
+/** @param {string} text */
 export function say(text) {
   console.log(MARGIN + wrap(text, MARGIN));
 }
 
-// Prints what a member says. `mark` is a short remark in one word, such as the kind of comment.
+/**
+ * Prints what a member says.
+ * @param {string} member
+ * @param {string} text
+ * @param {string} [mark] a short remark in one word, such as the kind of comment
+ */
 export function speak(member, text, mark) {
   const end = mark ? ` (${mark})` : '';
   const said = wrap(text + end, MARGIN + ' '.repeat(NAME_WIDTH));
   console.log(MARGIN + bold(member.padEnd(NAME_WIDTH)) + (mark ? said.slice(0, 1 - end.length) + dim(end.trim()) : said));
 }
 
-// Prints which nodes were killed while a member waited for an answer.
-export function tellKilled([leader, ...others], member) {
-  const nodes = `node ${leader}, which leads,${others.map((node) => ` and node ${node}`).join('')} ${others.length > 0 ? 'are' : 'is'}`;
-  console.log(MARGIN + red(`--- ${nodes} killed while ${member} waits for an answer ---`));
+/**
+ * Prints a fault that the stage has caused.
+ * @param {string} text
+ */
+export function alarm(text) {
+  console.log(MARGIN + red(`--- ${text} ---`));
+}
+
+/**
+ * Prints rows of cells. The first column is aligned to the left, and the others to the right.
+ * @param {(string | number)[][]} rows
+ */
+export function table(rows) {
+  const texts = rows.map((row) => row.map((cell) => cell.toLocaleString('en-US')));
+  const widths = texts[0].map((_, i) => Math.max(...texts.map((row) => row[i].length)));
+  for (const row of texts) console.log(MARGIN + row.map((text, i) => (i === 0 ? text.padEnd(widths[i]) : text.padStart(widths[i]))).join('  '));
 }
