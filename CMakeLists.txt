@@ -9,10 +9,13 @@ project(conclave
 
 # A project that takes Conclave in (FetchContent, add_subdirectory) gets the client library, conclave::conclave, and nothing else.
 option(CONCLAVE_PROGRAMS "Build conclaved, conclave and their tests; OFF: only the client library" ${PROJECT_IS_TOP_LEVEL})
+string(COMPARE EQUAL "${CMAKE_SYSTEM_NAME}" Linux IS_LINUX)
+option(CONCLAVE_SERVERS "Build conclaved, conclave-web and the tests, which need Linux; OFF: only the command line" ${IS_LINUX})
+option(CONCLAVE_POSIX "Use the fallbacks of src/common/base/portable.c on Linux too" OFF)
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 include(GNUInstallDirs)
-if(CONCLAVE_PROGRAMS)
+if(CONCLAVE_PROGRAMS AND CONCLAVE_SERVERS)
     include(CTest)
 else()
     set(BUILD_TESTING OFF)
@@ -22,14 +25,24 @@ include(Compiler)     # language, warnings, hardening, sanitizers
 include(Dependencies) # PkgConfig::<NAME> for every library we use
 include(Layers)       # conclave_layer(): one static library for one folder of src/
 
-conclave_layer(common/base DEPENDS PkgConfig::CRYPTO PkgConfig::SODIUM)
+if(NOT IS_LINUX)
+    set(ONLY_FOR_NODES file_cache.c)
+endif()
+conclave_layer(common/base EXCEPT ${ONLY_FOR_NODES} DEPENDS PkgConfig::CRYPTO PkgConfig::SODIUM)
+if(CONCLAVE_POSIX)
+    set_source_files_properties(src/common/base/portable.c PROPERTIES COMPILE_DEFINITIONS CONCLAVE_POSIX)
+endif()
 conclave_layer(common/codec DEPENDS conclave_base PkgConfig::MSGPACK)
 conclave_layer(common/ballot DEPENDS conclave_codec conclave_base)
 conclave_layer(common/tls DEPENDS conclave_base PkgConfig::SSL)
 conclave_layer(common/auth DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(common/hidden DEPENDS conclave_ballot conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(client/library DEPENDS conclave_ballot conclave_hidden conclave_tls conclave_codec conclave_auth conclave_base)
-include(Library) # libconclave.a, conclave::conclave
+if(APPLE AND NOT CONCLAVE_PROGRAMS)
+    message(FATAL_ERROR "libconclave.a cannot be built for macOS, because it is made with objcopy for ELF. The command line can: leave CONCLAVE_PROGRAMS on.")
+elseif(NOT APPLE)
+    include(Library) # libconclave.a, conclave::conclave
+endif()
 if(NOT CONCLAVE_PROGRAMS)
     if(PROJECT_IS_TOP_LEVEL)
         include(Install)
@@ -75,6 +88,15 @@ conclave_layer(client/report
     DEPENDS conclave_answer conclave_words conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
             PkgConfig::UTF8PROC PkgConfig::XXHASH)
 conclave_layer(proof/backup DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
+if(NOT CONCLAVE_SERVERS)
+    # Of the network layer, the command line needs only the addresses.
+    add_library(conclave_net STATIC src/common/net/address.c src/common/net/endpoint.c src/common/net/own_address.c)
+    target_link_libraries(conclave_net PUBLIC conclave_codec conclave_base)
+    include(Programs)
+    include(Install)
+    return()
+endif()
+
 conclave_layer(node/log DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
 conclave_layer(node/consensus # includes net.h for its vtable; the caller brings the network
     DEPENDS conclave_log conclave_kv conclave_governance conclave_record conclave_auth conclave_codec

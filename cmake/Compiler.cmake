@@ -38,7 +38,9 @@ add_compile_definitions(_GNU_SOURCE CONCLAVE_VERSION="${PROJECT_VERSION}")
 add_compile_options(
     -Wall -Wextra -Wno-missing-field-initializers -Wconversion -Wshadow ${WERROR} -Wformat=2 -Wvla -Wstrict-prototypes
     -Wmissing-prototypes -fno-common -fstack-protector-strong)
-add_link_options(-Wl,-z,relro,-z,now -Wl,--as-needed)
+if(NOT APPLE) # these are options for ELF
+    add_link_options(-Wl,-z,relro,-z,now -Wl,--as-needed)
+endif()
 
 include(CheckPIESupported)
 check_pie_supported(LANGUAGES C)

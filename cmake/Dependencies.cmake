@@ -19,7 +19,7 @@ function(conclave_find NAME)
         endif()
     endforeach()
     list(JOIN ARGN "' or '" MODULES)
-    message(FATAL_ERROR "The library '${MODULES}' was not found by pkg-config; run tools/setup, which installs every package that Conclave needs, then configure again.")
+    message(FATAL_ERROR "The library '${MODULES}' was not found by pkg-config; run tools/setup, which installs every package that Conclave needs, then configure again.${WITHOUT_LIBRARY}")
 endfunction()
 
 conclave_find(MSGPACK msgpack msgpack-c) # the first name is Debian 12's, the second Debian 13's
@@ -30,34 +30,17 @@ if(NOT CONCLAVE_PROGRAMS)
     return()
 endif()
 
-conclave_find(RAFT raft)
-if(NOT RAFT_VERSION MATCHES "^0\\.22\\.")
-    message(FATAL_ERROR "libraft ${RAFT_VERSION} was found but Conclave is written for the series 0.22; run tools/setup, which installs libraft-dev 0.22 (on Debian 12 from its backports), or put the folder of its raft.pc first in PKG_CONFIG_PATH.")
-endif()
-
-# Link libraft statically if its archive is installed: Debian 12 has this series only in its backports, and our package must install without
-# them.
-pkg_get_variable(RAFT_LIBDIR raft libdir)
-if(EXISTS "${RAFT_LIBDIR}/libraft.a")
-    set_target_properties(PkgConfig::RAFT PROPERTIES
-        INTERFACE_LINK_LIBRARIES "${RAFT_LIBDIR}/libraft.a")
-endif()
-
 conclave_find(LMDB lmdb)
-conclave_find(UV libuv)
-conclave_find(URING liburing)
 conclave_find(INIH inih)
 conclave_find(XXHASH libxxhash)
 conclave_find(JANSSON jansson)
 conclave_find(YAJL yajl)
-conclave_find(MICROHTTPD libmicrohttpd)
 conclave_find(NCURSES ncursesw)
 conclave_find(YAML yaml-0.1)
 conclave_find(CMARK libcmark)
 conclave_find(EXPAT expat)
 conclave_find(UTF8PROC libutf8proc)
 conclave_find(EVENT libevent)
-conclave_find(EVENT_OPENSSL libevent_openssl)
 
 # libcsv has no pkg-config file.
 find_path(CSV_INCLUDE csv.h)
@@ -68,6 +51,30 @@ endif()
 add_library(Csv::CSV UNKNOWN IMPORTED GLOBAL)
 set_target_properties(Csv::CSV PROPERTIES
     IMPORTED_LOCATION "${CSV_LIBRARY}" INTERFACE_INCLUDE_DIRECTORIES "${CSV_INCLUDE}")
+find_package(Iconv REQUIRED) # part of the C library, except on macOS
+find_package(Threads REQUIRED)
+if(NOT CONCLAVE_SERVERS)
+    return()
+endif()
+
+set(WITHOUT_LIBRARY " The command line does not need it: to build only that, configure with -D CONCLAVE_SERVERS=OFF.")
+conclave_find(RAFT raft)
+if(NOT RAFT_VERSION MATCHES "^0\\.22\\.")
+    message(FATAL_ERROR "libraft ${RAFT_VERSION} was found but Conclave is written for the series 0.22; run tools/setup, which installs libraft-dev 0.22 (on Debian 12 from its backports), or put the folder of its raft.pc first in PKG_CONFIG_PATH.${WITHOUT_LIBRARY}")
+endif()
+
+# Link libraft statically if its archive is installed: Debian 12 has this series only in its backports, and our package must install without
+# them.
+pkg_get_variable(RAFT_LIBDIR raft libdir)
+if(EXISTS "${RAFT_LIBDIR}/libraft.a")
+    set_target_properties(PkgConfig::RAFT PROPERTIES
+        INTERFACE_LINK_LIBRARIES "${RAFT_LIBDIR}/libraft.a")
+endif()
+
+conclave_find(UV libuv)
+conclave_find(URING liburing)
+conclave_find(MICROHTTPD libmicrohttpd)
+conclave_find(EVENT_OPENSSL libevent_openssl)
 if(BUILD_TESTING)
     conclave_find(CMOCKA cmocka)
     conclave_find(FUSE fuse3)

@@ -7,7 +7,7 @@ foreach(PROGRAM IN ITEMS conclaved conclave conclave-web)
     endif()
 endforeach()
 
-if(CONCLAVE_PROGRAMS)
+if(TARGET conclaved)
     install(PROGRAMS cluster/local DESTINATION "${CMAKE_INSTALL_BINDIR}" RENAME conclave-local
         COMPONENT runtime)
 endif()
@@ -53,6 +53,10 @@ endfunction()
 install_completion(conclave.bash bash-completion/completions conclave)
 install_completion(_conclave zsh/site-functions _conclave)
 install_completion(conclave.fish fish/vendor_completions.d conclave.fish)
+
+if(NOT CONCLAVE_SERVERS)
+    return()
+endif()
 
 install(CODE "
     set(BINDIR \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")

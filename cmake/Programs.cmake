@@ -1,7 +1,7 @@
 # Builds the node (conclaved) and the command line (conclave).
 
 file(GLOB DAEMON_MAIN CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c")
-if(DAEMON_MAIN)
+if(DAEMON_MAIN AND CONCLAVE_SERVERS)
     add_executable(conclaved ${DAEMON_MAIN})
     target_link_libraries(conclaved PRIVATE conclave_daemon)
 endif()
@@ -12,7 +12,7 @@ file(GLOB CLI_MAIN CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/conclave/main.
 list(REMOVE_ITEM CLI_SOURCES ${CLI_MAIN})
 set(CLI_DEPENDS conclave_history conclave_constitution conclave_mcp conclave_view conclave_calendar conclave_report conclave_fetch conclave_schema conclave_backup conclave_json conclave_library conclave_tls conclave_trustee conclave_audit conclave_record conclave_tally_wide conclave_tally conclave_codec conclave_auth
     conclave_base PkgConfig::JANSSON PkgConfig::NCURSES PkgConfig::SODIUM
-    PkgConfig::YAML PkgConfig::EXPAT PkgConfig::CMARK PkgConfig::INIH Csv::CSV conclave_net PkgConfig::EVENT)
+    PkgConfig::YAML PkgConfig::EXPAT PkgConfig::CMARK PkgConfig::INIH Csv::CSV conclave_net PkgConfig::EVENT Iconv::Iconv Threads::Threads)
 if(CLI_SOURCES)
     set(TEMPLATES_DIR "${PROJECT_SOURCE_DIR}/tools/conclave/constitution/templates")
     file(GLOB TEMPLATES CONFIGURE_DEPENDS "${TEMPLATES_DIR}/*.yaml")
@@ -31,4 +31,6 @@ if(CLI_MAIN)
     target_link_libraries(conclave PRIVATE conclave_cli)
 endif()
 
-include(Web) # conclave-web
+if(CONCLAVE_SERVERS)
+    include(Web) # conclave-web
+endif()

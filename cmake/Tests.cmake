@@ -162,6 +162,11 @@ target_include_directories(conclave-wrong-auditor PRIVATE "${PROJECT_SOURCE_DIR}
 set_target_properties(conclave-wrong-auditor PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
 target_link_libraries(conclave-wrong-auditor PRIVATE conclave_cli)
 
+# The command line with the fallbacks for systems other than Linux. For test_posix.mjs.
+add_executable(conclave-posix ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/src/common/base/portable.c")
+target_compile_definitions(conclave-posix PRIVATE CONCLAVE_POSIX)
+target_link_libraries(conclave-posix PRIVATE conclave_cli)
+
 # A server for the official conformance suite of the Model Context Protocol, which also tests `conclave mcp`. Not installed.
 add_executable(mcp-conformance-server "${TEST_DIR}/mcp/conformance_server.c")
 target_link_libraries(mcp-conformance-server PRIVATE conclave_mcp)

@@ -51,6 +51,8 @@ put src/common/base/text.c \
     "// $(printf 'é%.0s' {1..97})"
 put tools/conclave/main.c '#include "table.h"' '#include "common/base/slice.h"'
 put tools/conclave/table.h
+put src/common/net/loop.c '#include <sys/eventfd.h>' 'static int fd = eventfd(0, 0);'
+put tools/conclave/host/units.c 'static char *path = "/proc"; /* eventfd() */'
 put tests/unit/test_slice.c '#include "support/helper.h"' '#include "tests/support/helper.h"'
 put tests/support/helper.h 'void helper_without_a_user(void);'
 put src/common/base/used.h 'int used(void);' '#define FORM(name) FORM_##name' '#define FORM_PASTED 1' 'void public_function(void);'
@@ -77,6 +79,7 @@ put src/common/auth/dots.c '#include "../base/slice.h"'
 put src/common/auth/gone.c '#include "common/base/gone.h"'
 put src/common/auth/public.c '#include "conclave/limits.h"'
 put src/common/auth/calls.c 'strcpy(a, b);' 'x = sprintf (a, "%d", 1);' 'strtok(a, ",");' 'p = alloca(1);'
+put src/common/net/address.c '#include <linux/fs.h>' 'x = SOCK_CLOEXEC;' 'eventfd_write(x, 1);' 'open("/proc/self/exe");'
 put src/common/base/unused.h 'int for_tests(void); /* for_tests() */' '#define DEAD_BYTES 1' 'static inline int dead_inline(void)'
 put tests/unit/test_unused.c 'int n = for_tests();'
 put src/node/newlayer/a.c
@@ -112,6 +115,10 @@ expect 'strcpy' '^src/common/auth/calls\.c:2: strcpy\(\) is forbidden'
 expect 'sprintf' '^src/common/auth/calls\.c:3: sprintf\(\) is forbidden'
 expect 'strtok' '^src/common/auth/calls\.c:4: strtok\(\) is forbidden'
 expect 'alloca' '^src/common/auth/calls\.c:5: alloca\(\) is forbidden'
+expect 'a header of Linux' '^src/common/net/address\.c:2: <linux/fs\.h> is not on all systems'
+expect 'a constant of Linux' '^src/common/net/address\.c:3: SOCK_CLOEXEC is not'
+expect 'a function of Linux' '^src/common/net/address\.c:4: eventfd_write is not'
+expect 'a file of Linux' '^src/common/net/address\.c:5: /proc or /sys is not'
 expect 'a function that only a test uses' '^src/common/base/unused\.h:2: no program uses for_tests'
 expect 'an unused macro' '^src/common/base/unused\.h:3: no program uses DEAD_BYTES'
 expect 'an unused inline function' '^src/common/base/unused\.h:4: no program uses dead_inline'
@@ -127,7 +134,7 @@ expect 'another promise' '^src/common/base/later\.c:3: the word FIX''ME'
 expect 'file length' '^src/common/base/long\.c:701: the file has 701 lines'
 expect 'no opening comment' '^src/common/base/silent\.c:1: .*does not open with a comment'
 expect 'registry in a lock file' '^tests/client/package-lock\.json:1: an address of a package registry'
-expect 'count of faults: none but these' 'tools/dev/lint: 31 faults'
+expect 'count of faults: none but these' 'tools/dev/lint: 35 faults'
 checks=$((checks + 1))
 if [[ $status -ne 1 ]]; then
     printf 'FAIL: exit status %d for a tree with faults, expected 1\n' "$status"

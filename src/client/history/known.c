@@ -11,6 +11,7 @@
 
 #include "client/answer/builder.h"
 #include "common/base/bounded_file.h"
+#include "common/base/portable.h"
 #include "common/base/whole_file.h"
 
 /* A dot file, so that `*` skips it when scripts pass the directory's files to `conclave verify`. */
@@ -98,7 +99,7 @@ static uint64_t index_in_name(const char *name)
     if (suffix == NULL || strcmp(suffix, KNOWN_RECEIPT_SUFFIX) != 0) {
         return 0;
     }
-    const char *dot = memrchr(name, '.', (size_t)(suffix - name));
+    const char *dot = portable_find_last(name, '.', (size_t)(suffix - name));
     return dot == NULL ? 0 : strtoull(dot + 1, NULL, 10);
 }
 

@@ -6,7 +6,6 @@
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/eventfd.h>
 #include <unistd.h>
 
 #include "client/library/gateway.h"
@@ -110,7 +109,7 @@ static enum conclave_code add_endpoint(const struct conclave_options *options,
     const char *problem = "the endpoint is not HOST:PORT or a URL";
     enum conclave_code rv;
     client_connection_init(&endpoint->connection);
-    endpoint->connection.interrupt = client->interrupt;
+    endpoint->connection.interrupt = client->interrupt.fd;
     if (!client_endpoint_is_url(text)) {
         endpoint->transport = &client_node_transport;
         rv = client_address_parse(&endpoint->address, text);
@@ -142,8 +141,7 @@ enum conclave_code conclave_open(const struct conclave_options *options,
     if (opened == NULL) {
         return refuse(options, CONCLAVE_NO_MEMORY, "", conclave_code_text(CONCLAVE_NO_MEMORY));
     }
-    opened->interrupt = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-    if (opened->interrupt < 0) {
+    if (!portable_wakeup_open(&opened->interrupt)) {
         rv = refuse(options, CONCLAVE_NO_MEMORY, "", strerror(errno));
         memory_free(opened);
         return rv;
@@ -157,7 +155,7 @@ enum conclave_code conclave_open(const struct conclave_options *options,
     buffer_init(&opened->command, LIMIT_FRAME_BYTES);
     buffer_init(&opened->ballot, LIMIT_FRAME_BYTES);
     client_connection_init(&opened->watch);
-    opened->watch.interrupt = opened->interrupt;
+    opened->watch.interrupt = opened->interrupt.fd;
     client_page_init(&opened->follow.page);
     for (size_t i = 0; i < options->endpoint_count && rv == CONCLAVE_OK; i++) {
         rv = add_endpoint(options, opened, options->endpoints[i]);
@@ -194,25 +192,25 @@ void conclave_close(struct conclave_client *client)
     buffer_close(&client->trust.certificate);
     buffer_close(&client->trust.ca);
     tls_context_release(client->tls);
-    (void)close(client->interrupt);
+    portable_wakeup_close(&client->interrupt);
     memory_free(client);
 }
 
 void conclave_interrupt(struct conclave_client *client)
 {
     ASSERT(client != NULL);
-    (void)eventfd_write(client->interrupt, 1);
+    portable_wakeup_send(&client->interrupt);
 }
 
 bool client_is_interrupted(const struct conclave_client *client)
 {
-    struct pollfd wanted = {.fd = client->interrupt, .events = POLLIN};
+    struct pollfd wanted = {.fd = client->interrupt.fd, .events = POLLIN};
     return poll(&wanted, 1, 0) > 0;
 }
 
 void client_pause(const struct conclave_client *client, uint64_t wait_ms)
 {
-    struct pollfd wanted = {.fd = client->interrupt, .events = POLLIN};
+    struct pollfd wanted = {.fd = client->interrupt.fd, .events = POLLIN};
     (void)poll(&wanted, 1, wait_ms > INT32_MAX ? INT32_MAX : (int)wait_ms);
 }
 

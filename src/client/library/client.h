@@ -20,6 +20,7 @@
 #include "client/library/time.h"
 #include "client/library/transport.h"
 #include "common/auth/auth.h"
+#include "common/base/portable.h"
 
 #define CLIENT_EPOCH_BYTES   6u
 #define CLIENT_TRUSTEE_LISTS 8u
@@ -84,7 +85,7 @@ struct conclave_client {
     struct client_connection watch;
     struct client_follow follow;
     struct client_guard guard;
-    int interrupt; /* an eventfd; readable after conclave_interrupt */
+    struct portable_wakeup interrupt; /* readable after conclave_interrupt */
 };
 
 /* One request that may be tried at several endpoints. */

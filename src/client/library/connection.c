@@ -16,6 +16,7 @@
 #include "client/library/gateway.h"
 #include "common/base/clock.h"
 #include "common/base/lookup.h"
+#include "common/base/portable.h"
 
 #define RECEIVE_BYTES 16384u
 /* the first byte of a TLS alert (RFC 8446 section 5.1); no answer of a node begins with it */
@@ -127,7 +128,7 @@ static void set_why_errno(struct client_connection *connection, int error)
         break;
     default: {
         char text[CLIENT_WHY_BYTES];
-        set_why(connection, strerror_r(error, text, sizeof text));
+        set_why(connection, portable_error_text(error, text, sizeof text));
     }
     }
 }
@@ -159,7 +160,7 @@ static int connect_one(struct client_connection *connection, const union lookup_
 {
     socklen_t address_size = address->any.sa_family == AF_INET ? sizeof address->v4
                                                                : sizeof address->v6;
-    connection->fd = socket(address->any.sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    connection->fd = portable_socket(address->any.sa_family, SOCK_STREAM, false);
     if (connection->fd < 0) {
         return errno;
     }
@@ -245,7 +246,7 @@ static enum conclave_code send_raw(struct client_connection *connection, struct 
                                    uint64_t deadline_ms, bool *sent_any)
 {
     while (bytes.size > 0) {
-        ssize_t sent = send(connection->fd, bytes.data, bytes.size, MSG_NOSIGNAL);
+        ssize_t sent = portable_send(connection->fd, bytes);
         if (sent > 0) {
             *sent_any = true;
             bytes = slice_of(bytes.data + sent, bytes.size - (size_t)sent);

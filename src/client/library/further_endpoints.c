@@ -27,7 +27,7 @@ static void put_endpoint(struct conclave_client *client, size_t place,
     }
     *endpoint = (struct client_endpoint){.address = *address, .transport = &client_node_transport};
     client_connection_init(&endpoint->connection);
-    endpoint->connection.interrupt = client->interrupt;
+    endpoint->connection.interrupt = client->interrupt.fd;
 }
 
 void client_set_further_endpoints(struct conclave_client *client,

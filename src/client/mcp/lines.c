@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <sodium.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -47,7 +48,7 @@ static void make_room(struct mcp_lines *lines)
 {
     memmove(lines->data, lines->data + lines->next, lines->end - lines->next);
     lines->end -= lines->next;
-    explicit_bzero(lines->data + lines->end, lines->next); /* a line may have had a secret ballot */
+    sodium_memzero(lines->data + lines->end, lines->next); /* a line may have had a secret ballot */
     lines->ahead -= lines->ahead < lines->next ? lines->ahead : lines->next;
     lines->next = 0;
 }

@@ -1,6 +1,8 @@
 /* Checks the answers of a ballot. See form.h. */
 #include "common/ballot/form.h"
 
+#include <sodium.h>
+
 #include "common/ballot/options.h"
 #include "common/base/mutant.h"
 
@@ -349,7 +351,7 @@ static enum conclave_code parse_answer(const struct form *form, const msgpack_ob
         *answered |= UINT64_C(1) << place;
         form->take(form->context, place, &check.answer);
     }
-    explicit_bzero(&check.answer, sizeof check.answer); /* a client's answer may be secret */
+    sodium_memzero(&check.answer, sizeof check.answer); /* a client's answer may be secret */
     return code;
 }
 

@@ -2,10 +2,10 @@
 #include "common/base/clock.h"
 
 #include <stddef.h>
-#include <sys/random.h>
 #include <time.h>
 
 #include "common/base/assert.h"
+#include "common/base/portable.h"
 
 static uint64_t read_clock_ms(clockid_t id)
 {
@@ -40,9 +40,8 @@ static uint64_t system_random_next(void *context)
 {
     (void)context;
     uint64_t value;
-    /* getrandom returns requests of up to 256 bytes in full. */
-    ssize_t got = getrandom(&value, sizeof value, 0);
-    ASSERT(got == (ssize_t)sizeof value);
+    bool is_filled = portable_random(&value, sizeof value);
+    ASSERT(is_filled);
     return value;
 }
 

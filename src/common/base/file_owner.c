@@ -9,6 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
+
 #define USER_BYTES 64u
 #define PATH_BYTES 4096u
 
@@ -127,8 +129,7 @@ static bool follow(int file, const struct stat *owner)
         return false;
     }
     bool ours = S_ISDIR(info.st_mode) || (S_ISREG(info.st_mode) && info.st_nlink == 1);
-    return info.st_uid != 0 || !ours ||
-           fchownat(file, "", owner->st_uid, owner->st_gid, AT_EMPTY_PATH) == 0;
+    return info.st_uid != 0 || !ours || portable_change_owner(file, owner->st_uid, owner->st_gid);
 }
 
 bool file_owner_follow(int folder, const char *name, const char *like)
@@ -147,9 +148,9 @@ bool file_owner_follow(int folder, const char *name, const char *like)
     if (name[0] == '\0') {
         return follow(folder, &owner);
     }
-    int file = openat(folder, name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+    int file = portable_open_path(folder, name);
     if (file < 0) {
-        return errno == ENOENT;
+        return errno == ENOENT || errno == ELOOP;
     }
     bool followed = follow(file, &owner);
     int why = errno;

@@ -2,26 +2,9 @@
 #include "common/base/file_space.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <stddef.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
-#define CHUNK_BYTES ((size_t)256 * 1024)
-
-static int write_zeros(int file, uint64_t from, uint64_t to)
-{
-    static const uint8_t zeros[CHUNK_BYTES];
-    while (from < to) {
-        size_t size = to - from < CHUNK_BYTES ? (size_t)(to - from) : CHUNK_BYTES;
-        ssize_t written = pwrite(file, zeros, size, (off_t)from);
-        if (written < 0 && errno != EINTR) {
-            return errno;
-        }
-        from += written > 0 ? (uint64_t)written : 0;
-    }
-    return 0;
-}
+#include "common/base/portable.h"
 
 static int write_behind_end(int file, uint64_t to)
 {
@@ -29,14 +12,14 @@ static int write_behind_end(int file, uint64_t to)
     if (fstat(file, &status) != 0) {
         return errno;
     }
-    return write_zeros(file, (uint64_t)status.st_size, to);
+    return portable_write_zeros(file, status.st_size, (off_t)to) ? 0 : errno;
 }
 
 static int allocate_range(int file, uint64_t from, uint64_t to)
 {
     int rv;
     do {
-        rv = fallocate(file, FALLOC_FL_KEEP_SIZE, (off_t)from, (off_t)(to - from)) == 0 ? 0 : errno;
+        rv = portable_reserve(file, (off_t)from, (off_t)to) ? 0 : errno;
     } while (rv == EINTR);
     return rv == EOPNOTSUPP || rv == ENOSYS ? write_behind_end(file, to) : rv;
 }

@@ -5,11 +5,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/portable.h"
+
 bool library_load(const char *name, const struct library_symbol *symbols, size_t count,
                   void *functions, char problem[LIBRARY_PROBLEM_BYTES])
 {
     ASSERT(count > 0);
-    void *library = dlopen(name, RTLD_NOW | RTLD_LOCAL);
+    void *library = portable_open_library(name, RTLD_NOW | RTLD_LOCAL);
     if (library == NULL) {
         snprintf(problem, LIBRARY_PROBLEM_BYTES, "cannot load the library: %s", dlerror());
         return false;

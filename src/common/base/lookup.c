@@ -12,6 +12,7 @@
 
 #include "common/base/assert.h"
 #include "common/base/clock.h"
+#include "common/base/portable.h"
 
 #define NAMES_MAX 32u /* limits both the remembered names and the threads */
 
@@ -58,7 +59,7 @@ static void *run(void *context)
 {
     struct name *name = context;
     struct lookup_result result = {0};
-    (void)pthread_setname_np(pthread_self(), "lookup");
+    portable_name_thread("lookup");
     int rv = resolve(name->host, 0, &result);
     (void)pthread_mutex_lock(&lock);
     bool answered = rv == 0 || rv == EAI_NONAME || rv == EAI_NODATA;

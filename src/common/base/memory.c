@@ -1,10 +1,12 @@
 /* Allocates memory, with a counter that makes one allocation fail. */
 #include "common/base/memory.h"
 
-#include <malloc.h>
+#include <sodium.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "common/base/portable.h"
 
 static uint64_t fault_countdown; /* 0: no fault is planned */
 static int fault_hit;
@@ -46,7 +48,7 @@ void memory_wipe_when_freed(void)
 /* Replaces realloc, which may move the bytes without wiping their old place. */
 static void *move(void *data, size_t size)
 {
-    size_t old_size = malloc_usable_size(data);
+    size_t old_size = portable_block_bytes(data);
     void *moved = memory_allocate(size);
     if (moved != NULL) {
         memcpy(moved, data, old_size < size ? old_size : size);
@@ -67,7 +69,7 @@ void *memory_resize(void *data, size_t size)
 void memory_free(void *data)
 {
     if (wipes && data != NULL) {
-        explicit_bzero(data, malloc_usable_size(data));
+        sodium_memzero(data, portable_block_bytes(data));
     }
     free(data);
 }

@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "common/base/memory.h"
+#include "common/base/portable.h"
 
 /* The size classes of blocks are the multiples of STEP_BYTES up to SMALL_BYTES, and then the powers
  * of two. */
@@ -109,9 +110,8 @@ static bool add_segment(struct paged *heap, size_t bytes)
 {
     size_t wanted = sizeof(struct segment) + bytes + heap->file_size / 8;
     size_t size = (wanted / SEGMENT_BYTES + 1) * SEGMENT_BYTES;
-    int error = posix_fallocate(heap->file, (off_t)heap->file_size, (off_t)size);
-    if (error != 0) {
-        heap->failure = error == ENOSPC || error == EDQUOT ? CONCLAVE_DISK_FULL : CONCLAVE_IO;
+    if (!portable_extend(heap->file, (off_t)heap->file_size, (off_t)(heap->file_size + size))) {
+        heap->failure = errno == ENOSPC || errno == EDQUOT ? CONCLAVE_DISK_FULL : CONCLAVE_IO;
         return false;
     }
     struct segment *segment =

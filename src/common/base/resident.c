@@ -1,12 +1,13 @@
-/* See resident.h. proc(5) describes the files. */
+/* See resident.h. proc(5) describes the files. Without them, there is no limit. */
 #include "common/base/resident.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
+
+#include "common/base/portable.h"
 
 /* The memory is measured once in this many calls. A page fault maps up to 64 KiB, so the limit is
  * exceeded by about 16 MiB at most between two measurements. */
@@ -14,8 +15,7 @@
 
 void resident_limit_open(struct resident_limit *limit, uint64_t bytes)
 {
-    *limit = (struct resident_limit){.statm = open("/proc/self/statm", O_RDONLY | O_CLOEXEC),
-                                     .bytes = bytes};
+    *limit = (struct resident_limit){.statm = portable_open_own("statm"), .bytes = bytes};
 }
 
 void resident_limit_close(struct resident_limit *limit)
@@ -46,8 +46,12 @@ static void unmap_shared_pages(void)
 {
     char *line = NULL;
     size_t capacity = 0;
-    FILE *maps = fopen("/proc/self/maps", "re");
+    int fd = portable_open_own("maps");
+    FILE *maps = fd < 0 ? NULL : fdopen(fd, "r");
     if (maps == NULL) {
+        if (fd >= 0) {
+            (void)close(fd);
+        }
         return;
     }
     while (getline(&line, &capacity, maps) > 0) {

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "common/base/logger.h"
+#include "common/base/portable.h"
 #include "common/base/tree_meta.h"
 
 /* If EARLY_EXITS processes in a row ended within EARLY_S seconds of opening a file, the file may
@@ -23,8 +24,8 @@
 static bool is_of_this_boot(const struct stat *data)
 {
     struct timespec now, up;
-    return clock_gettime(CLOCK_REALTIME, &now) == 0 && clock_gettime(CLOCK_BOOTTIME, &up) == 0 &&
-           data->st_mtim.tv_sec > now.tv_sec - up.tv_sec;
+    return clock_gettime(CLOCK_REALTIME, &now) == 0 && portable_uptime(&up) &&
+           data->st_mtime > now.tv_sec - up.tv_sec;
 }
 
 /* Counts the processes in a row that ended soon after opening the data file. The marker file's
@@ -34,7 +35,7 @@ static off_t count_early_exits(int folder, const struct stat *data)
 {
     struct stat mark;
     bool marked = fstatat(folder, TREE_FILE_MARK, &mark, 0) == 0;
-    bool young = marked && data->st_mtim.tv_sec - mark.st_mtim.tv_sec < EARLY_S;
+    bool young = marked && data->st_mtime - mark.st_mtime < EARLY_S;
     bool doubted = marked && mark.st_size >= EARLY_EXITS;
     return young || doubted ? mark.st_size + 1 : 0;
 }

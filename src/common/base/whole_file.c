@@ -12,10 +12,10 @@
 #include <unistd.h>
 
 #include "common/base/clock.h"
+#include "common/base/portable.h"
 
 #define TEMPORARY_DIGITS 16u
 #define TEMPORARY_SUFFIX ".partial"
-#define FD_PATH_BYTES    32u
 
 /* --- Names --- */
 
@@ -24,12 +24,6 @@ static void name_parent(const char *path, char parent[PATH_MAX])
     const char *slash = strrchr(path, '/');
     int size = slash == NULL || slash == path ? 1 : (int)(slash - path);
     (void)snprintf(parent, PATH_MAX, "%.*s", size, slash == NULL ? "." : path);
-}
-
-/* Writes the path by which linkat finds a file that has no name (open(2), O_TMPFILE). */
-static void name_descriptor(int fd, char path[FD_PATH_BYTES])
-{
-    (void)snprintf(path, FD_PATH_BYTES, "/proc/self/fd/%d", fd);
 }
 
 static bool name_temporary(const char *path, char temporary[PATH_MAX])
@@ -59,7 +53,7 @@ static bool sync_parent(const char *path)
     if (fd < 0) {
         return errno == EACCES;
     }
-    bool synced = fsync(fd) == 0 || errno == EINVAL || errno == ENOTSUP;
+    bool synced = portable_sync(fd) || errno == EINVAL || errno == ENOTSUP;
     int why = errno;
     (void)close(fd);
     errno = why;
@@ -80,25 +74,13 @@ static void block_signals(sigset_t *before)
 
 /* --- Opening and writing --- */
 
-/* Creates a file without a name (O_TMPFILE). Fails if linkat could not give it a name later. */
-static bool open_unnamed(struct whole_file *file, mode_t mode)
-{
-    char parent[PATH_MAX];
-    char own[FD_PATH_BYTES];
-    name_parent(file->path, parent);
-    file->fd = open(parent, O_TMPFILE | O_RDWR | O_CLOEXEC, mode);
-    name_descriptor(file->fd, own);
-    if (file->fd >= 0 && access(own, F_OK) != 0) {
-        whole_file_close(file); /* /proc is not mounted */
-    }
-    return file->fd >= 0;
-}
-
 bool whole_file_open(struct whole_file *file, const char *path, mode_t mode)
 {
     ASSERT(file != NULL && path != NULL);
-    *file = (struct whole_file){.fd = -1, .path = path};
-    if (!open_unnamed(file, mode)) {
+    char parent[PATH_MAX];
+    name_parent(path, parent);
+    *file = (struct whole_file){.fd = portable_open_unnamed(parent, mode), .path = path};
+    if (file->fd < 0) {
         if (name_temporary(path, file->temporary)) {
             file->fd = open(file->temporary, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode);
         }
@@ -134,13 +116,13 @@ static bool move_into_place(const char *beside, const char *path, enum whole_fil
     if (place != WHOLE_FILE_NEW) {
         return rename(beside, path) == 0;
     }
-    if (renameat2(AT_FDCWD, beside, AT_FDCWD, path, RENAME_NOREPLACE) == 0) {
+    if (portable_rename_new(beside, path)) {
         return true;
     }
     if (errno != EINVAL && errno != ENOSYS) {
         return false;
     }
-    /* RENAME_NOREPLACE is not supported. A link does not replace an existing file either. */
+    /* That is not supported. A link does not replace an existing file either. */
     if (link(beside, path) == 0) {
         return unlink(beside) == 0;
     }
@@ -155,17 +137,15 @@ static bool move_into_place(const char *beside, const char *path, enum whole_fil
 static bool link_into_place(struct whole_file *file, enum whole_file_place place)
 {
     if (file->temporary[0] == '\0') {
-        char own[FD_PATH_BYTES];
-        name_descriptor(file->fd, own);
-        if (linkat(AT_FDCWD, own, AT_FDCWD, file->path, AT_SYMLINK_FOLLOW) == 0) {
+        if (portable_name_file(file->fd, file->path)) {
             return true;
         }
         if (errno != EEXIST || place == WHOLE_FILE_NEW) {
             return false;
         }
-        /* linkat cannot replace an existing file, so link to a temporary name and rename it. */
+        /* A link cannot replace an existing file, so link to a temporary name and rename it. */
         if (!name_temporary(file->path, file->temporary) ||
-            linkat(AT_FDCWD, own, AT_FDCWD, file->temporary, AT_SYMLINK_FOLLOW) != 0) {
+            !portable_name_file(file->fd, file->temporary)) {
             file->temporary[0] = '\0';
             return false;
         }
@@ -188,7 +168,7 @@ bool whole_file_commit(struct whole_file *file, enum whole_file_place place)
 {
     ASSERT(file != NULL && file->fd >= 0);
     bool synced = place != WHOLE_FILE_REPLACE_UNSYNCED;
-    if (synced ? fsync(file->fd) != 0 : !flush(file->fd)) {
+    if (synced ? !portable_sync(file->fd) : !flush(file->fd)) {
         return false;
     }
     sigset_t before;
@@ -196,7 +176,7 @@ bool whole_file_commit(struct whole_file *file, enum whole_file_place place)
     bool named = link_into_place(file, place);
     (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
     /* Sync the file again, because its number of links has changed. */
-    return named && (!synced || (fsync(file->fd) == 0 && sync_parent(file->path)));
+    return named && (!synced || (portable_sync(file->fd) && sync_parent(file->path)));
 }
 
 void whole_file_close(struct whole_file *file)

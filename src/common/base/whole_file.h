@@ -3,8 +3,8 @@
  *
  * Until then the file has no name (O_TMPFILE), so the kernel removes it however the process ends.
  * It has the temporary name PATH.<16 hexadecimal digits>.partial in two cases: from the start on
- * file systems without O_TMPFILE, such as NFS, and for a moment before it replaces another file. A
- * process that is killed then leaves that file.
+ * systems without O_TMPFILE, such as NFS or macOS, and for a moment before it replaces another
+ * file. A process that is killed then leaves that file.
  */
 #ifndef BASE_WHOLE_FILE_H
 #define BASE_WHOLE_FILE_H

@@ -3,7 +3,6 @@
  * specification, "Formats"). */
 #include "common/codec/writer.h"
 
-#include <endian.h>
 #include <string.h>
 
 #define HEAD_BYTES 9u /* the longest header: a format byte and a 64-bit number */
@@ -26,7 +25,7 @@ static const struct formats formats_map = {0x80, 0x10, 0, 0xde, 0xdf, 0};
 /* Writes the format byte, and then the lowest `bytes` bytes of the number. */
 static inline size_t put_long(uint8_t *at, uint8_t format, uint64_t number, size_t bytes)
 {
-    uint64_t big = htobe64(number << (64 - 8 * bytes));
+    uint64_t big = __builtin_bswap64(number << (64 - 8 * bytes)); /* machines are little-endian */
     at[0] = format;
     memcpy(at + 1, &big, bytes);
     return 1 + bytes;

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
 #include "common/net/endpoint.h"
 
 /* Addresses for documentation (RFC 5737, RFC 3849), which normally only a default route covers. */
@@ -25,7 +26,7 @@ static bool is_usable(const union net_address *address)
 static bool find_route(const union net_address *target, union net_address *own)
 {
     socklen_t size = sizeof *own;
-    int file = socket(target->any.sa_family, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    int file = portable_socket(target->any.sa_family, SOCK_DGRAM, true);
     if (file < 0) {
         return false;
     }

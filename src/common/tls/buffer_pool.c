@@ -5,11 +5,11 @@
  * splits and merges them each time. So the last freed buffers are kept for the next connection,
  * which also finds them in the CPU's cache. Other sizes are passed to malloc.
  */
-#include <malloc.h>
 #include <openssl/crypto.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 
+#include "common/base/portable.h"
 #include "common/tls/tls.h"
 
 /* A record has at most 2^14 + 256 bytes (RFC 8446, section 5.2), and OpenSSL adds a few. */
@@ -47,7 +47,7 @@ static void spare_free(void *memory, const char *file, int line)
 {
     (void)file;
     (void)line;
-    size_t size = malloc_usable_size(memory);
+    size_t size = portable_block_bytes(memory);
     for (unsigned i = 0; i < SPARE_COUNT && size >= SPARE_BYTES && size <= SPARE_MOST_BYTES; i++) {
         void *none = NULL;
         if (atomic_load_explicit(&spares[i], memory_order_relaxed) == NULL &&

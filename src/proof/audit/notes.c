@@ -1,14 +1,14 @@
 /* See notes.h. */
 #include "proof/audit/notes.h"
 
-#include <endian.h>
+#include <arpa/inet.h>
 
 /* --- Keys --- */
 
 struct audit_note_key audit_note_key_of(enum audit_space space, struct slice first, uint32_t second)
 {
     struct audit_note_key key = {.size = 1 + first.size + sizeof second, .bytes = {(uint8_t)space}};
-    uint32_t big_endian = htobe32(second); /* so that keys sort like numbers */
+    uint32_t big_endian = htonl(second); /* so that keys sort like numbers */
     ASSERT(first.size > 0 && key.size <= sizeof key.bytes);
     memcpy(key.bytes + 1, first.data, first.size);
     memcpy(key.bytes + 1 + first.size, &big_endian, sizeof big_endian);
@@ -17,7 +17,7 @@ struct audit_note_key audit_note_key_of(enum audit_space space, struct slice fir
 
 struct audit_note_key audit_note_key(enum audit_space space, uint32_t first, uint32_t second)
 {
-    uint32_t big_endian = htobe32(first);
+    uint32_t big_endian = htonl(first);
     return audit_note_key_of(space, slice_of(&big_endian, sizeof big_endian), second);
 }
 
@@ -88,7 +88,7 @@ enum conclave_code audit_notes_each(struct kv *store, enum audit_space space, ui
            key.size == least.size && memcmp(key.data, least.bytes, prefix_size) == 0) {
         uint32_t second;
         memcpy(&second, key.data + prefix_size, sizeof second);
-        visit(context, be32toh(second), value);
+        visit(context, ntohl(second), value);
         from = kv_key_after(key, next);
     }
     kv_abort(transaction);

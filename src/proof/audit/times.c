@@ -1,7 +1,7 @@
 /* See times.h. */
 #include "proof/audit/times.h"
 
-#include <endian.h>
+#include <arpa/inet.h>
 
 #include "proof/audit/value.h"
 #include "common/auth/auth.h"
@@ -28,16 +28,16 @@ static void count_epoch(struct audit_times *times, const uint8_t hash[AUTH_SHA25
     uint32_t number; /* the last four bytes of the epoch, big-endian */
     memcpy(&number, epoch + 2, sizeof number);
     if (epoch[0] == 0xff && epoch[1] == 0xff && number != UINT32_MAX) {
-        number = htobe32(be32toh(number) + 1);
+        number = htonl(ntohl(number) + 1);
     } else {
-        uint64_t stamp = htobe64(times->latest_ms);
+        uint64_t stamp = __builtin_bswap64(times->latest_ms); /* big-endian */
         uint8_t seed[AUTH_SHA256_BYTES + sizeof stamp];
         uint8_t drawn[AUTH_SHA256_BYTES];
         memcpy(seed, hash, AUTH_SHA256_BYTES);
         memcpy(seed + AUTH_SHA256_BYTES, &stamp, sizeof stamp);
         auth_sha256(slice_of(seed, sizeof seed), drawn);
         memcpy(&number, drawn, sizeof number);
-        number = htobe32(be32toh(number) >> 1);
+        number = htonl(ntohl(number) >> 1);
     }
     memset(epoch, 0xff, 2);
     memcpy(epoch + 2, &number, sizeof number);

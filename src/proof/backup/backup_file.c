@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "common/base/memory.h"
+#include "common/base/portable.h"
 
 #define PIECE_BYTES 65536u
 #define SCHEMA_HEAD "{\"schema\":\""
@@ -84,7 +85,7 @@ enum conclave_code backup_file_seal(FILE *file)
         return code;
     }
     bool written = fseeko(file, 0, SEEK_END) == 0 && fputs(line, file) >= 0 && fflush(file) == 0 &&
-                   fsync(fileno(file)) == 0;
+                   portable_sync(fileno(file));
     return written ? CONCLAVE_OK : CONCLAVE_IO;
 }
 

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
 #include "common/base/whole_file.h"
 #include "common/json/convert.h"
 
@@ -91,7 +92,7 @@ struct edges {
 /* Parses the last line of the first `*size` bytes, and subtracts its length from `*size`. */
 static json_t *consume_last_line(const char *text, size_t *size)
 {
-    const char *newline = *size < 2 ? NULL : memrchr(text, '\n', *size - 1);
+    const char *newline = *size < 2 ? NULL : portable_find_last(text, '\n', *size - 1);
     if (newline == NULL) {
         return NULL;
     }

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 
 #include "common/base/memory.h"
+#include "common/base/portable.h"
 #include "common/json/convert.h"
 
 enum stage {
@@ -285,8 +286,8 @@ static enum conclave_code open_joined(struct backup_source *source, const char *
         joining->text = memory_allocate(BACKUP_LINE_BYTES_MAX); /* only used pages take memory */
     }
     if (joining->entries_end != NULL && joining->text != NULL) {
-        source->file =
-            fopencookie(joining, "r", (cookie_io_functions_t){.read = on_read, .close = on_close});
+        source->file = portable_open_stream(
+            (struct portable_stream){.context = joining, .read = on_read, .close = on_close});
     }
     if (source->file == NULL) {
         (void)on_close(joining);

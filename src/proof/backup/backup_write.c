@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/portable.h"
 #include "common/json/entry_json.h"
 
 /* Returns the position of a key in a map, or the map's size. */
@@ -40,7 +41,7 @@ msgpack_object_array backup_items(const msgpack_object *map, const char *key)
 
 static int put_text(const char *text, size_t size, void *file)
 {
-    return fwrite_unlocked(text, 1, size, file) == size ? 0 : -1;
+    return portable_write_unlocked(file, slice_of(text, size)) ? 0 : -1;
 }
 
 /* Writes a comma and the fields of a JSON object, without braces. Releases the reference to

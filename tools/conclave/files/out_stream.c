@@ -8,6 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
+
 /* The limit of unsynced data. An fsync of a node on the same disk may have to wait for this
  * much. */
 #define SYNC_BYTES (1024u * 1024u)
@@ -58,11 +60,11 @@ static bool write_back(struct out_stream *out)
     if (out->size_bytes - out->synced_bytes < SYNC_BYTES) {
         return true;
     }
-    if (fdatasync(out->whole.fd) != 0) {
+    if (!portable_sync_data(out->whole.fd)) {
         return false;
     }
     out->synced_bytes = out->size_bytes;
-    (void)posix_fadvise(out->whole.fd, 0, 0, POSIX_FADV_DONTNEED);
+    portable_drop_cache(out->whole.fd);
     return true;
 }
 
@@ -84,13 +86,12 @@ static ssize_t on_write(void *context, const char *bytes, size_t size)
 }
 
 /* Frees a replaced file in steps, and closes it. Freeing hundreds of megabytes at once stalls the
- * file system. The first fsync makes the removal of the file's name durable. The kernel grants the
- * lease only if no other process has the file open. */
+ * file system. The first fsync makes the removal of the file's name durable. */
 static void free_replaced(int fd)
 {
     struct stat file;
     bool unused = fstat(fd, &file) == 0 && file.st_nlink == 0 && fsync(fd) == 0 &&
-                  fcntl(fd, F_SETLEASE, F_WRLCK) == 0 && fcntl(fd, F_SETLEASE, F_UNLCK) == 0;
+                  portable_is_open_only_here(fd);
     for (off_t size = unused ? file.st_size - FREE_BYTES : 0; size > 0; size -= FREE_BYTES) {
         if (ftruncate(fd, size) != 0 || fsync(fd) != 0) {
             break; /* close frees the rest */
@@ -118,7 +119,7 @@ int out_stream_open(struct cli *cli, struct out_stream *out, const char *path, m
     if (out->whole.temporary[0] != '\0') {
         catch_signals(out->whole.temporary);
     }
-    out->file = fopencookie(out, "w", (cookie_io_functions_t){.write = on_write});
+    out->file = portable_open_stream((struct portable_stream){.context = out, .write = on_write});
     if (out->file == NULL) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
     }

@@ -6,10 +6,10 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
 #include "host/reach.h"
 
 #define ATTEMPT_MS 1000u
@@ -45,9 +45,10 @@ static _Noreturn void execute(const struct host *host, const char *const *words,
                               bool reads_all, pid_t parent)
 {
     if ((host->layout->become_node == NULL || host->layout->become_node(reads_all)) &&
-        prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent &&
+        portable_end_with_parent() && getppid() == parent &&
         dup2(STDERR_FILENO, STDOUT_FILENO) >= 0) {
-        (void)execvpe(words[0], (char *const *)(uintptr_t)words, environment);
+        environ = environment;
+        (void)execvp(words[0], (char *const *)(uintptr_t)words);
     }
     (void)fprintf(stderr, "conclave: %s cannot be started: %s\n", words[0], strerror(errno));
     _exit(1);

@@ -3,14 +3,12 @@
 
 #include <errno.h>
 #include <grp.h>
-#include <linux/capability.h>
 #include <pwd.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
 #include "host/assembly.h"
 
 #define NODE_USER    "conclave"
@@ -71,23 +69,12 @@ int owners_as_trustee(struct cli *cli, struct host *host,
     return act_as(cli, TRUSTEE_USER, host, work);
 }
 
-/* Drops all capabilities except the one to read any file, which survives exec (capabilities(7)). */
-static bool keep_reading(void)
-{
-    const uint32_t mask = CAP_TO_MASK(CAP_DAC_READ_SEARCH);
-    struct __user_cap_header_struct header = {.version = _LINUX_CAPABILITY_VERSION_3};
-    struct __user_cap_data_struct sets[_LINUX_CAPABILITY_U32S_3] = {
-        {.effective = mask, .permitted = mask, .inheritable = mask}};
-    return syscall(SYS_capset, &header, sets) == 0 &&
-           prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, CAP_DAC_READ_SEARCH, 0L, 0L) == 0;
-}
-
 bool owners_become_node(bool reads_all)
 {
     struct user user;
-    return look_up(NODE_USER, &user) && prctl(PR_SET_KEEPCAPS, reads_all ? 1L : 0L) == 0 &&
+    return look_up(NODE_USER, &user) && portable_keep_capabilities(reads_all) &&
            setgroups(0, NULL) == 0 && setgid(user.group) == 0 && setuid(user.id) == 0 &&
-           (!reads_all || keep_reading());
+           (!reads_all || portable_keep_only_reading());
 }
 
 const char *owners_backup_directory(struct cli *cli, const struct host *host)

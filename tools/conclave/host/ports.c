@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
 #include "common/net/endpoint.h"
 #include "host/assembly.h"
 #include "host/settings.h"
@@ -64,7 +65,7 @@ static bool names_address(struct cli *cli, const struct host *host, const struct
 static bool is_bound(const union net_address *address)
 {
     const int yes = 1;
-    int fd = socket(address->any.sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    int fd = portable_socket(address->any.sa_family, SOCK_STREAM, true);
     if (fd < 0) {
         return false;
     }

@@ -5,13 +5,13 @@
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "client/library/fetch_ca.h"
 #include "common/auth/node_author.h"
 #include "common/base/clock.h"
 #include "common/base/decimal.h"
+#include "common/base/portable.h"
 #include "common/json/convert.h"
 #include "common/net/endpoint.h"
 #include "frame/endpoint_kind.h"
@@ -122,7 +122,7 @@ static void close_file(void *file)
  * depend on the cluster's name, which is not known yet. */
 static int trust(struct cli *cli, struct slice pem)
 {
-    int descriptor = memfd_create("ca.pem", MFD_CLOEXEC);
+    int descriptor = portable_open_anonymous();
     FILE *file = descriptor < 0 ? NULL : fdopen(descriptor, "w");
     if (file == NULL || scope_own(&cli->scope, file, close_file) == NULL ||
         fwrite(pem.data, 1, pem.size, file) != pem.size || fflush(file) != 0) {

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "client/library/connection.h"
+#include "common/base/portable.h"
 #include "common/net/address.h"
 #include "host/assembly.h"
 #include "host/host_commands.h"
@@ -105,14 +106,14 @@ static bool is_gateway_ready(const union net_address *address)
     static const char request[] = "GET /readyz HTTP/1.0\r\n\r\n";
     const struct timeval limit = {.tv_sec = 2};
     char answer[sizeof "HTTP/1.0 200"] = "";
-    int fd = socket(address->any.sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    int fd = portable_socket(address->any.sa_family, SOCK_STREAM, true);
     if (fd < 0) {
         return false;
     }
     (void)setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
     (void)setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit);
     bool has_answer = connect(fd, &address->any, sizeof *address) == 0 &&
-                      send(fd, request, strlen(request), MSG_NOSIGNAL) > 0 &&
+                      portable_send(fd, slice_of_text(request)) > 0 &&
                       recv(fd, answer, sizeof answer - 1, MSG_WAITALL) > 0;
     (void)close(fd);
     return has_answer && strstr(answer, " 200") != NULL;

@@ -7,6 +7,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
 #include "files/directory.h"
 #include "notify/program.h"
 
@@ -103,7 +104,7 @@ bool units_has_newer_files(struct cli *cli, const char *unit, const char *direct
     for (size_t i = 0; is_listed && i < files.count; i++) {
         struct stat file;
         if (lstat(scope_format(&cli->scope, "%s/%s", directory, files.names[i]), &file) == 0 &&
-            S_ISREG(file.st_mode) && microseconds(file.st_mtim) > start_us) {
+            S_ISREG(file.st_mode) && microseconds(portable_modified(&file)) > start_us) {
             return true;
         }
     }

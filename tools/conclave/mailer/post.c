@@ -4,13 +4,13 @@
 #include <event2/event.h>
 #include <pthread.h>
 #include <string.h>
-#include <sys/eventfd.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "client/fetch/smtp.h"
 #include "common/base/clock.h"
 #include "common/base/memory.h"
+#include "common/base/portable.h"
 #include "mailer/compose.h"
 #include "mailer/letters.h"
 #include "notify/send.h"
@@ -25,7 +25,7 @@
 
 struct post {
     struct smtp *smtp;
-    int finished; /* an eventfd, which the thread writes at its end */
+    struct portable_wakeup finished; /* sent by the thread at its end */
     struct event *event;
     uint64_t pause_ms;     /* no letter is begun before this monotonic time */
     unsigned relay_failed; /* attempts in a row that found the relay unavailable */
@@ -44,8 +44,7 @@ static void *send_mail(void *context)
 {
     struct post *post = context;
     smtp_send(post->smtp, post->to, slice_of_text(post->text), &post->result);
-    int written = eventfd_write(post->finished, 1);
-    ASSERT(written == 0);
+    portable_wakeup_send(&post->finished);
     return NULL;
 }
 
@@ -137,10 +136,9 @@ static void record_letter(struct mailer *mailer, struct mailbox *box, struct ans
 static void finish(struct mailer *mailer)
 {
     struct post *post = mailer->post;
-    eventfd_t count;
-    bool has_ended = pthread_join(post->thread, NULL) == 0 &&
-                     eventfd_read(post->finished, &count) == 0;
+    bool has_ended = pthread_join(post->thread, NULL) == 0;
     ASSERT(has_ended);
+    portable_wakeup_clear(&post->finished);
     post->is_sending = false;
     record_relay(mailer);
     struct mailbox *box = mailbox_find(mailer, post->member);
@@ -312,10 +310,9 @@ int post_open(struct mailer *mailer)
     mailer->post = post;
     post->smtp = smtp;
     post->scope.parent = &cli->scope;
-    post->finished = eventfd(0, EFD_CLOEXEC);
-    if (post->finished >= 0) {
-        post->event =
-            event_new(mailer->base, post->finished, EV_READ | EV_PERSIST, send_mail_done, mailer);
+    if (portable_wakeup_open(&post->finished)) {
+        post->event = event_new(mailer->base, post->finished.fd, EV_READ | EV_PERSIST,
+                                send_mail_done, mailer);
     }
     return post->event != NULL && event_add(post->event, NULL) == 0 ? 0 : cli_no_memory(cli);
 }
@@ -332,9 +329,7 @@ void post_close(struct mailer *mailer)
     if (post->event != NULL) {
         event_free(post->event);
     }
-    if (post->finished >= 0) {
-        (void)close(post->finished);
-    }
+    portable_wakeup_close(&post->finished);
     scope_clear(&post->scope);
     memory_free(post);
     mailer->post = NULL;

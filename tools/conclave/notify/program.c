@@ -7,16 +7,16 @@
 #include <signal.h>
 #include <spawn.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "common/base/clock.h"
+#include "common/base/portable.h"
 
 /* Returns a file with these contents, opened at its beginning, or -1 with errno. */
 static int make_input(struct slice input)
 {
-    int fd = memfd_create("input", MFD_CLOEXEC);
+    int fd = portable_open_anonymous();
     size_t written = 0;
     while (fd >= 0 && written < input.size) {
         ssize_t size = write(fd, input.data + written, input.size - written);
@@ -222,7 +222,7 @@ const char *program_ask(struct scope *scope, const char *const *words, struct sl
     pid_t child = 0;
     int status = 0;
     int input_fd = make_input(input);
-    int output_fd = input_fd < 0 ? -1 : memfd_create("output", MFD_CLOEXEC);
+    int output_fd = input_fd < 0 ? -1 : portable_open_anonymous();
     const int files[PROGRAM_FILES] = {input_fd, output_fd};
     int cause = output_fd < 0 ? errno
                               : start(words, (const char *const *)environ, files, false, &child);

@@ -5,11 +5,11 @@
 #include <inttypes.h>
 #include <msgpack/fbuffer.h>
 #include <poll.h>
-#include <stdio_ext.h>
 #include <string.h>
 
 #include "proof/backup/backup_write.h"
 #include "common/base/clock.h"
+#include "common/base/portable.h"
 #include "terminal/progress.h"
 #include "common/json/convert.h"
 #include "proof/export_decisions.h"
@@ -53,7 +53,7 @@ int export_flush(struct export *export)
     }
     int error = errno;
     /* discard the output, so that cli_main does not report the error again */
-    __fpurge(export->file);
+    portable_discard_output(export->file);
     clearerr(export->file);
     return cli_error(export->cli, CONCLAVE_IO, "", "the output could not be written: %s",
                      strerror(error));

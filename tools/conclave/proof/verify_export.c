@@ -23,6 +23,7 @@
 #include "proof/audit/receipt.h"
 #include "proof/audit/replay.h"
 #include "common/base/memory.h"
+#include "common/base/portable.h"
 #include "files/kept_file.h"
 #include "proof/readable.h"
 #include "terminal/text.h"
@@ -329,7 +330,7 @@ static int open_and_run(struct verify *verify)
         return cli_error(verify->cli, code, "", "%s cannot be read: %s", verify->path,
                          verify->input.source.error.text);
     }
-    verify->signatures = verify_signatures_open(verify_processors());
+    verify->signatures = verify_signatures_open(portable_processors());
     if (verify->signatures == NULL) {
         return cli_no_memory(verify->cli);
     }

@@ -7,7 +7,6 @@
 #include "proof/verify_signatures.h"
 
 #include <pthread.h>
-#include <sched.h>
 
 #include "common/base/memory.h"
 
@@ -161,14 +160,6 @@ const struct audit_signature *verify_signatures_finish(struct verify_signatures 
 }
 
 /* --- Opening and closing --- */
-
-unsigned verify_processors(void)
-{
-    cpu_set_t allowed;
-    /* The call fails on a machine with more processors than the set can hold. */
-    return sched_getaffinity(0, sizeof allowed, &allowed) == 0 ? (unsigned)CPU_COUNT(&allowed)
-                                                               : THREADS_MAX;
-}
 
 struct verify_signatures *verify_signatures_open(unsigned threads)
 {

@@ -10,9 +10,6 @@
 
 struct verify_signatures;
 
-/* Returns the number of processors that this process may use. */
-unsigned verify_processors(void);
-
 /* Starts `threads` - 1 further threads, or as many as the system allows. Returns NULL if there is
  * no memory. */
 struct verify_signatures *verify_signatures_open(unsigned threads);

@@ -3,17 +3,18 @@
 #include "proposals/proposal_diff.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <spawn.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "client/constitution/planner.h"
 #include "client/words/effect.h"
 #include "common/base/decimal.h"
+#include "common/base/portable.h"
 #include "files/saved_text.h"
 #include "frame/session.h"
 #include "terminal/text.h"
@@ -33,7 +34,7 @@ struct revision {
 /* Writes the text to a new anonymous file. Returns -1 with errno set if it failed. */
 static int file_of(struct slice text)
 {
-    int file = memfd_create("revision", 0); /* no MFD_CLOEXEC, because `diff` inherits the file */
+    int file = portable_open_anonymous();
     while (file >= 0 && text.size > 0) {
         ssize_t size = write(file, text.data, text.size);
         if (size < 0 && errno != EINTR) {
@@ -43,6 +44,11 @@ static int file_of(struct slice text)
             return -1;
         }
         text = size > 0 ? slice_of(text.data + size, text.size - (size_t)size) : text;
+    }
+    /* `diff` inherits the file. On macOS it also shares the position in it. */
+    if (file >= 0) {
+        (void)fcntl(file, F_SETFD, 0);
+        (void)lseek(file, 0, SEEK_SET);
     }
     return file;
 }

@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
 #include "frame/cli.h"
 #include "files/directory.h"
 #include "files/kept_file.h"

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <sodium.h>
 #include <stdlib.h>
@@ -12,6 +11,7 @@
 #include <unistd.h>
 
 #include "common/base/decimal.h"
+#include "common/base/portable.h"
 
 #define DESCRIPTOR_MAX 1000000u
 
@@ -33,8 +33,7 @@ static ssize_t read_line(int fd, const sigset_t *mask, char *text, size_t capaci
     size_t size = 0;
     for (;;) {
         char byte;
-        struct pollfd ready = {.fd = fd, .events = POLLIN};
-        ssize_t rv = ppoll(&ready, 1, NULL, mask) < 0 ? -1 : read(fd, &byte, 1);
+        ssize_t rv = portable_wait_readable(fd, mask) ? read(fd, &byte, 1) : -1;
         if (rv < 0 && errno == EINTR && signal_seen == 0) {
             continue;
         }

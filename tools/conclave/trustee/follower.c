@@ -66,7 +66,7 @@ void follower_stop(struct follower *follower)
     struct conclave_client *client = follower->client;
     follower->stopped = 1;
     if (client != NULL) {
-        conclave_interrupt(client); /* only writes to an eventfd */
+        conclave_interrupt(client); /* only writes to a descriptor */
     }
 }
 

@@ -10,6 +10,7 @@
 
 #include "client/library/address.h"
 #include "frame/endpoint_kind.h"
+#include "common/base/portable.h"
 #include "common/base/whole_file.h"
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
@@ -196,7 +197,7 @@ static int make_polls_directory(struct cli *cli, const struct home *home)
         return 0;
     }
     int parent = open(home->directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool made = parent >= 0 && kept_directory_make(path) == CONCLAVE_OK && fsync(parent) == 0;
+    bool made = parent >= 0 && kept_directory_make(path) == CONCLAVE_OK && portable_sync(parent);
     int status =
         made ? write_file(cli, tag, slice_of_text(NO_BACKUP_TAG))
              : cli_error(cli, CONCLAVE_IO, "", "%s cannot be created: %s", path, strerror(errno));
@@ -280,7 +281,7 @@ static void checksum_of(const struct stored_notes *stored, uint8_t checksum[AUTH
 static bool overwrite(int file, const struct stored_notes *stored)
 {
     bool written = pwrite(file, stored, sizeof *stored, 0) == sizeof *stored &&
-                   fdatasync(file) == 0;
+                   portable_sync_data(file);
     int error = errno;
     (void)close(file);
     errno = error;

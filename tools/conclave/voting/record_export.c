@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/portable.h"
 #include "common/base/whole_file.h"
 #include "files/kept_file.h"
 #include "proposals/task_print.h"
@@ -139,7 +140,7 @@ static bool sync_directory(const char *path)
     if (directory < 0) {
         return false;
     }
-    bool synced = syncfs(directory) == 0;
+    bool synced = portable_sync_files(directory);
     int cause = errno;
     (void)close(directory);
     errno = cause;

@@ -11,6 +11,7 @@
  * The first sheets have no arrows. Voters may give equal ranks and skip ranks. VOTER is a login and
  * a name, or a hash.
  */
+#include "common/base/portable.h"
 #include "import/election/formats.h"
 #include "import/election/scan.h"
 
@@ -47,7 +48,7 @@ static bool is_option(struct slice line, uint32_t *number, struct slice *name)
         return false;
     }
     /* In early sheets, the last line of the ASCII drawing follows the last name. */
-    const uint8_t *space = line.size == 0 ? NULL : memrchr(line.data, ' ', line.size);
+    const uint8_t *space = line.size == 0 ? NULL : portable_find_last(line.data, ' ', line.size);
     size_t size = space == NULL ? 0 : (size_t)(space - line.data);
     bool has_drawing = size > 0 && scan_has_only(slice_of(space, line.size - size), " |/");
     *name = slice_of(line.data, has_drawing ? size : line.size);

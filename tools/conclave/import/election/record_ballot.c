@@ -1,5 +1,6 @@
 /* Writes and signs the commands for the members and ballots of an imported election. */
 #include <inttypes.h>
+#include <sodium.h>
 #include <stdio.h>
 
 #include "client/library/ballot_body.h"
@@ -26,8 +27,8 @@ static void derive_key(const struct recording *recording, size_t i, const struct
     memcpy(text + size, id, strlen(id));
     auth_sha256(slice_of(text, size + strlen(id)), seed);
     auth_key_from_seed(key, seed);
-    explicit_bzero(text, sizeof text);
-    explicit_bzero(seed, sizeof seed);
+    sodium_memzero(text, sizeof text);
+    sodium_memzero(seed, sizeof seed);
 }
 
 /* Writes the options at a rank of the ballot as an array, or a single one as a string. */
