@@ -159,6 +159,24 @@ static const char *make_message(const struct agent *agent, struct answer poll,
     return message.text;
 }
 
+/* Describes the form's field, with the answers in short. Claude Code shows only the first three
+ * lines of the message, so the person might otherwise confirm a ballot without seeing it. */
+static const char *make_description(struct scope *scope, const struct draft *draft)
+{
+    struct builder answers = builder_begin(scope);
+    for (size_t i = 0; i < draft->answer_count; i++) {
+        const struct draft_answer *answer = &draft->answers[i];
+        builder_add_item(&answers, "; ", answer->question);
+        builder_format(&answers, ": %s%s", answer->choice[0] != '\0' ? answer->choice : "no vote",
+                       answer->veto || answer->vetoes != NULL ? ", with a veto" : "");
+        if (answer->review[0] != '\0') {
+            builder_format(&answers, ", review %s", answer->review);
+        }
+    }
+    return scope_format(scope, "The answers are %s. Yes signs and casts them. No casts nothing.",
+                        answers.text);
+}
+
 /* --- The state --- */
 
 /* Returns the state for the client: the log position of the ballot that is replaced, and a hash.
@@ -255,11 +273,10 @@ bool confirm_ballot(const struct agent *agent, const struct mcp_call *call, stru
                     struct answer replaced, const struct draft *draft, struct mcp_result *result)
 {
     ASSERT(agent != NULL && call != NULL && poll.json != NULL && draft != NULL && result != NULL);
-    const struct confirm_words words = {
-        .title = "Cast this ballot",
-        .description = "Yes signs the ballot and casts it. No casts nothing.",
-        .nothing = "nothing was cast",
-        .command = answer_format(poll, "conclave vote {id}")};
+    const struct confirm_words words = {.title = "Cast this ballot",
+                                        .description = make_description(poll.scope, draft),
+                                        .nothing = "nothing was cast",
+                                        .command = answer_format(poll, "conclave vote {id}")};
     if (!confirm_needed(agent, call)) {
         return true;
     }
