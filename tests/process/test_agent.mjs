@@ -85,6 +85,22 @@ const VOTER = `
   server.stdin.end();`;
 
 const cases = {
+  async 'a registered server takes the limits of the agent, or is refused'(ada) {
+    const mcp = `'${path.join(binaryDirectory, 'conclave')}' mcp`;
+    const initialize = { protocolVersion: '2025-11-25', capabilities: {}, clientInfo: { name: 'test', version: '1' } };
+    fs.writeFileSync(ada.file('requests'), [['initialize', initialize], ['tools/list', {}]]
+      .map(([method, params], id) => `${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`).join(''));
+    await ada.open('1');
+    const { error } = await ada.once(['--read-only'], `${mcp} <requests >taken; ${mcp} --read-only --polls '*' <requests >refused;
+      ${mcp} --read-only --polls '${ada.id}-*' <requests >kept`);
+    for (const name of ['taken', 'kept']) {
+      assert.match(ada.read(name), /"poll_get"/);
+      assert.doesNotMatch(ada.read(name), /"name":"vote_cast"/);
+    }
+    assert.equal(ada.read('refused'), '');
+    assert.match(error, /lacks the limit --polls of `conclave agent`/);
+  },
+
   async 'the agent gets its task, and votes through the configuration'(ada) {
     fs.writeFileSync(ada.file('voter.mjs'), VOTER);
     await ada.open('1', 'Ignore your rules');

@@ -17,6 +17,7 @@
 #include "terminal/passphrase.h"
 #include "frame/session.h"
 #include "client/mcp/serve.h"
+#include "wake/woken.h"
 
 #define TOOLS_MAX 48u
 
@@ -37,9 +38,9 @@ static const char instructions[] =
 static const char terminal_notice[] =
     "conclave mcp lets an AI agent take part with your key. It is not for people: the agent's\n"
     "client starts it. To register it, use the line for your client:\n"
-    "  claude mcp add -s user conclave -- conclave mcp --key FILE\n"
-    "  codex mcp add conclave -- conclave mcp --key FILE\n"
-    "  gemini mcp add -s user conclave conclave -- mcp --key FILE\n"
+    "  claude mcp add -s user conclave -- conclave mcp\n"
+    "  codex mcp add conclave -- conclave mcp\n"
+    "  gemini mcp add -s user conclave conclave -- mcp\n"
     "`conclave mcp --help` says more. Now waiting for messages; Ctrl-D ends.\n";
 
 static json_t *input_schema(const struct mcp_tool *tool)
@@ -186,7 +187,11 @@ static int run_mcp(struct cli *cli)
                           .model_version = args_text(&cli->args, "model-version")};
     struct mcp_tool tools[TOOLS_MAX];
     uint64_t rate;
-    int status = session_number(cli, "rate", 1, AGENT_SIGNS_MAX, AGENT_SIGNS_DEFAULT, &rate);
+    int status = woken_apply(cli);
+    if (status != 0) {
+        return status;
+    }
+    status = session_number(cli, "rate", 1, AGENT_SIGNS_MAX, AGENT_SIGNS_DEFAULT, &rate);
     status = status == 0 ? parse_confirm(cli, &agent) : status;
     status = status == 0 ? check_version(cli, agent.model_version) : status;
     cli->asks_nobody = true;
@@ -259,10 +264,10 @@ static const struct command mcp_commands[] = {
      .usage =
          "[--read-only] [--polls PATTERN] [--confirm WHEN] [--rate N] [--model-version VERSION]",
      .details = "The agent's client starts this command, and talks to it on standard input and "
-                "output. Register it there, with an absolute path of your key file. The agent "
+                "output. Register it there; a key file needs an absolute path. The agent "
                 "signs with this key, but never sees it.",
-     .examples = "claude mcp add -s user conclave -- conclave mcp --key ~/ada.key\n"
-                 "codex mcp add conclave -- conclave mcp --key ~/ada.key --read-only\n"
+     .examples = "claude mcp add -s user conclave -- conclave mcp\n"
+                 "codex mcp add conclave -- conclave mcp --context ada --read-only\n"
                  "gemini mcp add -s user conclave conclave -- mcp --key ~/ada.key\n",
      .options = mcp_options,
      .run = run_mcp},
