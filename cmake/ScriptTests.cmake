@@ -1,5 +1,5 @@
-# The tests that are scripts: test_*.sh and test_*.mjs in tests/process, tests/web, tests/mcp, tests/clients, tests/hosts, tests/containers and
-# tests/chaos. The test of FOLDER/test_NAME.* is FOLDER/test_NAME. A script that exits with 77 counts as skipped.
+# The tests that are scripts: test_*.sh and test_*.mjs in tests/process, tests/web, tests/mcp, tests/agents, tests/clients, tests/hosts,
+# tests/containers and tests/chaos. The test of FOLDER/test_NAME.* is FOLDER/test_NAME. A script that exits with 77 counts as skipped.
 
 # add_script_test(NAME LABEL COMMAND...)
 function(add_script_test NAME LABEL)
@@ -29,6 +29,7 @@ endfunction()
 add_script_tests(process process process test_poisoned test_release_client)
 add_script_tests(web process web)
 add_script_tests(mcp process mcp)
+add_script_tests(agents process agents)
 add_script_tests(clients process clients)
 add_script_tests(hosts process hosts test_old_cluster)
 add_script_tests(containers process containers)
