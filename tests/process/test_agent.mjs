@@ -186,16 +186,37 @@ const cases = {
 
   async 'an orphan whose guard was killed too does not run beside its successor'(ada) {
     await ada.open('1');
-    const program = await ada.start([], 'trap "" TERM; echo $$ >orphan; exec sleep 600');
+    const program = await ada.start([], 'echo $$ >orphan; exec sleep 600');
     const orphan = Number(await ada.written('orphan'));
     const children = (await run('ps', ['-o', 'pid=', '--ppid', String(program.pid)])).out.trim().split(/\s+/).map(Number);
     assert.equal(children.length, 2);
     process.kill(children.find((pid) => pid !== orphan), 'SIGKILL');
     await ada.stop('SIGKILL');
+    const started = ada.start([], `ps -o stat= -p ${orphan} >seen; true`);
+    await until('the successor waits', () => ada.error.includes(`process group ${orphan};`));
     assert.equal(await runs(orphan), true);
-    await ada.start([], `ps -o stat= -p ${orphan} >seen; true`);
+    process.kill(orphan);
+    await started;
     await ada.log(2);
     assert.match(ada.read('seen'), /^(Z|$)/);
+  },
+
+  async 'a process group that has got the number of a crashed run gets no signal'(ada) {
+    await ada.open('1');
+    await ada.start([], `setsid sh -c 'echo $$ >daemon; exec sleep 600' & wait`); // the daemon inherits the lock of the run
+    const daemon = Number(await ada.written('daemon'));
+    ada.t.after(() => process.kill(daemon));
+    await ada.stop('SIGKILL');
+    const stranger = spawn('sleep', ['600'], { detached: true, stdio: 'ignore' });
+    ada.t.after(() => stranger.kill());
+    const file = ada.file(fs.readdirSync(ada.directory, { recursive: true }).find((name) => name.endsWith('/RUN')));
+    fs.writeFileSync(file, `${stranger.pid}\n`);
+    const started = ada.start([], 'true');
+    await until('the successor names the file', () => ada.error.includes(`delete ${file}`));
+    fs.rmSync(file);
+    await started;
+    assert.deepEqual(await ada.log(2), [`crashed vote ${ada.id}-1#1`, `done vote ${ada.id}-1#2`]);
+    assert.equal(await runs(stranger.pid), true);
   },
 
   async 'mentions cannot use up the runs for votes, also across a restart'(ada) {

@@ -8,9 +8,9 @@
  *   pipe, and ends the command's group. Unlike a signal for the parent's death, this is portable
  *   and reaches grandchildren.
  * - A successor starts before the guard has finished, or the guard was killed too. The command and
- *   the guard have inherited the lock, so the successor finds the file locked, and ends the group
- *   whose number is in it. If the file is not locked, that number may belong to another program by
- *   now, and is ignored. */
+ *   the guard have inherited the lock, so the successor finds the file locked, and waits until the
+ *   lock is free or the group whose number is in the file is empty. It sends no signal: a daemon
+ *   that has left the group can hold the lock for days, while the number is reused. */
 #include "wake/run.h"
 
 #include <errno.h>
@@ -30,6 +30,8 @@
 #define PIPE_FD 3
 #define LOCK_FD 4
 
+/* Reads the command's process group from the pipe, and waits for the end of the pipe. Then ends the
+ * group. */
 static const char guard_script[] =
     "trap '' HUP INT TERM; read -r group || exit; read -r _\n"
     "kill -s TERM -- \"-$group\" 2>/dev/null || exit\n"
@@ -40,30 +42,21 @@ static const char guard_script[] =
  * at which it runs unguarded. The shell does not interpret the command's words. */
 static const char start_script[] = "echo $$ >&4 && echo $$ >&3 && exec \"$@\" 3>&-";
 
-/* Sends a signal to a process group, and waits up to GRACE_MS until the group is empty. `leader` is
- * our child in the group, or NULL. Returns whether the group is empty. */
-static bool signal_group(pid_t group, struct program *leader, int number)
+/* Sends a signal to the command's process group, and waits up to GRACE_MS until the group is empty.
+ * Returns whether it is. */
+static bool signal_group(struct program *leader, int number)
 {
+    ASSERT(leader->id > 1);
     uint64_t end_ms = clock_monotonic_ms(&clock_system) + GRACE_MS;
-    (void)kill(-group, number);
+    (void)kill(-leader->id, number);
     for (unsigned round = 0; clock_monotonic_ms(&clock_system) < end_ms; round++) {
-        if (leader != NULL) {
-            (void)program_has_ended(leader); /* a zombie would count as a member of the group */
-        }
-        if (kill(-group, 0) != 0) {
+        (void)program_has_ended(leader); /* a zombie would count as a member of the group */
+        if (kill(-leader->id, 0) != 0) {
             return true;
         }
         program_pause(round);
     }
     return false;
-}
-
-static void end_group(pid_t group, struct program *leader)
-{
-    ASSERT(group > 1);
-    if (!signal_group(group, leader, SIGTERM)) {
-        (void)signal_group(group, leader, SIGKILL);
-    }
 }
 
 /* Returns the process group in the run's file, or 0. */
@@ -74,25 +67,21 @@ static pid_t read_group(int fd)
     return number > 1 && number <= INT32_MAX ? (pid_t)number : 0;
 }
 
-void run_end_orphans(const char *path)
+pid_t run_find_orphans(const char *path)
 {
-    uint64_t end_ms = clock_monotonic_ms(&clock_system) + GRACE_MS;
+    pid_t group = 0;
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
-        return;
+        return 0;
     }
+    /* A locked file without a number belongs to a command that is just starting. */
     for (unsigned round = 0; flock(fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK &&
-                             clock_monotonic_ms(&clock_system) < end_ms;
+                             (group = read_group(fd)) == 0 && !service_is_stopping();
          round++) {
-        pid_t group = read_group(fd);
-        if (group != 0) {
-            end_group(group, NULL);
-            break;
-        }
-        program_pause(round); /* the command is just starting */
+        program_pause(round);
     }
     (void)close(fd);
-    (void)unlink(path);
+    return group != 0 && kill(-group, 0) == 0 ? group : 0;
 }
 
 /* Moves a descriptor above those that a child gets, and closes it on exec. Returns it, or -1. */
@@ -115,6 +104,7 @@ struct run_files {
 /* Returns the problem, or NULL. */
 static const char *open_files(struct scope *scope, const char *path, struct run_files *files)
 {
+    (void)unlink(path); /* a daemon from an earlier run may still have the old file locked */
     files->lock = move_up(open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
     if (files->lock < 0 || flock(files->lock, LOCK_EX | LOCK_NB) != 0) {
         return scope_format(scope, "%s: %s", path, strerror(errno));
@@ -172,7 +162,9 @@ static struct run_result await(struct scope *scope, struct program *program)
         }
         program_pause(round);
     }
-    end_group(program->id, program);
+    if (!signal_group(program, SIGTERM)) {
+        (void)signal_group(program, SIGKILL);
+    }
     program_kill(program);
     program->was_late = result.was_late;
     result.problem = result.was_stopped ? "`conclave agent` was stopped"

@@ -18,7 +18,8 @@ struct run_result {
 struct run_result run_command(struct scope *scope, const struct program_options *command,
                               const char *path);
 
-/* Ends the processes of a run that an earlier process has left, if there are any. */
-void run_end_orphans(const char *path);
+/* Returns the process group of a run that an earlier process has left and that still has processes,
+ * or 0. `path` is as for run_command. */
+pid_t run_find_orphans(const char *path);
 
 #endif

@@ -266,12 +266,31 @@ static int lock_member(struct wake *wake, const char *folder)
     return state_lock(cli, &wake->exclusion, busy, hint);
 }
 
-/* Reads the ledger, and ends a run that a crash has interrupted. Returns 0 or the exit status. */
+/* Waits until a run that a crash has interrupted has ended. Its guard ends it within seconds,
+ * unless the guard was killed too (run.c). */
+static void await_orphans(const struct wake *wake)
+{
+    const char *path = path_of(wake, &wake->cli->scope, "RUN");
+    pid_t group = run_find_orphans(path);
+    if (group != 0) {
+        fprintf(wake->cli->output.error,
+                "conclave: waiting for the end of an earlier run, the process group %ld; if these "
+                "processes are not your agent's, delete %s\n",
+                (long)group, path);
+    }
+    for (unsigned round = 0; group != 0 && !service_is_stopping(); round++) {
+        program_pause(round);
+        group = run_find_orphans(path);
+    }
+}
+
+/* Reads the ledger, and reports a run that a crash has interrupted. Returns 0 or the exit status.
+ */
 static int recover(struct wake *wake)
 {
     struct cli *cli = wake->cli;
     struct answer ledger = answer_borrow(&cli->scope, NULL);
-    run_end_orphans(path_of(wake, &cli->scope, "RUN"));
+    await_orphans(wake);
     int status = state_read(cli, &wake->state, "", "ledger", &ledger);
     wake->ledger = ledger.json == NULL ? json_object() : json_deep_copy(ledger.json);
     if (status != 0 || wake->ledger == NULL) {
