@@ -312,6 +312,24 @@ test('conclave agent', { timeout: 600_000 }, async (t) => {
     assert.deepEqual(await bob.log(1), ['done vote bob-1#1']);
   });
 
+  // The node of this member stays up, so that only the quorum is lost. The command gives up as a model does, with status 0.
+  await t.test('a run during an outage does not use up its vote', async (one) => {
+    const dan = await Member.admit(one, cluster, 'dan');
+    const conclave = `'${path.join(binaryDirectory, 'conclave')}'`;
+    await dan.open('1');
+    await dan.start(['--kinds', 'vote', '--attempts', '1', '--timeout', '3s', '--retry-after', '1s', '--endpoint', cluster.endpoint(1)],
+      `echo >begun; until [ -e down ]; do sleep 0.05; done; ${conclave} poll show dan-1 --timeout 3s && ${conclave} vote dan-1 yes
+      echo >tried; until [ -e up ]; do sleep 0.05; done`);
+    await dan.written('begun');
+    for (const node of ['2', '3']) await cluster.local('kill', node);
+    fs.writeFileSync(dan.file('down'), '');
+    await dan.written('tried');
+    await cluster.local('up');
+    fs.writeFileSync(dan.file('up'), '');
+    assert.equal((await dan.log(2))[0], 'outage vote dan-1#1');
+    assert.match((await cluster.conclave(['ballot', 'show', 'dan-1', 'dan'])).out, /yes/);
+  });
+
   await t.test('it works through gateways, and outlasts their outage', async (one) => {
     await cluster.local('up', '--https', '--gateways', '2');
     const settings = (await cluster.local('env', '--gateway')).matchAll(/(CONCLAVE_ENDPOINTS|CONCLAVE_CA)='?([^'\s;]+)/g);
@@ -319,7 +337,7 @@ test('conclave agent', { timeout: 600_000 }, async (t) => {
     assert.match(environment.CONCLAVE_ENDPOINTS, /^https:.*,https:/);
     const cyd = await Member.admit(one, cluster, 'cyd');
     fs.writeFileSync(cyd.file('voter.mjs'), VOTER);
-    await cyd.start(['--kinds', 'vote', '--timeout', '3s'], `exec '${process.execPath}' voter.mjs`, environment);
+    await cyd.start(['--kinds', 'vote'], `exec '${process.execPath}' voter.mjs`, environment);
     for (const gateway of ['gateway1', 'gateway2']) await cluster.local('kill', gateway);
     await until('the outage is reported', () => cyd.error.includes('does not answer'));
     await cyd.open('1');

@@ -135,10 +135,15 @@ struct ledger_plan ledger_plan(struct answer ledger, const struct ledger_rules *
         if (answer_has(record, "done") || attempts >= rules->attempts) {
             continue;
         }
+        if (answer_u64(record, "ended") > now_ms) { /* the clock was set back */
+            set(record, "ended", json_integer((json_int_t)now_ms));
+            plan.has_changed = true;
+        }
         /* An item in its pause joins no run, or a few mentions could use up a vote's attempts while
          * the model's provider is down. */
-        if (answer_u64(record, "retry") > now_ms) {
-            plan.wake_ms = least(plan.wake_ms, answer_u64(record, "retry"));
+        uint64_t retry_ms = answer_u64(record, "ended") + answer_u64(record, "pause");
+        if (retry_ms > now_ms) {
+            plan.wake_ms = least(plan.wake_ms, retry_ms);
             continue;
         }
         struct answer copy = answer_own(list.scope, json_copy(item.json));
@@ -152,11 +157,17 @@ struct ledger_plan ledger_plan(struct answer ledger, const struct ledger_rules *
 }
 
 static void set_record(struct answer ledger, struct answer item, uint64_t attempts,
-                       uint64_t retry_ms, bool is_done)
+                       uint64_t ended_ms, uint64_t pause_ms, bool is_done)
 {
     set(answer_at(ledger, "items"), key_of(item),
-        json_pack("{s:I, s:I, s:b}", "attempts", (json_int_t)attempts, "retry",
-                  (json_int_t)retry_ms, "done", is_done));
+        json_pack("{s:I, s:I, s:I, s:b}", "attempts", (json_int_t)attempts, "ended",
+                  (json_int_t)ended_ms, "pause", (json_int_t)pause_ms, "done", is_done));
+}
+
+/* Returns the pause after so many failures. */
+static uint64_t pause_after(const struct ledger_rules *rules, uint64_t failures)
+{
+    return failures == 0 ? 0 : rules->retry_ms << least(failures - 1, DOUBLINGS_MAX);
 }
 
 void ledger_begin(struct answer ledger, struct answer items, uint64_t now_ms)
@@ -167,7 +178,7 @@ void ledger_begin(struct answer ledger, struct answer items, uint64_t now_ms)
     append(answer_at(ledger, "runs"),
            json_pack("[I, i]", (json_int_t)now_ms, (int)rank_of_items(items)));
     answer_foreach (item, items, "") {
-        set_record(ledger, item, answer_u64(item, "attempt"), 0, false);
+        set_record(ledger, item, answer_u64(item, "attempt"), 0, 0, false);
     }
     set(ledger, "running",
         json_pack("{s:s, s:s, s:O}", "run", scope_number(scope, number), "started",
@@ -177,11 +188,16 @@ void ledger_begin(struct answer ledger, struct answer items, uint64_t now_ms)
 void ledger_end(struct answer ledger, const struct ledger_rules *rules, enum ledger_outcome outcome,
                 uint64_t now_ms)
 {
+    uint64_t outages = answer_u64(ledger, "outages");
+    bool is_attempt = outcome == LEDGER_DONE || outcome == LEDGER_FAILED;
     answer_foreach (item, ledger, "running.items") {
-        uint64_t attempts = answer_u64(item, "attempt");
-        uint64_t pause_ms = rules->retry_ms << least(attempts - 1, DOUBLINGS_MAX);
-        set_record(ledger, item, outcome == LEDGER_STOPPED ? attempts - 1 : attempts,
-                   outcome == LEDGER_FAILED ? now_ms + pause_ms : 0, outcome == LEDGER_DONE);
+        uint64_t attempt = answer_u64(item, "attempt");
+        uint64_t failures = outcome == LEDGER_FAILED   ? attempt
+                            : outcome == LEDGER_OUTAGE ? outages
+                                                       : 0;
+        set_record(ledger, item, is_attempt ? attempt : attempt - 1, now_ms,
+                   pause_after(rules, failures), outcome == LEDGER_DONE);
     }
+    set(ledger, "outages", json_integer(outcome == LEDGER_OUTAGE ? (json_int_t)(outages + 1) : 0));
     (void)json_object_del(ledger.json, "running");
 }

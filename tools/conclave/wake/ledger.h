@@ -1,9 +1,9 @@
 /* Decides when `conclave agent` runs its command, and for which items. Pure functions of the to-do
  * list, of the earlier runs, and of the time.
  *
- * An item is due if it is new, or if its last run failed, it has attempts left, and its pause is
- * over. A run is for all items that are due. An item is forgotten when it leaves the list, so it is
- * new if it comes back.
+ * An item is due if it is new, or if its last run did not succeed, it has attempts left, and its
+ * pause is over. A run is for all items that are due. An item is forgotten when it leaves the list,
+ * so it is new if it comes back.
  *
  * The budget limits the runs in any period of its length. Other members can cause items at will, so
  * a part of it is reserved: runs for talk alone get half of the budget, and all runs without a vote
@@ -21,9 +21,12 @@ enum ledger_rank {
 };
 
 enum ledger_outcome {
-    LEDGER_DONE,   /* the items cause no further run, even if they still wait */
-    LEDGER_FAILED, /* they are due again after a pause, if they have attempts left */
-    LEDGER_STOPPED /* the user ended the run, which does not count as an attempt */
+    LEDGER_DONE,    /* the items cause no further run, even if they still wait */
+    LEDGER_FAILED,  /* they are due again after a pause, if they have attempts left */
+    LEDGER_STOPPED, /* the user ended the run, which does not count as an attempt */
+    /* The cluster did not answer during the run, which does not count as an attempt either. The
+     * items are due again at once, or after a pause if the run before had an outage too. */
+    LEDGER_OUTAGE
 };
 
 struct ledger_rules {
@@ -36,21 +39,20 @@ struct ledger_rules {
  *
  *     {count: the number of runs so far,
  *      runs: [[start, rank]] in the present period, the oldest first,
- *      items: {KEY: {attempts, retry: time, done}},
+ *      outages: how many of the latest runs in a row had one,
+ *      items: {KEY: {attempts, ended: the time of its last run's end, pause, done}},
  *      running: {run: its number, started, items}, from ledger_begin to ledger_end}
  *
  * If memory runs out, the functions mark the ledger's scope as failed. */
 
 struct ledger_plan {
-    bool has_changed; /* the ledger has forgotten something */
+    bool has_changed; /* the ledger must be stored again */
     /* The items for a run, each with the added field `attempt`, from 1. Empty: nothing is due. */
     struct answer items;
-    bool is_allowed; /* items are due, and the budget allows a run now */
-    /* If it does not: when it will, and whether runs are left that are reserved for a higher rank.
-     */
-    uint64_t resumes_ms;
-    bool is_reserved;
-    uint64_t wake_ms; /* when to plan again if no run starts; UINT64_MAX: never */
+    bool is_allowed;     /* items are due, and the budget allows a run now */
+    uint64_t resumes_ms; /* if the budget allows no run: when it will */
+    bool is_reserved;    /* runs are left, but they are reserved for a higher rank */
+    uint64_t wake_ms;    /* when to plan again if no run starts; UINT64_MAX: never */
 };
 
 /* Plans with the to-do list, {items, more}. An item is {kind, id, on, since, due}, and may have

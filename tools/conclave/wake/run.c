@@ -151,7 +151,8 @@ static const char *start_command(struct scope *scope, const struct program_optio
     return program_start(scope, &options, program);
 }
 
-static struct run_result await(struct scope *scope, struct program *program)
+static struct run_result await(struct scope *scope, struct program *program, run_tick *tick,
+                               void *context)
 {
     struct run_result result = {.problem = NULL};
     for (unsigned round = 0; !program_has_ended(program); round++) {
@@ -161,6 +162,7 @@ static struct run_result await(struct scope *scope, struct program *program)
             break;
         }
         program_pause(round);
+        tick(context);
     }
     if (!signal_group(program, SIGTERM)) {
         (void)signal_group(program, SIGKILL);
@@ -173,7 +175,7 @@ static struct run_result await(struct scope *scope, struct program *program)
 }
 
 struct run_result run_command(struct scope *scope, const struct program_options *command,
-                              const char *path)
+                              const char *path, run_tick *tick, void *context)
 {
     struct run_files files = {-1, {-1, -1}};
     struct program guard = {.id = 0};
@@ -183,7 +185,7 @@ struct run_result run_command(struct scope *scope, const struct program_options 
     problem = problem != NULL ? problem : start_command(scope, command, &files, &program);
     struct run_result result = {.problem = problem};
     if (problem == NULL) {
-        result = await(scope, &program);
+        result = await(scope, &program, tick, context);
     }
     if (guard.id != 0) {
         program_kill(&guard);

@@ -2,7 +2,7 @@
  *
  * The happy path is: read the list -> plan -> store the run in the ledger -> run the command ->
  * store the outcome -> read the list again. The run is stored first, so that no crash can exceed
- * the budget. During a run the process does nothing else, and events wait for it.
+ * the budget. During a run the process only probes the cluster, and events wait.
  *
  * The member's folder has these files:
  *
@@ -29,6 +29,7 @@
 /* Only a few items appear without an event, such as a meeting a week before it begins. */
 #define REFRESH_MS     300000u
 #define EVENTS_GAP_MS  2000u /* a hundred agents on one address stay within a gateway's rate */
+#define PROBE_MOST_MS  3000u
 #define QUERY_RETRY_MS 2000u
 #define VARIABLE_BYTES 16384u
 #define CLUSTER_DIGITS 16 /* of the cluster's id in the name of a folder */
@@ -41,8 +42,10 @@ struct wake {
     struct state exclusion; /* only a lock; see lock_member */
     struct items_source source;
     json_t *ledger;
-    uint64_t resumes_ms; /* the user was told that the budget allows no run before this time */
-    bool has_failed;     /* the last run did */
+    uint64_t resumes_ms;    /* the user was told that the budget allows no run before this time */
+    bool has_failed;        /* the last run has failed, or had an outage */
+    bool has_outage;        /* a probe has failed during the present run */
+    uint64_t probe_next_ms; /* the monotonic time of the next probe */
 };
 
 static const char *path_of(const struct wake *wake, struct scope *scope, const char *name)
@@ -74,16 +77,16 @@ static void say(const struct wake *wake, const char *schema, json_t *object, con
     (void)fflush(output->file);
 }
 
-/* Reports the ledger's `running`. `duration_ms` is NULL if it is unknown. */
-static void say_run(const struct wake *wake, struct answer run, const char *outcome,
-                    const char *problem, const uint64_t *duration_ms)
+/* Reports a run, which is a `running` of the ledger. `duration_ms` is NULL if it is unknown. */
+static void say_run(const struct wake *wake, struct answer run, enum ledger_outcome effect,
+                    const char *outcome, const char *problem, const uint64_t *duration_ms)
 {
     struct scope *scope = run.scope;
     size_t given_up = 0;
     answer_foreach (item, run, "items") {
-        given_up += answer_u64(item, "attempt") >= wake->settings->rules.attempts ? 1 : 0;
+        bool is_last = answer_u64(item, "attempt") >= wake->settings->rules.attempts;
+        given_up += effect == LEDGER_FAILED && is_last ? 1 : 0;
     }
-    given_up = problem == NULL || strcmp(outcome, "stopped") == 0 ? 0 : given_up;
     struct builder text = builder_begin(scope);
     builder_format(&text, "run %s at %s for %s: %s", answer_text(run, "run"),
                    scope_time(scope, answer_u64(run, "started")),
@@ -124,6 +127,38 @@ static void say_budget(struct wake *wake, const struct ledger_plan *plan)
                      scope_time(scope, plan->resumes_ms), items_summary(plan->items)));
 }
 
+/* --- Outages ---
+ *
+ * A model whose tools cannot reach the cluster gives up, and its client still ends with status 0.
+ * So the cluster is probed during a run. A tool fails only after it has tried for the whole
+ * --timeout. A probe and the pause before it take at most a third of that time each, so every
+ * outage that makes a tool fail also makes a probe fail. */
+
+static uint64_t probe_ms(const struct cli *cli)
+{
+    uint64_t third_ms = (cli->timeout_ms + 2) / 3;
+    return third_ms < PROBE_MOST_MS ? third_ms : PROBE_MOST_MS;
+}
+
+/* Sends a query that needs a quorum, if the pause since the last one is over. */
+static void probe(void *context)
+{
+    struct wake *wake = context;
+    struct cli *cli = wake->cli;
+    if (wake->has_outage || clock_monotonic_ms(&clock_system) < wake->probe_next_ms) {
+        return;
+    }
+    struct scope scope = {.parent = &cli->scope};
+    conclave_set_timeout(cli->client, probe_ms(cli));
+    struct answer member = cli_ask(cli, "member.get",
+                                   PARAMS(param_text("id", wake->settings->member)),
+                                   .scope = &scope, .is_fresh = true, .is_quiet = true);
+    conclave_set_timeout(cli->client, cli->timeout_ms);
+    wake->has_outage = member.json == NULL && service_is_outage(cli_source(cli)->code);
+    wake->probe_next_ms = clock_monotonic_ms(&clock_system) + probe_ms(cli);
+    scope_clear(&scope);
+}
+
 /* --- Runs --- */
 
 /* Writes the files for the command, and sets the value of CONCLAVE_ITEMS. Returns 0 or the exit
@@ -150,12 +185,38 @@ static const char *file_variable(struct scope *scope, const char *name, const ch
                         path == NULL ? "" : directory_absolute_path(scope, path));
 }
 
+/* Stores and reports the outcome of the run that began at `start_ms`. Returns 0 or the exit status.
+ */
+static int end_run(struct wake *wake, struct scope *scope, struct run_result result,
+                   uint64_t start_ms, uint64_t duration_ms)
+{
+    struct answer ledger = answer_borrow(scope, wake->ledger);
+    struct answer run = answer_keep(scope, answer_at(ledger, "running"));
+    enum ledger_outcome effect = LEDGER_DONE;
+    const char *outcome = "done";
+    if (result.was_stopped) {
+        effect = LEDGER_STOPPED;
+        outcome = "stopped";
+    } else if (wake->has_outage) {
+        effect = LEDGER_OUTAGE;
+        outcome = "outage";
+        result.problem = "the cluster did not answer during the run";
+    } else if (result.problem != NULL) {
+        effect = LEDGER_FAILED;
+        outcome = result.was_late ? "time_limit" : "failed";
+    }
+    wake->has_failed = effect == LEDGER_FAILED || effect == LEDGER_OUTAGE;
+    ledger_end(ledger, &wake->settings->rules, effect, start_ms + duration_ms);
+    int status = save(wake);
+    say_run(wake, run, effect, outcome, result.problem, &duration_ms);
+    return status;
+}
+
 /* Runs the command for the items. Returns 0 or the exit status. */
 static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
 {
     const struct wake_settings *settings = wake->settings;
     struct scope *scope = items.scope;
-    struct answer ledger = answer_borrow(scope, wake->ledger);
     const char *value = NULL;
     int status = prepare(wake, items, &value);
     if (status != 0) {
@@ -182,29 +243,17 @@ static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
         .input = slice_of_text(items_task(items, settings->member, settings->time_limit_ms)),
         .timeout_ms = settings->time_limit_ms};
     wake->resumes_ms = 0;
-    ledger_begin(ledger, items, now_ms);
+    ledger_begin(answer_borrow(scope, wake->ledger), items, now_ms);
     status = save(wake);
     if (status != 0) {
         return status;
     }
     uint64_t start_ms = clock_monotonic_ms(&clock_system);
-    struct run_result result = run_command(scope, &command, path_of(wake, scope, "RUN"));
-    uint64_t duration_ms = clock_monotonic_ms(&clock_system) - start_ms;
-    struct answer run = answer_keep(scope, answer_at(ledger, "running"));
-    wake->has_failed = result.problem != NULL && !result.was_stopped;
-    ledger_end(ledger, &settings->rules,
-               result.was_stopped ? LEDGER_STOPPED
-               : wake->has_failed ? LEDGER_FAILED
-                                  : LEDGER_DONE,
-               now_ms + duration_ms);
-    status = save(wake);
-    say_run(wake, run,
-            result.was_stopped ? "stopped"
-            : result.was_late  ? "time_limit"
-            : wake->has_failed ? "failed"
-                               : "done",
-            result.problem, &duration_ms);
-    return status;
+    wake->has_outage = false;
+    wake->probe_next_ms = start_ms + probe_ms(cli);
+    struct run_result result =
+        run_command(scope, &command, path_of(wake, scope, "RUN"), probe, wake);
+    return end_run(wake, scope, result, now_ms, clock_monotonic_ms(&clock_system) - start_ms);
 }
 
 /* --- The hooks of the service --- */
@@ -297,7 +346,7 @@ static int recover(struct wake *wake)
         return status != 0 ? status : cli_no_memory(cli);
     }
     if (json_object_del(wake->ledger, "running") == 0) {
-        say_run(wake, answer_at(ledger, "running"), "crashed",
+        say_run(wake, answer_at(ledger, "running"), LEDGER_FAILED, "crashed",
                 "`conclave agent` ended during the run", NULL);
         status = save(wake);
     }

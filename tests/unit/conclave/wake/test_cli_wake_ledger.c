@@ -154,6 +154,34 @@ static void a_crash_takes_an_attempt_and_a_stop_does_not(void **state)
     assert_int_equal(answer_count(ledger, "runs"), 4);
 }
 
+static void an_outage_takes_no_attempt_and_only_repeated_ones_cause_pauses(void **state)
+{
+    (void)state;
+    rules.attempts = 1;
+    add("vote", "a");
+    expect_run(0, "a#1", LEDGER_OUTAGE);
+    expect_run(0, "a#1", LEDGER_OUTAGE);
+    expect_none(MINUTE - 1);
+    expect_run(MINUTE, "a#1", LEDGER_OUTAGE);
+    expect_none(3 * MINUTE - 1);
+    expect_run(3 * MINUTE, "a#1", LEDGER_DONE);
+    add("vote", "b");
+    expect_run(3 * MINUTE, "b#1", LEDGER_OUTAGE);
+    expect_run(3 * MINUTE, "b#1", LEDGER_FAILED);
+    expect_none(DAY / 2);
+    assert_int_equal(answer_count(ledger, "runs"), 6);
+}
+
+static void a_clock_that_was_ahead_does_not_prolong_a_pause(void **state)
+{
+    (void)state;
+    add("vote", "a");
+    expect_run(1000 * DAY, "a#1", LEDGER_FAILED);
+    expect_none(0);
+    expect_none(MINUTE - 1);
+    expect_run(MINUTE, "a#2", LEDGER_DONE);
+}
+
 /* Adds a new item each minute for an hour, from `from_ms` on. Returns the number of runs. */
 static unsigned flood(const char *kind, uint64_t from_ms)
 {
@@ -215,6 +243,8 @@ int main(void)
         TEST(an_item_that_returns_is_new_unless_the_list_was_cut),
         TEST(failures_are_retried_after_growing_pauses),
         TEST(a_crash_takes_an_attempt_and_a_stop_does_not),
+        TEST(an_outage_takes_no_attempt_and_only_repeated_ones_cause_pauses),
+        TEST(a_clock_that_was_ahead_does_not_prolong_a_pause),
         TEST(floods_leave_runs_for_higher_ranks),
         TEST(a_budget_of_one_serves_the_poll_next),
         TEST(a_clock_that_was_ahead_blocks_for_one_period_only),
