@@ -4,7 +4,8 @@
  * same limits as a ballot: the agent knows the questions (shown.h), a person can confirm it
  * (confirm.h), and it ends with the poll. Delegations for a category or for all polls would also
  * count for questions that nobody has read yet. Only people can set those, at the command line.
- * An agent can end any delegation of its member, because that adds no delegate. */
+ * An agent can end any delegation of its member. A wider one, which a person has set, may then hold
+ * again. */
 #include <string.h>
 #include <strings.h>
 

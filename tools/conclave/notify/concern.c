@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/clock.h"
 #include "frame/session.h"
 
 #define AUTHORS_MAX 4096u
@@ -84,7 +85,7 @@ static void remember(struct concern_memory *memory, const char *key, const char 
 }
 
 /* Appends the author of `key` to `ids`. Sends the query if the author is not known. Returns false
- * on failure. */
+ * on failure, or if no query is allowed yet. */
 static bool add_author(struct cli *cli, struct concern_memory *memory, const char *key,
                        const char *method, struct param param, struct answer ids)
 {
@@ -92,6 +93,11 @@ static bool add_author(struct cli *cli, struct concern_memory *memory, const cha
     if (known != NULL) {
         return add_id(ids, known);
     }
+    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    if (now_ms < memory->next_ms) {
+        return false;
+    }
+    memory->next_ms = now_ms + memory->gap_ms;
     struct answer answer =
         cli_ask(cli, method, PARAMS(param), .scope = ids.scope, .is_fresh = true, .is_quiet = true);
     if (answer.json == NULL) {

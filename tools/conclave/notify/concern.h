@@ -10,6 +10,10 @@
  * zeros is empty. */
 struct concern_memory {
     json_t *authors; /* by the subject, or by "comment/NUMBER" */
+    /* The least time between two queries for authors. In between, a comment that would need one
+     * concerns everybody. This bounds the queries that a flood of comments causes. */
+    uint64_t gap_ms;
+    uint64_t next_ms; /* the monotonic time from which a query is allowed */
 };
 
 /* Empties the memory. Call it at the end, and if events were missed. */

@@ -575,7 +575,8 @@ int service_run_hooked(struct cli *cli, const struct state *state,
                                            .hand_over = hooks->hand_over,
                                            .take_list = hooks->take_list,
                                            .context = hooks->context},
-                              .hooks = hooks};
+                              .hooks = hooks,
+                              .concerns = {.gap_ms = hooks->events_gap_ms}};
     struct delivery *delivery = &service.delivery;
     handle_signals();
     int status = begin(&service, hooks->once);

@@ -40,20 +40,32 @@ void items_forget(struct items_source *source)
     source->revisions = NULL;
 }
 
-/* Returns the newest revision of the item's proposal, or NULL if the query fails. The key has the
- * start of the step, because the list can show a new step before its event has arrived. */
+void items_note_event(struct items_source *source, struct answer event)
+{
+    if (answer_is(event, "type", "proposal.changed")) {
+        (void)json_object_del(source->revisions, answer_text(event, "proposal"));
+    }
+}
+
+/* Returns the newest revision of the item's proposal, or NULL if the query fails. A cached one
+ * holds only for the same step, because the list can show a new step before its event has arrived.
+ */
 static json_t *find_revision(struct cli *cli, struct items_source *source, struct answer item)
 {
-    const char *key = answer_format(item, "{id} {since}");
-    json_t *revision = json_object_get(source->revisions, key);
-    if (revision == NULL) {
-        struct answer proposal =
-            cli_ask(cli, "proposal.get",
-                    PARAMS(param_text("id", answer_text(item, "id")), param_flag("brief", true)),
-                    .scope = item.scope, .is_fresh = true, .is_quiet = true);
-        revision = answer_at(proposal, "revision").json;
+    const char *id = answer_text(item, "id");
+    struct answer known = answer_field(answer_borrow(item.scope, source->revisions), id);
+    if (answer_is(known, "since", answer_text(item, "since"))) {
+        return answer_at(known, "revision").json;
+    }
+    struct answer proposal = cli_ask(cli, "proposal.get",
+                                     PARAMS(param_text("id", id), param_flag("brief", true)),
+                                     .scope = item.scope, .is_fresh = true, .is_quiet = true);
+    json_t *revision = answer_at(proposal, "revision").json;
+    if (revision != NULL) {
         source->revisions = source->revisions == NULL ? json_object() : source->revisions;
-        (void)json_object_set(source->revisions, key, revision);
+        (void)json_object_set_new(
+            source->revisions, id,
+            json_pack("{s:s, s:O}", "since", answer_text(item, "since"), "revision", revision));
     }
     return revision;
 }

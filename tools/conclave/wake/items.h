@@ -1,5 +1,6 @@
-/* Turns a member's to-do list into the items for which an agent runs. They have ids, kinds and
- * times, but no text that a member wrote, so that nobody can put orders into an agent's task. */
+/* Turns a member's to-do list into the items for which an agent runs. They have kinds, times and
+ * ids. Members choose ids, but an id has at most 64 bytes and no space. Other texts of members are
+ * left out, because they could pass for orders in an agent's task. */
 #ifndef WAKE_ITEMS_H
 #define WAKE_ITEMS_H
 
@@ -8,7 +9,7 @@
 struct items_source {
     const char *polls;         /* the pattern of --polls; NULL: all */
     const char *kinds;         /* the list of --kinds; NULL: all */
-    json_t *revisions;         /* a cache of the proposals' revisions; NULL: empty */
+    json_t *revisions;         /* a cache, {PROPOSAL: {since, revision}}; NULL: empty */
     uint64_t revisions_end_ms; /* when the cache expires */
 };
 
@@ -20,7 +21,10 @@ const char *items_unknown_kind(struct scope *scope, const char *kinds);
 struct answer items_read(struct cli *cli, struct items_source *source, struct answer todo,
                          uint64_t now_ms, uint64_t *wake_ms) MUST_USE;
 
-/* Empties the cache. Call it when a proposal may have been revised, and at the end. */
+/* Drops the proposal that an event has changed from the cache. */
+void items_note_event(struct items_source *source, struct answer event);
+
+/* Empties the cache. Call it if events have not been read for some time, and at the end. */
 void items_forget(struct items_source *source);
 
 /* Returns the items in a few words for a log: "vote lunch, review P-001". */

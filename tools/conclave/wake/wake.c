@@ -290,9 +290,7 @@ static int take_event(void *context, struct answer event, const struct conclave_
 {
     struct wake *wake = context;
     (void)after;
-    if (answer_is(event, "type", "proposal.changed") && answer_u64(event, "revision") > 1) {
-        items_forget(&wake->source);
-    }
+    items_note_event(&wake->source, event);
     return 0;
 }
 

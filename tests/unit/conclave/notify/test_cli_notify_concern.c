@@ -139,6 +139,24 @@ static void a_discussion_costs_one_query_until_a_transfer(void **state)
     fake_node_stop(node);
 }
 
+static void a_flood_of_replies_costs_one_query_in_each_gap(void **state)
+{
+    (void)state;
+    static const uint8_t eve[] = {0x81, 0xa6, 'a', 'u', 't', 'h', 'o', 'r', 0xa3, 'e', 'v', 'e'};
+    static const struct fake_script script[] = {{.step = FAKE_ANSWER, .result = PACKED(eve)}};
+    struct fake_node *node = fake_node_start(SCRIPT(script));
+    struct cli cli = {.client = client_of_one(node, ENOUGH_MS)};
+    struct concern_memory memory = {.gap_ms = 3600000};
+    assert_string_equal(last_concerned(&cli, &memory, comment("8", "ada", "0")), "eve");
+    assert_string_equal(last_concerned(&cli, &memory, comment("9", "bob", "8")), "ada");
+    assert_null(
+        concern_members(&cli, &memory, answer_own(&cli.scope, comment("10", "bob", "1"))).json);
+    concern_forget(&memory);
+    cli_release(&cli);
+    conclave_close(cli.client);
+    fake_node_stop(node);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -146,6 +164,7 @@ int main(void)
         cmocka_unit_test(other_events_concern_everybody),
         cmocka_unit_test(comments_concern_the_owner_of_the_thread),
         cmocka_unit_test(a_discussion_costs_one_query_until_a_transfer),
+        cmocka_unit_test(a_flood_of_replies_costs_one_query_in_each_gap),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
