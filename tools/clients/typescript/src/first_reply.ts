@@ -10,7 +10,7 @@ import { signEnvelope, type Envelope, type Kind } from './sign.ts';
 import type { Signer } from './signer.ts';
 import { t } from './words.ts';
 
-/** The kinds that accept an empty body. The type makes tsc demand every such kind. */
+/** The kinds without a required field, which may accept an empty body. tsc checks the list. */
 const NEED_NO_FIELD: {
   [K in Kind as Record<never, never> extends Api.Bodies[K] ? K : never]: true;
 } = { 'cluster.describe': true, 'cluster.set': true, 'delegation.end': true };
