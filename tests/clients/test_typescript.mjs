@@ -191,7 +191,7 @@ async function sendAgain(t, world) {
     await become('suspended');
     await assert.rejects(bob.send(signed), { code: 'not_active' });
     await assert.rejects(bob.send(signed), { code: 'nonce_reused' });
-    assert.equal((await ada.get('delegations')).items.length, 1);
+    assert.equal((await ada.get('delegations', { member: 'bob' })).items.length, 1);
     await bob.submit('delegation.end', {});
   });
 
