@@ -52,7 +52,7 @@ int host_write(struct cli *cli, struct host *host, const char *path, struct slic
         return 0;
     }
     host->changed = true;
-    return whole_file_write(path, text, mode, WHOLE_FILE_REPLACE)
+    return whole_file_write(path, text, (mode_t)mode, WHOLE_FILE_REPLACE)
                ? 0
                : cli_error(cli, CONCLAVE_IO, "", "%s cannot be written: %s", path, strerror(errno));
 }
