@@ -17,6 +17,7 @@
 #include <netinet/in.h>
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/socket.h>
 
 #define LOOKUP_HOST_BYTES 80u
 #define LOOKUP_WHY_BYTES  64u

@@ -54,7 +54,7 @@ static bool can_map(size_t map_bytes)
 {
     void *tried =
         /* cppcheck-suppress invalidFunctionArg ; -1 is right for anonymous memory */
-        mmap(NULL, map_bytes, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+        mmap(NULL, map_bytes, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     return tried != MAP_FAILED && munmap(tried, map_bytes) == 0;
 }
 

@@ -275,5 +275,8 @@ const char *until_unknown_zone(void)
             return NULL;
         }
     }
-    return timezone == 0 && strncmp(zone, tzname[0], size) == 0 ? zone : NULL;
+    const time_t now = time(NULL);
+    struct tm local;
+    bool is_utc = localtime_r(&now, &local) != NULL && local.tm_gmtoff == 0;
+    return is_utc && strncmp(zone, tzname[0], size) == 0 ? zone : NULL;
 }
