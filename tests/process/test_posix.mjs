@@ -1,9 +1,10 @@
 // Runs the command line with the fallbacks that macOS and the BSDs get (src/common/base/portable.h). Each step needs some of them.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
-import { binaryDirectory, Cluster, run, until } from './support/cluster.mjs';
+import { binaryDirectory, Cluster, run, sourceDirectory, until } from './support/cluster.mjs';
 
 const PROGRAM = path.join(binaryDirectory, 'conclave-posix');
 
@@ -15,6 +16,17 @@ test('only the Linux build asks the C library for the calls of Linux', async () 
   };
   assert.ok((await imported(path.join(binaryDirectory, 'conclave'))).includes('memfd_create'));
   assert.deepEqual(await imported(PROGRAM), []);
+});
+
+test('the command line can be configured without the libraries of the servers', async (t) => {
+  const work = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-test-'));
+  t.after(() => fs.rmSync(work, { recursive: true }));
+  const wrapper = path.join(work, 'pkg-config');
+  fs.writeFileSync(wrapper, '#!/bin/sh\nfor word; do case $word in raft|libuv|liburing|libmicrohttpd) exit 1; esac; done\nexec pkg-config "$@"\n', { mode: 0o755 });
+  const configure = (...options) => run('cmake', ['-G', 'Ninja', '-S', sourceDirectory, '-B', path.join(work, 'build'), `-DPKG_CONFIG_EXECUTABLE=${wrapper}`, ...options]);
+  assert.match((await configure()).error, /'raft' was not found.*CONCLAVE_SERVERS=OFF/s);
+  const { status, error } = await configure('-DCONCLAVE_SERVERS=OFF');
+  assert.equal(status, 0, error);
 });
 
 test('a member works with the fallbacks', async (t) => {
