@@ -35,6 +35,11 @@ static const char *check_url(const char *url, const char *host, bool is_plain)
     if (strpbrk(url, "?#") != NULL) {
         return "the URL of a gateway has no ? or #";
     }
+    /* Messages omit everything up to the last "@", so they would show another host. */
+    const char *path = strchr(strstr(url, "://") + strlen("://"), '/');
+    if (path != NULL && strchr(path, '@') != NULL) {
+        return "the URL has an @ after a /: write / in a password as %2F, and @ in a path as %40";
+    }
     if (strstr(url, "/api/v1") != NULL) {
         return "the URL of a gateway is that of its first page: leave out /api/v1";
     }
