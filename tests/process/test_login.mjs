@@ -109,6 +109,25 @@ test('login and contexts', async (t) => {
     assert.deepEqual(fs.readdirSync(path.join(ada.home, '.local/share/conclave/receipts')).sort(), clusters.sort());
   });
 
+  await t.test('a link cannot pose as another site, or change a context', async () => {
+    const stranger = new User(club, 'stranger');
+    const link = await invite(club, 'fay', '--site', url);
+    const asPart = (text) => `&ca=${Buffer.from(text).toString('base64url')}`;
+    assert.match(await stranger.refusal(['login'], { input: link + asPart(fs.readFileSync(ca)) }), /is not signed by a CA/);
+    assert.match(await stranger.refusal(['login', '--ca', ca], { input: link.replace('/join', '/@localhost/join') }), /has an @ after a \//);
+    fs.writeFileSync(path.join(stranger.home, 'fay.invalid'), link);
+    assert.match(await stranger.refusal(['login', 'fay.invalid']), /is a file/);
+    assert.match(await stranger.refusal(['login', '../x']), /HOST:PORT/);
+    assert.equal(fs.existsSync(stranger.file('')), false, 'nothing is stored');
+
+    const before = await ada.json(['context', 'list']);
+    const input = (await ada.json(['key', 'link'])).link.replace(url, secondUrl);
+    assert.match(await ada.refusal(['login', '--name', 'garden-club'], { input }), /the link is for .* but the context garden-club is at/);
+    const [start, itsCa] = (await ada.json(['key', 'link', '--context', 'work'])).link.split('&ca=');
+    await ada.json(['login', '--keep-current'], { input: start + asPart(Buffer.from(itsCa, 'base64url').toString().repeat(2)) });
+    assert.deepEqual(await ada.json(['context', 'list']), before);
+  });
+
   await t.test('other endpoints never get the key of a context', async () => {
     const elsewhere = { environment: { CONCLAVE_ENDPOINTS: club.endpoints() } };
     assert.match(await ada.refusal(['vote', 'tea', 'q=no', '--yes'], elsewhere), /there is no key file .*conclave\/key /);

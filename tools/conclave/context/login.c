@@ -55,8 +55,8 @@ static int find_earlier_key(struct cli *cli, const struct login *login, const ch
     return status;
 }
 
-/* Sets login->has_ended_key. A locked key is
- * left to the caller, so that the passphrase is asked only once. */
+/* Sets login->has_ended_key. Skips a key with a passphrase, so that the user is asked for the
+ * passphrase only once. */
 static int check_earlier_key(struct cli *cli, struct login *login)
 {
     struct key_file file = {.locked = false};

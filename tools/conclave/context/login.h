@@ -22,14 +22,15 @@ enum login_way {
 
 struct login {
     enum login_way way;
-    const char *name;    /* the name that the user has given to the context, or NULL */
-    const char *current; /* the name of the current context before this login, or NULL */
-    const char *member;  /* NULL: not known yet */
-    const char *key;     /* the absolute path of a key file that must be used, or NULL */
-    const char
-        *default_key; /* the absolute path of the key file that commands use without contexts */
-    const char *unused_key; /* why a key that exists is not used, or NULL */
-    bool has_ended_key;     /* the key of the context that this login renews has ended */
+    const char *name;        /* the name that the user has given to the context, or NULL */
+    const char *current;     /* the name of the current context before this login, or NULL */
+    const char *member;      /* NULL: not known yet */
+    const char *key;         /* the absolute path of a key file that must be used, or NULL */
+    const char *default_key; /* the absolute path of the key file that is used without contexts */
+    const char *unused_key;  /* why a key that exists is not used, or NULL */
+    bool has_ended_key;      /* the key of the context that this login renews has ended */
+    bool has_link_address;   /* the address comes from a link, so somebody else has chosen it */
+    bool has_link_ca;        /* the CA comes from a link */
     uint64_t wait_ms;
     struct joining joining;
     struct answer hello;

@@ -171,8 +171,11 @@ static int choose_and_write(struct cli *cli, struct login *login)
                        : new_key_path(&cli->settings, context->name, &all);
     context->member = login->member;
     context->asked_as = is_stranger(login) ? login->joining.name : NULL;
-    if (earlier != NULL && login->name == NULL) {
-        context->endpoints = earlier->endpoints; /* which include the given ones */
+    if (earlier != NULL && earlier->ca != NULL && login->has_link_ca) {
+        context->ca = earlier->ca; /* only the user may change what a context trusts */
+    }
+    if (earlier != NULL && (login->name == NULL || login->has_link_address)) {
+        context->endpoints = earlier->endpoints; /* these include the given ones */
         context->address = earlier->address;
     }
     if (strlen(context->key) >= sizeof cli->key_path) {

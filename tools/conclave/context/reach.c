@@ -1,6 +1,8 @@
 /* Finds the address of a login and its certificates, and checks which cluster answers. See
  * login.h. */
+#include <ctype.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "client/answer/builder.h"
 #include "client/library/address.h"
@@ -24,7 +26,8 @@ static const char *normalized(struct scope *scope, const char *text)
             size--;
         }
         const char *item = scope_copy(scope, slice_of(text, size));
-        bool is_bare = strchr(item, ':') == NULL && strchr(item, '.') != NULL;
+        bool is_bare = isalnum((unsigned char)item[0]) && strchr(item, ':') == NULL &&
+                       strchr(item, '.') != NULL;
         builder_add_item(&list, ",", is_bare ? scope_format(scope, "https://%s", item) : item);
         text += whole;
     }
@@ -53,6 +56,14 @@ int login_read_address(struct cli *cli, struct login *login)
     const struct link *link = &login->joining.link;
     const char *text = args_word(&cli->args, 0);
     bool has_option = args_given(&cli->args, "endpoint");
+    struct stat file;
+    /* A file's name such as aria.link is also a valid host name. */
+    if (text != NULL && stat(text, &file) == 0 && S_ISREG(file.st_mode)) {
+        return cli_usage(cli,
+                         "%s is a file: give a link as `< FILE`, a key as --key FILE, and an "
+                         "address with https://",
+                         text);
+    }
     int status = text == NULL || strcmp(text, "-") == 0
                      ? enrol_read_secret(cli, "your link, or the assembly's address", &text)
                      : 0;
@@ -64,8 +75,9 @@ int login_read_address(struct cli *cli, struct login *login)
             return cli_usage(cli, "a link needs none of --pair, --code and --read-only");
         }
         status = login_read_secret(cli, login, text);
-        text = has_option || link->nodes[0] == '\0' ? target_endpoints(cli, &cli->scope)
-                                                    : link->nodes;
+        login->has_link_address = !has_option && link->nodes[0] != '\0';
+        login->has_link_ca = !has_option && link->ca.size > 0 && !args_given(&cli->args, "ca");
+        text = login->has_link_address ? link->nodes : target_endpoints(cli, &cli->scope);
     } else if (has_option) {
         return cli_usage(cli, "--endpoint goes only with a link. Separate several addresses with "
                               "commas");
@@ -76,7 +88,7 @@ int login_read_address(struct cli *cli, struct login *login)
     }
     login->context.address = contexts_without_passwords(&cli->settings, login->context.endpoints);
     drop_foreign_variables(cli, login);
-    if (status == 0 && link->ca.size > 0 && !has_option && !args_given(&cli->args, "ca")) {
+    if (status == 0 && login->has_link_ca) {
         status = contexts_keep_certificates(cli, link->ca, &cli->ca);
     }
     return status == 0 ? cli_set_endpoints(cli, login->context.endpoints) : status;
@@ -157,6 +169,23 @@ static int check_cluster(struct cli *cli, const struct login *login, const struc
                      id, pinned->name);
 }
 
+/* Refuses a link that would give the named context another address. The cluster's id proves nothing
+ * here, because any server can claim it. */
+static int check_link_address(struct cli *cli, const struct login *login,
+                              const struct contexts *all)
+{
+    const struct saved_context *named = login->name == NULL ? NULL
+                                                            : login_find_earlier(cli, login, all);
+    if (!login->has_link_address || named == NULL || named->problem != NULL ||
+        contexts_has_endpoints(named, login->context.endpoints)) {
+        return 0;
+    }
+    return cli_error(cli, CONCLAVE_UNAUTHORISED,
+                     "add --endpoint with the address that you trust, or choose another --name",
+                     "the link is for %s, but the context %s is at %s", login->context.address,
+                     named->name, named->address);
+}
+
 int login_reach(struct cli *cli, struct login *login)
 {
     struct saved_context *context = &login->context;
@@ -176,6 +205,7 @@ int login_reach(struct cli *cli, struct login *login)
     status = has_own_ca ? 0 : login_trust_gateways(cli);
     status = status == 0 ? session_cluster_id(cli, context->cluster) : status;
     status = status == 0 ? check_cluster(cli, login, &all) : status;
+    status = status == 0 ? check_link_address(cli, login, &all) : status;
     if (status != 0) {
         return status;
     }

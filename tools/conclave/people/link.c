@@ -141,6 +141,7 @@ const char *link_read(struct scope *scope, const char *text, struct link *link)
     link->nodes = link->is_for_pages ? site : link->nodes;
     memcpy(link->secret, secret->data, LETTERS_SECRET_BYTES);
     sodium_memzero(secret->data, secret->size);
-    link->ca = buffer_slice(ca);
+    /* Otherwise a link that shows a known site could bring the certificate of an impostor. */
+    link->ca = link->is_for_pages ? slice_of_text("") : buffer_slice(ca);
     return NULL;
 }
