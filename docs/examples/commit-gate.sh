@@ -3,17 +3,20 @@
 #
 #   commit-gate.sh propose [OPTION...]   submits the proposal to deploy this commit; options of `conclave proposal submit`
 #   commit-gate.sh check [OPTION...]     exits with 0 only if that proposal is in force; options of `conclave decision check`
+#
+# GATE_PROPOSAL is the proposal's id (default: made from the commit). GATE_TRACK is the track that it must take (default: release; empty: any).
 set -eu
 
 commit=$(git rev-parse --verify HEAD)
 id=${GATE_PROPOSAL:-deploy-$(printf %.12s "$commit")}
+track=${GATE_TRACK-release}
 text="Deploy the commit $commit."
 
 verb=${1:-}
 [ $# -eq 0 ] || shift
 case $verb in
 propose)
-    exec conclave proposal submit "$id" --title "Deploy $(printf %.12s "$commit")" --body "$text" "$@"
+    exec conclave proposal submit --title "Deploy $(printf %.12s "$commit")" --body "$text" "$@" -- "$id"
     ;;
 check)
     changes=$(git status --porcelain)
@@ -21,9 +24,9 @@ check)
         echo "commit-gate.sh: the files differ from the commit $commit" >&2
         exit 1
     fi
-    # Anybody can submit a proposal with this id, so only the hash of the text counts.
-    exec conclave decision check "$id" --sha256 "$(printf %s "$text" | sha256sum | cut -c 1-64)" \
-        --cluster "${CONCLAVE_CLUSTER:?set it to the id of your cluster}" "$@"
+    # Any member can submit a proposal with this id, so the text and the track decide. Without the "--", the id --help would exit with 0.
+    exec conclave decision check --fresh ${track:+--track "$track"} --sha256 "$(printf %s "$text" | sha256sum | cut -c 1-64)" \
+        --cluster "${CONCLAVE_CLUSTER:?set it to the id of your cluster}" "$@" -- "$id"
     ;;
 *)
     echo "usage: commit-gate.sh propose|check [OPTION...]" >&2

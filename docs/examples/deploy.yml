@@ -8,6 +8,8 @@ on:
       commit:
         description: The full hash of the commit
         required: true
+      proposal:
+        description: The proposal's id, if it is not the one that commit-gate.sh chooses
 
 permissions:
   contents: read
@@ -33,10 +35,11 @@ jobs:
           CONCLAVE_ENDPOINTS: ${{ vars.CONCLAVE_URL }}
           CONCLAVE_CLUSTER: ${{ vars.CONCLAVE_CLUSTER }}
           CONCLAVE_KEY: ${{ runner.temp }}/conclave.key
+          GATE_PROPOSAL: ${{ inputs.proposal }}
           KEY_TEXT: ${{ secrets.CONCLAVE_KEY }}
         run: |
           (umask 077 && printf '%s\n' "$KEY_TEXT" >"$CONCLAVE_KEY")
-          ../gate/.github/commit-gate.sh check --track release --fresh --wait 1h
+          ../gate/.github/commit-gate.sh check --wait 1h
       - name: Deploy
         working-directory: release
         run: ./deploy
