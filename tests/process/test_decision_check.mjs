@@ -82,6 +82,19 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
     await is('different', ['P-1', '--sha256', sha256('One')]);
   });
 
+  await t.test('one of several winners can be repealed alone', async () => {
+    for (const name of ['W-1', 'W-2']) await propose(name, `Text of ${name}`);
+    await open('two', '--question', 'q,policy=approval,title=Which?', '--winners', '2', '--option', 'W-1', '--option', 'W-2');
+    await decide('two', 'W-1,W-2');
+    assert.deepEqual((await is('in_force', ['two/q'])).winners, ['W-1', 'W-2']);
+    await propose('W-3', 'Repeal', '--replaces', 'W-2');
+    await open('less', '--proposal', 'W-3');
+    await decide('less', 'yes');
+    await is('superseded', ['two/q']);
+    await is('superseded', ['two/q', '--sha256', sha256('Text of W-2')]);
+    await is('in_force', ['two/q', '--sha256', sha256('Text of W-1')]);
+  });
+
   await t.test('wrong names and options are errors', async () => {
     await fails(3, 'unknown_proposal', ['a', '--wait', '1h']);
     await fails(3, 'unknown_poll', ['none/q']);
@@ -173,10 +186,12 @@ const CONSTITUTION = `
 title: Releases
 groups:
   board: {initial: [chair]}
+  delegates: {seats: 1}
 powers:
   polls: [members]
 policies:
   majority: {method: yesno, base: eligible, pass: [1, 2, ">"], revote: final, early_close: {min_open: 1s}}
+  choice: {method: approval, pass: [1, 2, ">"], revote: final, early_close: {min_open: 1s}}
 tracks:
   release:
     categories: [release]
@@ -191,6 +206,29 @@ tracks:
     steps:
       - {name: consent, kind: review, by: [board], approvals: 1, within: 1h}
       - {name: enact, kind: enact, after: 1s}
+  contested:
+    categories: [contested]
+    steps:
+      - {name: review, kind: review, by: [board], approvals: 1, within: 1h}
+      - {name: discussion, kind: discussion, at_least: 1s, at_most: 1h, takes: [rival]}
+      - {name: vote, kind: vote, by: [members], policy: choice, open_for: 1h}
+  rival:
+    effects: [{option.add: {}}]
+    steps: []
+  election:
+    elects: {group: delegates, before: 14d}
+    steps:
+      - {name: review, kind: review, by: [board], approvals: 1, within: 1h, late: next}
+      - {name: discussion, kind: discussion, at_least: 1s, at_most: 1h, late: next, takes: [nomination]}
+      - {name: vote, kind: vote, by: [members], policy: choice, open_for: 1h}
+  nomination:
+    effects: [{option.add: {member: $member}}]
+    steps: []
+  twice:
+    categories: [twice]
+    steps:
+      - {name: first, kind: vote, by: [members], policy: majority, open_for: 1h}
+      - {name: second, kind: vote, by: [members], policy: majority, open_for: 1h}
   amendment:
     may: [rules]
     steps: [{name: vote, kind: vote, by: [members], policy: majority, open_for: 1h}]
@@ -203,9 +241,18 @@ test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
   const ada = await cluster.admit('ada', '--kind', 'person');
   fs.writeFileSync(path.join(cluster.directory, 'rules.yaml'), CONSTITUTION);
   await cluster.json(['constitution', 'apply', path.join(cluster.directory, 'rules.yaml'), '--yes']);
-  const vote = async (proposal, answer) => {
-    for (const key of [undefined, ada]) await cluster.conclave(['vote', `${proposal}-vote`, answer, '--yes', ...PATIENT], { key });
-    await until('the poll has closed', async () => (await cluster.json(['poll', 'show', `${proposal}-vote`])).state === 'closed');
+  const vote = async (proposal, answer, poll = `${proposal}-vote`) => {
+    for (const key of [undefined, ada]) await cluster.conclave(['vote', poll, answer, '--yes', ...PATIENT], { key });
+    await until('the poll has closed', async () => (await cluster.json(['poll', 'show', poll])).state === 'closed');
+  };
+
+  // Runs `conclave proposal WORDS` during the proposal's discussion, which a concern with the given number keeps open meanwhile.
+  const addOption = async (proposal, concern, words) => {
+    await cluster.json(['comment', 'add', proposal, '--kind', 'concern', 'Please wait.']);
+    await cluster.json(['proposal', 'review', proposal, '--approve']);
+    await cluster.json(['proposal', ...words, '--yes']);
+    await cluster.json(['comment', 'resolve', concern]);
+    await until('the vote opens', async () => (await cluster.json(['proposal', 'show', proposal])).stage === 'voting');
   };
 
   await t.test('a straw poll is never in force', async () => {
@@ -218,6 +265,32 @@ test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
     await vote('S-1', 'yes');
     assert.match((await is('open', ['S-1-vote/S-1'])).message, /not enacted yet/);
     await is('open', ['S-1']);
+  });
+
+  await t.test('the first of two votes puts nothing in force', async () => {
+    await propose('T-1', 'Twice', '--category', 'twice');
+    await vote('T-1', 'yes');
+    for (const name of ['T-1', 'T-1-vote/T-1']) await is('open', [name]);
+    await vote('T-1', 'yes', 'T-1-vote-2');
+    for (const name of ['T-1', 'T-1-vote-2/T-1']) await is('in_force', [name, '--sha256', sha256('Twice')]);
+    await is('failed', ['T-1-vote/T-1']);
+  });
+
+  await t.test('the question of a proposal that has lost to a rival text does not pass', async () => {
+    await cluster.json(['proposal', 'submit', 'M-1', '--title', 'Main', '--body', 'Main', '--category', 'contested'], { key: ada });
+    await addOption('M-1', '1', ['rival', 'M-1', '--title', 'Rival', '--body', 'Rival']);
+    await vote('M-1', 'chair-M-1');
+    await is('failed', ['M-1']);
+    assert.match((await is('different', ['M-1-vote/M-1'])).message, /lost to a rival/);
+    await is('different', ['M-1-vote/M-1', '--sha256', sha256('Main')]);
+    await is('in_force', ['M-1-vote/M-1', '--sha256', (await cluster.json(['proposal', 'show', 'chair-M-1'])).sha256]);
+  });
+
+  await t.test('an election is in force, with its winners', async () => {
+    const id = 'election.delegates.1';
+    await addOption(id, '2', ['nominate', id, 'ada']);
+    await vote(id, 'ada');
+    assert.deepEqual((await is('in_force', [`${id}-vote/${id}`, '--track', 'election'])).winners, ['ada']);
   });
 
   await t.test('a timer enacts a proposal without a vote', async () => {
@@ -264,6 +337,7 @@ test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
     const rejected = await commit('two');
     assert.equal(await job(), 3, 'nobody has proposed this commit');
     assert.equal(await job({ GATE_PROPOSAL: approved }), STATUS.different, 'the vote was about another commit');
+    assert.equal(await job({ GATE_PROPOSAL: '--help' }), 2, 'an id is never an option');
     await must(`${gate} propose --category release`);
     await vote(rejected, 'no');
     assert.equal(await job(), STATUS.failed);
@@ -271,6 +345,7 @@ test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
     await must(`${gate} propose --category consent`, { GATE_PROPOSAL: 'sneaked' });
     await cluster.json(['proposal', 'review', 'sneaked', '--approve']);
     assert.equal(await job({ GATE_PROPOSAL: 'sneaked' }), STATUS.different, 'an easier track does not count');
+    assert.equal(JSON.parse(await must(`${gate} check --json`, { GATE_PROPOSAL: 'sneaked', GATE_TRACK: '' })).fresh, true);
 
     await must('git checkout -q HEAD~');
     assert.equal(await job(), 0);

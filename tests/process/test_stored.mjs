@@ -85,6 +85,14 @@ async function expectPrinted(cluster) {
   }
 }
 
+// Checks that `decision check` proves each decision, except for those of one poll. None of them was superseded.
+async function expectInForce(cluster, { tallies }, without = null) {
+  for (const [place, words] of Object.entries(tallies).filter(([place]) => place.split('/')[0] !== without)) {
+    const { status, error } = await cluster.conclave(['decision', 'check', place, '--timeout', '60s']);
+    assert.equal(status, words.startsWith('passed') ? 0 : 10, `${place}: ${error}`);
+  }
+}
+
 for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))) {
   const archive = path.join(stored, file);
   const expected = JSON.parse(fs.readFileSync(archive.replace(ARCHIVE, '.json'), 'utf8'));
@@ -139,6 +147,7 @@ for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))
     const roll = expected.members.filter((member) => !member.includes(' ')).length;
     await expectTallies(cluster, { tallies: { ...expected.tallies, 'after/q': `no_quorum: quorum 1/${roll} >= 1/2 of heads: no; 1 of ${roll} ballots` } });
     await expectPrinted(cluster);
+    await expectInForce(cluster, expected);
     assert.equal(new Set(await cluster.digests()).size, 1);
 
     if (!expected.backup) return;
@@ -147,6 +156,7 @@ for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))
     await cluster.json(['restore', backup, '--out', restored, ...[1, 2, 3].flatMap((node) => ['--node', `${node}=127.0.0.1:${cluster.portBase + node},${cluster.endpoint(node)}`])]);
     await cluster.start(restored, [1, 2, 3], '--bootstrap', path.join(restored, 'genesis'), '--restore', backup);
     await expectTallies(cluster, expected, expected.backup.lacksPoll);
+    if (expected.rules >= 4) await expectInForce(cluster, expected, expected.backup.lacksPoll);
     assert.equal(Number((await cluster.json(['cluster', 'show'])).rules), expected.rules);
     assert.equal(new Set(await cluster.digests()).size, 1);
   });

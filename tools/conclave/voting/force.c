@@ -13,8 +13,8 @@ enum conclave_code force_of_decision(struct source *source, struct answer decisi
     if (answer_at(decision, "in_force").json != NULL || !answer_is(decision, "outcome", "passed")) {
         return CONCLAVE_OK;
     }
-    /* Without a constitution only the list knows, because `superseded_by` does not cover options,
-     * or the rules before version 4. */
+    /* Without a constitution the answer has no `in_force`. Search the list of decisions in force,
+     * because `superseded_by` is unreliable for options and for votes before version 4. */
     uint64_t time_ms = answer_u64(decision, "time");
     struct pager listed =
         pager_open(source, "id", "decision.list",
@@ -56,12 +56,12 @@ static void conclude(struct finder *finder, enum force_state state, const char *
 
 /* --- What is in force --- */
 
-/* Returns whether a field has the wanted hash. A text may contain NUL, so its size counts. */
-static bool has_hash(const struct finder *finder, struct answer object, const char *field)
+/* Returns whether the title has the wanted hash. Uses its size, because it may contain NUL. */
+static bool has_wanted_title(const struct finder *finder, struct answer object)
 {
-    const json_t *text = answer_at(object, field).json;
+    const json_t *text = answer_at(object, "title").json;
     uint8_t digest[SHA256_BYTES];
-    if (json_string_length(text) == 0) { /* missing or withheld */
+    if (json_string_length(text) == 0) {
         return false;
     }
     sha256(slice_of(json_string_value(text), json_string_length(text)), digest);
@@ -69,8 +69,7 @@ static bool has_hash(const struct finder *finder, struct answer object, const ch
            0;
 }
 
-/* Concludes for a revision of a proposal in force. Its `sha256` also covers its effects, if it has
- * any, so the hash of the text alone is accepted too. */
+/* Concludes for the accepted revision of a proposal. Its `sha256` covers text and effects. */
 static void compare_revision(struct finder *finder, const char *id, uint64_t revision)
 {
     const struct force_wish *wish = finder->wish;
@@ -78,14 +77,18 @@ static void compare_revision(struct finder *finder, const char *id, uint64_t rev
                                  PARAMS(param_text("id", id), param_number("revision", revision)));
     finder->force->proposal = answer_text(proposal, "id");
     finder->force->track = answer_text(proposal, "track");
-    if (wish->sha256 != NULL && !answer_is(proposal, "sha256", wish->sha256) &&
-        !has_hash(finder, proposal, "body")) {
+    if (wish->sha256 != NULL && !answer_is(proposal, "sha256", wish->sha256)) {
         conclude(finder, FORCE_DIFFERENT,
                  answer_format(proposal, "is in force with another text: revision {revision} of "
                                          "{id} has the SHA-256 {sha256}"));
+    } else if (!answer_is(proposal, "standing.state", "in_force")) {
+        conclude(finder, FORCE_SUPERSEDED,
+                 answer_format(proposal, "is superseded in part: {id} is no longer in force"));
     } else if (wish->track != NULL && !answer_is(proposal, "track", wish->track)) {
         conclude(finder, FORCE_DIFFERENT,
-                 answer_format(proposal, "is in force, but by the track {track}"));
+                 answer_has(proposal, "track")
+                     ? answer_format(proposal, "is in force, but by the track {track}")
+                     : "is in force, but by no track");
     } else {
         conclude(finder, FORCE_IN_FORCE, "is in force");
     }
@@ -96,13 +99,8 @@ static void compare_subject(struct finder *finder, struct answer subject)
 {
     const char *id = answer_text(subject, "proposal");
     if (id[0] != '\0') {
-        struct answer proposal = ask(finder, "proposal.get", PARAMS(param_text("id", id)));
-        if (answer_is(proposal, "standing.state", "in_force")) {
-            compare_revision(finder, id, answer_u64(subject, "proposal_revision"));
-        } else { /* one of several winners was replaced */
-            conclude(finder, FORCE_DIFFERENT, "is in force, but not for this text");
-        }
-    } else if (finder->wish->sha256 != NULL && !has_hash(finder, subject, "title")) {
+        compare_revision(finder, id, answer_u64(subject, "proposal_revision"));
+    } else if (finder->wish->sha256 != NULL && !has_wanted_title(finder, subject)) {
         conclude(finder, FORCE_DIFFERENT, "is in force with another text");
     } else if (finder->wish->track != NULL) {
         conclude(finder, FORCE_DIFFERENT, "is in force, but by no track");
@@ -121,17 +119,32 @@ static bool has_won(struct answer tally, struct answer option)
     return false;
 }
 
-/* Concludes for a decision in force. With options, only the texts of the winners were decided. */
-static void compare_decision(struct finder *finder, struct answer tally)
+/* Concludes for a decision in force. With options, the winner with the wanted text decides. If no
+ * text is wanted, all winners must be in force, because each can be replaced alone. */
+static void compare_decision(struct finder *finder, struct answer decision)
 {
-    if (answer_count(tally, "options") == 0) {
+    struct answer tally = answer_at(decision, "tally");
+    /* In an election the election's own proposal is in force, and never a nomination. */
+    if (answer_count(tally, "options") == 0 || answer_has(tally, "options.0.member")) {
         compare_subject(finder, tally);
         return;
     }
     conclude(finder, FORCE_DIFFERENT, "is in force with another text");
     answer_foreach (option, tally, "options") {
-        if (finder->force->state != FORCE_IN_FORCE && has_won(tally, option)) {
-            compare_subject(finder, option);
+        /* A track names the question after its main proposal, but any member can add a rival. */
+        if (finder->wish->sha256 == NULL && !has_won(tally, option) &&
+            answer_is(option, "proposal", answer_text(decision, "question"))) {
+            conclude(finder, FORCE_DIFFERENT,
+                     answer_format(option, "is in force, but {proposal} has lost to a rival text"));
+            return;
+        }
+        if (!has_won(tally, option)) {
+            continue;
+        }
+        compare_subject(finder, option);
+        enum force_state state = finder->force->state;
+        if (finder->wish->sha256 != NULL ? state != FORCE_DIFFERENT : state != FORCE_IN_FORCE) {
+            return;
         }
     }
 }
@@ -155,7 +168,8 @@ static void judge_not_enacted(struct finder *finder, struct answer decision)
         answer_u64(proposal, "revision") == answer_u64(decision, "tally.proposal_revision")) {
         conclude(finder, FORCE_OPEN, "has passed, but is not enacted yet");
     } else {
-        conclude(finder, FORCE_FAILED, "has passed, but was not enacted");
+        conclude(finder, FORCE_FAILED,
+                 "has passed, but no proposal was enacted by this vote: check the proposal itself");
     }
 }
 
@@ -168,7 +182,7 @@ static void judge_decision(struct finder *finder, struct answer decision)
     force->winners = answer_at(decision, "tally.result.winners");
     finder->code = force_of_decision(finder->source, decision, &in_force);
     if (in_force) {
-        compare_decision(finder, answer_at(decision, "tally"));
+        compare_decision(finder, decision);
     } else if (!answer_is(decision, "outcome", "passed")) {
         conclude(finder, FORCE_FAILED,
                  answer_format(decision, "did not pass: its outcome is {outcome}"));
