@@ -3,6 +3,18 @@
 
 #include "client/library/libcurl.h"
 
+const char *fetch_encode(struct scope *scope, const char *text)
+{
+    char *encoded = libcurl_start() == NULL ? libcurl.curl_easy_escape(NULL, text, 0) : NULL;
+    if (encoded == NULL) {
+        scope_fail(scope);
+        return "";
+    }
+    const char *copy = scope_copy(scope, slice_of_text(encoded));
+    libcurl.curl_free(encoded);
+    return copy;
+}
+
 const char *fetch_check_url(struct scope *scope, const char *url)
 {
     const char *problem = libcurl_start();
@@ -76,6 +88,7 @@ static CURLcode set_options(CURL *handle, const struct fetch_request *request,
         SET(CURLOPT_POST, 1L);
         SET(CURLOPT_POSTFIELDS, (const char *)request->body.data);
         SET(CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)request->body.size);
+        SET(CURLOPT_CUSTOMREQUEST, request->is_put ? "PUT" : NULL);
     }
 #undef SET
     return code;

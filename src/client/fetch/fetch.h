@@ -18,6 +18,7 @@ struct fetch_request {
     /* The body of a POST request, sent as application/x-www-form-urlencoded unless `headers` has
      * another Content-Type. If `body.data` is NULL, the request is a GET. */
     struct slice body;
+    bool is_put;         /* the body is sent by PUT instead of POST */
     uint64_t timeout_ms; /* for the whole request */
 };
 
@@ -26,6 +27,10 @@ struct fetch_answer {
     uint64_t retry_after_ms; /* the header Retry-After, at most FETCH_RETRY_AFTER_MS; 0: none */
     struct buffer body;      /* at most LIMIT_FETCH_BYTES */
 };
+
+/* Returns a text in percent-encoding, for a segment of a path. Marks the scope as failed if that is
+ * not possible. */
+const char *fetch_encode(struct scope *scope, const char *text) MUST_USE;
 
 /* These functions return NULL, or the reason for a failure as a text that `scope` owns. */
 
