@@ -54,6 +54,27 @@ const char *words_reason(struct words_question question)
     return answer_is(outcome, "", "experts_missing") ? words_experts(tally) : words_support(tally);
 }
 
+struct answer words_poll_outcomes(struct answer poll)
+{
+    struct scope *scope = poll.scope;
+    struct answer lines = words_list(scope);
+    answer_foreach (tally, poll, "questions") {
+        const char *outcome = words_outcome(scope, answer_text(tally, "verdict.outcome"));
+        if (answer_is(tally, "verdict.outcome", "not_opened")) {
+            outcome = words_note(scope, outcome, words_uncounted(tally));
+        } else if (result_has_options(tally) && !answer_is(poll, "state", "cancelled")) {
+            const struct words_question question = {tally, true, WORDS_TITLES};
+            outcome = scope_safe(scope, words_winners(question));
+        }
+        const char *title = answer_text(tally, "title");
+        words_add(lines, answer_is(poll, "title", title)
+                             ? words_capital(scope, outcome)
+                             : words_say(scope, "mail.result.line", "question",
+                                         scope_safe(scope, title), "outcome", outcome));
+    }
+    return lines;
+}
+
 const char *words_closed_early(struct answer object)
 {
     bool is_cancelled = answer_is(object, "state", "cancelled") ||

@@ -5,11 +5,8 @@
 #include <string.h>
 
 #include "client/words/catalogue.h"
-#include "client/words/count.h"
-#include "client/words/hidden.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
-#include "client/words/result.h"
 #include "client/words/time.h"
 #include "client/words/todo.h"
 #include "mailer/allowance.h"
@@ -141,19 +138,8 @@ static const char *say_result(struct draft *draft, struct answer item)
     struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", id)));
     struct builder lines = builder_begin(scope);
     builder_add(&lines, words_say(scope, "mail.result.text", "title", safe(poll, "title")));
-    answer_foreach (tally, poll, "questions") {
-        const char *outcome = words_outcome(scope, answer_text(tally, "verdict.outcome"));
-        if (answer_is(tally, "verdict.outcome", "not_opened")) {
-            outcome = words_note(scope, outcome, words_uncounted(tally));
-        } else if (result_has_options(tally) && !answer_is(poll, "state", "cancelled")) {
-            const struct words_question question = {tally, true, WORDS_TITLES};
-            outcome = scope_safe(scope, words_winners(question));
-        }
-        bool is_whole = answer_is(tally, "title", answer_text(poll, "title"));
-        builder_format(&lines, "\n  %s",
-                       is_whole ? words_capital(scope, outcome)
-                                : words_say(scope, "mail.result.line", "question",
-                                            safe(tally, "title"), "outcome", outcome));
+    answer_foreach (outcome, words_poll_outcomes(poll), "") {
+        builder_format(&lines, "\n  %s", answer_text(outcome, ""));
     }
     say(draft, lines.text, answer_format(item, "/polls/{id}"));
     return words_say(scope, "mail.result.subject", "title", safe(poll, "title"));
