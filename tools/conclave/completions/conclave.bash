@@ -114,7 +114,7 @@ _conclave() {
     search) options+=" --limit" ;;
     report) options+=" --period --since --until --zone --format --out --prometheus" ;;
     insight) options+=" --since --answers" ;;
-    notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --from --site --config --state --once --undelivered --resend --serve --relay --relay-login --relay-ca --reply-to --listen --invitations" ;;
+    notify) options+=" --command --mail --webhook --secret --slack --discord --teams --matrix --room --token --quiet-hours --digest --zone --from --site --config --state --once --undelivered --resend --serve --relay --relay-login --relay-ca --reply-to --listen --invitations" ;;
     calendar) options+=" --mine --all --out --remind --site" ;;
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
     agent) options+=" --time-limit --budget --attempts --retry-after --kinds --once --state --polls --rate --read-only --model-version" ;;

@@ -60,7 +60,13 @@ static struct recipient *add_recipient(struct reading *reading, const char *memb
     struct recipient *recipient = &config->recipients[config->count++];
     size_t size = strlen(member);
     ASSERT(size < sizeof recipient->member); /* a valid id */
-    *recipient = reading->everybody;
+    if (member[0] == RECIPIENT_CHAT_MARK) {
+        recipient_init(recipient);
+        memcpy(recipient->zone, reading->everybody.zone, sizeof recipient->zone);
+        memcpy(recipient->site, reading->everybody.site, sizeof recipient->site);
+    } else {
+        *recipient = reading->everybody;
+    }
     memcpy(recipient->member, member, size + 1);
     return recipient;
 }
@@ -73,6 +79,7 @@ static void begin_section(struct reading *reading, const char *line)
      * long. */
     const char *name = scope_copy(
         reading->scope, slice_of(line + 1, size <= LIMIT_ID_BYTES ? size : LIMIT_ID_BYTES + 1));
+    bool is_chat = name[0] == RECIPIENT_CHAT_MARK;
     reading->keys_set = 0;
     if (line[1 + size] != ']') {
         refuse(reading, "a section is written [MEMBER]", "");
@@ -81,8 +88,11 @@ static void begin_section(struct reading *reading, const char *line)
             refuse(reading, "the section [*] must come first, and only once", "");
         }
         reading->section = &reading->everybody;
-    } else if (!envelope_id_valid(slice_of_text(name))) {
-        refuse(reading, "this is not the id of a member", name);
+    } else if (size > LIMIT_ID_BYTES || !envelope_id_valid(slice_of_text(name + is_chat))) {
+        refuse(reading,
+               is_chat ? "the name of a chat is # and an id, such as #general"
+                       : "this is not the id of a member",
+               name);
     } else {
         reading->section = add_recipient(reading, name);
         if (reading->section == NULL) {

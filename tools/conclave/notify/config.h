@@ -4,7 +4,9 @@
  *     zone = Europe/Berlin
  *     [ada]                           settings for one member
  *     mail = ada@example.org
- *     quiet_hours = 22:00-07:00 */
+ *     quiet_hours = 22:00-07:00
+ *     [#general]                      a chat; of [*] it gets only the zone and the site
+ *     slack = /etc/conclave/slack.url */
 #ifndef NOTIFY_CONFIG_H
 #define NOTIFY_CONFIG_H
 

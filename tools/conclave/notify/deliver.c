@@ -8,13 +8,16 @@
  * tried again later), or never (it becomes an undelivered message). If there are new items before
  * the next attempt, a new message with all items replaces the stored one, and is sent soon. A
  * stored message loses its settled items and its withheld texts, and is dropped when it is empty.
- */
+ *
+ * A chat's stored message is never replaced. Later news wait in the log until it is settled. */
 #include "notify/deliver.h"
 
 #include "common/base/clock.h"
 #include "frame/own_clock.h"
+#include "notify/announcement.h"
 #include "notify/delegate.h"
 #include "notify/message.h"
+#include "notify/news.h"
 #include "notify/notices.h"
 #include "notify/refresh.h"
 #include "notify/send.h"
@@ -136,12 +139,20 @@ static int store_outcome(struct delivery *delivery, struct served *member,
     return save(delivery, member);
 }
 
-/* Sends the stored message once. Stores the outcome, unless a command is still running. */
-static int send_stored(struct delivery *delivery, struct scope *scope, struct served *member)
+/* Sends the stored message once. Stores the outcome, unless a command is still running. If the
+ * texts of a chat's message cannot be read, sets `code` instead. */
+static int send_stored(struct delivery *delivery, struct scope *scope, struct served *member,
+                       enum conclave_code *code)
 {
     struct send_result result;
-    send_begin(member->recipient, answer_borrow(scope, member->stored.message),
-               delivery_now_ms(delivery), &member->command, &result);
+    struct answer message = answer_borrow(scope, member->stored.message);
+    if (recipient_is_chat(member->recipient)) {
+        *code = announcement_write(delivery->cli, member->recipient, message, &message);
+        if (*code != CONCLAVE_OK) {
+            return 0;
+        }
+    }
+    send_begin(member->recipient, message, delivery_now_ms(delivery), &member->command, &result);
     if (member->command.id != 0) {
         delivery->running++;
         return 0;
@@ -223,6 +234,18 @@ static bool join_stored(const struct served *member, struct answer answer, struc
     return true;
 }
 
+/* Brings the next attempt forward, because there are new items. */
+static void retry_soon(struct state_member *stored, uint64_t now_ms)
+{
+    stored->attempts = stored->attempts < NEWS_ATTEMPTS ? stored->attempts : NEWS_ATTEMPTS;
+    if (stored->retry_ms > now_ms + NEWS_RETRY_MS) {
+        stored->retry_ms = now_ms + NEWS_RETRY_MS;
+    }
+    if (stored->retry_ms < stored->pause_ms) {
+        stored->retry_ms = stored->pause_ms;
+    }
+}
+
 /* Makes the message with the planned items, which replaces the stored one. Returns false if there
  * is no memory. */
 static bool renew_message(struct delivery *delivery, struct served *member, struct answer answer,
@@ -238,13 +261,7 @@ static bool renew_message(struct delivery *delivery, struct served *member, stru
     }
     json_decref(stored->message);
     stored->message = message;
-    stored->attempts = stored->attempts < NEWS_ATTEMPTS ? stored->attempts : NEWS_ATTEMPTS;
-    if (stored->retry_ms > now_ms + NEWS_RETRY_MS) {
-        stored->retry_ms = now_ms + NEWS_RETRY_MS;
-    }
-    if (stored->retry_ms < stored->pause_ms) {
-        stored->retry_ms = stored->pause_ms;
-    }
+    retry_soon(stored, now_ms);
     return true;
 }
 
@@ -291,31 +308,42 @@ static bool is_ready(const struct delivery *delivery, const struct served *membe
     return member->stored.message != NULL && member->stored.retry_ms <= delivery_now_ms(delivery);
 }
 
-/* Sends what is due, given the member's to-do list. Returns 0 or the exit status. */
-static int deliver_list(struct delivery *delivery, struct served *member, struct answer answer)
+/* Records that the member is being served, and learns the cluster's time. */
+static void note_read(struct delivery *delivery, struct served *member)
 {
-    struct state_member *stored = &member->stored;
-    int status = 0;
     member->read_at_ms = clock_monotonic_ms(&clock_system);
     delivery->clock_ahead_ms =
         (int64_t)(own_clock_cluster_ms(delivery->cli) - clock_wall_ms(&clock_system));
     member->concerned_at_ms = 0;
     member->missing = false;
+}
+
+static int use_zone(struct delivery *delivery, const struct recipient *recipient)
+{
+    return hours_use_zone(recipient->zone)
+               ? 0
+               : cli_error(delivery->cli, CONCLAVE_CONFIG, "", "the time zone %s is unknown",
+                           recipient->zone);
+}
+
+/* Sends what is due, given the member's to-do list. Returns 0 or the exit status. */
+static int deliver_list(struct delivery *delivery, struct served *member, struct answer answer,
+                        enum conclave_code *code)
+{
+    struct state_member *stored = &member->stored;
+    note_read(delivery, member);
     if (delivery->take_list != NULL) {
         return delivery->take_list(delivery->context, answer, delivery_now_ms(delivery),
                                    &stored->wake_ms);
     }
-    if (!hours_use_zone(member->recipient->zone)) {
-        status = cli_error(delivery->cli, CONCLAVE_CONFIG, "", "the time zone %s is unknown",
-                           member->recipient->zone);
-    }
+    int status = use_zone(delivery, member->recipient);
     if (status == 0 && stored->message != NULL) {
         status = refresh_stored(delivery, member, answer);
     }
     /* After a crash the stored message may have arrived. So it gets no new items, and keeps its
      * id. */
     if (status == 0 && is_ready(delivery, member)) {
-        status = send_stored(delivery, answer.scope, member);
+        status = send_stored(delivery, answer.scope, member, code);
     }
     if (member->command.id != 0) {
         member->concerned_at_ms = member->read_at_ms; /* plan when the command has ended */
@@ -325,7 +353,63 @@ static int deliver_list(struct delivery *delivery, struct served *member, struct
         status = plan_next(delivery, member, answer);
     }
     if (status == 0 && is_ready(delivery, member)) {
-        status = send_stored(delivery, answer.scope, member);
+        status = send_stored(delivery, answer.scope, member, code);
+    }
+    return status;
+}
+
+/* --- Chats --- */
+
+/* Stores the next message of a chat together with its place in the events. */
+static int plan_chat(struct delivery *delivery, struct scope *scope, struct served *chat,
+                     enum conclave_code *code)
+{
+    struct state_member *stored = &chat->stored;
+    uint64_t now_ms = delivery_now_ms(delivery);
+    struct news news;
+    *code = news_find(delivery->cli, delivery->cluster, answer_borrow(scope, stored->told.items),
+                      now_ms, &news);
+    if (*code != CONCLAVE_OK) {
+        return 0;
+    }
+    stored->wake_ms = news.wake_ms;
+    if (json_equal(stored->told.items, news.told.json) != 0) {
+        return 0;
+    }
+    if (answer_count(news.items, "") > 0) {
+        stored->message =
+            message_make_for_chat(delivery->cluster, chat->recipient->member, news.items, now_ms);
+        if (stored->message == NULL) {
+            return cli_no_memory(delivery->cli);
+        }
+    }
+    json_decref(stored->told.items);
+    stored->told.items = json_incref(news.told.json);
+    return save(delivery, chat);
+}
+
+/* Sends at most one message to a chat. The chat stays marked if more is to do at once. */
+static int deliver_chat(struct delivery *delivery, struct scope *scope, struct served *chat,
+                        enum conclave_code *code)
+{
+    struct state_member *stored = &chat->stored;
+    int status = use_zone(delivery, chat->recipient);
+    bool is_concerned = chat->concerned_at_ms != 0;
+    note_read(delivery, chat);
+    *code = CONCLAVE_OK;
+    if (stored->message != NULL) {
+        stored->wake_ms = 0; /* look for news as soon as this message is settled */
+        if (is_concerned) {
+            retry_soon(stored, delivery_now_ms(delivery));
+        }
+    } else if (status == 0) {
+        status = plan_chat(delivery, scope, chat, code);
+    }
+    if (status == 0 && *code == CONCLAVE_OK && is_ready(delivery, chat)) {
+        status = send_stored(delivery, scope, chat, code);
+    }
+    if (*code != CONCLAVE_OK || deliver_next_ms(chat) == 0) {
+        chat->concerned_at_ms = chat->read_at_ms;
     }
     return status;
 }
@@ -336,10 +420,15 @@ int deliver_to(struct delivery *delivery, struct served *member, enum conclave_c
     ASSERT(deliver_is_possible(delivery, member));
     struct cli *cli = delivery->cli;
     struct scope round = {.parent = &cli->scope}; /* the service runs for months */
-    struct answer list = refresh_ask_list(cli, &round, member->recipient->member);
-    bool has_items = json_is_array(answer_at(list, "items").json);
-    *code = list.json == NULL || has_items ? cli_source(cli)->code : CONCLAVE_INTERNAL;
-    int status = has_items ? deliver_list(delivery, member, list) : 0;
+    int status;
+    if (recipient_is_chat(member->recipient)) {
+        status = deliver_chat(delivery, &round, member, code);
+    } else {
+        struct answer list = refresh_ask_list(cli, &round, member->recipient->member);
+        bool has_items = json_is_array(answer_at(list, "items").json);
+        *code = list.json == NULL || has_items ? cli_source(cli)->code : CONCLAVE_INTERNAL;
+        status = has_items ? deliver_list(delivery, member, list, code) : 0;
+    }
     scope_clear(&round);
     return status;
 }
@@ -347,6 +436,6 @@ int deliver_to(struct delivery *delivery, struct served *member, enum conclave_c
 uint64_t deliver_next_ms(const struct served *member)
 {
     const struct state_member *stored = &member->stored;
-    return stored->message != NULL && stored->retry_ms < stored->wake_ms ? stored->retry_ms
-                                                                         : stored->wake_ms;
+    bool is_first = recipient_is_chat(member->recipient) || stored->retry_ms < stored->wake_ms;
+    return stored->message != NULL && is_first ? stored->retry_ms : stored->wake_ms;
 }

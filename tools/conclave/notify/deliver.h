@@ -1,4 +1,5 @@
-/* Notifies one member: reads the to-do list, plans a message, and delivers it. */
+/* Notifies one member: reads the to-do list, plans a message, and delivers it. A chat is served
+ * like a member, with its news (news.h) in place of the list. */
 #ifndef NOTIFY_DELIVER_H
 #define NOTIFY_DELIVER_H
 

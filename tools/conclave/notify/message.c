@@ -10,25 +10,38 @@
 #include "common/json/convert.h"
 #include "voting/todo_item.h"
 
-json_t *message_make(const char *cluster, const char *member, struct answer items, uint64_t now_ms)
+static json_t *make_event(const char *type, const char *cluster, const char *member,
+                          struct answer items, uint64_t now_ms)
 {
-    ASSERT(cluster != NULL && member != NULL && items.json != NULL);
+    ASSERT(cluster != NULL && member != NULL);
     struct scope *scope = items.scope;
-    struct answer complete = answer_own(scope, json_deep_copy(items.json));
     uint8_t random[16];
     randombytes_buf(random, sizeof random);
-    answer_foreach (item, complete, "") {
-        (void)json_object_set_new(item.json, "what", json_string(words_todo_short(item)));
-        todo_set_command(NULL, item);
-    }
     const char *id = scope_hex(scope, slice_of(random, sizeof random));
     const char *time = scope_time_exact(scope, now_ms);
     return scope->failed
                ? NULL
                : json_pack("{s:s, s:s+, s:s+, s:s, s:s, s:s, s:s, s:{s:s, s:O}}", "specversion",
-                           "1.0", "id", "msg_", id, "source", "/conclave/", cluster, "type",
-                           "conclave.todo", "subject", member, "time", time, "datacontenttype",
-                           "application/json", "data", "member", member, "items", complete.json);
+                           "1.0", "id", "msg_", id, "source", "/conclave/", cluster, "type", type,
+                           "subject", member, "time", time, "datacontenttype", "application/json",
+                           "data", "member", member, "items", items.json);
+}
+
+json_t *message_make(const char *cluster, const char *member, struct answer items, uint64_t now_ms)
+{
+    ASSERT(items.json != NULL);
+    struct answer complete = answer_own(items.scope, json_deep_copy(items.json));
+    answer_foreach (item, complete, "") {
+        (void)json_object_set_new(item.json, "what", json_string(words_todo_short(item)));
+        todo_set_command(NULL, item);
+    }
+    return make_event("conclave.todo", cluster, member, complete, now_ms);
+}
+
+json_t *message_make_for_chat(const char *cluster, const char *chat, struct answer items,
+                              uint64_t now_ms)
+{
+    return make_event("conclave.announcement", cluster, chat, items, now_ms);
 }
 
 const char *message_id(const json_t *message)

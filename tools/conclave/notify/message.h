@@ -16,6 +16,10 @@
  * Returns a new reference, or NULL if there is no memory. */
 json_t *message_make(const char *cluster, const char *member, struct answer items, uint64_t now_ms);
 
+/* Likewise for a chat. The type is "conclave.announcement", and the items are those of news.h. */
+json_t *message_make_for_chat(const char *cluster, const char *chat, struct answer items,
+                              uint64_t now_ms);
+
 const char *message_id(const json_t *message);
 const json_t *message_items(const json_t *message);
 

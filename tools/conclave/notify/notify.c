@@ -1,7 +1,12 @@
 /* conclave notify: tells members what waits for them, by a command, by mail, or by a webhook.
+ * It also announces polls, results and notices in chats.
  *
  * service.c follows the log, deliver.c serves one member, plan.c decides what to send and when, and
- * send.c sends it. state.c stores what must survive a crash. mailer/ builds --serve on these. */
+ * send.c sends it. state.c stores what must survive a crash. For a chat, news.c decides what to
+ * send, announcement.c words it, and chat.c gives it the service's form. mailer/ builds --serve on
+ * these. */
+
+#include <string.h>
 
 #include "frame/commands.h"
 #include "frame/session.h"
@@ -14,7 +19,8 @@
 /* The options that configure notifications for the user's own member, indexed by enum
  * recipient_key. */
 static const char *const setting_options[RECIPIENT_KEYS] = {
-    "command", "mail", "webhook", "secret", "quiet-hours", "digest", "zone", "from", "site"};
+    "command", "mail",   "webhook",     "slack",  "discord", "matrix", "teams", "room",
+    "token",   "secret", "quiet-hours", "digest", "zone",    "from",   "site"};
 
 /* Returns the first of these options that the user gave, or NULL. */
 static const char *find_option(const struct cli *cli, const char *const *names, size_t count)
@@ -32,26 +38,55 @@ static int check_mode(struct cli *cli)
 {
     static const char *const mailer[] = {"relay",    "relay-login", "relay-ca",
                                          "reply-to", "listen",      "invitations"};
-    static const char *const others[] = {"command",     "mail",   "webhook", "secret",
-                                         "quiet-hours", "digest", "config",  "once",
-                                         "undelivered", "resend"};
+    static const char *const others[] = {"config", "once", "undelivered", "resend"};
     bool serves = args_given(&cli->args, "serve");
-    const char *wrong = serves ? find_option(cli, others, sizeof others / sizeof others[0])
+    /* Of the settings, the mailer takes only the zone and those after it. */
+    const char *wrong = serves ? find_option(cli, setting_options, RECIPIENT_KEY_ZONE)
                                : find_option(cli, mailer, sizeof mailer / sizeof mailer[0]);
+    if (serves && wrong == NULL) {
+        wrong = find_option(cli, others, sizeof others / sizeof others[0]);
+    }
     return wrong == NULL
                ? 0
                : cli_usage(cli, "--%s %s --serve", wrong, serves ? "does not go with" : "needs");
 }
 
-/* Reads the recipient from the options: the member whose key is used, and the settings. */
+/* Finds the option of the channel, and names a chat after it. Returns 0 or the exit status. */
+static int read_channel(struct cli *cli, struct recipient *recipient)
+{
+    const char *chosen = NULL;
+    for (size_t i = 0; i <= RECIPIENT_KEY_TEAMS; i++) {
+        const char *value = args_text(&cli->args, setting_options[i]);
+        if (value == NULL) {
+            continue;
+        }
+        if (chosen != NULL) {
+            return cli_usage(cli, "choose one of --%s and --%s", chosen, setting_options[i]);
+        }
+        chosen = setting_options[i];
+        if (i < RECIPIENT_KEY_SLACK) {
+            continue;
+        }
+        if (i != RECIPIENT_KEY_MATRIX && strstr(value, "://") != NULL) {
+            return cli_usage(cli,
+                             "--%s needs a file with the URL, because the URL is a secret, and "
+                             "other users can see the command line",
+                             chosen);
+        }
+        (void)snprintf(recipient->member, sizeof recipient->member, "%c%s", RECIPIENT_CHAT_MARK,
+                       chosen);
+    }
+    return 0;
+}
+
+/* Reads the recipient from the options: a chat, or the member whose key is used. */
 static int read_options(struct cli *cli, struct recipient *recipient)
 {
     const char *problem;
     recipient_init(recipient);
-    if (args_given(&cli->args, "command") + args_given(&cli->args, "mail") +
-            args_given(&cli->args, "webhook") >
-        1) {
-        return cli_usage(cli, "choose one of --command, --mail and --webhook");
+    int status = read_channel(cli, recipient);
+    if (status != 0) {
+        return status;
     }
     for (size_t i = 0; i < RECIPIENT_KEYS; i++) {
         const char *value = args_text(&cli->args, setting_options[i]);
@@ -64,8 +99,11 @@ static int read_options(struct cli *cli, struct recipient *recipient)
     if (problem != NULL) {
         return cli_usage(cli, "%s", problem);
     }
+    if (recipient_is_chat(recipient)) {
+        return 0;
+    }
     const char *member = "";
-    int status = todo_own_id(cli, &member);
+    status = todo_own_id(cli, &member);
     (void)snprintf(recipient->member, sizeof recipient->member, "%s", member);
     return status;
 }
@@ -144,6 +182,18 @@ static const struct args_option notify_options[] = {
     {.name = "secret",
      .argument = "FILE",
      .help = "Sign webhooks with the secret in this file, as Standard Webhooks does"},
+    {.name = "slack",
+     .argument = "FILE",
+     .help = "Announce polls, results and notices in Slack, by the webhook URL in this file"},
+    {.name = "discord",
+     .argument = "FILE",
+     .help = "Announce in Discord, by the webhook URL in this file"},
+    {.name = "teams",
+     .argument = "FILE",
+     .help = "Announce in Microsoft Teams, by the webhook URL in this file"},
+    {.name = "matrix", .argument = "URL", .help = "Announce in a room of this Matrix homeserver"},
+    {.name = "room", .argument = "ID", .help = "The Matrix room, such as '!abc:example.org'"},
+    {.name = "token", .argument = "FILE", .help = "The file with the Matrix access token"},
     {.name = "quiet-hours",
      .argument = "FROM-UNTIL",
      .help = "Send nothing in these hours, such as 22:00-07:00, except what ends before they do"},
@@ -156,8 +206,8 @@ static const struct args_option notify_options[] = {
     {.name = "from", .argument = "ADDRESS", .help = "The sender of mails"},
     {.name = "site",
      .argument = "URL",
-     .help = "Link to the web pages at this address in mails, instead of showing commands"},
-    {.name = "config", .argument = "FILE", .help = "Notify the members in this file"},
+     .help = "Link to the web pages at this address in mails and chats"},
+    {.name = "config", .argument = "FILE", .help = "Notify the members and chats in this file"},
     {.name = "state",
      .argument = "DIR",
      .help = "Remember here what was sent (default ~/.local/state/conclave/notify)"},
@@ -184,16 +234,19 @@ static const struct args_option notify_options[] = {
 
 static const struct command notify_commands[] = {
     {.summary = "Tell members what waits for them, as soon as it does",
-     .usage = "(--command COMMAND | --mail ADDRESS | --webhook URL | --config FILE | --serve)",
+     .usage = "(--command COMMAND | --mail ADDRESS | --webhook URL | --slack FILE | --discord FILE "
+              "| --teams FILE | --matrix URL | --config FILE | --serve)",
      .details =
          "Runs until it is stopped. Sends each item of the to-do list once when it is new, "
          "and again a day and an hour before its deadline. Without --config, it notifies "
-         "the member whose key is used. docs/guides/NOTIFICATIONS.md describes the messages, the "
-         "file, and what is guaranteed. With --serve, members give their addresses and choices on "
+         "the member whose key is used. A chat instead gets each poll that opens, its result, and "
+         "each notice. docs/guides/NOTIFICATIONS.md describes the messages, the file, and what is "
+         "guaranteed. With --serve, members give their addresses and choices on "
          "the web pages: see docs/operating/MAIL.md.",
      .examples = "conclave notify --command 'notify-send Conclave \"$CONCLAVE_TEXT\"'\n"
                  "conclave notify --mail ada@example.org --quiet-hours 22:00-07:00\n"
                  "conclave notify --webhook https://example.org/hook --secret hook.secret\n"
+                 "conclave notify --slack slack.url --site https://vote.example.org\n"
                  "conclave notify --config notify.ini\n"
                  "conclave notify --undelivered\n"
                  "conclave notify --serve --site https://vote.example.org --from vote@example.org "

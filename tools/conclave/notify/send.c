@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "client/fetch/fetch.h"
+#include "notify/chat.h"
 #include "notify/message.h"
 
 #define PROGRAM_TIMEOUT_MS 60000u
@@ -101,6 +102,42 @@ bool send_same_server(const struct recipient *a, const struct recipient *b)
            size == server_size(b->target) && strncmp(a->target, b->target, size) == 0;
 }
 
+/* Sends the request, unless memory ran out while it was made. */
+static void send_request(struct scope *scope, const struct recipient *recipient,
+                         struct fetch_request request, struct send_result *result)
+{
+    struct fetch_answer answer;
+    if (scope->failed) {
+        result->problem = NO_MEMORY;
+        return;
+    }
+    request.timeout_ms = WEBHOOK_TIMEOUT_MS;
+    result->problem = fetch(scope, &request, &answer);
+    if (result->problem != NULL) {
+        result->silent = true;
+        return;
+    }
+    uint64_t wait_ms = 0;
+    const char *code = recipient_is_chat(recipient)
+                           ? chat_read_refusal(scope, buffer_slice(&answer.body), &wait_ms)
+                           : "";
+    result->outcome = send_http_outcome(answer.status);
+    result->wait_ms = answer.retry_after_ms > wait_ms ? answer.retry_after_ms : wait_ms;
+    result->problem = scope_join(
+        scope, ", ", scope_format(scope, "the answer was HTTP status %u", answer.status), code);
+    fetch_close(&answer);
+}
+
+static void post_to_chat(const struct recipient *chat, struct answer worded,
+                         struct send_result *result)
+{
+    struct fetch_request request = {.url = NULL};
+    if (answer_count(worded, "announcements") > 0) {
+        chat_request(chat, worded, &request);
+        send_request(worded.scope, chat, request, result);
+    }
+}
+
 static void post(const struct recipient *recipient, struct answer message, uint64_t now_ms,
                  struct send_result *result)
 {
@@ -116,24 +153,13 @@ static void post(const struct recipient *recipient, struct answer message, uint6
                        slice_of_text(body), signature);
         headers[3] = scope_format(scope, "webhook-signature: %s", signature);
     }
-    if (body == NULL || scope->failed) {
+    if (body == NULL) {
         result->problem = NO_MEMORY;
         return;
     }
-    const struct fetch_request request = {.url = recipient->target,
-                                          .headers = headers,
-                                          .body = slice_of_text(body),
-                                          .timeout_ms = WEBHOOK_TIMEOUT_MS};
-    struct fetch_answer answer;
-    result->problem = fetch(scope, &request, &answer);
-    if (result->problem == NULL) {
-        result->outcome = send_http_outcome(answer.status);
-        result->wait_ms = answer.retry_after_ms;
-        result->problem = scope_format(scope, "the answer was HTTP status %u", answer.status);
-        fetch_close(&answer);
-    } else {
-        result->silent = true;
-    }
+    const struct fetch_request request = {
+        .url = recipient->target, .headers = headers, .body = slice_of_text(body)};
+    send_request(scope, recipient, request, result);
 }
 
 void send_begin(const struct recipient *recipient, struct answer message, uint64_t now_ms,
@@ -151,6 +177,12 @@ void send_begin(const struct recipient *recipient, struct answer message, uint64
         break;
     case RECIPIENT_WEBHOOK:
         post(recipient, message, now_ms, result);
+        break;
+    case RECIPIENT_SLACK:
+    case RECIPIENT_DISCORD:
+    case RECIPIENT_MATRIX:
+    case RECIPIENT_TEAMS:
+        post_to_chat(recipient, message, result);
         break;
     case RECIPIENT_NONE:
         ASSERT(false);

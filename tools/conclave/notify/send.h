@@ -20,7 +20,8 @@ struct send_result {
     const char *problem; /* the reason if not SEND_DONE; in the message's scope */
 };
 
-/* Sends the message at `now_ms`. Uses the time zone of hours_use_zone in texts. */
+/* Sends the message at `now_ms`. Uses the time zone of hours_use_zone in texts. For a chat,
+ * `message` comes from announcement_write. */
 void send_message(const struct recipient *recipient, struct answer message, uint64_t now_ms,
                   struct send_result *result);
 

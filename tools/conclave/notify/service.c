@@ -23,6 +23,7 @@
 #include "common/json/convert.h"
 #include "notify/concern.h"
 #include "notify/deliver.h"
+#include "notify/news.h"
 
 #define JOIN_MS        300u   /* pause after an event, to handle the following ones with it */
 #define LIST_GAP_MS    1000u  /* least time between two reads of the same to-do list */
@@ -104,11 +105,20 @@ static void mark(struct served *member)
     }
 }
 
-static void mark_all(struct service *service)
+/* Marks all chats, or all members. */
+static void mark_each(struct service *service, bool chats)
 {
     for (size_t i = 0; i < service->delivery.count; i++) {
-        mark(&service->delivery.members[i]);
+        if (recipient_is_chat(service->delivery.members[i].recipient) == chats) {
+            mark(&service->delivery.members[i]);
+        }
     }
+}
+
+static void mark_all(struct service *service)
+{
+    mark_each(service, true);
+    mark_each(service, false);
 }
 
 static int compare_id(const void *id, const void *member)
@@ -133,7 +143,10 @@ static int handle_event(struct service *service, const struct conclave_event *ev
     struct answer ids =
         object.json == NULL ? object : concern_members(delivery->cli, &service->concerns, object);
     if (ids.json == NULL) {
-        mark_all(service);
+        mark_each(service, false);
+    }
+    if (object.json == NULL || news_is_event(object)) {
+        mark_each(service, true);
     }
     answer_foreach (id, ids, "") {
         struct served *member = find(delivery, answer_text(id, ""));
@@ -518,7 +531,11 @@ int service_run(struct cli *cli, const struct state *state, const struct config 
         status = begin(&service, once);
     }
     for (size_t i = 0; i < config->count && status == 0 && !stopping; i++) {
-        status = resolve_id(delivery, &delivery->members[i], &config->recipients[i]);
+        if (recipient_is_chat(&config->recipients[i])) {
+            mark(&delivery->members[i]); /* its own place may be before that of the service */
+        } else {
+            status = resolve_id(delivery, &delivery->members[i], &config->recipients[i]);
+        }
     }
     if (status == 0) {
         qsort(delivery->members, delivery->count, sizeof *delivery->members, compare_members);

@@ -3,6 +3,7 @@
  *     LOCK                  locked by the process
  *     place.json            the cluster, and the place in its events up to which all are handled
  *     member/ID.json        what the member was told, and the message that is being delivered
+ *     member/#NAME.json     likewise for a chat
  *     undelivered/ID.json   a message that could not be delivered, with the reason
  *     mailbox/ID.json       only for the mailer: see mailer/mailbox.h
  *     limits.json           likewise

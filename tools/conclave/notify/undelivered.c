@@ -3,6 +3,7 @@
 
 #include "common/base/clock.h"
 #include "frame/session.h"
+#include "notify/announcement.h"
 #include "notify/refresh.h"
 #include "notify/send.h"
 #include "frame/listing.h"
@@ -82,14 +83,18 @@ static int send_again(struct cli *cli, const struct state *state, const struct c
                         ? &config->recipients[i]
                         : NULL;
     }
+    struct answer sent = message;
     if (recipient == NULL) {
         result.problem = "the settings do not say how to notify this member";
     } else if (!hours_use_zone(recipient->zone)) {
         result.problem = "the time zone is unknown";
-    } else if (refreshes && !refresh(cli, message)) {
+    } else if (recipient_is_chat(recipient) &&
+               announcement_write(cli, recipient, message, &sent) != CONCLAVE_OK) {
+        result.problem = "its texts cannot be read from the cluster";
+    } else if (refreshes && !recipient_is_chat(recipient) && !refresh(cli, message)) {
         result.problem = "the member's to-do list cannot be read";
     } else {
-        send_message(recipient, message, clock_wall_ms(&clock_system), &result);
+        send_message(recipient, sent, clock_wall_ms(&clock_system), &result);
     }
     if (result.outcome != SEND_DONE) {
         (*left)++;
