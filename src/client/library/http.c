@@ -130,6 +130,15 @@ static void fail_by_certificate(struct client_transfer *transfer, const char *re
              reason, cure);
 }
 
+/* Returns true if the server has refused the client's certificate with a TLS alert. In TLS 1.3 that
+ * alert arrives after the request was sent. */
+static bool is_certificate_alert(const char *reason)
+{
+    const char *alert = strstr(reason, " alert ");
+    return alert != NULL &&
+           (strstr(alert, "certificate") != NULL || strstr(alert, "unknown ca") != NULL);
+}
+
 /* Sets the code and the reason of a transfer that libcurl has ended with an error. */
 static void explain(struct client_transfer *transfer, CURLcode code)
 {
@@ -143,6 +152,8 @@ static void explain(struct client_transfer *transfer, CURLcode code)
         fail(transfer, CONCLAVE_NO_MEMORY, conclave_code_text(CONCLAVE_NO_MEMORY));
     } else if (transfer->body.status != CONCLAVE_OK) {
         fail(transfer, CONCLAVE_UNREACHABLE, "the answer is larger than any of a gateway");
+    } else if (is_certificate_alert(reason)) {
+        fail(transfer, CONCLAVE_UNAUTHORISED, CLIENT_HTTP_WANTS_CERTIFICATE);
     } else if (transfer->sent) {
         bool may_need_tls = transfer->server->is_plain && transfer->new_connection &&
                             transfer->status == 0;

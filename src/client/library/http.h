@@ -12,6 +12,10 @@
 #define CLIENT_HTTP_URL_BYTES  2048u
 #define CLIENT_HTTP_TYPE_BYTES 48u
 
+#define CLIENT_HTTP_WANTS_CERTIFICATE                                                             \
+    "a proxy before the gateway wants a client certificate, or refuses this one: use --cert and " \
+    "--cert-key"
+
 /* The contents of the TLS files of conclave_options. Each may be empty. */
 struct client_http_trust {
     struct buffer ca, certificate, key;

@@ -9,6 +9,7 @@
 #include "client/library/address.h"
 #include "client/library/pin.h"
 #include "context/describe.h"
+#include "frame/endpoint_kind.h"
 #include "host/assembly.h"
 #include "terminal/shell_word.h"
 
@@ -227,8 +228,14 @@ static int read_tls(struct cli *cli)
     if (cli->context != NULL) {
         contexts_complete_tls(cli, cli->context);
     }
-    /* `login` may get the CA from a link or from a context. */
-    if (cli->certificate != NULL && cli->ca == NULL && strcmp(cli->group->name, "login") != 0) {
+    return 0;
+}
+
+static int check_certificate(struct cli *cli)
+{
+    /* A gateway may have a public CA. `login` may get the CA from a link or from a context. */
+    if (cli->certificate != NULL && cli->ca == NULL && !endpoint_kind_has_gateway(cli) &&
+        strcmp(cli->group->name, "login") != 0) {
         return cli_usage(cli,
                          "--cert needs --ca, because only encrypted connections use a certificate");
     }
@@ -242,6 +249,7 @@ int target_read(struct cli *cli)
     int status = target_read_key_path(cli);
     status = status == 0 ? read_tls(cli) : status;
     status = status == 0 ? read_endpoints(cli) : status;
+    status = status == 0 ? check_certificate(cli) : status;
     if (status != 0 || cli->context != NULL || is_group(cli, choosing)) {
         return status;
     }
