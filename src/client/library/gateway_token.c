@@ -5,10 +5,14 @@
 #include "client/library/client.h"
 #include "client/library/gateway.h"
 #include "common/auth/statement.h"
+#include "common/base/clock.h"
 
 /* A gateway accepts 15 minutes. The margins allow for clocks that differ by five minutes. */
 #define VALID_MS (600u * 1000u)
 #define RENEW_MS (300u * 1000u)
+
+/* A gateway that reports a later clock could collect tokens for the time after its removal. */
+#define AHEAD_MOST_MS (24u * 3600u * 1000u)
 
 #define TOKEN_BINARY_BYTES (GATEWAY_TOKEN_BYTES / 4 * 3 - 3)
 
@@ -55,6 +59,12 @@ enum conclave_code gateway_prove(struct client_route route, uint64_t deadline_ms
             CONCLAVE_OK ||
         client_read_hello_for_proof(route.client, &hello, outcome) != CONCLAVE_OK) {
         return outcome->code;
+    }
+    if (hello.clock_ms > clock_wall_ms(route.client->clock) + AHEAD_MOST_MS) {
+        *outcome = (struct client_rpc_outcome){.lasting = CONCLAVE_CONFIG};
+        return client_rpc_fail(outcome, CONCLAVE_UNREACHABLE,
+                               "the cluster's clock is more than a day ahead of this machine's, so "
+                               "no token is signed: check both clocks");
     }
     memcpy(gateway->cluster_id, hello.cluster.data, sizeof gateway->cluster_id);
     client_time_update(&gateway->clock, route.client->clock, hello.clock_ms,
