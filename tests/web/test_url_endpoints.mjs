@@ -2,9 +2,12 @@
 // members only. `tests/recorded/run --gateway` compares the output of all commands with that at a node.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import fs from 'node:fs';
 import http from 'node:http';
+import https from 'node:https';
 import path from 'node:path';
 import test from 'node:test';
+import { makeCertificate } from '../process/support/certificate.mjs';
 import { binaryDirectory, Cluster, run, sourceDirectory, until, visibleFiles } from '../process/support/cluster.mjs';
 import { decode } from '../process/support/relay.mjs';
 import { Assembly, yesNo } from '../process/support/trustees.mjs';
@@ -14,10 +17,11 @@ import { PASSWORD, proxyCertificates, startHaproxy, startNginx, startTinyproxy, 
 const NO_PROXIES = { http_proxy: '', https_proxy: '', HTTPS_PROXY: '', all_proxy: '', ALL_PROXY: '', no_proxy: '', NO_PROXY: '' };
 
 // Starts a reverse proxy that the test controls. `intercept` gets each request of the protocol after the gateway has answered it, and returns true
-// to cut the connection instead of passing the answer on.
-async function startRelay(t, site, intercept = () => false) {
-  const relay = { connections: 0, requests: [], streams: [] };
-  relay.server = http.createServer(async (request, response) => {
+// to cut the connection instead of passing the answer on. With `tls`, the relay speaks HTTPS. `relay.buffers` makes it hold back the 'body' of
+// streams, or 'all' of their answer.
+async function startRelay(t, site, intercept = () => false, tls = null) {
+  const relay = { connections: 0, requests: [], streams: [], buffers: null };
+  relay.server = (tls ? https : http).createServer(tls ?? {}, async (request, response) => {
     const body = Buffer.concat(await request.toArray());
     const passed = http.request(site + request.url, { method: request.method, headers: request.headers }, async (answer) => {
       answer.on('error', () => response.destroy());
@@ -27,6 +31,7 @@ async function startRelay(t, site, intercept = () => false) {
         if (await intercept(method)) return response.destroy();
       } else if (answer.statusCode === 200) {
         relay.streams.push({ since: Date.now(), end: () => { answer.unpipe(response); response.end(); } });
+        if (relay.buffers) return relay.buffers === 'body' && response.writeHead(200, answer.headers).flushHeaders();
       }
       response.writeHead(answer.statusCode, answer.headers).flushHeaders();
       return answer.pipe(response);
@@ -36,7 +41,7 @@ async function startRelay(t, site, intercept = () => false) {
   }).on('connection', () => { relay.connections++; });
   await once(relay.server.listen(0, '127.0.0.1'), 'listening');
   t.after(() => relay.server.close().closeAllConnections());
-  relay.url = `http://127.0.0.1:${relay.server.address().port}`;
+  relay.url = `${tls ? 'https://localhost' : 'http://127.0.0.1'}:${relay.server.address().port}`;
   return relay;
 }
 
@@ -138,6 +143,34 @@ test('URLs as endpoints', { timeout: 600_000 }, async (t) => {
     await voteAndWatch(direct(haproxy, environment), 'haproxy');
     await fails(direct(withPassword('wrong-password'), environment), {}, 4, /wants a password/);
   });
+
+  await t.test('a chain from a private CA, SSL_CERT_FILE and a client certificate', async (t) => {
+    const make = (name, issuer) => makeCertificate(cluster.directory, name, 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256',
+      ...issuer ? ['-CA', issuer.certificate, '-CAkey', issuer.key] : []);
+    const root = await make('root');
+    const middle = await make('middle', root);
+    const [server, client] = [await make('localhost', middle), await make('client', root)];
+    const read = (...files) => files.map((file) => fs.readFileSync(file, 'utf8')).join('');
+    const tls = { key: read(server.key), cert: read(server.certificate, middle.certificate), ca: read(root.certificate), requestCert: true };
+    const { url } = await startRelay(t, (await plainGateway(t, 267)).site, undefined, tls);
+    const own = ['--cert', client.certificate, '--cert-key', client.key];
+    await direct(url, { CONCLAVE_CA: root.certificate }).json(['todo', ...own]);
+    await direct(url, { SSL_CERT_FILE: root.certificate }).json(['todo', ...own]);
+    await fails(direct(url, { CONCLAVE_CA: root.certificate }), {}, 4, /wants a client certificate.*--cert/);
+    await fails(direct(url, { CONCLAVE_CA: trusting.CONCLAVE_CA, SSL_CERT_FILE: root.certificate }), {}, 4, /--ca must name/);
+  });
+
+  // A stream whose header arrives counts as silent only after 20 s.
+  for (const buffers of process.env.CONCLAVE_LONG_TESTS ? ['all', 'body'] : ['all']) {
+    await t.test(`a watcher polls behind a proxy that buffers streams: ${buffers}`, async (t) => {
+      const relay = Object.assign(await startRelay(t, (await plainGateway(t, buffers === 'all' ? 268 : 269)).site), { buffers });
+      const watcher = watch(direct(relay.url), ['--poll', 'open', '--count', '1']);
+      await until('the watcher polls', () => relay.requests.some(({ method }) => method === 'event.list'));
+      const { index } = await cluster.json(['vote', 'open', 'yes']);
+      assert.equal((await watcher.ended).status, 0);
+      assert.deepEqual(watcher.lines.map((event) => event.index), [index]);
+    });
+  }
 
   await t.test('one connection serves a vote, and plain HTTP passes no proxy', async (t) => {
     const relay = await startRelay(t, (await plainGateway(t, 270)).site);

@@ -3,9 +3,10 @@
  *
  * The happy path is: POST of a request to /api/v1/rpc -> status 200 with the response. The failure
  * modes are:
- * - The gateway refuses the request. Its answer is a packed error, which counts as a node's.
- * - The connection breaks, or a proxy answers with a status of 500 or more. The gateway may have
- *   received the request, so the outcome of a command is unknown.
+ * - The gateway refuses the request. Its answer is a packed error like a node's. A proxy may have
+ *   sent a copy to another gateway, so retry.c does not take every refusal of a command as final.
+ * - The connection breaks, or a proxy answers instead of the gateway. The gateway may have received
+ *   the request, so the outcome of a command is unknown.
  * - A certificate, a proxy or another server is in the way. A retry would not help, so the call
  *   fails at once, unless the same URL has worked before. */
 #ifndef CLIENT_GATEWAY_H
@@ -40,11 +41,13 @@ struct gateway_watch {
     uint64_t requested;      /* `announced` when the last page was requested */
     bool reading;            /* a page is requested, and its answer is not yet processed */
     bool streaming;          /* the stream's header is processed */
+    uint64_t requested_ms;   /* when the last page was requested */
     uint64_t read_after_ms;  /* the earliest time for the next request of a page */
     uint64_t answer_by_ms;   /* when the request for a page times out */
-    uint64_t returned_ms;    /* when the last call returned, and left the transfers standing */
+    uint64_t returned_ms;    /* when the last call returned; no transfer has advanced since */
     uint64_t opened_ms;      /* when the stream was requested */
-    uint64_t heard_ms;       /* when the stream last had bytes */
+    uint64_t poll_from_ms;   /* when polling starts, unless the stream has bytes before */
+    uint64_t reopen_ms;      /* when the stream is replaced, unless it has bytes before */
     size_t line_bytes;       /* the bytes of an incomplete line that stay in the stream's body */
 };
 
@@ -99,5 +102,9 @@ enum conclave_code gateway_watch(struct client_route route, uint64_t deadline_ms
                                  struct client_rpc_outcome *outcome) MUST_USE;
 enum conclave_code gateway_next_event(struct client_route route, uint64_t deadline_ms,
                                       struct slice *event) MUST_USE;
+
+/* Removes the complete lines from the body of a stream, and raises `announced` to the highest id
+ * among them. Of an incomplete line only the beginning stays. Returns false at a reset. */
+bool gateway_read_stream(struct buffer *body, uint64_t *announced) MUST_USE;
 
 #endif

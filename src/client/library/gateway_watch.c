@@ -6,7 +6,9 @@
  * - The gateway ends the stream, as it does when a token gets old. The client opens another one,
  *   and misses nothing, because its place among the events does not depend on the stream.
  * - The cluster cannot answer `event.list` for a while. The client asks again.
- * - The stream breaks, falls silent or announces a reset, or a request fails. The watch is lost. */
+ * - The stream is silent, because a proxy buffers it. The client polls `event.list`, and opens
+ *   another stream from time to time.
+ * - The stream breaks or announces a reset, or a request fails. The watch is lost. */
 #include <stdio.h>
 
 #include "client/library/client.h"
@@ -14,7 +16,11 @@
 #include "common/base/decimal.h"
 #include "common/codec/writer.h"
 
-#define SILENCE_MS 40000u /* the gateway sends a heartbeat every 15 s */
+/* The gateway sends a heartbeat every 15 s. After QUIET_MS without bytes the client polls, and
+ * after SILENCE_MS it replaces the stream. */
+#define QUIET_MS   20000u
+#define SILENCE_MS 40000u
+#define POLL_MS    3000u
 #define ANSWER_MS  20000u /* for a page */
 #define PACE_MS    100u   /* between two pages, so that one request covers many busy entries */
 #define RETRY_MS   500u
@@ -31,9 +37,26 @@ static bool is_streaming(const struct client_transfer *stream)
 static void open_stream(struct client_route route)
 {
     struct gateway_watch *watch = &route.connection->session->watch;
-    watch->opened_ms = watch->heard_ms = client_now_ms();
+    watch->opened_ms = client_now_ms();
+    watch->reopen_ms = watch->opened_ms + SILENCE_MS;
     watch->streaming = false;
+    watch->line_bytes = 0;
     gateway_open_stream(route);
+}
+
+/* Waits for the header of the stream. Gives up after half of the time if the request was sent, and
+ * returns true in that case, because a proxy may be holding back the answer. */
+static bool is_held_back(struct client_route route, uint64_t deadline_ms)
+{
+    struct client_http *http = &route.connection->session->http;
+    const struct client_transfer *stream = &http->stream;
+    uint64_t now_ms = client_now_ms();
+    uint64_t half_ms = now_ms + (deadline_ms > now_ms ? (deadline_ms - now_ms) / 2 : 0);
+    for (bool in_time = true; in_time && stream->running && !is_streaming(stream);) {
+        in_time = client_http_wait(http, route.connection->interrupt,
+                                   stream->sent ? half_ms : deadline_ms);
+    }
+    return stream->running && stream->sent && stream->status == 0;
 }
 
 enum conclave_code gateway_watch(struct client_route route, uint64_t deadline_ms,
@@ -42,22 +65,30 @@ enum conclave_code gateway_watch(struct client_route route, uint64_t deadline_ms
     struct gateway_session *session = route.connection->session;
     struct gateway_watch *watch = &session->watch;
     const struct client_transfer *stream = &session->http.stream;
-    session->is_command = false;
+    const struct client_transfer *source = stream; /* its header has the index to begin after */
     open_stream(route);
-    for (bool in_time = true; in_time && stream->running && !is_streaming(stream);) {
-        in_time = client_http_wait(&session->http, route.connection->interrupt, deadline_ms);
-    }
-    if (!is_streaming(stream) || stream->index == UINT64_MAX) {
+    if (is_held_back(route, deadline_ms)) {
+        enum conclave_code rv =
+            gateway_exchange(route, "cluster.get", client_no_params, true, deadline_ms, outcome);
+        source = is_streaming(stream) ? stream : &session->http.request;
+        if (source != stream && rv != CONCLAVE_OK) {
+            return rv;
+        }
+    } else if (!is_streaming(stream)) {
         return gateway_explain(route, stream, outcome);
     }
-    watch->announced = watch->requested = stream->index;
-    watch->page.end = (struct conclave_place){stream->index + 1, 0};
+    if (!source->has_index || source->index == UINT64_MAX) {
+        return gateway_explain(route, source, outcome);
+    }
+    watch->requested_ms = client_now_ms();
+    watch->poll_from_ms = watch->requested_ms + (source == stream ? QUIET_MS : 0);
+    watch->page.end = (struct conclave_place){source->index + 1, 0};
     watch->page.at_end = true;
     watch->returned_ms = client_now_ms();
     buffer_clear(&session->result);
     codec_write_map(&session->result, 1);
     codec_write_text(&session->result, "index");
-    codec_write_u64(&session->result, stream->index);
+    codec_write_u64(&session->result, source->index);
     *outcome = (struct client_rpc_outcome){
         .code = session->result.status, .answered = true, .result = buffer_slice(&session->result)};
     return outcome->code;
@@ -65,8 +96,7 @@ enum conclave_code gateway_watch(struct client_route route, uint64_t deadline_ms
 
 /* --- The stream --- */
 
-/* Reads the complete lines of the stream. Returns false at a reset. */
-static bool read_lines(struct gateway_watch *watch, struct buffer *body)
+bool gateway_read_stream(struct buffer *body, uint64_t *announced)
 {
     size_t used = 0;
     const uint8_t *end;
@@ -81,8 +111,8 @@ static bool read_lines(struct gateway_watch *watch, struct buffer *body)
             return false;
         }
         if (strncmp(line, "id: ", 4) == 0 && decimal_parse_u64(line + 4, &index) &&
-            index > watch->announced) {
-            watch->announced = index;
+            index > *announced) {
+            *announced = index;
         }
         used += size + 1;
     }
@@ -101,9 +131,12 @@ static bool advance_stream(struct client_route route, struct client_rpc_outcome 
     if (is_streaming(stream)) {
         bool went_back = !watch->streaming && stream->index < watch->announced;
         watch->announced = stream->index > watch->announced ? stream->index : watch->announced;
-        watch->heard_ms = stream->body.size > watch->line_bytes ? now_ms : watch->heard_ms;
+        if (stream->body.size > watch->line_bytes) {
+            watch->poll_from_ms = now_ms + QUIET_MS;
+            watch->reopen_ms = now_ms + SILENCE_MS;
+        }
         watch->streaming = true;
-        if (went_back || !read_lines(watch, &stream->body)) {
+        if (went_back || !gateway_read_stream(&stream->body, &watch->announced)) {
             problem = "the gateway may have missed events";
         } else if (!stream->running && stream->code == CONCLAVE_OK &&
                    now_ms - watch->opened_ms >= STREAM_LEAST_MS) {
@@ -116,21 +149,26 @@ static bool advance_stream(struct client_route route, struct client_rpc_outcome 
         (void)gateway_explain(route, stream, outcome);
         return false;
     }
-    if (problem == NULL && now_ms > watch->heard_ms + SILENCE_MS) {
-        problem = "the gateway sends no heartbeats; a proxy may hold back the stream of events";
-    }
     if (problem != NULL) {
         client_rpc_fail(outcome, CONCLAVE_UNREACHABLE, problem);
+    } else if (now_ms >= watch->reopen_ms) {
+        open_stream(route);
     }
     return problem == NULL;
 }
 
 /* --- Pages --- */
 
-static bool needs_page(const struct gateway_watch *watch)
+/* Returns when to request the next page, unless the stream has bytes before. */
+static uint64_t next_page_ms(const struct gateway_watch *watch)
 {
-    return !watch->reading && (!watch->page.at_end || (watch->announced > watch->requested &&
-                                                       watch->announced >= watch->page.end.index));
+    bool has_news = watch->announced > watch->requested &&
+                    watch->announced >= watch->page.end.index;
+    if (has_news || !watch->page.at_end) {
+        return watch->read_after_ms;
+    }
+    uint64_t poll_ms = watch->requested_ms + POLL_MS;
+    return poll_ms > watch->poll_from_ms ? poll_ms : watch->poll_from_ms;
 }
 
 static bool request_page(struct client_route route, struct client_rpc_outcome *outcome)
@@ -143,8 +181,9 @@ static bool request_page(struct client_route route, struct client_rpc_outcome *o
     buffer_close(&params);
     watch->requested = watch->announced;
     watch->reading = true;
-    watch->answer_by_ms = client_now_ms() + ANSWER_MS;
-    watch->read_after_ms = client_now_ms() + PACE_MS;
+    watch->requested_ms = client_now_ms();
+    watch->answer_by_ms = watch->requested_ms + ANSWER_MS;
+    watch->read_after_ms = watch->requested_ms + PACE_MS;
     return rv == CONCLAVE_OK;
 }
 
@@ -156,7 +195,7 @@ static bool advance_page(struct client_route route, struct client_rpc_outcome *o
     struct gateway_watch *watch = &session->watch;
     uint64_t now_ms = client_now_ms();
     if (!watch->reading) {
-        return !needs_page(watch) || now_ms < watch->read_after_ms || request_page(route, outcome);
+        return now_ms < next_page_ms(watch) || request_page(route, outcome);
     }
     if (session->http.request.running && now_ms < watch->answer_by_ms) {
         return true;
@@ -178,20 +217,9 @@ static bool advance_page(struct client_route route, struct client_rpc_outcome *o
 /* Returns when the watch has something to do even if no bytes arrive. */
 static uint64_t due_ms(const struct gateway_watch *watch, uint64_t deadline_ms)
 {
-    uint64_t at_ms = watch->heard_ms + SILENCE_MS + 1;
-    uint64_t page_ms = watch->reading      ? watch->answer_by_ms
-                       : needs_page(watch) ? watch->read_after_ms
-                                           : UINT64_MAX;
-    at_ms = page_ms < at_ms ? page_ms : at_ms;
+    uint64_t page_ms = watch->reading ? watch->answer_by_ms : next_page_ms(watch);
+    uint64_t at_ms = page_ms < watch->reopen_ms ? page_ms : watch->reopen_ms;
     return deadline_ms < at_ms ? deadline_ms : at_ms;
-}
-
-/* Extends the time limits of requests by the time in which the caller let them stand still. */
-static void resume(struct gateway_watch *watch)
-{
-    uint64_t away_ms = client_now_ms() - watch->returned_ms;
-    watch->answer_by_ms += away_ms;
-    watch->heard_ms += watch->streaming ? 0 : away_ms;
 }
 
 enum conclave_code gateway_next_event(struct client_route route, uint64_t deadline_ms,
@@ -201,7 +229,8 @@ enum conclave_code gateway_next_event(struct client_route route, uint64_t deadli
     struct gateway_watch *watch = &connection->session->watch;
     struct client_rpc_outcome outcome;
     enum conclave_code rv = CONCLAVE_OK;
-    resume(watch);
+    /* A request does not advance between two calls, so that time does not count. */
+    watch->answer_by_ms += client_now_ms() - watch->returned_ms;
     for (bool in_time = true; !client_page_next(&watch->page, event);) {
         if (!in_time) {
             snprintf(connection->why, sizeof connection->why, "no answer in time");
