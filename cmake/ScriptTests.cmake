@@ -35,6 +35,7 @@ add_script_tests(hosts process hosts test_old_cluster)
 add_script_tests(containers process containers)
 add_script_tests(chaos chaos process)
 add_script_test(recorded process "${TEST_DIR}/recorded/run")
+add_script_test(recorded_gateway process "${TEST_DIR}/recorded/run" --gateway voting proof notify)
 
 # The tests that need the programs of a release. A release is named by its latest state machine version (tests/process/support/release).
 foreach(VERSION 3 4)
