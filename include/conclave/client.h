@@ -204,7 +204,10 @@ enum conclave_code conclave_ask(struct conclave_client *client, size_t endpoint,
  *   UNKNOWN_OUTCOME  may be decided: query `request`, or send the same bytes again
  *   UNREACHABLE      not decided: the command reached no node
  *   NO_LEADER, BUSY, SHUTTING_DOWN  not decided: nodes answered, and none accepted the command
- *   any other        not decided: refused before it reached the log */
+ *   any other        not decided: refused before it reached the log
+ *
+ * A proxy may repeat a request at another gateway. So if a gateway has received the command, its
+ * temporary refusals (NO_LEADER, BUSY, RATE_LIMITED and so on) end as UNKNOWN_OUTCOME. */
 enum conclave_code conclave_submit(struct conclave_client *client, const char *author,
                                    const uint8_t secret_key[CONCLAVE_SECRET_KEY_BYTES],
                                    const char *kind, const void *body, size_t body_size,

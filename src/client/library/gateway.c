@@ -7,7 +7,7 @@
 #include "common/base/memory.h"
 
 #define PACKED_TYPE "application/vnd.msgpack"
-/* What the gateways of earlier releases answer to POST /api/v1/rpc. */
+/* The answer to POST /api/v1/rpc from a gateway whose release does not have that route. */
 #define WITHOUT_RPC "This path does not have this method.\n"
 /* libcurl reconnects without notice, perhaps to another gateway behind the same URL. So a fork
  * check counts only for this long. */
@@ -19,7 +19,8 @@
 static void start(struct client_route route, struct client_transfer *transfer, const char *path,
                   const char *accept, struct slice body, bool with_token)
 {
-    /* The header Authorization is left to a reverse proxy, for the password in the URL. */
+    /* The header Authorization stays free for the password of a reverse proxy. The token's header
+     * is sent even without a token, because the gateway then refuses with 403 instead of 401. */
     char authorization[sizeof "Conclave-Authorization: Bearer " + GATEWAY_TOKEN_BYTES];
     const char *token = with_token ? gateway_token(route) : "";
     snprintf(authorization, sizeof authorization, "Conclave-Authorization: %s%s",
@@ -57,6 +58,11 @@ enum conclave_code gateway_send(struct client_route route, const char *method, s
 
 /* --- Answers --- */
 
+static bool has_text(const struct buffer *body, const char *text)
+{
+    return body->size > 0 && memmem(body->data, body->size, text, strlen(text)) != NULL;
+}
+
 /* Returns the code for an answer that is not from a gateway of this release, and sets `what`. */
 static enum conclave_code judge_status(const struct client_transfer *transfer, const char **what)
 {
@@ -64,6 +70,10 @@ static enum conclave_code judge_status(const struct client_transfer *transfer, c
     if (status == 401) {
         *what = "a proxy before the gateway wants a password, or refuses this one: use "
                 "https://USER:PASSWORD@HOST";
+        return CONCLAVE_UNAUTHORISED;
+    }
+    if (status == 400 && has_text(&transfer->body, "SSL certificate")) { /* nginx */
+        *what = CLIENT_HTTP_WANTS_CERTIFICATE;
         return CONCLAVE_UNAUTHORISED;
     }
     if (status == 403 || status == 407) {
@@ -84,7 +94,7 @@ static enum conclave_code judge_status(const struct client_transfer *transfer, c
     }
     if (status >= 300 && status < 400) {
         *what = "the server redirects, which the client does not follow: use the final URL";
-    } else if (status == 405 && slice_is_text(buffer_slice(&transfer->body), WITHOUT_RPC)) {
+    } else if (status == 405 && has_text(&transfer->body, WITHOUT_RPC)) {
         *what = "the gateway's release is too old for this client: ask its operator to upgrade";
     } else {
         *what = "no gateway answers at this URL: check its host, port and path";
@@ -111,8 +121,9 @@ static void explain_status(const struct client_transfer *transfer,
     const char *what;
     outcome->code = judge_status(transfer, &what);
     snprintf(outcome->message, sizeof outcome->message, "%s (status %u)", what, transfer->status);
-    /* With these statuses a server says that it did not act on the request. */
-    bool declined = transfer->status >= 400 && transfer->status < 500;
+    /* A proxy gives these statuses before it forwards a request. Others prove nothing: nginx, for
+     * example, answers 404 instead of 502 if its error page is missing. */
+    bool declined = transfer->status == 401 || transfer->status == 407 || transfer->status == 413;
     outcome->answered = outcome->code == CONCLAVE_RATE_LIMITED;
     outcome->sent_any = !declined;
 }
@@ -138,8 +149,8 @@ enum conclave_code gateway_explain(struct client_route route,
         outcome->code = CONCLAVE_UNREACHABLE;
     }
     if (!outcome->answered && outcome->sent_any && outcome->code != CONCLAVE_UNKNOWN_OUTCOME) {
-        /* A command may have taken effect. A query has failed for a reason other than a missing
-         * quorum, which a sent query without an answer would suggest. */
+        /* A command may have taken effect. A query counts as not sent, because the caller would
+         * otherwise blame a missing quorum. */
         outcome->sent_any = route.connection->session->is_command;
         outcome->code = outcome->sent_any ? CONCLAVE_UNKNOWN_OUTCOME : outcome->code;
     }
@@ -227,7 +238,7 @@ static enum conclave_code call(struct client_route route, const char *method, st
     }
     /* These need no token. The gateway would refuse one whose member or key has changed. */
     bool with_token = strcmp(method, "submit") != 0 && strcmp(method, "hello") != 0;
-    outcome->code = route.connection == &route.client->watch
+    outcome->code = route.connection == &route.client->watch /* only for the method `watch` */
                         ? gateway_watch(route, deadline_ms, outcome)
                         : gateway_exchange(route, method, params, with_token, deadline_ms, outcome);
     if (with_token && outcome->code == CONCLAVE_NOT_ACTIVE) {

@@ -163,6 +163,17 @@ static bool depends_on_bytes_only(enum conclave_code code)
            code == CONCLAVE_BAD_SIGNATURE;
 }
 
+/* Returns true if a gateway has refused a command because of its own state or that of its nodes. A
+ * reverse proxy may have sent the same request to another gateway first, without telling the
+ * client. So such a refusal does not prove that the command is not in the log. */
+static bool may_hide_copy(const struct client_endpoint *endpoint, const struct client_call *call,
+                          const struct client_rpc_outcome *outcome)
+{
+    return call->command && endpoint->gateway != NULL && outcome->sent_any &&
+           (client_is_temporary_refusal(outcome->code) || outcome->code == CONCLAVE_HALTED ||
+            outcome->code == CONCLAVE_FORK);
+}
+
 /* Records the outcome of a try. Returns true if the call is over; outcome->code is then its
  * result. */
 static bool record_outcome(const struct conclave_client *client, const struct client_call *call,
@@ -177,6 +188,7 @@ static bool record_outcome(const struct conclave_client *client, const struct cl
         seen->taken = seen->taken || outcome->sent_any;
         return outcome->code == CONCLAVE_NO_MEMORY || outcome->code == CONCLAVE_TOO_LARGE;
     }
+    seen->taken = seen->taken || may_hide_copy(&client->endpoints[client->current], call, outcome);
     if (outcome->code == CONCLAVE_FORK) {
         /* Try the other nodes, so that a single forked or lying node cannot stop the client. */
         if (seen->forked == NULL) {
@@ -295,8 +307,11 @@ static enum conclave_code fail_unsettled(struct conclave_client *client,
                                          const char *refusal)
 {
     char message[REFUSAL_SENTENCE_BYTES + 80];
-    snprintf(message, sizeof message,
-             "the command was sent without an answer; sent again, a node answered: %s", refusal);
+    snprintf(message, sizeof message, "%s: %s",
+             endpoint->gateway != NULL
+                 ? "an earlier copy of the command may have arrived; the last one was refused"
+                 : "the command was sent without an answer; sent again, a node answered",
+             refusal);
     return client_fail(client, CONCLAVE_UNKNOWN_OUTCOME, endpoint->address.text, message);
 }
 
@@ -319,11 +334,11 @@ static enum conclave_code final_answer(struct conclave_client *client,
                                        const struct client_rpc_outcome *outcome)
 {
     ASSERT(outcome->code != CONCLAVE_OK);
-    /* Without an answer, TOO_LARGE is the limit of one proxy, and says nothing about the command.
-     */
+    /* A gateway's codes say nothing certain about the bytes: BAD_SIGNATURE may be for a token whose
+     * key the command has revoked, and TOO_LARGE may be the limit of one proxy. */
     if (call->command && seen->taken &&
-        (outcome->answered ? !depends_on_bytes_only(outcome->code)
-                           : outcome->code == CONCLAVE_TOO_LARGE)) {
+        (endpoint->gateway != NULL ||
+         (outcome->answered && !depends_on_bytes_only(outcome->code)))) {
         /* An earlier try may have taken effect, and may even be the reason for this refusal. */
         return fail_unsettled(client, endpoint, outcome->message);
     }
@@ -362,8 +377,8 @@ static void try_current(struct conclave_client *client, const struct client_call
         uint64_t now_ms = client_now_ms();
         wait_ms = least(wait_ms, call->deadline_ms > now_ms ? call->deadline_ms - now_ms : 1);
     }
-    seen->passed = true;
     client_try(client, endpoint, &endpoint->connection, call, wait_ms, outcome);
+    seen->passed = seen->passed || outcome->code != CONCLAVE_FORK; /* a gateway checks too */
 }
 
 enum conclave_code client_run(struct conclave_client *client, const struct client_call *call,

@@ -12,6 +12,7 @@
 #include <stdlib.h>
 
 #include "client/library/client.h"
+#include "client/library/pin.h"
 #include "unit/support/client_calls.h"
 #include "unit/support/fake_http.h"
 
@@ -92,6 +93,16 @@ static enum conclave_code submit(struct conclave_client *client)
     return conclave_submit_signed(client, "signed", 6, &reply);
 }
 
+static enum conclave_code submit_to(struct script *script)
+{
+    struct fake_http *server = fake_http_start(play, script);
+    struct conclave_client *client = client_of_server(server);
+    enum conclave_code code = submit(client);
+    conclave_close(client);
+    fake_http_stop(server);
+    return code;
+}
+
 static enum conclave_code query(struct conclave_client *client)
 {
     struct conclave_bytes result;
@@ -154,54 +165,66 @@ static void a_long_url_is_used_whole_and_shown_short(void **state)
     fake_http_stop(server);
 }
 
-/* After the first answer, the second one is a refusal. It is final only if the first copy of the
- * command cannot have taken effect. */
+/* After the first answer, the second one is a refusal. It is never final, because a proxy may have
+ * given the command to a gateway whose answer was lost. */
 static void a_command_that_may_have_arrived_has_an_unknown_outcome(void **state)
 {
     (void)state;
-    static const struct {
-        struct step first;
-        enum conclave_code code;
-    } cases[] = {
-        {{.head = NULL}, CONCLAVE_UNKNOWN_OUTCOME},
-        {{.head = "500 Error"}, CONCLAVE_UNKNOWN_OUTCOME},
-        {{.head = "502 Bad Gateway"}, CONCLAVE_UNKNOWN_OUTCOME},
-        {{.head = "503 Unavailable\r\nContent-Type: application/problem+json"},
-         CONCLAVE_UNKNOWN_OUTCOME},
-        {{.head = "504 Gateway Timeout"}, CONCLAVE_UNKNOWN_OUTCOME},
-        {{.head = "200 OK\r\nContent-Type: text/html", .body = "<p>"}, CONCLAVE_UNKNOWN_OUTCOME},
-        {{.head = "200 OK" PACKED_HEAD}, CONCLAVE_UNKNOWN_OUTCOME},
-        {{.response = "\xc0\x81"}, CONCLAVE_UNKNOWN_OUTCOME}, /* the response is cut off */
-        {{.head = "500 Error" PACKED_HEAD, .body = "\x93\xa8internal\xa1x\x80"},
-         CONCLAVE_UNKNOWN_OUTCOME},
-        {{.head = "503 Unavailable" PACKED_HEAD,
-          .body = "\x93\xa4"
-                  "busy\xa1x\x80"},
-         CONCLAVE_POLL_CLOSED},
-        {{.head = "429 Too Many Requests"}, CONCLAVE_POLL_CLOSED},
-        {{.head = "408 Request Timeout"}, CONCLAVE_POLL_CLOSED},
-        {{.response = "\x93\xa9no_leader\xa1x\x80\xc0"}, CONCLAVE_POLL_CLOSED},
+    static const struct step firsts[] = {
+        {.head = NULL},
+        {.head = "500 Error"},
+        {.head = "502 Bad Gateway"},
+        {.head = "503 Unavailable\r\nContent-Type: application/problem+json"},
+        {.head = "504 Gateway Timeout"},
+        {.head = "403 Forbidden"},
+        {.head = "404 Not Found"},
+        {.head = "408 Request Timeout"},
+        {.head = "429 Too Many Requests"},
+        {.head = "200 OK\r\nContent-Type: text/html", .body = "<p>"},
+        {.head = "200 OK" PACKED_HEAD},
+        {.response = "\xc0\x81"}, /* the response is cut off */
+        {.head = "500 Error" PACKED_HEAD, .body = "\x93\xa8internal\xa1x\x80"},
+        {.head = "503 Unavailable" PACKED_HEAD, .body = "\x93\xadshutting_down\xa1x\x80"},
+        {.response = "\x93\xa9no_leader\xa1x\x80\xc0"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct script script = {.steps = {cases[i].first, CLOSED_STEP}};
-        struct fake_http *server = fake_http_start(play, &script);
-        struct conclave_client *client = client_of_server(server);
-        assert_int_equal(submit(client), cases[i].code);
-        conclave_close(client);
-        fake_http_stop(server);
+    for (size_t i = 0; i < sizeof firsts / sizeof firsts[0]; i++) {
+        struct script script = {.steps = {firsts[i], CLOSED_STEP}};
+        assert_int_equal(submit_to(&script), CONCLAVE_UNKNOWN_OUTCOME);
         assert_int_equal(script.count, 2);
     }
 }
 
-static void a_proxys_size_limit_does_not_settle_an_earlier_copy(void **state)
+/* `count` is the number of requests after which the call has its result. */
+static void only_a_refusal_of_the_only_copy_is_final(void **state)
 {
     (void)state;
-    struct script script = {.steps = {{.head = "502 Bad Gateway"}, {.head = "413 Too Large"}}};
-    struct fake_http *server = fake_http_start(play, &script);
-    struct conclave_client *client = client_of_server(server);
-    assert_int_equal(submit(client), CONCLAVE_UNKNOWN_OUTCOME);
-    conclave_close(client);
-    fake_http_stop(server);
+    static const struct {
+        struct step first, second;
+        enum conclave_code code;
+        size_t count;
+    } cases[] = {
+        {CLOSED_STEP, {0}, CONCLAVE_POLL_CLOSED, 1},
+        {{.head = "401 Unauthorized"}, {0}, CONCLAVE_UNAUTHORISED, 1},
+        {{.head = "413 Too Large"}, {0}, CONCLAVE_TOO_LARGE, 1},
+        {{.response = "\x93\xa9no_leader\xa1x\x80\xc0"}, OK_STEP, CONCLAVE_OK, 2},
+        {{.response = "\x93\xa6halted\xa1x\x80\xc0"}, {0}, CONCLAVE_UNKNOWN_OUTCOME, 1},
+        {{.response = "\x93\xa4"
+                      "fork\xa1x\x80\xc0"},
+         {0},
+         CONCLAVE_UNKNOWN_OUTCOME,
+         1},
+        {{.head = "502 Bad Gateway"}, {.head = "413 Too Large"}, CONCLAVE_UNKNOWN_OUTCOME, 2},
+        {{.head = "502 Bad Gateway"},
+         {.response = "\x93\xad"
+                      "bad_signature\xa1x\x80\xc0"},
+         CONCLAVE_UNKNOWN_OUTCOME,
+         2},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct script script = {.steps = {cases[i].first, cases[i].second}};
+        assert_int_equal(submit_to(&script), cases[i].code);
+        assert_int_equal(script.count, cases[i].count);
+    }
 }
 
 static void other_servers_are_named_at_once(void **state)
@@ -221,6 +244,10 @@ static void other_servers_are_named_at_once(void **state)
          "release is too old"}, /* as release d420952a answers */
         {{.head = "308 Moved\r\nLocation: /other"}, CONCLAVE_CONFIG, "redirects"},
         {{.head = "401 Unauthorized"}, CONCLAVE_UNAUTHORISED, "https://USER:PASSWORD@HOST"},
+        {{.head = "400 Bad Request",
+          .body = "<title>400 No required SSL certificate was sent</title>"},
+         CONCLAVE_UNAUTHORISED,
+         "--cert"},
         {{.head = "403 Forbidden"}, CONCLAVE_UNAUTHORISED, "refuses the request"},
         {{.head = "413 Too Large"}, CONCLAVE_TOO_LARGE, "too large"},
     };
@@ -341,7 +368,7 @@ static void tokens_follow_the_clusters_clock_and_are_renewed(void **state)
     struct conclave_client *client = client_of_server(server);
     struct conclave_key key = {.member = "ada"};
     uint8_t public_key[crypto_sign_PUBLICKEYBYTES];
-    uint64_t now_ms = 5;
+    uint64_t now_ms = CLOCK_MS - 600 * MINUTE_MS;
     const struct clock clock = {&now_ms, read_set_clock, read_set_clock, NULL};
     assert_int_equal(crypto_sign_keypair(public_key, key.secret_key), 0);
     client->clock = &clock;
@@ -363,19 +390,49 @@ static void tokens_follow_the_clusters_clock_and_are_renewed(void **state)
     assert_string_equal(script.tokens[6], "none"); /* a command is signed itself */
 }
 
+/* Returns the result of conclave_prove if the gateway gets no token. */
+static enum conclave_code prove_in_vain(uint64_t now_ms, const char *cluster_id)
+{
+    struct script script = {.steps = {HELLO_STEP, HELLO_STEP, HELLO_STEP}};
+    struct fake_http *server = fake_http_start(play, &script);
+    struct conclave_client *client = client_of_server(server);
+    struct conclave_key key = {.member = "ada"};
+    const struct clock clock = {&now_ms, read_set_clock, read_set_clock, NULL};
+    client->clock = &clock;
+    client->identify = conclave_identify_key;
+    client->identify_context = &key;
+    client_pin_cluster(client, (const uint8_t *)cluster_id);
+    enum conclave_code code = conclave_prove(client);
+    conclave_close(client);
+    fake_http_stop(server);
+    for (size_t i = 0; i < script.count; i++) {
+        assert_string_equal(script.tokens[i], "none");
+    }
+    return code;
+}
+
+static void no_token_is_signed_for_the_far_future_or_another_cluster(void **state)
+{
+    (void)state;
+    assert_int_equal(prove_in_vain(CLOCK_MS - 25 * 60 * MINUTE_MS, "0123456789abcdef"),
+                     CONCLAVE_UNREACHABLE);
+    assert_int_equal(prove_in_vain(CLOCK_MS, "another cluster!"), CONCLAVE_WRONG_CLUSTER);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(urls_are_checked),
         cmocka_unit_test(a_long_url_is_used_whole_and_shown_short),
         cmocka_unit_test(a_command_that_may_have_arrived_has_an_unknown_outcome),
-        cmocka_unit_test(a_proxys_size_limit_does_not_settle_an_earlier_copy),
+        cmocka_unit_test(only_a_refusal_of_the_only_copy_is_final),
         cmocka_unit_test(other_servers_are_named_at_once),
         cmocka_unit_test(a_url_that_has_worked_is_tried_again),
         cmocka_unit_test(any_form_of_an_array_is_read),
         cmocka_unit_test(retry_after_is_obeyed),
         cmocka_unit_test(an_interrupt_ends_the_wait_for_an_answer),
         cmocka_unit_test(tokens_follow_the_clusters_clock_and_are_renewed),
+        cmocka_unit_test(no_token_is_signed_for_the_far_future_or_another_cluster),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
