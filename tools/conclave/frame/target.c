@@ -137,7 +137,10 @@ static int read_context(struct cli *cli)
         return status;
     }
     struct saved_context *context = scope_allocate(&cli->settings, 1, sizeof *context);
-    status = context == NULL ? cli_no_memory(cli) : contexts_open(cli, name, context);
+    if (context == NULL) {
+        return cli_no_memory(cli);
+    }
+    status = contexts_open(cli, name, context);
     const char *named = named_endpoints(cli);
     if (status == 0 && named != NULL && !contexts_has_endpoints(context, named)) {
         bool are_options = args_given(&cli->args, "context");
