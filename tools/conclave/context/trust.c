@@ -111,11 +111,11 @@ static int collect(struct cli *cli, const struct survey *survey)
     int status = 0;
     if (cli->ca != NULL && survey->untrusted < cli->endpoint_count) {
         struct buffer *known = scope_buffer(&cli->scope, BOUNDED_FILE_SETTINGS_BYTES + 1);
-        status = known == NULL
-                     ? cli_no_memory(cli)
-                     : session_read_file(cli, cli->ca, BOUNDED_FILE_SETTINGS_BYTES, known);
-        builder_format(&all, "%s\n",
-                       status == 0 ? scope_copy(&cli->scope, buffer_slice(known)) : "");
+        if (known == NULL) {
+            return cli_no_memory(cli);
+        }
+        status = session_read_file(cli, cli->ca, BOUNDED_FILE_SETTINGS_BYTES, known);
+        builder_format(&all, "%s\n", scope_copy(&cli->scope, buffer_slice(known)));
     }
     for (size_t i = 0; i < cli->endpoint_count && status == 0; i++) {
         const char *url = cli->endpoints[i];
