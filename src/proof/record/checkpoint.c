@@ -144,7 +144,8 @@ enum conclave_code checkpoint_verify(struct checkpoint_verdict *verdict, const s
     *verdict = (struct checkpoint_verdict){0};
     char origin[CHECKPOINT_ORIGIN_BYTES];
     checkpoint_origin(nodes->cluster_id, origin);
-    if (checkpoint_decode(&verdict->checkpoint, note->text) != CONCLAVE_OK) {
+    if (checkpoint_decode(&verdict->checkpoint, note->text) != CONCLAVE_OK ||
+        verdict->checkpoint.extensions.size > 0) {
         codec_error_set(error, "the note is no checkpoint: origin, size and root, a line each");
         return CONCLAVE_BAD_REQUEST;
     }

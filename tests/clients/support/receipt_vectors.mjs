@@ -65,7 +65,7 @@ function pathOf(at, leaves) {
 // endorsing nodes) or `appointer` (a member's key). `liars` replaces the keys that cosign and endorse.
 function made(name, isValid, {
   keys = {}, liars = {}, founders = [1, 2, 3], former, links = [], issuer = 1, cosigners = [1, 2], witnessName, chairKey, expected, origin: claimed,
-  commandCluster, code = 'ok', leafKind = 1, reply: replyFields = {}, size = 11, at = 5,
+  commandCluster, code = 'ok', leafKind = 1, reply: replyFields = {}, size = 11, at = 5, extension = '', form = (whole) => whole,
   leafBytes = pack, extra = (parts) => parts, path = (hashes) => hashes, text = (whole) => whole,
 } = {}) {
   const nodes = { ...NODES, ...keys };
@@ -87,12 +87,12 @@ function made(name, isValid, {
   const leaves = Array.from({ length: size }, (_, i) => (i === at ? leaf : `leaf ${i}`));
 
   const origin = `conclave/${hex(cluster)}`;
-  const note = `${claimed ?? origin}\n${size}\n${base64(rootOf(leaves))}\n`;
+  const note = `${claimed ?? origin}\n${size}\n${base64(rootOf(leaves))}\n${extension}`;
   const line = (signer, type, key, signature) => `— ${signer} ${base64(join(sha256(`${signer}\n`, [type], key.public).subarray(0, 4), signature))}\n`;
   const cosigned = (signer, key) => line(signer, 4, key, join(bigEndian(1_797_916_377, 8), key.sign('cosignature/v1\ntime 1797916377\n', note)));
   const whole = [
     'c2sp.org/tlog-proof@v1\n',
-    `extra ${base64(pack(chain.length > 0 ? [2, ...Object.values(parts), chain] : [1, ...Object.values(parts)]))}\n`,
+    `extra ${base64(pack(form(chain.length > 0 ? [2, ...Object.values(parts), chain] : [1, ...Object.values(parts)])))}\n`,
     `index ${at}\n`, ...path(pathOf(at, leaves)).map((hash) => `${base64(hash)}\n`), '\n', note, '\n',
     issuer ? line(origin, 1, signers[issuer], signers[issuer].sign(note)) : '',
     ...cosigners.map((id) => cosigned(`${origin}/${id}`, signers[id])),
@@ -127,6 +127,9 @@ export const receipts = [
 
   spoiled('another cluster is expected', { expected: OTHER }),
   spoiled('the checkpoint has another origin', { origin: `conclave/${hex(OTHER)}` }),
+  spoiled('the checkpoint has an extension line', { extension: 'more\n' }),
+  spoiled('extra data of version 1 with links', bySecond({}, { form: ([, ...rest]) => [1, ...rest] })),
+  spoiled('extra data of version 2 without links', { form: ([, ...rest]) => [2, ...rest, []] }),
   spoiled('a changed genesis', { extra: (parts) => ({ ...parts, genesis: replaced(parts.genesis, 'Hive', 'Hove') }) }),
   spoiled('an accepted command for another cluster', { commandCluster: OTHER }),
   spoiled('a command for the former cluster, after the restore', { former: 6, commandCluster: OTHER }),
@@ -153,6 +156,7 @@ export const receipts = [
   spoiled('a witness in place of a cosigner', { cosigners: [1], witnessName: 'witness.example.org' }),
   spoiled('a majority, and an invalid cosignature', { cosigners: [1, 2, 3], liars: { 3: wrong(NODES[3]) } }),
   spoiled('a majority, and another key with the name of a node', { witnessName: 'ORIGIN/3' }),
+  spoiled('a majority, and another key whose name begins with the origin', { witnessName: 'ORIGIN-witness' }),
   spoiled('new signers without a link', { issuer: 4, cosigners: [4, 5] }),
   spoiled('former signers after a link', { links: [SECOND] }),
   spoiled('a link with too few endorsements', bySecond({ by: [1] })),

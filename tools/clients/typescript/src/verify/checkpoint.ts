@@ -37,8 +37,7 @@ export async function openCheckpoint(
     check(name, t('a line of the checkpoint is no signature'));
     const bytes = fromPaddedBase64(base64);
     const issuer = name === origin && (await findIssuer(origin, bytes, signers));
-    const node = name.startsWith(`${origin}/`) ? Number(name.slice(origin.length + 1)) : undefined;
-    const nodeKey = node === undefined ? undefined : signers.keys.get(node);
+    const [node, nodeKey] = [...signers.keys].find(([id]) => name === `${origin}/${id}`) ?? [];
     if (issuer) {
       check(
         await isSigned(issuer, bytes.slice(KEY_ID_BYTES), join(text)),
@@ -49,7 +48,7 @@ export async function openCheckpoint(
       times.set(node, await checkCosignature(name, nodeKey, bytes, text));
     } else {
       check(
-        name !== origin && node === undefined,
+        !name.startsWith(origin),
         t('the checkpoint was signed with a key that may not sign for this log'),
       );
     }

@@ -1,5 +1,5 @@
 // Verifies receipts as described in docs/reference/RECORD.md, without requests to any server.
-import { isEqual, sha256 } from '../bytes.ts';
+import { isEqual, sha256, toHex } from '../bytes.ts';
 import { t } from '../words.ts';
 import {
   check,
@@ -15,8 +15,9 @@ import { firstSigners, nextSigners, type Signers } from './signers.ts';
 import { asBytes, asList, asMap, asNumber, asText } from './values.ts';
 
 /**
- * The facts that a valid receipt proves. `command` is null if the receipt has only the command's
- * hash.
+ * The facts that a valid receipt proves. A refused command has a receipt too, so check that `code`
+ * is "ok". `envelope` is the SHA-256 of the signed bytes, in hexadecimal. `command` is null if the
+ * receipt omits it.
  */
 export type Proof = {
   cluster: string;
@@ -25,6 +26,7 @@ export type Proof = {
   index: number;
   position: number;
   time: number;
+  envelope: string;
   command: {
     author: string;
     kind: string;
@@ -60,14 +62,17 @@ function read(text: string) {
     extra?.startsWith('extra ') && /^index (0|[1-9]\d*)$/.test(index),
     t('this is no receipt of Conclave'),
   );
-  const [version, leaf, genesis, command, reply, links = []] = asList(
-    unpackShortest(fromPaddedBase64(extra.slice(6))),
-  );
+  const parts = asList(unpackShortest(fromPaddedBase64(extra.slice(6))));
+  const [version, leaf, genesis, command, reply, links = []] = parts;
   check(
     version === 1 || version === 2,
     t('the receipt has version {version}, which this page does not know', {
       version: String(version),
     }),
+  );
+  check(
+    version === 1 ? parts.length === 5 : parts.length === 6 && asList(links).length > 0,
+    unknownForm(),
   );
   check(
     [command, reply].every((part) => part === null || part instanceof Uint8Array),
@@ -130,10 +135,10 @@ async function readCommand(bytes: Uint8Array, leaf: Leaf, { cluster, former }: S
     t('the command is not the one in the log'),
   );
   const [, to, author, , , kind, body] = asList(unpack(envelope));
-  const isFirst = kind === 'genesis' || kind === 'cluster.restore';
   const ids = leaf.index <= former.index ? [cluster, ...former.clusters] : [cluster];
+  if (kind === 'genesis' || kind === 'cluster.restore') ids.push(new Uint8Array(cluster.length));
   check(
-    leaf.code !== 'ok' || isFirst || ids.some((id) => isEqual(asBytes(to), id)),
+    leaf.code !== 'ok' || ids.some((id) => isEqual(asBytes(to), id)),
     t('the command is for another cluster'),
   );
   return { author: asText(author), kind: asText(kind), body, envelope, signature };
@@ -165,7 +170,10 @@ export async function verifyReceipt(
   try {
     const { leaf: bytes, genesis, command, reply, links, index, path, checkpoint } = read(text);
     let signers = await firstSigners(genesis, trusted);
-    check(cluster === null || signers.id === cluster, t('the checkpoint is not of this cluster'));
+    check(
+      cluster === null || signers.id === cluster.toLowerCase(),
+      t('the checkpoint is not of this cluster'),
+    );
     for (const link of links) signers = await nextSigners(signers, link);
     const tree = await openCheckpoint(checkpoint, signers);
     check(
@@ -184,6 +192,7 @@ export async function verifyReceipt(
       index: leaf.index,
       position,
       time,
+      envelope: leaf.envelope ? toHex(asBytes(leaf.envelope)) : '',
       command: decided,
       size: tree.size,
       nodes: tree.nodes,
