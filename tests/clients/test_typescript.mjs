@@ -264,6 +264,8 @@ async function voteHidden(world) {
     await assert.rejects(ada.vote(mode, 'yes', { trustees: '0'.repeat(32) }), { code: 'trustees_changed', message: new RegExp(trustees) });
     await assert.rejects(ada.vote(mode, 3), { code: 'bad_answer' });
     await assert.rejects(bob.vote(mode, 'yes', { by: { ...by, model: 'm2' } }), { code: 'bad_answer' });
+    await assert.rejects(ada.vote(mode, 'yes', { by: { ...by, model: undefined, version: '1' } }), { code: 'bad_answer' });
+    await assert.rejects(ada.vote(mode, 'yes', { why: 7 }), { code: 'bad_answer' });
     await ada.receipt(await ada.vote(mode, 'no', { hidden: mode, trustees }));
     await bob.vote(mode, 'yes', mode === 'sealed' ? { by, why: 'It is time.' } : {});
     await chair.vote(mode, [{ q: 'q', a: 'yes' }]);

@@ -21,6 +21,7 @@ const bytesIn = (text = '') => encoder.encode(text).length;
 const firstOf = (reasons: string[]) => reasons.find(Boolean) ?? '';
 const isMap = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
+const isText = (value: unknown) => typeof value === 'string' && value.isWellFormed();
 const isVerdict = (value: unknown) => value === 'approve' || value === 'object';
 const isScore = ({ min, max }: Api.PolicyMap, value: unknown) =>
   Number.isInteger(value) && Number(value) >= Number(min) && Number(value) <= Number(max);
@@ -123,8 +124,8 @@ function isVetoByScore(given: Given) {
 function checkRationale(given: Given) {
   const { a, why = '' } = given.answer;
   const { mode, min, max, sections } = given.question.rule.rationale;
+  if (!isText(why)) return 'field_not_text';
   const bytes = bytesIn(why);
-  if (!why.isWellFormed()) return 'field_not_text';
   if (bytes === 0) return mode === 'required' && a !== undefined ? 'rationale_missing' : '';
   if (bytes > RATIONALE_BYTES) return 'rationale_long';
   if (mode === 'none')
@@ -147,8 +148,9 @@ function checkBy(poll: Api.Poll, { member, by }: Author) {
   if (by === undefined) return '';
   const { model, version = model, prompt, question, ...unknown } = by;
   if (poll.hidden?.mode === 'secret' || Object.keys(unknown).length > 0) return 'field_unknown';
-  if (model !== member.model) return member.model ? 'by_model' : 'by_model_unknown';
-  if (typeof version !== 'string' || !version.isWellFormed()) return 'field_not_text';
+  if (!member.model) return 'by_model_unknown';
+  if (model !== member.model) return 'by_model';
+  if (!isText(version)) return 'field_not_text';
   if (version === '' || bytesIn(version) > MODEL_BYTES) return 'text_size';
   if ([...version].some((letter) => letter < ' ' || letter === '\x7f')) return 'text_control';
   if (!isHash(prompt) || !isHash(question)) return 'by_hash_size';
