@@ -183,6 +183,20 @@ async function sendAgain(t, world) {
     await assert.rejects(client.submit('comment.add', comment('Perhaps')), { code: 'unknown_outcome' });
   });
 
+  await t.test('only a reply counts as a success, and only a command is sent', async () => {
+    const client = await world.connectThrough('ada', () => Response.json({ status: 'fine' }), { patienceMs: 0 });
+    await assert.rejects(client.submit('comment.add', comment('Never')), { code: 'unknown_outcome' });
+    await assert.rejects(ada.send(new Uint8Array()), { code: 'bad_request' });
+  });
+
+  await t.test('a late copy does not replace a later ballot', async () => {
+    const client = await world.connectThrough('ada', (send, attempt) => (attempt <= 2 ? Promise.reject(new TypeError('lost')) : send()), { patienceMs: 0 });
+    const late = await failure(client.vote('lunch', 'yes'));
+    await assert.rejects(client.vote('lunch', 'no'), { code: 'earlier_ballot' });
+    await client.vote('lunch', 'no');
+    await assert.rejects(ada.send(late.command), { code: 'nonce_reused' });
+  });
+
   await t.test('a withdrawal is no valid command, even if an empty body is', async () => {
     const become = (status) => world.cluster.json(['member', 'update', 'bob', '--status', status]);
     await (await world.connect('bob')).submit('delegation.set', { to: 'ada' });
@@ -209,7 +223,7 @@ async function keepReceipts(world) {
   const ada = await world.connect('ada');
   const other = await (await world.connect('bob')).vote('lunch', 'no');
   const lied = await world.connectThrough('ada', () => Response.json(other));
-  await assert.rejects(lied.receipt(await lied.vote('lunch', 'yes')), /not the one in the log/);
+  await assert.rejects(lied.receipt(JSON.parse(JSON.stringify(await lied.vote('lunch', 'yes')))), /not the one in the log/);
 
   const directory = path.join(world.cluster.directory, 'kept');
   const large = await ada.submit('comment.add', comment('Large. '.repeat(1500)));
@@ -218,6 +232,8 @@ async function keepReceipts(world) {
   const text = fs.readFileSync(file, 'utf8');
   assert.equal((await verifyReceipt(text, ada.cluster)).command.body.body.length, 10_500);
   await assert.rejects(verifyReceipt(text, '07'.repeat(16)), NotProven);
+  await ada.receipt(await ada.vote('lunch', 'yes')); // a newer checkpoint changes the text of the receipt
+  assert.equal(await ada.saveReceipt(large, directory), file);
   fs.writeFileSync(file, 'another receipt');
   assert.notEqual(await ada.saveReceipt(large, directory), file);
   assert.equal(fs.readFileSync(file, 'utf8'), 'another receipt');
@@ -262,6 +278,7 @@ async function voteHidden(world) {
     await ada.vote(mode, 'yes'); // waits for the key, and is replaced below
     const trustees = (await cluster.json(['poll', 'key', mode])).fingerprint;
     await assert.rejects(ada.vote(mode, 'yes', { trustees: '0'.repeat(32) }), { code: 'trustees_changed', message: new RegExp(trustees) });
+    await assert.rejects(ada.sign('ballot.cast', { poll: mode, answers: [{ q: 'q', a: 'yes' }] }), { code: 'hidden_poll' });
     await assert.rejects(ada.vote(mode, 3), { code: 'bad_answer' });
     await assert.rejects(bob.vote(mode, 'yes', { by: { ...by, model: 'm2' } }), { code: 'bad_answer' });
     await assert.rejects(ada.vote(mode, 'yes', { by: { ...by, model: undefined, version: '1' } }), { code: 'bad_answer' });

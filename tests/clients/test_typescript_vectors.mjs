@@ -1,12 +1,15 @@
 // Holds the TypeScript client to the vectors that all clients share.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
 import test from 'node:test';
 import { inspect } from 'node:util';
 import { clientModule } from '../web/support/page_module.mjs';
 
 const { Key, NotProven, verifyReceipt } = await clientModule('index.ts');
 const { agreementOf, keyOfLink, questionOf, readLink } = await clientModule('enrol.ts');
+const { storeReceipt } = await clientModule('receipts.ts');
 const { newNonce, signEnvelope } = await clientModule('sign.ts');
 const { tokenOf } = await clientModule('token.ts');
 
@@ -70,4 +73,14 @@ test('receipts', async (t) => {
       return assert.rejects(verifyReceipt(text), NotProven); // a forgotten cluster id must not pass
     });
   }
+});
+
+test('two receipts for one place are kept, and reported as a fork', async (t) => {
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-receipts-'));
+  t.after(() => fs.rmSync(directory, { recursive: true }));
+  const { text, cluster: id } = vectors.receipts.find(({ name }) => name === 'a ballot');
+  const proof = await verifyReceipt(text, id);
+  await storeReceipt({ text, proof }, directory);
+  await assert.rejects(storeReceipt({ text: 'another history', proof: { ...proof, envelope: '07'.repeat(32) } }, directory), { code: 'fork' });
+  assert.equal(fs.readdirSync(directory).length, 2);
 });

@@ -1,5 +1,6 @@
 """Talks to a real cluster through a proxy that loses, refuses and changes answers."""
 
+import json
 import os
 import pickle
 import time
@@ -70,6 +71,35 @@ class Faults(ClusterTest):
         self.chair.submit("poll.close", {"id": poll})
         self.fails("poll_closed", connect(self.relay(LOSE_ANSWER).url).vote, poll, "no")
 
+    def test_a_late_copy_does_not_replace_a_later_ballot(self):
+        poll = self.open_poll()
+        client = connect(self.relay(LOSE_REQUEST, LOSE_REQUEST).url, patience=0)
+        late = self.fails("unknown_outcome", client.vote, poll, "yes").command
+        self.fails("earlier_ballot", client.vote, poll, "no")
+        client.vote(poll, "no")
+        self.fails("nonce_reused", self.chair.send, late)
+        self.assertEqual(self.ballots_of(poll), 1)
+
+    def test_a_refusal_that_is_not_stored_is_made_final(self):
+        key, poll = self.admit(), self.open_poll()
+
+        def become(status):
+            self.chair.submit("member.update", {"id": key.member, "status": status})
+
+        def overtake(request):
+            become("active")
+            self.chair.send(faster)
+            request.answer(*request.forward())
+
+        member, body = connect(key=key), {"on": f"poll/{poll}", "body": "Why?"}
+        withdrawn, faster = member.sign("comment.add", body), member.sign("comment.add", body)
+        become("suspended")
+        self.fails("not_active", member.send, withdrawn)
+        forward = ("commands", lambda request: request.answer(*request.forward()))
+        relay = self.relay(forward, ("commands", overtake))
+        self.assertEqual(connect(relay.url, key).send(faster)["code"], "ok")
+        self.fails("nonce_reused", member.send, withdrawn)
+
     def test_looks_up_the_outcome_of_an_expired_command(self):
         poll = self.open_poll()
         now = int(self.chair.get("")["time"])
@@ -138,7 +168,12 @@ class Faults(ClusterTest):
         poll = self.open_poll()
         earlier = self.chair.vote(poll, "no")
         client = connect(self.relay(("commands", lambda request: request.answer(200, earlier))).url)
-        self.fails("not_proven", client.receipt, client.vote(poll, "yes"))
+        self.fails("not_proven", client.receipt, json.loads(json.dumps(client.vote(poll, "yes"))))
+
+    def test_the_receipt_of_a_large_command_contains_it(self):
+        body = {"on": f"poll/{self.open_poll()}", "body": "Large. " * 1500}
+        text = self.chair.receipt(self.chair.submit("comment.add", body))
+        self.assertEqual(verify_receipt(text, self.chair.cluster).command.body, body)
 
     def test_never_replaces_a_receipt(self):
         reply = self.chair.vote(self.open_poll(), "no")

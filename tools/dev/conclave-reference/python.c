@@ -34,7 +34,7 @@ static const char head[] =
     "    result: Result\n"
     "    reason: NotRequired[str]\n"
     "    details: NotRequired[dict[str, object]]\n"
-    "    envelope: NotRequired[str]  # added by the client: the SHA-256 of what was signed\n";
+    "    command: NotRequired[str]  # added by the client: the signed bytes, in base64url\n";
 
 struct module {
     FILE *file;

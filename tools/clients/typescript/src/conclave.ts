@@ -1,10 +1,11 @@
 // The client for programs. docs/guides/PROGRAMS.md describes its use.
 import type * as Api from './answers.ts';
-import type { Bytes } from './bytes.ts';
+import { toBase64, type Bytes } from './bytes.ts';
 import { Endpoints, type EndpointOptions } from './endpoints.ts';
 import { addKey, agreementOf, keyOfLink, readLink, whose } from './enrol.ts';
 import { followEntries, type EventType, type Following } from './events.ts';
 import { readTextOrNull } from './files.ts';
+import { envelopeOf, useUpNonce } from './first_reply.ts';
 import { addressOf, answerOf, Gateway, type Item, type ListRoute, type Route } from './gateway.ts';
 import { Key } from './key.ts';
 import { newMemberId } from './letters.ts';
@@ -35,8 +36,14 @@ export type Query<R extends Route> = Api.Queries[R] & { words?: boolean; languag
 type QueryArgument<R extends Route> =
   Record<never, never> extends Api.Queries[R] ? [params?: Query<R>] : [params: Query<R>];
 type Lifetime = { lifetimeMs?: number };
-/** The reply to an accepted command. */
-export type Accepted<K extends Kind> = Omit<Api.Reply, 'result'> & { result: Api.Results[K] };
+/** The reply to an accepted command. The client adds `command`: the signed bytes, in base64url. */
+export type Accepted<K extends Kind = Kind> = Omit<Api.Reply, 'result'> & {
+  result: Api.Results[K];
+  command: string;
+};
+
+const isBallot = (kind: string, body: object): body is Api.BallotCastBody =>
+  kind === 'ballot.cast' && 'poll' in body;
 
 export class Conclave {
   readonly #endpoints: Endpoints;
@@ -44,8 +51,8 @@ export class Conclave {
   readonly #voter: Voter;
   readonly #patienceMs: number;
   readonly #trusted?: Uint8Array[];
-  /** The commands of the replies that this client has returned. Their receipts must prove them. */
-  readonly #commands = new WeakMap<Place, Bytes>();
+  /** The member's ballots whose outcome is unknown, and their polls. */
+  readonly #unsettled = new Map<Bytes, string>();
   #key: Signer | undefined;
 
   private constructor(urls: string[], key: Signer | undefined, options: Options) {
@@ -166,6 +173,7 @@ export class Conclave {
 
   /** Signs a command, which can take effect for `lifetimeMs`: by default an hour, at most a day. */
   async sign<K extends Kind>(kind: K, body: Api.Bodies[K], { lifetimeMs }: Lifetime = {}) {
+    if (isBallot(kind, body)) await this.#prepareBallot(body);
     return this.#patiently(() => sign(this.#gateway, this.#signer, kind, body, lifetimeMs));
   }
 
@@ -173,7 +181,7 @@ export class Conclave {
    * Sends a signed command until the cluster has decided it. The same bytes take effect only once,
    * so it does no harm if they were sent before. Throws like `submit`.
    */
-  send(command: Uint8Array): Promise<Api.Reply> {
+  async send(command: Uint8Array): Promise<Accepted> {
     return this.#send(Uint8Array.from(command), this.#key, true);
   }
 
@@ -182,8 +190,7 @@ export class Conclave {
    * code `unknown_outcome`, give its `command` to `send`. Any other means that it had no effect.
    */
   async submit<K extends Kind>(kind: K, body: Api.Bodies[K]) {
-    const reply: Place = await this.#submitAs(this.#signer, kind, body);
-    return reply as Accepted<K>;
+    return (await this.#send(await this.sign(kind, body), this.#signer, false)) as Accepted<K>;
   }
 
   /** Returns the body of a ballot, for `sign`. It is encrypted if the poll is sealed or secret. */
@@ -196,14 +203,17 @@ export class Conclave {
     return this.submit('ballot.cast', await this.ballot(poll, answer, voting));
   }
 
-  /** Waits for the receipt of a reply or a ballot, verifies it, and returns its text. */
+  /**
+   * Waits for the receipt of a reply, verifies that it proves the reply's `command`, and returns
+   * its text. For a ballot from `get`, it proves only what the log has at that place.
+   */
   async receipt(reply: Place) {
     return (await this.#receipt(reply)).text;
   }
 
   /** Like `receipt`, but writes it into a directory. Returns the path of the file. */
   async saveReceipt(reply: Place, directory: string) {
-    return storeReceipt(await this.#receipt(reply), directory);
+    return storeReceipt(await this.#receipt(reply), directory, this.#trusted);
   }
 
   get #signer() {
@@ -220,8 +230,24 @@ export class Conclave {
   }
 
   #receipt(reply: Place) {
-    const expected = { trusted: this.#trusted, command: this.#commands.get(reply) };
-    return this.#patiently(() => fetchReceipt(this.#gateway, this.cluster, reply, expected));
+    return this.#patiently(() => fetchReceipt(this.#gateway, this.cluster, reply, this.#trusted));
+  }
+
+  /** Withdraws unsettled ballots for the same poll, because a late copy would replace this one. */
+  async #prepareBallot(body: Api.BallotCastBody) {
+    await this.#patiently(() => this.#voter.keepSecrecy(body));
+    for (const [command, poll] of this.#unsettled) {
+      if (poll !== body.poll) continue;
+      await this.#patiently(() => useUpNonce(this.#gateway, command, this.#signer)).catch(
+        (cause: unknown) => {
+          if (!(cause instanceof Problem)) throw cause;
+          const reason = `an earlier one may still replace it: ${cause.message}`;
+          const detail = `no ballot was sent, because ${reason}`;
+          throw new Problem({ code: 'earlier_ballot', status: cause.status, detail, cause });
+        },
+      );
+      this.#unsettled.delete(command);
+    }
   }
 
   async #submitAs(signer: Signer, kind: Kind, body: object) {
@@ -230,6 +256,8 @@ export class Conclave {
   }
 
   async #send(command: Bytes, signer: Signer | undefined, hasCopies: boolean) {
+    const [, , author, , , kind, body] = envelopeOf(command);
+    const signed = { command: toBase64(command) };
     const onRetry = (problem: Problem) => {
       // The gateway has not sent the command, and will not until its operator acts.
       if (problem.code === 'fork') throw refusal('fork', problem.message);
@@ -238,15 +266,16 @@ export class Conclave {
     try {
       const patienceMs = this.#patienceMs;
       const reply = await send(this.#gateway, command, { signer, hasCopies, patienceMs, onRetry });
-      this.#commands.set(reply, command);
-      return reply;
+      return { ...reply, ...signed } as Accepted;
     } catch (cause) {
       if (!(cause instanceof Problem)) throw cause;
-      if (cause.reply) this.#commands.set(cause.reply, command);
+      if (cause.reply) Object.assign(cause.reply, signed);
       // Only the cluster's reply speaks for all copies. A wrong signature, for example, may mean
       // that the key was removed after an earlier copy had been accepted.
       const isFinal = cause.reply !== undefined || cause.code === 'expired' || !hasCopies;
       if (isFinal && !cause.isTemporary && cause.code !== 'unknown_outcome') throw cause;
+      if (isBallot(kind, body) && author === signer?.member)
+        this.#unsettled.set(command, body.poll);
       const detail = `the command may or may not have taken effect: ${cause.message}`;
       throw new Problem({ code: 'unknown_outcome', status: cause.status, detail, command, cause });
     }

@@ -117,7 +117,7 @@ export class Endpoints {
       if (type.startsWith('text/event-stream')) return response;
       const body = response.body && (await response.arrayBuffer());
       // Such an answer comes from a proxy or another server.
-      if (!type.includes('json') && status >= 300 && status < 500 && status !== 429)
+      if (!type.includes('json') && status >= 300 && status < 500 && ![408, 429].includes(status))
         throw this.#reject(
           api,
           'unreachable',

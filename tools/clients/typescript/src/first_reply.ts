@@ -6,18 +6,20 @@ import { toHex, type Bytes } from './bytes.ts';
 import type { Gateway } from './gateway.ts';
 import { isTemporary, Problem } from './problem.ts';
 import { post } from './send.ts';
-import { signEnvelope, type Envelope, type Kind } from './sign.ts';
+import { signEnvelope, type Envelope } from './sign.ts';
 import type { Signer } from './signer.ts';
 import { t } from './words.ts';
 
-/** The kinds without a required field, which may accept an empty body. tsc checks the list. */
-const NEED_NO_FIELD: {
-  [K in Kind as Record<never, never> extends Api.Bodies[K] ? K : never]: true;
-} = { 'cluster.describe': true, 'cluster.set': true, 'delegation.end': true };
-
-function envelopeOf(command: Uint8Array) {
-  const [envelope] = decode(command) as [Uint8Array];
-  return decode(envelope) as Envelope;
+/** Decodes a signed command. Throws a Problem for other bytes. */
+export function envelopeOf(command: Uint8Array) {
+  try {
+    const [envelope] = decode(command) as [Uint8Array];
+    const fields = decode(envelope);
+    if (Array.isArray(fields) && fields.length === 7) return fields as Envelope;
+  } catch {
+    /* fails below, as for any other value */
+  }
+  throw new Problem({ code: 'bad_request', status: 400, detail: 'these bytes are not a command' });
 }
 
 /** Returns the first reply to the command. Throws `absent` if the log does not have it. */
@@ -50,8 +52,19 @@ export async function firstReply(
 }
 
 /**
- * Makes sure that no copy of a command takes effect after a refusal that the cluster did not store.
- * Uses up the nonce by sending a command with an empty body, which the cluster refuses permanently,
+ * Uses up the nonce of a command, by sending another one that the cluster refuses permanently. When
+ * this returns, the command has already been decided, or can never take effect.
+ */
+export async function useUpNonce(gateway: Gateway, command: Bytes, { key }: Signer) {
+  const [version, cluster, author, nonce, notAfter] = envelopeOf(command);
+  const empty: Envelope = [version, cluster, author, nonce, notAfter, 'comment.add', {}];
+  await post(gateway, await signEnvelope(key, empty)).catch((problem: unknown) => {
+    if (!(problem instanceof Problem) || !problem.reply || problem.isProvisional) throw problem;
+  });
+}
+
+/**
+ * Makes sure that no copy of a command takes effect after a refusal that the cluster did not store,
  * and then throws `refusal`. If another copy was decided first, returns or throws that copy's
  * reply.
  */
@@ -61,11 +74,9 @@ export async function withdraw(
   refusal: Problem,
   signer?: Signer | null,
 ): Promise<Api.Reply> {
-  const [version, cluster, author, nonce, notAfter, kind] = envelopeOf(command);
+  const [, , author] = envelopeOf(command);
   if (signer?.member === author) {
-    const refused = Object.hasOwn(NEED_NO_FIELD, kind) ? 'comment.add' : kind;
-    const empty: Envelope = [version, cluster, author, nonce, notAfter, refused, {}];
-    await post(gateway, await signEnvelope(signer.key, empty)).catch((problem: unknown) => {
+    await useUpNonce(gateway, command, signer).catch((problem: unknown) => {
       // Ignore permanent refusals: resending the command shows whether the nonce is used up.
       if (isTemporary(problem)) throw problem;
     });

@@ -3,15 +3,19 @@ import { decode, encode } from '@msgpack/msgpack';
 import { fromBase64, sha256, toHex, toPaddedBase64 } from './bytes.ts';
 import { readTextOrNull, writeNew } from './files.ts';
 import type { Gateway } from './gateway.ts';
+import { refusal } from './problem.ts';
 import { receiptFile } from './receipt_file.ts';
-import { check } from './verify/checks.ts';
-import { verifyReceipt, type Expectations, type Proof } from './verify/receipt.ts';
+import { check, NotProven } from './verify/checks.ts';
+import { verifyReceipt, type Proof } from './verify/receipt.ts';
 import { asMap, asText } from './verify/values.ts';
 
 const COMMAND = 3; // the place of the command in the line `extra`
 
-/** Where a command is in the log. Replies and ballots have these fields. */
-export type Place = { index: string; position: string; code?: string };
+/**
+ * Where a command is in the log. Replies and ballots have these fields. If there is a `command`
+ * (the signed bytes in base64url), the receipt must prove these bytes.
+ */
+export type Place = { index: string; position: string; code?: string; command?: string };
 export type Receipt = { text: string; proof: Proof };
 
 /** Adds the command to its receipt, because nodes leave out a large one. */
@@ -26,18 +30,19 @@ const withCommand = (text: string, command: Uint8Array) =>
 export async function fetchReceipt(
   gateway: Gateway,
   cluster: string,
-  { index, position, code }: Place,
-  expected: Expectations,
+  { index, position, code, command: signed }: Place,
+  trusted?: Uint8Array[],
 ): Promise<Receipt> {
+  const command = signed === undefined ? undefined : fromBase64(signed);
   const { receipt } = await gateway.get('record/receipt', { index, position });
-  const proof = await verifyReceipt(receipt, cluster, expected);
+  const proof = await verifyReceipt(receipt, cluster, { trusted, command });
   check(
     proof.index === Number(index) &&
       proof.position === Number(position) &&
       proof.code === (code ?? proof.code),
     'the receipt shows another place or result than the reply',
   );
-  return { text: expected.command ? withCommand(receipt, expected.command) : receipt, proof };
+  return { text: command ? withCommand(receipt, command) : receipt, proof };
 }
 
 function nameOf({ command, code, index, position }: Proof) {
@@ -48,12 +53,26 @@ function nameOf({ command, code, index, position }: Proof) {
   return name.replace(process.platform === 'win32' ? /[^\w.+-]/g : /[^\w.+:-]/g, '_');
 }
 
-/** Writes a receipt, and returns its path. If another text has that name, adds a hash to it. */
-export async function storeReceipt({ text, proof }: Receipt, directory: string) {
-  const first = `${directory || '.'}/${nameOf(proof)}`;
-  const hash = toHex(await sha256(text)).slice(0, 16);
-  const isTaken = ((await readTextOrNull(first)) ?? text) !== text;
-  const file = isTaken ? first.replace(/\.tlog-proof$/, `-${hash}$&`) : first;
-  if ((await readTextOrNull(file)) !== text) await writeNew(file, text);
-  return file;
+/** Writes a receipt, unless it is there already, and returns its path. It never replaces a file. */
+export async function storeReceipt(
+  { text, proof }: Receipt,
+  directory: string,
+  trusted?: Uint8Array[],
+) {
+  const file = `${directory || '.'}/${nameOf(proof)}`;
+  const stored = await readTextOrNull(file);
+  if (stored === null) {
+    await writeNew(file, text);
+    return file;
+  }
+  const former = await verifyReceipt(stored, proof.cluster, { trusted }).catch((error: unknown) => {
+    if (error instanceof NotProven) return null;
+    throw error;
+  });
+  if (former?.envelope === proof.envelope && former.code === proof.code) return file;
+  const beside = file.replace(/\.tlog-proof$/, `-${toHex(await sha256(text)).slice(0, 16)}$&`);
+  if ((await readTextOrNull(beside)) === null) await writeNew(beside, text);
+  if (former?.index === proof.index && former.position === proof.position)
+    throw refusal('fork', `${file} and ${beside} contradict each other: give both to the chairs`);
+  return beside;
 }

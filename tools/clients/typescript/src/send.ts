@@ -5,6 +5,7 @@ import type { Bytes } from './bytes.ts';
 import { answerOf, type Gateway } from './gateway.ts';
 import { patiently, Problem } from './problem.ts';
 import type { Signer } from './signer.ts';
+import { t } from './words.ts';
 
 const PATIENCE_MS = 30_000;
 
@@ -21,9 +22,12 @@ export type Sending = {
 /** Sends a command once. Returns the reply, or throws a Problem. */
 export async function post(gateway: Gateway, command: Bytes) {
   const headers = { 'Content-Type': 'application/octet-stream' };
-  return answerOf<Api.Reply>(
+  const reply = await answerOf<Api.Reply | null>(
     await gateway.request('commands', { method: 'POST', body: command, headers }),
   );
+  // A proxy may answer with the status 200 and JSON of its own.
+  if (reply?.code === 'ok') return reply;
+  throw new Problem({ code: 'unreachable', detail: t('The server cannot be reached.') });
 }
 
 /** Sends a command once. After a refusal, finds out whether an earlier copy has taken effect. */

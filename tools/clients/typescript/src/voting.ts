@@ -49,6 +49,8 @@ export class Voter {
   readonly #seen = new Map<string, { mode: number; round: number }>();
   /** The fingerprints of the first hidden poll's trustees, and of those that the caller named. */
   readonly #accepted = new Set<string>();
+  /** The last poll that was found to take plain ballots. */
+  #ordinary?: string;
 
   constructor(gateway: Gateway, trustedKeys?: Uint8Array[]) {
     this.#gateway = gateway;
@@ -86,6 +88,17 @@ export class Voter {
     );
   }
 
+  /** Refuses a plain ballot for a hidden poll, because gateways and nodes could read it. */
+  async keepSecrecy({ poll: id, answers }: Api.BallotCastBody) {
+    if (answers === undefined || id === this.#ordinary) return;
+    const poll = await this.#gateway.get('polls/{id}', { id });
+    this.#refuseDowngrade(id, poll, {});
+    if (poll.hidden) {
+      const detail = `no ballot was sent, because the poll "${id}" is ${poll.hidden.mode}`;
+      throw refusal('hidden_poll', `${detail}: let \`vote\` or \`ballot\` encrypt it`);
+    }
+  }
+
   /**
    * A gateway that calls a hidden poll ordinary would get a readable ballot. So would one that
    * shows the first round during the second, because the first key is public by then.
@@ -103,6 +116,7 @@ export class Voter {
       throw refusal('not_proven', detail);
     }
     if (poll.hidden) this.#seen.set(id, shown);
+    else this.#ordinary = id;
   }
 
   #trust(fingerprint: string, isProven: boolean, named?: string) {

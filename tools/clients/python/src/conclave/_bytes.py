@@ -50,6 +50,7 @@ def is_signed(key: bytes, message: bytes, signature: bytes) -> bool:
 
 def write_new(path: Path, data: bytes) -> None:
     """Writes a file for its owner alone, and syncs it. Raises FileExistsError if it exists."""
+    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     file = open(path, "xb", opener=lambda name, flags: os.open(name, flags, 0o600))
     try:
         with file:

@@ -11,12 +11,12 @@ from urllib.parse import quote, urlencode
 
 from ._bytes import StrPath, from_base64url
 from ._command import Command, make_nonce, new_key_proof, sign_command, whose_signature
-from ._delivery import Delivery
+from ._delivery import Delivery, withdraw
 from ._events import follow
 from ._gateways import Gateways
 from ._key import Key, link_seed
 from ._problem import NotProven, Problem
-from ._receipt import Proof, store_receipt, verify_receipt
+from ._receipt import Proof, store_receipt, verify_receipt, with_command
 
 if TYPE_CHECKING:
     from . import answers as api
@@ -85,6 +85,7 @@ class Conclave:
         self._gateways = Gateways(urls, cluster, ca, headers or {}, patience)
         self._chair_keys = chair_keys
         self._open_poll: str | None = None  # the last poll that was found to take plain ballots
+        self._unsettled: list[Command] = []  # the member's ballots whose outcome is unknown
         self.key = key
         self.cluster = self._gateways.retry(lambda _: self._gateways.cluster)
 
@@ -152,10 +153,26 @@ class Conclave:
             if (poll := str(body.get("poll", ""))) != self._open_poll:
                 self._poll_for_plain_ballot(poll)
 
+    def _withdraw_unsettled(self, key: Key, poll: object) -> None:
+        """Withdraws unsettled ballots for a poll, because a late copy would replace a new one."""
+        for earlier in list(self._unsettled):
+            if (earlier.author, earlier.body.get("poll")) != (key.member, poll):
+                continue
+            try:
+                withdraw(self._gateways, key, earlier)
+            except Problem as cause:
+                message = "no ballot was sent, because an earlier one may still replace it"
+                raise Problem(
+                    "earlier_ballot", f"{message}: {cause}", retryable=cause.retryable
+                ) from cause
+            self._unsettled.remove(earlier)
+
     def _sign_with(self, key: Key | None, kind: str, body: Mapping[str, object]) -> bytes:
         if key is None:
             raise Problem("usage", f"{kind} must be signed: give a key to Conclave()")
         self._keep_secrecy(kind, body)
+        if kind == "ballot.cast":
+            self._withdraw_unsettled(key, body.get("poll"))
         hello = self._gateways.retry(self._gateways.hello)
         now = int(hello["time"])
         nonce = make_nonce(now, os.urandom(8), bytes.fromhex(hello.get("epoch", "")))
@@ -165,7 +182,13 @@ class Conclave:
         def check(command: Command) -> None:
             self._keep_secrecy(command.kind, command.body)
 
-        return Delivery(self._gateways, self.key, signed, has_copies).run(check)
+        delivery = Delivery(self._gateways, self.key, signed, has_copies)
+        try:
+            return delivery.run(check)
+        except Problem as problem:
+            if problem.code == "unknown_outcome" and delivery.command.kind == "ballot.cast":
+                self._unsettled.append(delivery.command)
+            raise
 
     def _sign(self, kind: str, body: Mapping[str, object]) -> bytes:
         """Returns a signed command for `send`. It can take effect once, within an hour."""
@@ -220,14 +243,15 @@ class Conclave:
     def _proven(self, reply: api.Reply[Any]) -> tuple[str, Proof]:
         index, position = int(reply["index"]), int(reply["position"])
         text = self.get("record/receipt", {"index": index, "position": position})["receipt"]
+        if "command" in reply:
+            text = with_command(text, from_base64url(reply["command"]))
         proof = verify_receipt(text, self.cluster, self._chair_keys)
-        expected = (index, position, reply["code"], reply.get("envelope", proof.envelope))
-        if (proof.index, proof.position, proof.code, proof.envelope) != expected:
-            raise NotProven("the gateway's receipt is for another command, or another outcome")
+        if (proof.index, proof.position, proof.code) != (index, position, reply["code"]):
+            raise NotProven("the receipt shows another place or result than the reply")
         return text, proof
 
     def receipt(self, reply: api.Reply[Any]) -> str:
-        """Returns the receipt for a reply, verified against the cluster's id and the command."""
+        """Returns the receipt for a reply, and verifies that it proves the reply's `command`."""
         return self._proven(reply)[0]
 
     def save_receipt(self, reply: api.Reply[Any], directory: StrPath) -> Path:

@@ -136,6 +136,16 @@ def verify_receipt(text: str | bytes, cluster: str, chair_keys: Sequence[bytes] 
     )
 
 
+def with_command(text: str, signed: bytes) -> str:
+    """Puts the command into a receipt, because nodes leave out a large one. It verifies nothing."""
+    file = _RECEIPT.fullmatch(text)
+    match file and unpack(base64.b64decode(file["extra"])):
+        case [version, leaf, genesis, _, *rest] if file:
+            extra = base64.b64encode(pack([version, leaf, genesis, signed, *rest])).decode()
+            return text[: file.start("extra")] + extra + text[file.end("extra") :]
+    raise NotProven("it is not a receipt, or it was changed")
+
+
 def _file_stem(proof: Proof) -> str:
     """Returns the name that the command line gives to the receipt, without its suffix."""
     about = "log"
@@ -149,7 +159,6 @@ def _file_stem(proof: Proof) -> str:
 
 def store_receipt(text: str, proof: Proof, directory: Path, chair_keys: Sequence[bytes]) -> Path:
     """Writes a receipt, unless it is there already. It never replaces another receipt."""
-    directory.mkdir(mode=0o700, parents=True, exist_ok=True)
     stem, data = _file_stem(proof), text.encode()
     path = directory / f"{stem}.tlog-proof"
     try:

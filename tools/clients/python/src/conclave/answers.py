@@ -17,7 +17,7 @@ class Reply(TypedDict, Generic[Result]):
     result: Result
     reason: NotRequired[str]
     details: NotRequired[dict[str, object]]
-    envelope: NotRequired[str]  # added by the client: the SHA-256 of what was signed
+    command: NotRequired[str]  # added by the client: the signed bytes, in base64url
 Hex = str
 Integer = str
 Time = str
