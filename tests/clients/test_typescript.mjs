@@ -93,8 +93,13 @@ async function join(world) {
   const open = await linkOf('link', 'open', '--name', 'poster', '--site', site);
   let stored;
   await assert.rejects(Conclave.join(open, () => {}), /needs the option `name`/);
-  const stranger = await Conclave.join(open, (key) => { stored = key; }, { name: 'Zoe' });
-  assert.equal((await stranger.whose()).state, 'waiting');
+  await assert.rejects(Conclave.join(open, (key) => { stored = key; }, { name: 'Zoe' }), { code: 'not_confirmed', message: /key \w{4}-\w{4}-/ });
+  assert.equal((await (await Conclave.connect(site, stored)).whose()).state, 'waiting');
+  await assert.rejects(stored.save(world.keyFile('ada')), { code: 'EEXIST' });
+  await stored.save(world.keyFile('zoe'));
+  await assert.rejects(Conclave.join(open, world.keyFile('zoe'), { name: 'Zoe' }), { code: 'not_confirmed' });
+  fs.chmodSync(world.keyFile('zoe'), 0o640);
+  await assert.rejects(world.connect('zoe'), { code: 'unauthorised', message: /chmod 600/ });
   assert.deepEqual((await chair.get('asks')).items.map(({ id, name }) => [id, name]), [[stored.member, 'Zoe']]);
 }
 

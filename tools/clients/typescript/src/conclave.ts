@@ -8,7 +8,7 @@ import { readTextOrNull } from './files.ts';
 import { envelopeOf, useUpNonce } from './first_reply.ts';
 import { addressOf, answerOf, Gateway, type Item, type ListRoute, type Route } from './gateway.ts';
 import { Key } from './key.ts';
-import { newMemberId } from './letters.ts';
+import { checkLetters, newMemberId } from './letters.ts';
 import { patiently, Problem, refusal } from './problem.ts';
 import { fetchReceipt, storeReceipt, type Place } from './receipts.ts';
 import { send } from './send.ts';
@@ -74,8 +74,9 @@ export class Conclave {
 
   /**
    * Joins with an invitation, a sign-in link or an open link. The new key is written to `keyFile`
-   * before anything is sent, so after a failure the same call goes on. In place of a file, a
-   * function may store the key. `whose` says whether the key still waits for an officer.
+   * before anything is sent, so after a failure the same call continues. It throws `not_confirmed`
+   * while the key waits for an officer. In place of a file, a function may store the key: after a
+   * failure, give that key to `connect`.
    */
   static async join(
     link: string,
@@ -110,7 +111,13 @@ export class Conclave {
         ? conclave.#submitAs(signer, 'member.ask', { ...fields, id: key.member })
         : conclave.#submitAs(signer, 'member.join', { ...fields, device });
     const state = isStored ? (await conclave.#whose(key))?.state : undefined;
-    if (state !== 'valid' && state !== 'waiting') await addKey(submit, () => conclave.#whose(key));
+    if (state && state !== 'valid' && state !== 'waiting')
+      throw refusal('key_revoked', 'the key in the file has ended: name a new file');
+    const isValid = state ? state === 'valid' : await addKey(submit, () => conclave.#whose(key));
+    if (!isValid) {
+      const letters = await checkLetters(key.publicKey);
+      throw refusal('not_confirmed', `an officer must confirm the key ${letters}: then join again`);
+    }
     conclave.#key = key;
     return conclave;
   }

@@ -12,6 +12,10 @@ const hasCode = (error: unknown, code: string) =>
 
 export const readText = (file: string) => fileSystem().readFile(file, 'utf8');
 
+/** Returns true if other users can access a file. On Windows the mode does not tell. */
+export const isShared = async (file: string) =>
+  ((await fileSystem().stat(file)).mode & 0o077) !== 0 && process.platform !== 'win32';
+
 /** Returns the text of a file, or null if it does not exist. */
 export const readTextOrNull = (file: string) =>
   readText(file).catch((error: unknown) => {

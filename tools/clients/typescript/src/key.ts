@@ -1,6 +1,6 @@
 // A member's key for programs, in the key files of the command line.
 import type { Bytes } from './bytes.ts';
-import { readText, writeNew } from './files.ts';
+import { isShared, readText, writeNew } from './files.ts';
 import { isMemberId, keyFile, keyOfSeed, newSeed, readKeyFile } from './key_seed.ts';
 import { refusal } from './problem.ts';
 import type { KeyPair, SecretKey, Signer } from './signer.ts';
@@ -38,8 +38,10 @@ export class Key implements Signer {
     return new Key(member, seed, await keyOfSeed(seed));
   }
 
-  /** Reads a key file. */
+  /** Reads a key file. Like the command line, it refuses one that other users can access. */
   static async read(file: string, passphrase?: string) {
+    if (await isShared(file))
+      throw refusal('unauthorised', `other users can access ${file}: run \`chmod 600\` on it`);
     return Key.parse(await readText(file), passphrase).catch((error: unknown) => {
       if (error instanceof Error) error.message = `${file}: ${error.message}`;
       throw error;
