@@ -34,6 +34,8 @@ test('the Python package', async (t) => {
     const module = (await must(python, ['-c', 'import conclave.answers; print(conclave.__file__)'])).trim();
     assert.ok(module.startsWith(path.join(directory, name)), module);
     assert.ok(fs.existsSync(path.join(module, '../py.typed')));
+    const [license] = fs.readdirSync(path.join(module, '../..'), { recursive: true }).filter((file) => file.endsWith('/LICENSE'));
+    assert.equal(read(module, '../..', license), read(sourceDirectory, 'LICENSE'));
     return python;
   }
 

@@ -43,6 +43,7 @@ export class Workspace {
     const name = (await succeed(sources, ['npm', 'pack', '--silent'], NPM)).trim();
     const project = this.#project('by-npm');
     await succeed(project, ['npm', 'install', path.join(sources, name)], NPM);
+    assert.deepEqual(fs.readFileSync(path.join(project, 'node_modules/conclave-client/LICENSE')), fs.readFileSync(inCheckout('LICENSE')));
     return project;
   }
 
