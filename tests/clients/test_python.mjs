@@ -6,6 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 import { Cluster, binaryDirectory, run, sourceDirectory, until } from '../process/support/cluster.mjs';
+import { byTier } from '../process/support/tier.mjs';
 import { startGateway } from '../web/support/gateway.mjs';
 import { PASSWORD, USER, startNginx } from '../web/support/proxy.mjs';
 
@@ -79,7 +80,7 @@ test('the Python package', async (t) => {
     }
   });
 
-  await t.test('mypy knows the bodies and answers of the installed package', async () => {
+  await t.test('mypy knows the bodies and answers of the installed package', { skip: byTier('only in the long run', false) }, async () => {
     fs.writeFileSync(path.join(directory, 'typed.py'), example + read(sourceDirectory, 'tests/clients/python/typed.txt'));
     await must(PYTHON, ['-m', 'mypy', '--strict', '--python-executable', fromWheel, '--cache-dir', os.devNull, 'typed.py']);
   });

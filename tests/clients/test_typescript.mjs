@@ -10,6 +10,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { Agent, setGlobalDispatcher } from 'undici';
 import { Cluster, run, until } from '../process/support/cluster.mjs';
+import { byTier } from '../process/support/tier.mjs';
 import { Assembly, yesNo } from '../process/support/trustees.mjs';
 import { examplesIn, FOLDER, inCheckout, succeed, Workspace } from './support/typescript_package.mjs';
 
@@ -66,8 +67,8 @@ async function checkTypes({ project }) {
   fs.copyFileSync(new URL('support/consumer.ts', import.meta.url), path.join(project, 'consumer.ts'));
   const tsc = [inCheckout(`${FOLDER}/node_modules/.bin/tsc`), '--strict', '--noEmit', '--skipDefaultLibCheck', '--module', 'nodenext',
     '--target', 'es2022', 'consumer.ts'];
-  await succeed(project, [...tsc, '--lib', 'es2022,dom']);
-  await succeed(project, [...tsc, '--lib', 'es2022', '--types', 'node', '--typeRoots', inCheckout(`${FOLDER}/node_modules/@types`)]);
+  const node = ['--lib', 'es2022', '--types', 'node', '--typeRoots', inCheckout(`${FOLDER}/node_modules/@types`)];
+  for (const types of byTier([node], [node, ['--lib', 'es2022,dom']])) await succeed(project, [...tsc, ...types]);
 }
 
 async function join(world) {
