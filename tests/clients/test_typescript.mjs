@@ -76,7 +76,7 @@ async function join(world) {
   const linkOf = async (...words) => /https:[^"]+/.exec(JSON.stringify(await cluster.json(words)))[0];
   const chair = await world.connect('chair');
   const link = await linkOf('invite', '--name', 'Ada', '--id', 'ada', '--site', site);
-  await assert.rejects(Conclave.join(link.slice(0, -1), world.keyFile('ada')), /not complete/);
+  await assert.rejects(Conclave.join(link.slice(0, -1), world.keyFile('ada')), /and complete/);
   await assert.rejects(Conclave.join(link, world.keyFile('bob')), /the link is for ada, but the file for bob/);
 
   const cutOff = (url, request) => (request.body ? Promise.reject(new TypeError('lost')) : fetch(url, request));
@@ -139,6 +139,10 @@ async function refuseGateways(world) {
   await assert.rejects(Conclave.connect(world.urls[0], undefined, moved), /status 301, unlike a gateway/);
   const unused = { fetch: () => assert.fail('a request was sent') };
   for (const url of ['http://vote.example.org', 'vote.example.org']) await assert.rejects(Conclave.connect(url, undefined, unused), /https:/);
+  await assert.rejects(Conclave.connect(world.urls, 'ada.key', unused), /Key\.read/);
+  await assert.rejects(world.client.Key.parse(undefined), /is empty/);
+  const ada = await world.connect('ada');
+  for (const id of [undefined, '', '..']) await assert.rejects(ada.vote(id, 'yes'), /needs a valid parameter `id`/);
   await assert.rejects((await Conclave.connect(world.urls)).vote('lunch', 'yes'), { code: 'key_locked' });
 }
 

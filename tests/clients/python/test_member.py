@@ -82,6 +82,9 @@ class Member(ClusterTest):
         self.assertEqual(proof.code, "unknown_question")
         self.fails("unknown_poll", self.chair.vote, "none", "yes")
         self.fails("usage", connect(key=None).submit, "poll.close", {"id": poll})
+        self.fails("usage", connect, key="ada.key")
+        self.fails("not_found", self.chair.get, "no such päth")
+        self.assertEqual(next(self.chair.events(0, "poll.opened"))["type"], "poll.opened")
         self.fails("bad_request", self.chair.sign, "poll.close", {"id": 2**64})
 
     def test_never_sends_a_plain_answer_to_a_hidden_poll(self):

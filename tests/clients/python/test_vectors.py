@@ -54,7 +54,7 @@ class Vectors(unittest.TestCase):
                 if "public" not in vector:
                     self.assertRaises(Problem, Key.parse, text, passphrase)
                     continue
-                key = Key.parse(text, passphrase)
+                key = Key.parse(text + "\n", passphrase)  # as `echo` would store a secret
                 self.assertEqual(key.member, vector["member"])
                 self.assertEqual(key.public_key.hex(), vector["public"])
 

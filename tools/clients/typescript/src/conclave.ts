@@ -6,7 +6,15 @@ import { addKey, agreementOf, keyOfLink, readLink, whose } from './enrol.ts';
 import { followEntries, type EventType, type Following } from './events.ts';
 import { readTextOrNull } from './files.ts';
 import { envelopeOf, useUpNonce } from './first_reply.ts';
-import { addressOf, answerOf, Gateway, type Item, type ListRoute, type Route } from './gateway.ts';
+import {
+  addressOf,
+  answerOf,
+  Gateway,
+  type Item,
+  type ListRoute,
+  type Params,
+  type Route,
+} from './gateway.ts';
 import { Key } from './key.ts';
 import { checkLetters, newMemberId } from './letters.ts';
 import { patiently, Problem, refusal } from './problem.ts';
@@ -45,6 +53,15 @@ export type Accepted<K extends Kind = Kind> = Omit<Api.Reply, 'result'> & {
 const isBallot = (kind: string, body: object): body is Api.BallotCastBody =>
   kind === 'ballot.cast' && 'poll' in body;
 
+/** Returns the parameters, if they fill each placeholder. A URL would drop "." and "..". */
+function filling(route: string, params: Params = {}) {
+  for (const [, name] of route.matchAll(/\{(\w+)\}/g)) {
+    if (['', '.', '..'].includes(String(params[name] ?? '')))
+      throw refusal('bad_request', `the route ${route} needs a valid parameter \`${name}\``);
+  }
+  return params;
+}
+
 export class Conclave {
   readonly #endpoints: Endpoints;
   readonly #gateway: Gateway;
@@ -67,6 +84,7 @@ export class Conclave {
 
   /** Connects to a gateway, or to one of several. Without a key, the client can only read. */
   static async connect(urls: string | string[], key?: Signer, options: Options = {}) {
+    if (key && !key.member) throw refusal('bad_request', 'the key must be `await Key.read(file)`');
     const conclave = new Conclave([urls].flat(), key, options);
     await conclave.get('');
     return conclave;
@@ -85,7 +103,8 @@ export class Conclave {
   ) {
     const { site, fragment } = readLink(link);
     const by = await keyOfLink(fragment);
-    if (!by) throw refusal('bad_request', 'the link is not complete: https://HOST/join#SECRET');
+    if (!by)
+      throw refusal('bad_request', 'the link must be https://HOST/join#SECRET, and complete');
     const conclave = await Conclave.connect(site, undefined, joining);
     const found = await conclave.#whose(by);
     if (!found) throw refusal('not_found', `${site} does not know this link: ask for a new one`);
@@ -139,7 +158,7 @@ export class Conclave {
 
   /** Reads: get('polls/{id}', { id: 'lunch' }). Of a list, it returns one page. */
   get<R extends Route>(route: R, ...[params]: QueryArgument<R>): Promise<Api.Paths[R]> {
-    return this.#patiently(() => this.#gateway.get(route, { ...params }));
+    return this.#patiently(() => this.#gateway.get(route, filling(route, { ...params })));
   }
 
   /** Yields the items of all pages of a list. */
@@ -147,7 +166,7 @@ export class Conclave {
     route: R,
     ...[params]: QueryArgument<R>
   ): AsyncGenerator<Item<R>, void> {
-    const first = addressOf(route, { ...params });
+    const first = addressOf(route, filling(route, { ...params }));
     for (let address: string | undefined = first; address !== undefined;) {
       const page: string = address;
       const { items, link } = await this.#patiently(async () => {
@@ -201,7 +220,8 @@ export class Conclave {
   }
 
   /** Returns the body of a ballot, for `sign`. It is encrypted if the poll is sealed or secret. */
-  ballot(poll: string, answer: Answer, voting: Voting = {}): Promise<Api.BallotCastBody> {
+  async ballot(poll: string, answer: Answer, voting: Voting = {}): Promise<Api.BallotCastBody> {
+    filling('polls/{id}', { id: poll });
     return this.#patiently(() => this.#voter.ballot(poll, this.member, answer, voting));
   }
 

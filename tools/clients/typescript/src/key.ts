@@ -33,6 +33,7 @@ export class Key implements Signer {
 
   /** Reads the text of a key file, for example from a secret of a CI system. */
   static async parse(text: string, passphrase?: string) {
+    if (!text) throw refusal('bad_request', 'the text of the key file is empty');
     const { member, seed: plain } = readKeyFile(text);
     const seed = plain ?? (await unlock(text, passphrase));
     return new Key(member, seed, await keyOfSeed(seed));

@@ -45,7 +45,7 @@ def _target(route: str, params: Params | None) -> str:
             raise Problem("usage", f"the route {route} needs the parameter {name[1]}")
         return quote(value, safe="")
 
-    path = re.sub(r"\{(\w+)\}", fill, route)
+    path = re.sub(r"\{(\w+)\}", fill, quote(route, safe="/{}%?&="))
     pairs = [
         (name, _text(each))
         for name, value in rest.items()
@@ -81,6 +81,8 @@ class Conclave:
         patience: float = 30,
         chair_keys: Sequence[bytes] = (),
     ) -> None:
+        if key is not None and not isinstance(key, Key):
+            raise Problem("usage", "the key must be a Key, such as Key.read(file)")
         urls = [url] if isinstance(url, str) else url
         self._gateways = Gateways(urls, cluster, ca, headers or {}, patience)
         self._chair_keys = chair_keys
@@ -118,6 +120,7 @@ class Conclave:
 
         To continue in another process, store the `index` of the last entry that you have handled.
         """
+        types = [types] if isinstance(types, str) else types
         return follow(self._gateways, self.key, None if after is None else int(after), types)
 
     def events(
@@ -128,6 +131,7 @@ class Conclave:
         It waits for new events, and reconnects for as long as it takes. It raises `events_missed`
         if the cluster does not have the events.
         """
+        types = [types] if isinstance(types, str) else types
         for entry in self.entries(after, types):
             yield from (event for event in entry["events"] if not types or event["type"] in types)
 

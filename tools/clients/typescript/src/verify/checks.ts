@@ -5,7 +5,9 @@ import { isEqual, type Bytes } from '../bytes.ts';
 import { t } from '../words.ts';
 
 /** The error for an invalid receipt. The message names the check that failed. */
-export class NotProven extends Error {}
+export class NotProven extends Error {
+  override name = 'NotProven';
+}
 
 export const unknownForm = () => t('its data has an unknown form');
 
