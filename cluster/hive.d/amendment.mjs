@@ -17,7 +17,7 @@ export function amended(file) {
   election: {method: approval, pass: [0, 1, ">="], tie: listed, revote: final, early_close: {min_open: 0s}}`],
     [/^ {8}open_for: 7d$/m, `        open_for: ${rounds(3)}
         hidden: sealed
-        second: ${rounds(1)}`],
+        second: ${rounds(1.5)}`],
     [/^tracks:$/m, `$&
   election:
     elects: {group: leader, before: 14d}

@@ -59,19 +59,22 @@ class Conversation {
   // Returns the calls that were answered since the last call of this function.
   read() {
     const now = Date.now();
-    const answers = [...this.early, ...this.answered.read().map((line) => JSON.parse(line))].filter(({ id, method }) => id !== undefined && !method);
     for (const { id, method, params } of this.asked.read().map((line) => JSON.parse(line))) {
       if (id === undefined || !method) continue;
       const tool = method === 'tools/call' ? params.name : undefined;
       this.waiting.push({ id, call: { member: this.member, method, tool, args: params?.arguments ?? {}, began: now } });
     }
+    const answers = [...this.early, ...this.answered.read().map((line) => JSON.parse(line))].filter(({ id, method }) => id !== undefined && !method);
     this.early = [];
-    return answers.flatMap((answer) => {
+    const calls = answers.flatMap((answer) => {
       const place = this.waiting.findIndex(({ id }) => id === answer.id);
       if (place >= 0) return Object.assign(this.waiting.splice(place, 1)[0].call, { ended: now, result: answer.result });
       this.early.push(answer);
       return [];
     });
+    // If a later run has used an id again, the earlier run has ended without its answer.
+    this.waiting = this.waiting.filter(({ id }, i) => !this.waiting.slice(i + 1).some((later) => later.id === id));
+    return calls;
   }
 }
 

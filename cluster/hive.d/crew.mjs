@@ -57,7 +57,8 @@ export class Crew {
     const users = Object.entries(process.env).filter(([name]) => isWithheld(name) && !name.startsWith('CONCLAVE_')).map((pair) => pair.join('='));
     const program = command ? ['env', ...users, '/bin/sh', '-c', command] : [process.execPath, beside('member.mjs'), seed];
     const log = fs.openSync(path.join(directory, `${member}.log`), 'a');
-    const agent = spawn('conclave', ['agent', '--timeout', '60s', '--retry-after', '1s', '--', beside('record'), directory, ...program],
+    // With a lower priority, a hundred members do not delay the stage, which must kill while a command is under way.
+    const agent = spawn('nice', ['conclave', 'agent', '--timeout', '60s', '--retry-after', '1s', '--', beside('record'), directory, ...program],
       { env: this.environment(member), cwd: path.join(this.homes, member), stdio: ['ignore', log, log] });
     fs.closeSync(log);
     this.agents.push(agent);

@@ -20,12 +20,20 @@ import { promisify } from 'node:util';
 const readNumber = (file) => Number(fs.readFileSync(path.join(process.env.CONCLAVE_LOCAL_DIR ?? '', file), 'utf8'));
 
 /**
- * Returns whether a node says that it is the leader of Raft.
+ * Returns whether a node says that it is the leader of Raft. A node that was just killed says nothing, nor one that has closed an idle connection.
  * @param {number} node
  */
 async function leads(node) {
-  const answer = await fetch(`http://127.0.0.1:${readNumber('port') + 200 + node}/metrics`);
-  return (await answer.text()).includes('conclave_raft_role{role="leader"} 1');
+  const metrics = await fetch(`http://127.0.0.1:${readNumber('port') + 200 + node}/metrics`).then((answer) => answer.text()).catch(() => '');
+  return metrics.includes('conclave_raft_role{role="leader"} 1');
+}
+
+/**
+ * Throws if a node has ended.
+ * @param {number} node
+ */
+function requireRunning(node) {
+  if (!fs.existsSync(`/proc/${readNumber(`node${node}.pid`)}/exe`)) throw new Error(`node ${node} has ended by itself`);
 }
 
 export class Faults {
@@ -38,16 +46,17 @@ export class Faults {
     this.restarting = undefined;
   }
 
-  // Finds out which node leads, unless processes are still down.
+  // Finds out which node leads, unless processes are still down. Asks all nodes only if the last leader has stepped down.
   async look() {
     const count = this.killings.length;
     if (this.killings.at(-1)?.isOver === false) return;
     await this.restarting;
     const nodes = Array.from({ length: readNumber('nodes') }, (_, i) => i + 1);
-    const leader = nodes[(await Promise.all(nodes.map((node) => leads(node).catch((error) => {
-      if (count === this.killings.length) throw new Error(`node ${node} has ended by itself`, { cause: error });
-    })))).indexOf(true)];
-    if (count === this.killings.length) this.nodes = leader ? [leader, ...nodes.filter((node) => node !== leader)].map((node) => `node${node}`) : [];
+    if (this.nodes.length > 0 && await leads(Number(this.nodes[0].slice('node'.length)))) return;
+    const leader = nodes[(await Promise.all(nodes.map(leads))).indexOf(true)];
+    if (count !== this.killings.length) return;
+    nodes.forEach(requireRunning);
+    this.nodes = leader ? [leader, ...nodes.filter((node) => node !== leader)].map((node) => `node${node}`) : [];
   }
 
   /**

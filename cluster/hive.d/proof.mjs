@@ -58,8 +58,7 @@ const checks = [
     for (const { request, author, kind } of accepted.values()) {
       expect(requests.has(request) || !summary.members.includes(author), `${kind} of ${author}: ${request} took effect, but was never acknowledged`);
     }
-    const copies = later.filter(({ request, place }) => requests.has(request) && accepted.get(request)?.place !== place).length;
-    return `${told.length} acknowledged commands took effect once, and the members caused no others (${copies} resent copies had no effect)`;
+    return `${told.length} acknowledged commands took effect once, and the members caused no others`;
   },
   (expect) => {
     expect(start >= 0, 'the key of the chair was never revoked');

@@ -19,7 +19,8 @@ import { amendment, election, proposal } from './texts.mjs';
 
 /** @typedef {import('./conversations.mjs').Call} Call */
 
-const LOOK_MS = 300; // between two looks at the cluster
+const LOOK_MS = 500; // between two looks at the cluster
+const CALL_MS = 90_000; // after this time without an answer, the run of a call has ended
 const SILENCE_MS = 120_000; // after this time and three rounds without any call, the story is stuck
 const BALLOTS_SHOWN = 12; // in each poll, besides the changed ones
 
@@ -140,7 +141,8 @@ class Stage {
   // Returns whether the last decision has been made. Throws if the story cannot go on.
   async isOver() {
     if (Date.now() - this.lastCall > this.options.limitMs) throw new Error(`no member has done anything for ${this.options.limitMs / 1000} seconds`);
-    if (Date.now() - this.lastCall < LOOK_MS * 2 || this.conversations.waiting().length > 0) return false;
+    // Stopping a run in the middle of a call could leave a command in the log that was never acknowledged.
+    if (Date.now() - this.lastCall < LOOK_MS || this.conversations.waiting().some(({ began }) => Date.now() - began < CALL_MS)) return false;
     const { stdout } = await promisify(execFile)('conclave', ['proposal', 'list', '--json', '--timeout', '60s']);
     /** @type {{id: string, stage: string, step?: {stuck: string | null}}[]} */
     const items = JSON.parse(stdout).items;
