@@ -275,7 +275,7 @@ const cases = {
 };
 
 test('conclave agent', { timeout: 600_000 }, async (t) => {
-  const cluster = await Cluster.start(t, 3, { web: true });
+  const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
 
   await t.test('side by side', { concurrency: true }, (all) => Promise.all(Object.entries(cases).map(([name, body], i) =>
     all.test(name, async (one) => body(await Member.admit(one, cluster, `m${i}`))))));
@@ -293,6 +293,18 @@ test('conclave agent', { timeout: 600_000 }, async (t) => {
     }
     const [first, second] = ada.lines.map((line) => line.items[0]);
     assert.deepEqual([first.revision, second.revision, second.since], ['1', '2', first.since]);
+  });
+
+  await t.test('a sealed poll is an item only once it has its key', async (one) => {
+    const fay = await Member.admit(one, cluster, 'fay');
+    for (const n of [1, 2, 3]) await cluster.local('kill', `trustee${n}`);
+    await cluster.conclave(['poll', 'open', 'fay-sealed', '--title', 'Lunch', '--for', '3d', '--question', 'q,title=Yes?', '--sealed', '--timeout', '1s']);
+    await until('the poll exists', async () => (await cluster.conclave(['poll', 'show', 'fay-sealed'])).status === 0);
+    await fay.open('plain');
+    await fay.start(['--kinds', 'vote'], 'true');
+    assert.deepEqual(await fay.log(1), ['done vote fay-plain#1']);
+    for (const n of [1, 2, 3]) await cluster.local('restart', `trustee${n}`);
+    assert.equal((await fay.log(2))[1], 'done vote fay-sealed#1');
   });
 
   await t.test('a meeting that begins is an item, without an event', async (one) => {

@@ -7,7 +7,7 @@
 #include "frame/session.h"
 #include "voting/todo_item.h"
 
-#define REVISIONS_MS  300000u /* the cache expires, because events can be missed after a restore */
+#define CACHE_MS      300000u /* the cache expires, because events can be missed after a restore */
 #define SUMMARY_ITEMS 5u
 #define TASK_ITEMS    20u /* the most items of one kind that the task names, except votes */
 
@@ -36,15 +36,22 @@ static bool is_wanted(const struct items_source *source, struct answer item)
 
 void items_forget(struct items_source *source)
 {
-    json_decref(source->revisions);
-    source->revisions = NULL;
+    json_decref(source->cache);
+    source->cache = NULL;
 }
 
 void items_note_event(struct items_source *source, struct answer event)
 {
     if (answer_is(event, "type", "proposal.changed")) {
-        (void)json_object_del(source->revisions, answer_text(event, "proposal"));
+        (void)json_object_del(source->cache, answer_text(event, "proposal"));
     }
+}
+
+/* Takes the reference to `value`. If memory runs out, the fact is only asked for again. */
+static void remember(struct items_source *source, const char *key, json_t *value)
+{
+    source->cache = source->cache == NULL ? json_object() : source->cache;
+    (void)json_object_set_new(source->cache, key, value);
 }
 
 /* Returns the newest revision of the item's proposal, or NULL if the query fails. A cached one
@@ -53,7 +60,7 @@ void items_note_event(struct items_source *source, struct answer event)
 static json_t *find_revision(struct cli *cli, struct items_source *source, struct answer item)
 {
     const char *id = answer_text(item, "id");
-    struct answer known = answer_field(answer_borrow(item.scope, source->revisions), id);
+    struct answer known = answer_field(answer_borrow(item.scope, source->cache), id);
     if (answer_is(known, "since", answer_text(item, "since"))) {
         return answer_at(known, "revision").json;
     }
@@ -62,12 +69,30 @@ static json_t *find_revision(struct cli *cli, struct items_source *source, struc
                                      .scope = item.scope, .is_fresh = true, .is_quiet = true);
     json_t *revision = answer_at(proposal, "revision").json;
     if (revision != NULL) {
-        source->revisions = source->revisions == NULL ? json_object() : source->revisions;
-        (void)json_object_set_new(
-            source->revisions, id,
+        remember(
+            source, id,
             json_pack("{s:s, s:O}", "since", answer_text(item, "since"), "revision", revision));
     }
     return revision;
+}
+
+/* Sets whether the item is a vote in a hidden poll whose trustees have not made the key yet. An
+ * agent that ran now could not vote, and would not run again. Returns false if the query fails. */
+static bool find_preparing(struct cli *cli, struct items_source *source, struct answer item,
+                           bool *is_preparing)
+{
+    const char *key = answer_format(item, "poll/{id}");
+    *is_preparing = false;
+    if (!answer_is(item, "kind", "vote") || json_object_get(source->cache, key) != NULL) {
+        return true;
+    }
+    struct answer poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))),
+                                 .scope = item.scope, .is_fresh = true, .is_quiet = true);
+    *is_preparing = answer_is(poll, "hidden.phase", "preparing");
+    if (poll.json != NULL && !*is_preparing) {
+        remember(source, key, json_true());
+    }
+    return poll.json != NULL;
 }
 
 struct answer items_read(struct cli *cli, struct items_source *source, struct answer todo,
@@ -75,12 +100,19 @@ struct answer items_read(struct cli *cli, struct items_source *source, struct an
 {
     struct answer list =
         answer_own(todo.scope, json_pack("{s:[], s:b}", "items", "more", answer_has(todo, "more")));
-    if (now_ms >= source->revisions_end_ms) {
+    if (now_ms >= source->cache_end_ms) {
         items_forget(source);
-        source->revisions_end_ms = now_ms + REVISIONS_MS;
+        source->cache_end_ms = now_ms + CACHE_MS;
     }
     answer_foreach (item, todo, "items") {
         if (!is_wanted(source, item)) {
+            continue;
+        }
+        bool is_preparing;
+        if (!find_preparing(cli, source, item, &is_preparing)) {
+            return answer_borrow(todo.scope, NULL);
+        }
+        if (is_preparing) {
             continue;
         }
         json_t *revision = NULL;

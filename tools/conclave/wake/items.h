@@ -7,10 +7,12 @@
 #include "frame/cli.h"
 
 struct items_source {
-    const char *polls;         /* the pattern of --polls; NULL: all */
-    const char *kinds;         /* the list of --kinds; NULL: all */
-    json_t *revisions;         /* a cache, {PROPOSAL: {since, revision}}; NULL: empty */
-    uint64_t revisions_end_ms; /* when the cache expires */
+    const char *polls; /* the pattern of --polls; NULL: all */
+    const char *kinds; /* the list of --kinds; NULL: all */
+    /* {PROPOSAL: {since, revision}}, and {"poll/ID": true} for polls that take ballots. NULL: empty
+     */
+    json_t *cache;
+    uint64_t cache_end_ms; /* when the cache expires */
 };
 
 /* Returns the first word of a comma-separated list that is no kind of to-do item, or NULL. */
