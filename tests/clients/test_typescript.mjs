@@ -213,6 +213,8 @@ async function sendAgain(t, world) {
     const bob = await world.connectThrough('bob', async (send, attempt) => (attempt === 2 ? become('active').then(send) : send()));
     const signed = await bob.sign('delegation.end', { category: 'food' });
     await become('suspended');
+    // A node that has not applied the suspension would store the refusal. A query waits until it has.
+    for (const node of [1, 2, 3]) await world.cluster.json(['member', 'show', 'bob'], { endpoints: world.cluster.endpoint(node) });
     await assert.rejects(bob.send(signed), { code: 'not_active' });
     await assert.rejects(bob.send(signed), { code: 'nonce_reused' });
     assert.equal((await ada.get('delegations', { member: 'bob' })).items.length, 1);

@@ -6,7 +6,7 @@ import pickle
 import time
 
 from conclave import _command, _gateways, verify_receipt
-from support import CHAIR, URLS, ClusterTest, connect
+from support import CHAIR, URLS, ClusterTest, command_line, connect
 
 LOSE_ANSWER = ("commands", lambda request: request.forward())
 LOSE_REQUEST = ("commands", lambda request: None)
@@ -94,6 +94,9 @@ class Faults(ClusterTest):
         member, body = connect(key=key), {"on": f"poll/{poll}", "body": "Why?"}
         withdrawn, faster = member.sign("comment.add", body), member.sign("comment.add", body)
         become("suspended")
+        # A node that has not applied the suspension would store the refusal. A query waits for it.
+        for node in os.environ["CONCLAVE_ENDPOINTS"].split(","):
+            command_line("member", "show", key.member, "--endpoint", node)
         self.fails("not_active", member.send, withdrawn)
         forward = ("commands", lambda request: request.answer(*request.forward()))
         relay = self.relay(forward, ("commands", overtake))
