@@ -116,6 +116,7 @@ static void stop_agent(void)
     (void)fclose(cli.output.error);
     free(agent.errors);
     json_decref(agent.texts);
+    json_decref(agent.todo_shown);
     conclave_close(cli.client);
     fake_node_stop(node);
 }

@@ -124,6 +124,7 @@ static void expect_tools(const char *hidden)
         }
         json_decref(result.value);
     }
+    json_decref(agent.todo_shown);
     json_decref(words);
     (void)fclose(cli.output.error);
     free(agent.errors);
