@@ -78,7 +78,8 @@ static void add_track(struct agent *agent, json_t *tracks, json_t *policies, con
 
 /* --- All rules --- */
 
-/* The lists of the overview, in their order. A cursor is the prefix and an id: "track/charter". */
+/* The lists that `rules_get` pages through, in this order. A page's cursor is the list's `prefix`
+ * followed by an id, such as "track/charter". */
 static const struct rules_list {
     const char *name;
     const char *prefix;

@@ -55,8 +55,8 @@ static int find_earlier_key(struct cli *cli, const struct login *login, const ch
     return status;
 }
 
-/* Sets login->has_ended_key. Skips a key with a passphrase, so that the user is asked for the
- * passphrase only once. */
+/* Sets login->has_ended_key if the cluster knows the key of an earlier login, but does not accept
+ * it. Does not check a key with a passphrase, because the user would have to type that twice. */
 static int check_earlier_key(struct cli *cli, struct login *login)
 {
     struct key_file file = {.locked = false};

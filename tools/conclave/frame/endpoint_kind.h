@@ -11,7 +11,7 @@ bool endpoint_kind_has_gateway(const struct cli *cli);
  * status. */
 int endpoint_kind_refuse_gateway(struct cli *cli, const char *reason);
 
-/* Does that if an endpoint is a gateway. Returns 0 otherwise. */
+/* Returns 0 if all endpoints are nodes. Otherwise calls endpoint_kind_refuse_gateway. */
 int endpoint_kind_require_nodes(struct cli *cli, const char *reason) MUST_USE;
 
 #endif

@@ -182,7 +182,8 @@ static enum conclave_code follow_from(struct service *service, const struct conc
     return code;
 }
 
-/* Starts the pause after a batch of events. It doubles as long as the batches follow each other. */
+/* Delays the next read of events, with exponential backoff. The delay doubles while events keep
+ * arriving, up to hooks->events_gap_ms, and is reset after a quiet period. */
 static void pause_events(struct service *service)
 {
     uint64_t now_ms = clock_ms();

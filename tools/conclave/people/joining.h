@@ -18,10 +18,11 @@ struct joining {
     struct answer whose;       /* about `key` */
 };
 
-/* Derives the key, and asks whose it is. Refuses a secret that the cluster does not know. */
+/* Derives `key` from the secret, and looks up its member with the query `key.whose`. Fails if the
+ * cluster does not know the key. */
 int joining_begin(struct cli *cli, struct joining *joining) MUST_USE;
 
-/* Refuses, without any change, a secret that cannot give the key file a seat. */
+/* Fails if the secret cannot be used to join or sign in with this key file. Changes nothing. */
 int joining_check(struct cli *cli, const struct joining *joining) MUST_USE;
 
 /* Makes or opens the key file, and has its key accepted unless an earlier run has done so. Sets

@@ -313,8 +313,9 @@ static int lock_member(struct wake *wake, const char *folder)
     return state_lock(cli, &wake->exclusion, busy, hint);
 }
 
-/* Waits until a run that a crash has interrupted has ended. Its guard ends it within seconds,
- * unless the guard was killed too (run.c). */
+/* After a crash of `conclave agent`, the command that it started may still be running. Waits until
+ * that command has exited. A watchdog process (the guard in run.c) kills it within seconds, unless
+ * the watchdog was killed too. */
 static void await_orphans(const struct wake *wake)
 {
     const char *path = path_of(wake, &wake->cli->scope, "RUN");
