@@ -2,6 +2,7 @@
 #include "answer.h"
 
 #include <arpa/inet.h>
+#include <jansson.h>
 #include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -85,6 +86,20 @@ bool answer_read(struct codec_tree *tree, struct slice bytes, struct answer *ans
                                                    : read_error(&items[2], answer);
     }
     codec_tree_empty(tree);
+    return good;
+}
+
+bool answer_read_problem(struct slice body, struct answer *answer)
+{
+    const char *name, *detail;
+    json_t *problem = json_loadb((const char *)body.data, body.size, 0, NULL);
+    bool good = json_unpack(problem, "{s:s, s:s}", "code", &name, "detail", &detail) == 0;
+    if (good) {
+        answer->code = code_of(slice_of_text(name));
+        answer->passing = is_passing(answer->code);
+        set_text(answer, slice_of_text(detail));
+    }
+    json_decref(problem);
     return good;
 }
 

@@ -19,6 +19,9 @@ struct answer {
  * memory of `tree` for each answer. Returns false if the value is not a response. */
 bool answer_read(struct codec_tree *tree, struct slice bytes, struct answer *answer);
 
+/* Reads an error of the gateway's HTTP API (RFC 9457). Returns false if `body` is not one. */
+bool answer_read_problem(struct slice body, struct answer *answer);
+
 /* Parses an address such as "127.0.0.1:7201". */
 bool answer_parse_endpoint(const char *text, struct sockaddr_storage *address);
 

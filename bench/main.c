@@ -6,6 +6,7 @@
 
 #include "common/base/memory.h"
 #include "cluster.h"
+#include "gateway_load.h"
 #include "hidden.h"
 #include "load.h"
 #include "report.h"
@@ -33,7 +34,7 @@ struct meter {
     const struct options *options;
     struct report_run *run;
     struct usage nodes[OPTIONS_ENDPOINTS];
-    struct usage self;
+    struct usage gateway, self;
     uint64_t steal_us;
 };
 
@@ -43,6 +44,7 @@ static void meter_start(void *context)
     for (unsigned i = 0; i < meter->options->pid_count; i++) {
         meter->run->nodes[i].known = usage_of_process(meter->options->pids[i], &meter->nodes[i]);
     }
+    (void)usage_of_process(meter->options->gateway_pid, &meter->gateway);
     (void)usage_of_process((long)getpid(), &meter->self);
     meter->steal_us = usage_steal_us();
 }
@@ -55,7 +57,9 @@ static void meter_end(void *context)
         node->known = node->known && usage_of_process(meter->options->pids[i], &node->end);
         node->cpu_us = node->known ? node->end.cpu_us - meter->nodes[i].cpu_us : 0;
     }
-    struct usage self = meter->self;
+    struct usage gateway = meter->gateway, self = meter->self;
+    (void)usage_of_process(meter->options->gateway_pid, &gateway);
+    meter->run->gateway_cpu_us = gateway.cpu_us - meter->gateway.cpu_us;
     (void)usage_of_process((long)getpid(), &self);
     meter->run->generator_cpu_us = self.cpu_us - meter->self.cpu_us;
     meter->run->steal_us = usage_steal_us() - meter->steal_us;
@@ -121,7 +125,12 @@ static bool measure(struct cluster *cluster, struct report_run *run)
         .repeat = options->mode == MODE_READS,
         .warm_ms = options->warm_ms,
         .measure_ms = options->measure_ms};
-    load_run(&config, &run->load, meter_start, meter_end, &meter);
+    if (options->gateway != NULL) {
+        gateway_load_run(options->gateway, options->gateway_ca_path, &config, &run->load,
+                         meter_start, meter_end, &meter);
+    } else {
+        load_run(&config, &run->load, meter_start, meter_end, &meter);
+    }
     requests_close(&requests);
     report_row(options, run);
     return run->load.failure[0] == '\0' && !run->load.stalled && run->load.accepted > 0;

@@ -26,6 +26,11 @@ static const char help_text[] =
     "  --mode MODE          ballots (default), reads (member.get) or mixed\n"
     "  --reads PERCENT      of the mixed requests (default 50)\n"
     "  --target WHO         leader (default), followers or all: where the connections go\n"
+    "  --gateway URL        post the ballots to a web gateway instead: "
+    "http://127.0.0.1:8080/api/v1/\n"
+    "                       and then commands or rpc. Start it with --address-requests 0\n"
+    "  --gateway-ca FILE    its certificate, for https (PEM)\n"
+    "  --gateway-pid PID    its process, whose CPU time is shown\n"
     "  --connections LIST   connections; one measurement for each (default 64)\n"
     "  --pipeline N         requests under way on each connection (default 1)\n"
     "  --rate N             an open loop: N requests a second, whatever is answered; a latency "
@@ -147,6 +152,14 @@ static bool parse_option(struct options *options, int option, const char *text)
     case 'C':
         options->ca_path = text;
         return true;
+    case 'g':
+        options->gateway = text;
+        return true;
+    case 'G':
+        options->gateway_ca_path = text;
+        return true;
+    case 'I':
+        return parse_number("--gateway-pid", text, 1, 1u << 22, &options->gateway_pid);
     case 'j':
         options->json_path = text;
         return true;
@@ -216,6 +229,9 @@ bool options_parse(struct options *options, int argc, char **argv, bool *help)
         {"ca", required_argument, NULL, 'C'},
         {"mode", required_argument, NULL, 'm'},
         {"target", required_argument, NULL, 't'},
+        {"gateway", required_argument, NULL, 'g'},
+        {"gateway-ca", required_argument, NULL, 'G'},
+        {"gateway-pid", required_argument, NULL, 'I'},
         {"connections", required_argument, NULL, 'c'},
         {"pipeline", required_argument, NULL, 'p'},
         {"questions", required_argument, NULL, 'q'},
@@ -270,6 +286,14 @@ bool options_parse(struct options *options, int argc, char **argv, bool *help)
     }
     if (options->endpoint_count == 0 || options->key_path == NULL) {
         (void)fputs("conclave-bench: --endpoint and --key are needed; see --help\n", stderr);
+        return false;
+    }
+    if (options->gateway != NULL &&
+        (options->mode != MODE_BALLOTS || options->pipeline != 1 || options->rate != 0 ||
+         options->threads != 1 || options->hidden != NULL)) {
+        (void)fputs("conclave-bench: --gateway does not go with --mode, --pipeline, --rate, "
+                    "--threads or --hidden\n",
+                    stderr);
         return false;
     }
     return true;

@@ -28,6 +28,9 @@ struct options {
     unsigned endpoint_count;
     long pids[OPTIONS_ENDPOINTS]; /* process ids of the nodes, in the order of the endpoints */
     unsigned pid_count;
+    const char *gateway;         /* the URL to which the ballots are posted; NULL: to the nodes */
+    const char *gateway_ca_path; /* NULL: none */
+    unsigned gateway_pid;        /* 0: unknown */
     const char *key_path;
     const char *ca_path;   /* NULL: no TLS */
     const char *json_path; /* NULL: none */

@@ -10,6 +10,11 @@
 static const char *const mode_names[] = {"ballots", "reads", "mixed"};
 static const char *const target_names[] = {"leader", "followers", "all"};
 
+static const char *target_name(const struct options *options)
+{
+    return options->gateway != NULL ? "gateway" : target_names[options->target];
+}
+
 static double per_second(const struct report_run *run)
 {
     return run->load.measured_us == 0
@@ -39,13 +44,16 @@ void report_row(const struct options *options, const struct report_run *run)
 {
     const struct load_result *load = &run->load;
     (void)printf("%-8s %-9s %5u %4u %4u %9.0f %8.2f %8.2f %8.2f %8.1f %6" PRIu64 " %6" PRIu64 " ",
-                 mode_names[options->mode], target_names[options->target], run->connections,
+                 mode_names[options->mode], target_name(options), run->connections,
                  options->pipeline, options->questions, per_second(run),
                  ms(latency_quantile_us(&load->latency, 50, 100)),
                  ms(latency_quantile_us(&load->latency, 99, 100)), ms(load->latency.max_us),
                  ms(load->longest_gap_us), load->busy, load->resent);
     for (unsigned i = 0; i < options->pid_count; i++) {
         (void)printf(" %.2f", cores(run, run->nodes[i].cpu_us));
+    }
+    if (options->gateway_pid != 0) {
+        (void)printf(", gateway %.2f", cores(run, run->gateway_cpu_us));
     }
     (void)printf(", %.2f; %.2f\n", cores(run, run->generator_cpu_us), cores(run, run->steal_us));
     if (load->refused > 0) {
@@ -77,17 +85,18 @@ static json_t *nodes_json(const struct options *options, const struct report_run
 static json_t *run_json(const struct options *options, const struct report_run *run)
 {
     const struct load_result *load = &run->load;
-    json_t *object =
-        json_pack("{s:s, s:s, s:i, s:i, s:i, s:i, s:i, s:f, s:I, s:I, s:I, s:I}", "mode",
-                  mode_names[options->mode], "target", target_names[options->target], "round",
-                  (int)run->round, "connections", (int)run->connections, "pipeline",
-                  (int)options->pipeline, "questions", (int)options->questions, "voters",
-                  (int)options->voters, "per_second", per_second(run), "accepted",
-                  (json_int_t)load->accepted, "measured_us", (json_int_t)load->measured_us,
-                  "refused", (json_int_t)load->refused, "busy", (json_int_t)load->busy);
+    json_t *object = json_pack(
+        "{s:s, s:s, s:i, s:i, s:i, s:i, s:i, s:f, s:I, s:I, s:I, s:I}", "mode",
+        mode_names[options->mode], "target", target_name(options), "round", (int)run->round,
+        "connections", (int)run->connections, "pipeline", (int)options->pipeline, "questions",
+        (int)options->questions, "voters", (int)options->voters, "per_second", per_second(run),
+        "accepted", (json_int_t)load->accepted, "measured_us", (json_int_t)load->measured_us,
+        "refused", (json_int_t)load->refused, "busy", (json_int_t)load->busy);
     if (object != NULL) {
         (void)json_object_set_new(object, "rate", json_integer((json_int_t)options->rate));
         (void)json_object_set_new(object, "polls", json_integer((json_int_t)options->polls));
+        (void)json_object_set_new(object, "gateway_cores",
+                                  json_real(cores(run, run->gateway_cpu_us)));
     }
     json_t *more = json_pack(
         "{s:I, s:I, s:I, s:I, s:I, s:I, s:f, s:f, s:b, s:o}", "resent", (json_int_t)load->resent,

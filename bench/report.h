@@ -17,6 +17,7 @@ struct report_run {
     unsigned connections;
     struct load_result load;
     struct report_node nodes[OPTIONS_ENDPOINTS];
+    uint64_t gateway_cpu_us;
     uint64_t generator_cpu_us;
     uint64_t steal_us;
 };

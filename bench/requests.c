@@ -10,6 +10,7 @@
 #include "common/base/clock.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
+#include "common/codec/reader.h"
 #include "common/codec/writer.h"
 
 #define ARENA_BYTES       (UINT64_C(16) * 1024 * 1024 * 1024)
@@ -102,6 +103,20 @@ static void append_submit(struct request_set *set, uint32_t msgid, const struct 
     codec_write_text(&set->bytes, "timeout_ms");
     codec_write_u64(&set->bytes, SUBMIT_TIMEOUT_MS);
     end_request(set);
+}
+
+struct slice requests_get_command(const struct request_set *set, uint32_t at)
+{
+    struct codec_tree tree;
+    struct slice command;
+    if (codec_parse(&tree, requests_get(set, at)) != CONCLAVE_OK) {
+        (void)must(NULL);
+    }
+    const msgpack_object *params = &tree.root.via.array.ptr[3].via.array.ptr[0];
+    enum conclave_code code = codec_get_bytes(&params->via.map.ptr[0].val, &command);
+    ASSERT(code == CONCLAVE_OK); /* append_submit has written it */
+    codec_tree_close(&tree);
+    return command;
 }
 
 static void write_head(struct buffer *envelope, const uint8_t cluster[16], const char *author,

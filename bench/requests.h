@@ -36,6 +36,9 @@ static inline struct slice requests_get(const struct request_set *set, uint32_t 
     return slice_of(set->bytes.data + set->offsets[at], set->offsets[at + 1] - set->offsets[at]);
 }
 
+/* Returns the signed command in a `submit` request. */
+struct slice requests_get_command(const struct request_set *set, uint32_t at);
+
 /* Makes member.admit for the voters from `first` on, signed by the chair. */
 void requests_make_admits(struct request_set *set, const uint8_t cluster[16], const char *chair,
                           const struct auth_key *chair_key, const struct voters *voters,

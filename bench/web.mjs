@@ -10,10 +10,10 @@ const usage = `usage: node bench/web.mjs [--reads N] [--ballots N] [--clients N]
 
 Starts a separate cluster of three nodes with a web gateway on this machine, and prints:
 - the processor time of the gateway for each cached read, and how many it can answer with one core,
-- the latency of single ballots, by turns over HTTP and over the cluster's protocol (without TLS),
-- the same over HTTP while 8 connections send commands with wrong signatures,
-- how many ballots a second pass through the gateway, and their latency, while others read and while nobody does,
+- the latency of single ballots while 8 connections send commands with wrong signatures,
+- how many ballots a second pass through the gateway, and their latency, while others read,
 - the longest wait of a voter while the leader is killed, and while a node hangs for 10 s.
+\`bench/run gateway\` measures undisturbed ballots.
 
   --reads N       cached reads (default 50000)
   --ballots N     ballots of each measurement (default 3000)
@@ -149,14 +149,6 @@ async function measureBallots(cluster, port, clients, options) {
   const ballots = (count) => Array.from({ length: count }, nextVoter).map((voter) => make(voter.id, voter.key, 'ballot.cast', { poll: 'lunch', answers: [{ q: 'pizza', a: 'yes' }] }));
   await measureReads(Number(fs.readFileSync(`${cluster.data}/web.pid`, 'utf8')), clients, options.reads);
 
-  const single = ballots(2 * options.ballots);
-  const [byHttp, byProtocol] = [[], []];
-  for (let i = 0; i < single.length; i += 2) {
-    byHttp.push(await timed(() => clients[0].submit(single[i])));
-    byProtocol.push(await timed(() => connection.call('submit', { command: single[i + 1] }, 60_000)));
-  }
-  console.log(`a ballot by HTTP: ${latency(byHttp)}\na ballot by the protocol: ${latency(byProtocol)}`);
-
   const disturbed = [];
   const forged = make('chair', voters[0].key, 'poll.close', { id: 'lunch' });
   const wrongPerSecond = await whileRefused(clients.slice(1, 9), forged, async () => {
@@ -164,19 +156,17 @@ async function measureBallots(cluster, port, clients, options) {
   });
   console.log(`a ballot by HTTP, among ${Math.round(wrongPerSecond)} wrong signatures a second: ${latency(disturbed)}`);
 
-  for (const reading of [false, true]) {
-    const many = ballots(2 * options.ballots);
-    let voting = true;
-    const readers = reading ? clients.map(() => new Client(port)) : [];
-    const reads = readers.map(async (client, i) => { // all requests differ, so that the gateway's cache cannot answer them
-      for (let n = 0; voting; n++) await client.get(`polls/lunch/roll?limit=${1 + ((n * readers.length + i) % 1000)}`);
-    });
-    const { times, perSecond } = await inParallel(clients, many.length, (client, i) => client.submit(many[i]));
-    voting = false;
-    await Promise.all(reads);
-    for (const client of readers) client.close();
-    console.log(`${clients.length} connections${reading ? `, while ${readers.length} others read` : ''}: ${Math.round(perSecond)} ballots a second, ${latency(times)}`);
-  }
+  const many = ballots(2 * options.ballots);
+  let voting = true;
+  const readers = clients.map(() => new Client(port));
+  const reads = readers.map(async (client, i) => { // all requests differ, so that the gateway's cache cannot answer them
+    for (let n = 0; voting; n++) await client.get(`polls/lunch/roll?limit=${1 + ((n * readers.length + i) % 1000)}`);
+  });
+  const { times, perSecond } = await inParallel(clients, many.length, (client, i) => client.submit(many[i]));
+  voting = false;
+  await Promise.all(reads);
+  for (const client of readers) client.close();
+  console.log(`${clients.length} connections, while ${readers.length} others read: ${Math.round(perSecond)} ballots a second, ${latency(times)}`);
   connection.close();
   return ballots;
 }

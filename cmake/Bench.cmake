@@ -4,7 +4,7 @@ if(BENCH_SOURCES)
     find_package(Threads REQUIRED)
     add_executable(conclave-bench ${BENCH_SOURCES})
     target_link_libraries(conclave-bench PRIVATE conclave_library conclave_net conclave_codec conclave_auth conclave_tls
-        conclave_json conclave_hidden conclave_base PkgConfig::JANSSON Threads::Threads)
+        conclave_json conclave_hidden conclave_base PkgConfig::JANSSON PkgConfig::EVENT PkgConfig::EVENT_OPENSSL PkgConfig::SSL Threads::Threads)
     if(BUILD_TESTING)
         add_test(NAME bench/smoke
             COMMAND bash "${PROJECT_SOURCE_DIR}/bench/run" --smoke)
