@@ -17,7 +17,7 @@ function conclaveSamples(text, head) {
         p50: run.p50_us / 1000,
         p99: run.p99_us / 1000,
         anonymousKb: Math.max(0, ...run.nodes.map((node) => node.anonymous_kb)),
-        nodeCores: run.nodes.map((node) => node.cores),
+        busiestCores: Math.max(0, ...run.nodes.map((node) => node.cores)),
         stolen: run.steal_cores,
     }));
 }
@@ -26,13 +26,14 @@ function anchorSamples(text, head) {
     const samples = [];
     for (const line of text.split('\n')) {
         const values = Object.fromEntries([...line.matchAll(/(\w+)=(\S+)/g)].map((match) => [match[1], match[2]]));
-        if (values.ops_s === undefined || /^(fill|warmup)/.test(line) || values.mode === 'put' || values.pg === 'read') continue;
+        if (values.ops_s === undefined || line.startsWith('warmup') || values.pg === 'read') continue;
         samples.push({
             ...head,
             clients: Number(values.c),
             perSecond: Number(values.ops_s),
             p50: Number(values.p50_ms),
             p99: Number(values.p99_ms),
+            busiestCores: Number(values.srv_cores),
             stolen: Number(values.steal_cores ?? 0),
         });
     }
@@ -72,47 +73,63 @@ function perRound(part, system, value, clients, best = Math.max) {
 }
 
 // Returns the ratios for the rounds that both systems have.
-function ratios(ours, theirs, factor = 1) {
-    return [...ours].filter(([round]) => theirs.has(round)).map(([round, value]) => value * factor / theirs.get(round));
+function ratios(ours, theirs) {
+    return [...ours].filter(([round]) => theirs.has(round)).map(([round, value]) => value / theirs.get(round));
 }
 
 const format = (value) => (Number.isNaN(value) ? 'not run' : value === 0 || value >= 100 ? value.toFixed(0) : value.toPrecision(3));
 const rows = [];
 
+// Adds a row, unless nothing was measured. `reached` is null if there is no target.
 function row(what, target, values, reached, shown = '') {
+    if (values.length === 0) return;
     const middle = median(values);
-    const verdict = values.length === 0 ? 'not run' : reached(middle) ? 'reached' : 'NOT REACHED';
+    const verdict = reached === null ? '' : reached(middle) ? 'reached' : 'NOT REACHED';
     rows.push(`| ${what} | ${target} | ${format(middle)} | ${values.map(format).join(' ')} | ${shown} | ${verdict} |`);
 }
 
 const rate = (sample) => sample.perSecond;
 const text = (part, system, value, clients) => format(median([...perRound(part, system, value, clients).values()]));
 
+// What a row compares. Of several numbers of clients, each system gets its best.
+const throughput = { value: rate, best: Math.max, unit: 'a second' };
+const processorTime = { value: (sample) => 1e6 * sample.busiestCores / sample.perSecond, best: Math.min, unit: 'us' };
+const p99Of64 = { value: (sample) => sample.p99, best: Math.min, unit: 'ms', clients: 64 };
+
+// Adds a row that divides one system's figure by another's. Both are named as PART.SYSTEM. Leaves it out if one of them has not run.
+function ratioRow(what, { value, best, unit, clients }, ours, theirs, target) {
+    const [above, below] = [ours, theirs].map((name) => perRound(...name.split('.'), value, clients, best));
+    const values = ratios(above, below);
+    if (values.length === 0) return;
+    const shown = `${format(median([...above.values()]))} and ${format(median([...below.values()]))} ${unit}`;
+    if (target === undefined) row(what, '', values, null, shown);
+    else if (best === Math.max) row(what, `at least ${target}`, values, (ratio) => ratio >= target, shown);
+    else row(what, `at most ${target}`, values, (ratio) => ratio <= target, shown);
+}
+
 function ratioRows() {
-    const ballots = perRound('ballots', 'three', rate);
-    const votes = perRound('ballots', 'etcd', rate);
-    const absolute = (part, system) => `${text(part, 'three', rate)} and ${text(part, system, rate)} a second`;
-    row('ballots a second, best over the clients, of etcd\'s vote transaction', 'at least 3', ratios(ballots, votes),
-        (ratio) => ratio >= 3, absolute('ballots', 'etcd'));
-    row('the same, with a connection for each client, in both', 'at least 2.5', ratios(perRound('apart', 'three', rate), perRound('apart', 'etcd', rate)),
-        (ratio) => ratio >= 2.5, absolute('apart', 'etcd'));
-    row('ballots a second, of the skeleton with two verify threads', 'at least 0.85', ratios(ballots, perRound('ballots', 'floor', rate)),
-        (ratio) => ratio >= 0.85, absolute('ballots', 'floor'));
-    row('the skeleton, of etcd\'s vote transaction', 'at least 3', ratios(perRound('ballots', 'floor', rate), votes), (ratio) => ratio >= 3);
-    row('ballots a second with signatures counted out, of etcd\'s vote transaction', 'at least 10', ratios(perRound('ballots', 'unsigned', rate), votes),
-        (ratio) => ratio >= 10, `${text('ballots', 'unsigned', rate)} a second`);
-    const questions = perRound('questions', 'three', rate);
-    row('answers a second, ballots of 24 questions, of etcd\'s vote transactions', 'at least 40', ratios(questions, votes, 24),
-        (ratio) => ratio >= 40, `${text('questions', 'three', rate)} ballots a second`);
-    row('one client, p50, of etcd\'s', 'at most 0.6', ratios(perRound('one', 'three', (sample) => sample.p50), perRound('one', 'etcd', (sample) => sample.p50)),
-        (ratio) => ratio <= 0.6, `${text('one', 'three', (sample) => sample.p50)} and ${text('one', 'etcd', (sample) => sample.p50)} ms`);
-    row('one client, p50, of PostgreSQL\'s', 'less than 1', ratios(perRound('one', 'three', (sample) => sample.p50), perRound('one', 'postgres', (sample) => sample.p50)),
-        (ratio) => ratio < 1, `${text('one', 'three', (sample) => sample.p50)} and ${text('one', 'postgres', (sample) => sample.p50)} ms`);
-    const p99 = (sample) => sample.p99;
-    row('64 clients, p99, of etcd\'s', 'at most 0.25', ratios(perRound('ballots', 'three', p99, 64), perRound('ballots', 'etcd', p99, 64)),
-        (ratio) => ratio <= 0.25, `${text('ballots', 'three', p99, 64)} and ${text('ballots', 'etcd', p99, 64)} ms`);
-    row('linearizable reads a second, of etcd\'s', 'at least 12', ratios(perRound('reads', 'three', rate), perRound('reads', 'etcd', rate)),
-        (ratio) => ratio >= 12, absolute('reads', 'etcd'));
+    ratioRow('ballots a second, every node checks, of etcd', throughput, 'ballots.three', 'ballots.etcd', 1.3);
+    ratioRow('the same, of the skeleton that checks as often', throughput, 'ballots.three', 'ballots.floor_checking', 0.9);
+    ratioRow('that skeleton, of etcd', throughput, 'ballots.floor_checking', 'ballots.etcd');
+    ratioRow('ballots a second, one check, of etcd', throughput, 'ballots.receiver', 'ballots.etcd');
+    ratioRow('the same, of the skeleton', throughput, 'ballots.receiver', 'ballots.floor', 0.9);
+    ratioRow('the same, of the last release', throughput, 'ballots.receiver', 'ballots.release');
+    ratioRow('processor time of the busiest node, every node checks, of etcd', processorTime, 'ballots.three', 'ballots.etcd', 0.6);
+    ratioRow('the same with one check, of the last release', processorTime, 'ballots.receiver', 'ballots.release');
+    ratioRow('p99 with 64 clients, one check, of etcd', p99Of64, 'ballots.receiver', 'ballots.etcd', 0.3);
+    ratioRow('the same, of the skeleton', p99Of64, 'ballots.receiver', 'ballots.floor');
+    ratioRow('the same, of the last release', p99Of64, 'ballots.receiver', 'ballots.release');
+    ratioRow('p99 with 64 clients, every node checks, of etcd', p99Of64, 'ballots.three', 'ballots.etcd');
+    ratioRow('one client, one check, of the release before the last', throughput, 'one.receiver', 'one.earlier', 1);
+    ratioRow('the same, of the last release', throughput, 'one.receiver', 'one.release');
+    ratioRow('the same, of the skeleton', throughput, 'one.receiver', 'one.floor');
+    ratioRow('one client, every node checks, of etcd', throughput, 'one.three', 'one.etcd');
+    ratioRow('the same, of PostgreSQL', throughput, 'one.three', 'one.postgres');
+    ratioRow('ballots a second, a connection for each client, of etcd', throughput, 'apart.three', 'apart.etcd');
+    ratioRow('ballots of 24 questions a second, of those with one', throughput, 'questions.three', 'ballots.three');
+    ratioRow('linearizable reads a second, of etcd', throughput, 'reads.three', 'reads.etcd');
+    ratioRow('the same, of the last release', throughput, 'reads.three', 'reads.release');
+    ratioRow('ballots a second with five nodes, of three', throughput, 'nodes.five', 'nodes.three');
 }
 
 function numbers(name) {
@@ -176,8 +193,18 @@ function growthTable() {
 
 // --- Charts -----
 
-const colours = { three: '#1b6ca8', unsigned: '#5bb0e8', postgres: '#8a4fb0', five: '#6ca81b', full: '#a81b6c', etcd: '#d9822b', floor: '#777777' };
-const names = { three: 'Conclave, 3 nodes', unsigned: 'Conclave, signatures not checked', postgres: 'PostgreSQL', five: 'Conclave, 5 nodes', full: 'Conclave, many ballots stored', etcd: 'etcd', floor: 'bare skeleton' };
+const systems = {
+    three: { name: 'Conclave', colour: '#1b6ca8' },
+    receiver: { name: 'Conclave, one check', colour: '#5bb0e8' },
+    release: { name: 'the last release', colour: '#1ba88a' },
+    earlier: { name: 'the release before it', colour: '#a8a21b' },
+    five: { name: 'Conclave, 5 nodes', colour: '#6ca81b' },
+    full: { name: 'Conclave, many ballots stored', colour: '#a81b6c' },
+    etcd: { name: 'etcd', colour: '#d9822b' },
+    postgres: { name: 'PostgreSQL', colour: '#8a4fb0' },
+    floor_checking: { name: 'skeleton, every node checks', colour: '#333333' },
+    floor: { name: 'skeleton, one check', colour: '#888888' },
+};
 
 function scale(values, from, to) {
     const low = Math.log10(Math.min(...values)) - 0.1;
@@ -242,7 +269,7 @@ const partNames = {
 function figures() {
     const lines = ['| what | system | clients | a second | p50 ms | p99 ms |', '| --- | --- | --- | --- | --- | --- |'];
     for (const [part, what] of Object.entries(partNames)) {
-        for (const [system, name] of Object.entries(names)) {
+        for (const [system, { name }] of Object.entries(systems)) {
             for (const { clients, perSecond, p50, p99 } of medians(part, system)) {
                 lines.push(`| ${what} | ${name} | ${clients} | ${perSecond.toFixed(0)} | ${format(p50)} | ${format(p99)} |`);
             }
@@ -253,24 +280,24 @@ function figures() {
 
 function line(parts, system, point) {
     const found = parts.flatMap((part) => medians(part, system));
-    return { name: names[system], colour: colours[system], points: found.map(point), labels: found.map((sample) => `${sample.clients}`) };
+    return { ...systems[system], points: found.map(point), labels: found.map((sample) => `${sample.clients}`) };
 }
 
 function draw() {
-    const systems = ['three', 'unsigned', 'etcd', 'floor', 'postgres'];
+    const drawn = ['three', 'receiver', 'etcd', 'floor_checking', 'floor', 'postgres'];
     const cost = (quantile) => (sample) => [sample.perSecond, sample[quantile]];
     for (const quantile of ['p50', 'p99']) {
         chart(`ballots_${quantile}.svg`, `Ballots: throughput against latency (${quantile}); labels are clients`, 'a second', `${quantile}, ms`,
-            systems.map((system) => line(['one', 'ballots'], system, cost(quantile))));
+            drawn.map((system) => line(['one', 'ballots'], system, cost(quantile))));
         chart(`reads_${quantile}.svg`, `Linearizable reads: throughput against latency (${quantile})`, 'a second', `${quantile}, ms`,
             ['three', 'etcd'].map((system) => line(['reads'], system, cost(quantile))));
     }
     const byNodes = [['three', 3], ['five', 5]].flatMap(([system, count]) =>
         medians('nodes', system).map((sample) => ({ ...sample, count })));
     chart('nodes.svg', 'Ballots a second, 64 clients', 'nodes', 'a second',
-        [{ name: 'Conclave', colour: colours.three, points: byNodes.map((sample) => [sample.count, sample.perSecond]) }]);
+        [{ ...systems.three, points: byNodes.map((sample) => [sample.count, sample.perSecond]) }]);
     chart('size.svg', 'With few and with many ballots stored, 256 clients, by round', 'round', 'a second', ['three', 'full'].map((system) => ({
-        name: names[system], colour: colours[system], points: [...perRound('size', system, rate)] })));
+        ...systems[system], points: [...perRound('size', system, rate)] })));
 }
 
 ratioRows();

@@ -45,7 +45,7 @@ if(BUILD_TESTING)
     target_include_directories(conclaved-without-record PRIVATE "${PROJECT_SOURCE_DIR}/src")
     target_link_libraries(conclaved-without-record PRIVATE conclave_daemon)
     # conclaved-without-signatures: a node that takes every command's signature, and every secret ballot's proofs, for valid. It is the liar of
-    # test_lying_node.mjs and test_belenios.mjs, and tells bench/compare what the rest costs. Never installed.
+    # test_lying_node.mjs and test_belenios.mjs. Never installed.
     add_executable(conclaved-without-signatures "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c"
         "${PROJECT_SOURCE_DIR}/src/node/daemon/verifier.c" "${PROJECT_SOURCE_DIR}/src/node/rpc/proof_check.c")
     target_compile_definitions(conclaved-without-signatures PRIVATE CONCLAVE_WITHOUT_SIGNATURES CONCLAVE_MUTANT=skips_ballot_proofs)
