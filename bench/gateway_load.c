@@ -8,6 +8,7 @@
 #include <event2/bufferevent_ssl.h>
 #include <event2/event.h>
 #include <event2/http.h>
+#include <netinet/tcp.h>
 #include <openssl/ssl.h>
 #include <stdio.h>
 #include <string.h>
@@ -21,6 +22,7 @@ struct client {
     struct run *run;
     struct evhttp_connection *connection;
     struct event *retry;
+    bool no_delay; /* TCP_NODELAY is set */
     uint32_t request;
     uint64_t sent_us; /* of the first attempt */
 };
@@ -69,6 +71,11 @@ static void post(struct client *client)
         evhttp_make_request(client->connection, request, EVHTTP_REQ_POST,
                             evhttp_uri_get_path(run->url)) != 0) {
         fail(run, "a request to the gateway could not be made");
+    } else if (!client->no_delay) {
+        /* As browsers do. Otherwise the body would wait 40 ms for the ACK of the headers. */
+        int socket = bufferevent_getfd(evhttp_connection_get_bufferevent(client->connection));
+        client->no_delay = setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int)) ==
+                           0;
     }
 }
 
