@@ -135,6 +135,10 @@ add_library(test-cut-off MODULE "${TEST_DIR}/process/support/cut_off.c")
 set_target_properties(test-cut-off PROPERTIES PREFIX "")
 target_link_libraries(test-cut-off PRIVATE ${CMAKE_DL_LIBS})
 
+# A lib25519 that accepts every signature, for test_lib25519.mjs. Not installed.
+add_library(test-lenient-lib25519 MODULE "${TEST_DIR}/process/support/lenient_lib25519.c")
+set_target_properties(test-lenient-lib25519 PROPERTIES OUTPUT_NAME 25519 SUFFIX .so.1 LIBRARY_OUTPUT_DIRECTORY lenient)
+
 # conclaved-rules-2 and conclave-rules-2 support only state machine versions up to 2 (src/common/base/state_version.h). test_upgrade.mjs founds a cluster with
 # them, upgrades it and rolls it back. Every source file that uses STATE_VERSION_MAX is compiled again with the value 2. These objects are linked
 # before the library, which also contains the file, so that the linker takes them.

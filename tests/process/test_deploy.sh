@@ -49,6 +49,7 @@ done
 # conclave loads some libraries only when it needs them (src/common/base/library.h). The package must recommend the packages of these libraries.
 while read -r library; do
     owner=$(dpkg-query -S "*/$multiarch/$library" 2>/dev/null | sed -n '1s/:.*//p')
+    [[ $library != lib25519.so.1 ]] || owner=lib25519-1 # Debian 12 has no such package
     if [[ -z $owner ]] || ! dpkg-deb -f "$package" Recommends | grep -qwF -- "$owner"; then
         fail "conclave loads $library of $owner, which is not recommended"
     fi

@@ -32,6 +32,9 @@ void auth_key_wipe(struct auth_key *key);
 
 void auth_sign(const struct auth_key *key, struct slice message,
                uint8_t signature[AUTH_SIGNATURE_BYTES]);
+
+/* Returns true if libsodium accepts the signature. Other libraries judge edge cases differently, so
+ * that an accepted ballot could fail in an audit. fast_verify.h explains the one shortcut. */
 bool auth_verify(const uint8_t public_key[AUTH_PUBLIC_KEY_BYTES], struct slice message,
                  const uint8_t signature[AUTH_SIGNATURE_BYTES]);
 

@@ -165,6 +165,7 @@ enum conclave_code config_load(struct config *config, int argc, char **argv,
     config->catch_up_bytes_a_second = settings_number(settings, SETTING_CATCH_UP_KIB) * 1024u;
     config->idle_ms = 1000 * settings_number(settings, SETTING_IDLE_S);
     config->workers = (unsigned)settings_number(settings, SETTING_WORKERS);
+    config->lib25519 = settings_choice(settings, SETTING_LIB25519) == 0;
     config->heartbeat_ms = (unsigned)settings_number(settings, SETTING_HEARTBEAT_MS);
     config->election_ms = (unsigned)settings_number(settings, SETTING_ELECTION_MS);
     config->tls = settings_text(settings, SETTING_TLS_CA)[0] != '\0';

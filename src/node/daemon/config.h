@@ -26,6 +26,7 @@ struct config {
     uint64_t idle_ms;    /* idle time after which a client connection may be closed; 0: no limit */
     unsigned workers, heartbeat_ms, election_ms;
     uint64_t catch_up_entries, catch_up_bytes_a_second;
+    bool lib25519;   /* use lib25519 if it is installed */
     bool tls;        /* certificates are given */
     bool has_ca_key; /* the node makes its own certificate, for its node key */
     bool client_certificates_required;

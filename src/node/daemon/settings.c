@@ -7,6 +7,7 @@
 #include "common/net/endpoint.h"
 
 static const char *const client_certificates[] = {"optional", "required", NULL};
+static const char *const lib25519_uses[] = {"auto", "off", NULL};
 
 static enum conclave_code check_address(const char *text, const char *where,
                                         struct settings_error *error)
@@ -93,6 +94,10 @@ const struct setting_info settings_table[SETTING_COUNT] = {
     [SETTING_WORKERS] = {"node", "workers", "CONCLAVE_WORKERS", "workers", SETTING_NUMBER, .min = 1,
                          .max = 64, .default_value = "2", .value_name = "N",
                          .help = "threads that verify signatures"},
+    [SETTING_LIB25519] = {"node", "lib25519", "CONCLAVE_LIB25519", "lib25519", SETTING_CHOICE,
+                          .choices = lib25519_uses, .default_value = "auto", .value_name = "USE",
+                          .help = "auto or off: whether lib25519, if it is installed, speeds up "
+                                  "signature checks"},
     [SETTING_TLS_CA] = {"tls", "ca", "CONCLAVE_TLS_CA", "tls-ca", SETTING_TEXT, .default_value = "",
                         .value_name = "FILE",
                         .help = "certificates of the cluster's CA; with the next two, connections "

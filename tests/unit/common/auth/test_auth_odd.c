@@ -15,6 +15,7 @@
 #include <sodium.h>
 
 #include "common/auth/auth.h"
+#include "support/real_lib25519.h"
 
 static const struct {
     const char *name;
@@ -100,8 +101,16 @@ static void odd_signatures_are_judged_by_the_rule(void **state)
     }
 }
 
+static void the_rule_is_the_same_with_lib25519(void **state)
+{
+    real_lib25519_start();
+    odd_signatures_are_judged_by_the_rule(state);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(odd_signatures_are_judged_by_the_rule)};
+    /* The order matters, because lib25519 stays in use once it is loaded. */
+    const struct CMUnitTest tests[] = {cmocka_unit_test(odd_signatures_are_judged_by_the_rule),
+                                       cmocka_unit_test(the_rule_is_the_same_with_lib25519)};
     return auth_init() == CONCLAVE_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }

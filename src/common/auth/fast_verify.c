@@ -1,0 +1,142 @@
+/* See fast_verify.h. */
+#include "common/auth/fast_verify.h"
+
+#include <pthread.h>
+#include <sodium.h>
+#include <stdatomic.h>
+#include <stdio.h>
+
+#include "common/base/library.h"
+
+#define POINT_BYTES 32u
+
+/* The type is written out, so that building needs no header of lib25519. It is that of
+ * lib25519_sign_open, which belongs to the library's stable API. */
+static struct {
+    int (*open)(unsigned char *message, long long *message_size, const unsigned char *signed_bytes,
+                long long signed_size, const unsigned char *public_key);
+} lib25519;
+
+static _Atomic enum fast_verify_state state = FAST_VERIFY_MISSING;
+static char reason[LIBRARY_PROBLEM_BYTES];
+
+/* --- Checking --- */
+
+/* Returns false for every encoding that is not canonical or has small order. Their y coordinates
+ * are 0, 1, p - 1 or more, and the two of the points of order 8. The first and the last byte are
+ * ignored, so that four patterns cover them all, with either sign of x. */
+static bool is_ordinary_point(const uint8_t point[POINT_BYTES])
+{
+    static const uint8_t odd[][POINT_BYTES - 2] = {
+        {0},
+        {0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
+         0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff},
+        {0xe8, 0x95, 0x8f, 0xc2, 0xb2, 0x27, 0xb0, 0x45, 0xc3, 0xf4, 0x89, 0xf2, 0xef, 0x98, 0xf0,
+         0xd5, 0xdf, 0xac, 0x05, 0xd3, 0xc6, 0x33, 0x39, 0xb1, 0x38, 0x02, 0x88, 0x6d, 0x53, 0xfc},
+        {0x17, 0x6a, 0x70, 0x3d, 0x4d, 0xd8, 0x4f, 0xba, 0x3c, 0x0b, 0x76, 0x0d, 0x10, 0x67, 0x0f,
+         0x2a, 0x20, 0x53, 0xfa, 0x2c, 0x39, 0xcc, 0xc6, 0x4e, 0xc7, 0xfd, 0x77, 0x92, 0xac, 0x03},
+    };
+    for (size_t i = 0; i < sizeof odd / sizeof odd[0]; i++) {
+        if (memcmp(point + 1, odd[i], sizeof odd[i]) == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool accepts(const uint8_t public_key[AUTH_PUBLIC_KEY_BYTES], struct slice message,
+                    const uint8_t signature[AUTH_SIGNATURE_BYTES])
+{
+    uint8_t signed_bytes[AUTH_SIGNATURE_BYTES + FAST_VERIFY_MESSAGE_BYTES];
+    uint8_t opened[sizeof signed_bytes];
+    long long opened_size;
+    bool is_reduced = signature[AUTH_SIGNATURE_BYTES - 1] < 0x10; /* S < 2^252 < L */
+    if (message.size == 0 || message.size > FAST_VERIFY_MESSAGE_BYTES || !is_reduced ||
+        !is_ordinary_point(public_key) || !is_ordinary_point(signature)) {
+        return false;
+    }
+    memcpy(signed_bytes, signature, AUTH_SIGNATURE_BYTES);
+    memcpy(signed_bytes + AUTH_SIGNATURE_BYTES, message.data, message.size);
+    return lib25519.open(opened, &opened_size, signed_bytes,
+                         (long long)message.size + AUTH_SIGNATURE_BYTES, public_key) == 0;
+}
+
+bool fast_verify_accepts(const uint8_t public_key[AUTH_PUBLIC_KEY_BYTES], struct slice message,
+                         const uint8_t signature[AUTH_SIGNATURE_BYTES])
+{
+    return state == FAST_VERIFY_ON && accepts(public_key, message, signature);
+}
+
+/* --- Loading --- */
+
+/* Signatures that pass the byte comparisons, and on which Ed25519 libraries differ. They are from
+ * tests/unit/common/auth/test_auth_odd.c. */
+static const struct probe {
+    const char *name, *message, *public_key, *signature;
+} probes[] = {
+    {"ordinary", "ballot 0", "88aa55e6afeed8960a3191de78600347db8acd0a3795412f275f049b86260488",
+     "3e54c441927f9f0ee5e13e34f0b0404c5043651a8f4b7ef087a1c42262a85d0a"
+     "20d746ef3b6ce5d8438c4f453440ba277949d923a221c974153a948957874106"},
+    {"A has mixed order", "ballot 1",
+     "99555efe5dbf5b50b6fb4d8c38ee05c4ea8a97011c08e11366e8c8c00e8ce5d5",
+     "3e54c441927f9f0ee5e13e34f0b0404c5043651a8f4b7ef087a1c42262a85d0a"
+     "bef361641b4ce408beeb94ec69e81206b6cb85bd4fdbf4e4000c16714d85220b"},
+    {"A and R have mixed order", "ballot 3",
+     "99555efe5dbf5b50b6fb4d8c38ee05c4ea8a97011c08e11366e8c8c00e8ce5d5",
+     "607055ca3d4aa8af26961afb12b1e60a75fac88f9c260ff25806631dbb269159"
+     "dfd5f4b0018975a6378f73d71ecf0978b0ea23ca172b2320e4d78df4fb681b05"},
+    {"A has mixed order, valid only with the cofactor", "ballot 0",
+     "99555efe5dbf5b50b6fb4d8c38ee05c4ea8a97011c08e11366e8c8c00e8ce5d5",
+     "3e54c441927f9f0ee5e13e34f0b0404c5043651a8f4b7ef087a1c42262a85d0a"
+     "c3831380bfab2862cc1715d591977b45073ea1a5d854adb4bb78dce37f579008"},
+    {"R has mixed order, valid only with the cofactor", "ballot 0",
+     "88aa55e6afeed8960a3191de78600347db8acd0a3795412f275f049b86260488",
+     "5b61c2e3b93e6c06450f327ea72cdfeb8cde6aa020d2dd827ab3f86e708c8393"
+     "f4994198613501ef01effd11bb1610b3da9ca252b63e921244f7e9e669a9f70c"},
+};
+
+static void from_hex(const char *hex, uint8_t *bytes, size_t size)
+{
+    int rv = sodium_hex2bin(bytes, size, hex, 2 * size, NULL, NULL, NULL);
+    ASSERT(rv == 0);
+}
+
+static bool agrees_with_libsodium(const struct probe *probe)
+{
+    uint8_t public_key[AUTH_PUBLIC_KEY_BYTES];
+    uint8_t signature[AUTH_SIGNATURE_BYTES];
+    struct slice message = slice_of_text(probe->message);
+    from_hex(probe->public_key, public_key, sizeof public_key);
+    from_hex(probe->signature, signature, sizeof signature);
+    bool valid = crypto_sign_verify_detached(signature, message.data, message.size, public_key) ==
+                 0;
+    return accepts(public_key, message, signature) == valid;
+}
+
+static void load(void)
+{
+    static const struct library_symbol symbol = {"lib25519_sign_ed25519_open"};
+    if (!library_load("lib25519.so.1", &symbol, 1, &lib25519, reason)) {
+        return;
+    }
+    for (size_t i = 0; i < sizeof probes / sizeof probes[0]; i++) {
+        if (!agrees_with_libsodium(&probes[i])) {
+            (void)snprintf(reason, sizeof reason,
+                           "lib25519 and libsodium disagree about the test signature \"%s\"",
+                           probes[i].name);
+            state = FAST_VERIFY_DISAGREES;
+            return;
+        }
+    }
+    state = FAST_VERIFY_ON;
+}
+
+enum fast_verify_state fast_verify_start(const char **problem)
+{
+    static pthread_once_t loaded = PTHREAD_ONCE_INIT;
+    ASSERT(problem != NULL);
+    int rv = pthread_once(&loaded, load);
+    ASSERT(rv == 0);
+    *problem = reason;
+    return state;
+}
