@@ -125,6 +125,9 @@ function ratioRows() {
     ratioRow('the same, of the skeleton', throughput, 'one.receiver', 'one.floor');
     ratioRow('one client, every node checks, of etcd', throughput, 'one.three', 'one.etcd');
     ratioRow('the same, of PostgreSQL', throughput, 'one.three', 'one.postgres');
+    ratioRow('ballots a second through the gateway, every node checks, of the protocol', throughput, 'gateway_commands.three', 'protocol.three', 0.6);
+    ratioRow('the same by POST rpc', throughput, 'gateway_rpc.three', 'protocol.three', 0.6);
+    ratioRow('ballots a second through the gateway, one check, of the protocol', throughput, 'gateway_commands.receiver', 'protocol.receiver');
     ratioRow('ballots a second, a connection for each client, of etcd', throughput, 'apart.three', 'apart.etcd');
     ratioRow('ballots of 24 questions a second, of those with one', throughput, 'questions.three', 'ballots.three');
     ratioRow('linearizable reads a second, of etcd', throughput, 'reads.three', 'reads.etcd');
@@ -262,6 +265,7 @@ function medians(part, system) {
 
 const partNames = {
     one: 'ballots, one client', ballots: 'ballots, clients share 4 connections', apart: 'ballots, a connection a client',
+    protocol: 'ballots by the protocol, a connection a client', gateway_commands: 'the same through the gateway',
     questions: 'ballots of 24 questions, shared', reads: 'linearizable reads, a connection a client',
 };
 
