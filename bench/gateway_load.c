@@ -71,9 +71,15 @@ static void post(struct client *client)
         evhttp_make_request(client->connection, request, EVHTTP_REQ_POST,
                             evhttp_uri_get_path(run->url)) != 0) {
         fail(run, "a request to the gateway could not be made");
-    } else if (!client->no_delay) {
+        return;
+    }
+    struct bufferevent *stream = evhttp_connection_get_bufferevent(client->connection);
+    if (run->tls != NULL) { /* one TLS record for headers and body */
+        (void)evbuffer_pullup(bufferevent_get_output(stream), -1);
+    }
+    if (!client->no_delay) {
         /* As browsers do. Otherwise the body would wait 40 ms for the ACK of the headers. */
-        int socket = bufferevent_getfd(evhttp_connection_get_bufferevent(client->connection));
+        int socket = bufferevent_getfd(stream);
         client->no_delay = setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int)) ==
                            0;
     }
