@@ -102,6 +102,9 @@ struct client_call {
 enum conclave_code client_run(struct conclave_client *client, const struct client_call *call,
                               struct slice *result) MUST_USE;
 
+/* Makes the next call begin at another endpoint if it would begin at `address`. */
+void client_avoid_endpoint(struct conclave_client *client, const char *address);
+
 /* Sends the request to one endpoint, once, and connects first if necessary. `wait_ms` limits
  * connecting and the request. The node gets a slightly shorter timeout, so that its own answer
  * still arrives in time. */
@@ -137,6 +140,17 @@ enum conclave_code client_read_hello_for_proof(const struct conclave_client *cli
 
 /* Returns true for a temporary refusal: the node did not decide the request. */
 bool client_is_temporary_refusal(enum conclave_code code);
+
+/* Returns true if the node failed or ran out of time, so that the request's outcome is unknown. */
+bool client_is_node_failure(enum conclave_code code);
+
+/* Returns true for a refusal that depends only on the command's bytes and is therefore the same at
+ * every try. */
+bool client_depends_on_bytes_only(enum conclave_code code);
+
+/* Returns the code in a reply, and sets the client's failure if the command was refused. Returns
+ * INTERNAL for an unknown code, and UNKNOWN_OUTCOME if the reply is not valid. */
+enum conclave_code client_read_reply(struct conclave_client *client, struct slice reply) MUST_USE;
 
 /* Sends `hello` unless the cluster's id and time are known. */
 enum conclave_code client_need_time(struct conclave_client *client, uint64_t deadline_ms) MUST_USE;

@@ -146,16 +146,13 @@ done:
                             : CONCLAVE_OK;
 }
 
-/* Returns true if the node failed or ran out of time, so that the request's outcome is unknown. */
-static bool is_node_failure(enum conclave_code code)
+bool client_is_node_failure(enum conclave_code code)
 {
     return code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_NO_MEMORY || code == CONCLAVE_IO ||
            code == CONCLAVE_CORRUPT || code == CONCLAVE_INTERNAL;
 }
 
-/* Returns true for a refusal that depends only on the command's bytes and is therefore the same at
- * every try. */
-static bool depends_on_bytes_only(enum conclave_code code)
+bool client_depends_on_bytes_only(enum conclave_code code)
 {
     return code == CONCLAVE_BAD_REQUEST || code == CONCLAVE_BAD_VERSION ||
            code == CONCLAVE_TOO_LARGE || code == CONCLAVE_UNKNOWN_KIND ||
@@ -202,7 +199,7 @@ static bool record_outcome(const struct conclave_client *client, const struct cl
         seen->retry_after_ms = outcome->retry_after_ms;
         return false;
     }
-    if (is_node_failure(outcome->code)) {
+    if (client_is_node_failure(outcome->code)) {
         seen->taken = true;
         seen->ill += outcome->code != CONCLAVE_UNKNOWN_OUTCOME;
         return !call->command && seen->ill >= client->endpoint_count;
@@ -338,7 +335,7 @@ static enum conclave_code final_answer(struct conclave_client *client,
      * key the command has revoked, and TOO_LARGE may be the limit of one proxy. */
     if (call->command && seen->taken &&
         (endpoint->gateway != NULL ||
-         (outcome->answered && !depends_on_bytes_only(outcome->code)))) {
+         (outcome->answered && !client_depends_on_bytes_only(outcome->code)))) {
         /* An earlier try may have taken effect, and may even be the reason for this refusal. */
         return fail_unsettled(client, endpoint, outcome->message);
     }
@@ -379,6 +376,13 @@ static void try_current(struct conclave_client *client, const struct client_call
     }
     client_try(client, endpoint, &endpoint->connection, call, wait_ms, outcome);
     seen->passed = seen->passed || outcome->code != CONCLAVE_FORK; /* a gateway checks too */
+}
+
+void client_avoid_endpoint(struct conclave_client *client, const char *address)
+{
+    if (strcmp(client->endpoints[client->current].address.text, address) == 0) {
+        client->current = (client->current + 1) % client->endpoint_count;
+    }
 }
 
 enum conclave_code client_run(struct conclave_client *client, const struct client_call *call,

@@ -112,19 +112,18 @@ bool client_rpc_read_error(const msgpack_object *error, struct client_rpc_outcom
     return true;
 }
 
-enum conclave_code client_rpc_read_response(struct slice value, uint32_t msgid, bool *ours,
-                                            struct client_rpc_outcome *outcome)
+enum conclave_code client_rpc_read_any_response(struct slice value, uint64_t *msgid,
+                                                struct client_rpc_outcome *outcome)
 {
     struct codec_tree tree;
     enum conclave_code rv = codec_parse(&tree, value);
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    *ours = false;
+    outcome->answered = false;
     const msgpack_object *items;
     uint32_t count;
     uint64_t type;
-    uint64_t id;
     rv = CONCLAVE_BAD_REQUEST;
     if (codec_get_array(&tree.root, 3, 4, &items, &count) != CONCLAVE_OK ||
         codec_get_u64(&items[0], &type) != CONCLAVE_OK) {
@@ -134,14 +133,10 @@ enum conclave_code client_rpc_read_response(struct slice value, uint32_t msgid, 
         rv = CONCLAVE_OK;
         goto done;
     }
-    if (type != RPC_RESPONSE || count != 4 || codec_get_u64(&items[1], &id) != CONCLAVE_OK) {
+    if (type != RPC_RESPONSE || count != 4 || codec_get_u64(&items[1], msgid) != CONCLAVE_OK) {
         goto done;
     }
     rv = CONCLAVE_OK;
-    *ours = id == msgid;
-    if (!*ours) {
-        goto done;
-    }
     outcome->answered = true;
     if (items[2].type != MSGPACK_OBJECT_NIL) {
         if (!client_rpc_read_error(&items[2], outcome)) {
@@ -158,16 +153,34 @@ done:
     return rv;
 }
 
-enum conclave_code client_rpc_write_request(struct buffer *request, uint32_t msgid,
-                                            const char *method, struct slice params,
+enum conclave_code client_rpc_read_response(struct slice value, uint32_t msgid, bool *ours,
                                             struct client_rpc_outcome *outcome)
 {
-    buffer_init(request, LIMIT_FRAME_BYTES);
+    struct client_rpc_outcome any = *outcome;
+    uint64_t id = 0;
+    enum conclave_code rv = client_rpc_read_any_response(value, &id, &any);
+    *ours = rv == CONCLAVE_OK && any.answered && id == msgid;
+    if (*ours) {
+        *outcome = any;
+    }
+    return rv;
+}
+
+void client_rpc_write_head(struct buffer *request, uint32_t msgid, const char *method)
+{
     codec_write_array(request, 4);
     codec_write_u64(request, RPC_REQUEST);
     codec_write_u64(request, msgid);
     codec_write_text(request, method);
     codec_write_array(request, 1);
+}
+
+enum conclave_code client_rpc_write_request(struct buffer *request, uint32_t msgid,
+                                            const char *method, struct slice params,
+                                            struct client_rpc_outcome *outcome)
+{
+    buffer_init(request, LIMIT_FRAME_BYTES);
+    client_rpc_write_head(request, msgid, method);
     codec_write_raw(request, params);
     enum conclave_code rv = request->status;
     return rv == CONCLAVE_OK ? rv : client_rpc_fail(outcome, rv, conclave_code_text(rv));

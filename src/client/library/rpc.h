@@ -38,6 +38,9 @@ enum conclave_code client_rpc_next_notification(struct client_connection *connec
 enum conclave_code client_rpc_fail(struct client_rpc_outcome *outcome, enum conclave_code code,
                                    const char *message);
 
+/* Appends a request up to its params. The caller then appends those, which are one map. */
+void client_rpc_write_head(struct buffer *request, uint32_t msgid, const char *method);
+
 /* Initialises `request` with a request, which the caller closes. Sets the outcome if that fails. */
 enum conclave_code client_rpc_write_request(struct buffer *request, uint32_t msgid,
                                             const char *method, struct slice params,
@@ -47,6 +50,11 @@ enum conclave_code client_rpc_write_request(struct buffer *request, uint32_t msg
  * if it is not a message of the protocol. */
 enum conclave_code client_rpc_read_response(struct slice value, uint32_t msgid, bool *ours,
                                             struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Does the same for a connection with many pending requests. Sets `msgid` and the outcome if the
+ * value is a response, and otherwise clears outcome->answered. */
+enum conclave_code client_rpc_read_any_response(struct slice value, uint64_t *msgid,
+                                                struct client_rpc_outcome *outcome) MUST_USE;
 
 /* Reads the error [code, message, details] into the outcome. Returns false if it has another form.
  */

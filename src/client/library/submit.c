@@ -62,9 +62,7 @@ static enum conclave_code sign_command(struct conclave_client *client, const str
     return CONCLAVE_OK;
 }
 
-/* Returns the code in a reply, and sets the client's failure if the command was refused. Returns
- * INTERNAL for an unknown code, and UNKNOWN_OUTCOME if the reply is not valid. */
-static enum conclave_code read_reply(struct conclave_client *client, struct slice reply)
+enum conclave_code client_read_reply(struct conclave_client *client, struct slice reply)
 {
     struct reply_head {
         struct slice code;
@@ -128,7 +126,7 @@ static enum conclave_code submit_until(struct conclave_client *client, struct sl
     struct slice packed;
     rv = client_run(client, &call, &packed);
     if (rv == CONCLAVE_OK) {
-        rv = read_reply(client, packed);
+        rv = client_read_reply(client, packed);
         if (rv != CONCLAVE_UNKNOWN_OUTCOME) {
             *reply = (struct conclave_bytes){packed.data, packed.size};
         }
