@@ -17,7 +17,8 @@
 #include "common/base/memory.h"
 #include "server/http/query.h"
 
-#define POLICY "Content-Security-Policy"
+#define POLICY       "Content-Security-Policy"
+#define JOINED_BYTES 4096u /* the largest body that is copied behind its headers */
 
 struct http_request {
     struct evhttp_request *raw;    /* NULL after answer_without_stream */
@@ -281,7 +282,12 @@ static void send_answer(struct http_request *request, int status, const char *ty
     }
     count_answer(request, status);
     connection_answer(request->connection, raw, body.size);
+    struct evbuffer *output = bufferevent_get_output(request->connection->stream);
+    bool joins = request->connection->connections->tls != NULL && body.size <= JOINED_BYTES;
     evhttp_send_reply(raw, status, NULL, NULL);
+    if (joins) { /* otherwise headers and body would each be a TLS record and a packet */
+        (void)evbuffer_pullup(output, -1);
+    }
 }
 
 void http_answer(struct http_request *request, int status, const char *type, struct slice body)
