@@ -239,7 +239,7 @@ test('clients notice a second history', async (t) => {
     assert.equal(await settled(), 'fork');
     await stopGateway();
     stopGateway = await startGateway();
-    assert.equal(await settled(), 'fork');
+    for (let i = 0; i < 10; i++) assert.equal(await settled(), 'fork'); // the first ballot makes the pipeline connect
     assert.equal(await commandCount(), before);
   });
 

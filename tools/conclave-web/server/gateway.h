@@ -16,6 +16,7 @@ struct known_nodes;
 struct monitoring;
 struct own_certificate;
 struct pages;
+struct pipeline;
 
 struct gateway {
     const struct conclave_options *cluster;
@@ -23,6 +24,7 @@ struct gateway {
     struct event_base *base;
     struct http_server *http;
     struct upstream *upstream;
+    struct pipeline *pipeline;
     struct forks *forks;
     struct monitoring *monitoring;
     struct own_certificate *own_certificate; /* NULL without `self_signed` and `acme` */

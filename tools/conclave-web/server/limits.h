@@ -28,6 +28,13 @@
 #define LIMIT_WEB_WAIT_THREADS    4u
 #define LIMIT_WEB_WAITING         1024u
 
+/* The pipeline (pipeline.h): how many ballots may be at the node, the size of each, how long one
+ * may wait for its reply, and the pause after a failure. */
+#define LIMIT_WEB_PIPELINE_BALLOTS      128u
+#define LIMIT_WEB_PIPELINE_BALLOT_BYTES 2048u
+#define LIMIT_WEB_PIPELINE_MS           2000u
+#define LIMIT_WEB_PIPELINE_PAUSE_MS     5000u
+
 /* Total size of the stored answers, and how long each may be reused (api/cache.h). */
 #define LIMIT_WEB_CACHE_BYTES (32u * 1024u * 1024u)
 #define LIMIT_WEB_CACHE_MS    1000u

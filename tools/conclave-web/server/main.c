@@ -22,6 +22,7 @@
 #include "server/live/stream.h"
 #include "server/monitoring.h"
 #include "server/pages.h"
+#include "server/pipeline.h"
 #include "common/service/notify.h"
 
 enum exit_status {
@@ -128,18 +129,27 @@ static void serve(struct gateway *gateway, const struct web_config *config)
     }
 }
 
+/* evhttp turns a socket's events on and off several times for each request. With the change list,
+ * only the result costs a system call. It is safe because no socket is duplicated. */
+static struct event_base *open_base(void)
+{
+    struct event_config *config = event_config_new();
+    int rv = event_config_set_flag(config, EVENT_BASE_FLAG_EPOLL_USE_CHANGELIST);
+    struct event_base *base = event_base_new_with_config(config);
+    ASSERT(rv == 0 && base != NULL);
+    event_config_free(config);
+    return base;
+}
+
 static enum exit_status run(struct web_config *config)
 {
     struct known_nodes nodes;
     known_nodes_open(&nodes, config->follows_nodes);
-    struct gateway gateway = {.cluster = &config->cluster,
-                              .nodes = &nodes,
-                              .site = config->site,
-                              .base = event_base_new()};
+    struct gateway gateway = {
+        .cluster = &config->cluster, .nodes = &nodes, .site = config->site, .base = open_base()};
     struct scope scope = {0};
     struct builder problem = builder_begin(&scope);
     struct conclave_failure failure = {0};
-    ASSERT(gateway.base != NULL);
     config->http.handler = handle;
     config->http.is_probe = monitoring_is_check;
     config->http.context = &gateway;
@@ -165,6 +175,9 @@ static enum exit_status run(struct web_config *config)
                              &gateway.upstream);
     }
     if (code == CONCLAVE_OK) {
+        code = pipeline_open(&gateway);
+    }
+    if (code == CONCLAVE_OK) {
         code = feed_open(gateway.base, &config->cluster, &nodes, publish, stream_resume, &gateway,
                          &gateway.feed);
     }
@@ -179,7 +192,9 @@ static enum exit_status run(struct web_config *config)
                                                           : conclave_code_text(code);
         (void)fprintf(stderr, "conclave-web: %s\n", reason);
     }
+    pipeline_stop(gateway.pipeline);
     upstream_close(gateway.upstream);
+    pipeline_close(gateway.pipeline);
     mail_close(&gateway);
     forks_close(gateway.forks);
     monitoring_close(gateway.monitoring);

@@ -7,6 +7,7 @@
 #include "common/base/memory.h"
 #include "server/client_source.h"
 #include "server/limits.h"
+#include "server/pipeline.h"
 #include "server/live/feed.h"
 #include "common/service/exposition.h"
 #include "common/service/process.h"
@@ -146,6 +147,9 @@ static void write_metrics(const struct monitoring *monitoring, struct exposition
     gauge(to, "conclave_web_connections", "Open connections, without event streams.",
           http_connection_count(gateway->http));
     gauge(to, "conclave_web_streams", "Open event streams.", http_stream_count(gateway->http));
+    exposition_family(to, "conclave_web_pipelined_ballots", EXPOSITION_COUNTER,
+                      "Ballots that were decided without a thread or a signature check here.");
+    exposition_counter(to, NULL, pipeline_decided_count(gateway->pipeline));
     exposition_family(to, "conclave_web_waiting_jobs", EXPOSITION_GAUGE,
                       "Requests that wait for a thread.");
     for (unsigned lane = 0; lane < UPSTREAM_LANES; lane++) {

@@ -1,8 +1,14 @@
-/* See commands.h. */
+/* See commands.h.
+ *
+ * An ordinary ballot goes into the pipeline (pipeline.h). All other commands, and the ballots that
+ * the pipeline does not take or gives back, go to a thread, which checks the signature first. */
 #include "server/api/commands.h"
 
+#include "client/library/client.h"
+#include "client/library/peek.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
+#include "common/codec/reply.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 #include "server/api/api.h"
@@ -11,10 +17,12 @@
 #include "server/forks.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
+#include "server/pipeline.h"
 
 struct command {
     struct api_job job; /* its params are the command's bytes */
-    /* The caller of POST rpc. For POST commands only its `request` is set. */
+    /* The caller of POST rpc. For POST commands it has no message id, and has a deadline only if
+     * the pipeline was tried. */
     struct rpc_caller caller;
     bool is_rpc; /* the job's answer is the reply in MessagePack, not in JSON */
     /* The command's signed envelope, and the cluster id that it names. */
@@ -25,7 +33,10 @@ struct command {
     const uint8_t *named_key; /* points into the command; NULL: a device key signs it */
     uint64_t generation;      /* the access generation in which `signer` was prepared */
     struct signer signer;
-    bool passed; /* the command was passed to the cluster */
+    bool passed;       /* a thread has passed the command to the cluster */
+    bool is_final;     /* there is a reply, and it is not provisional */
+    bool may_pipeline; /* it is a small ballot that is not encrypted */
+    struct pipeline_ballot ballot;
 };
 
 /* Finds the parts of a command, and prepares the check of its signature. */
@@ -39,8 +50,11 @@ static void prepare(struct command *command)
         access_prepare(access, slice_of("", 0), &command->signer);
         return;
     }
-    bool large = slice_is_text(envelope.kind, "ballot.cast") &&
-                 envelope.bytes.size > LIMIT_BALLOT_BYTES;
+    bool is_ballot = slice_is_text(envelope.kind, "ballot.cast");
+    bool large = is_ballot && envelope.bytes.size > LIMIT_BALLOT_BYTES;
+    /* The proofs of hidden ballots may take longer than the pipeline waits. */
+    command->may_pipeline = is_ballot && peek_at(envelope.body, "hidden") == NULL &&
+                            command->job.params.size <= LIMIT_WEB_PIPELINE_BALLOT_BYTES;
     command->envelope = envelope.bytes;
     command->cluster = envelope.cluster;
     command->signature = large ? NULL : envelope.signature.data;
@@ -114,7 +128,20 @@ static bool check_signature(struct command *command, struct conclave_client *cli
 
 static bool has_time(struct command *command, struct conclave_client *client)
 {
-    return !command->is_rpc || job_limit_time(&command->job, client, command->caller.deadline_ms);
+    uint64_t deadline_ms = command->caller.deadline_ms;
+    return deadline_ms == 0 || job_limit_time(&command->job, client, deadline_ms);
+}
+
+static void keep_reply(struct command *command, struct slice packed)
+{
+    struct api_job *job = &command->job;
+    struct answer reply = answer_own(&job->scope, convert_packed_to_json(packed));
+    job->index = answer_u64(reply, "index");
+    if (command->is_rpc) {
+        buffer_append(&job->answer, packed.data, packed.size);
+    } else {
+        job_answer_json(job, reply);
+    }
 }
 
 static void run(struct upstream_job *job, struct conclave_client *client)
@@ -122,6 +149,7 @@ static void run(struct upstream_job *job, struct conclave_client *client)
     struct command *command = (struct command *)job;
     struct api_job *this = &command->job;
     struct conclave_bytes packed;
+    client_avoid_endpoint(client, command->ballot.taken_by); /* that node may hang */
     command->passed = has_time(command, client) && check_signature(command, client) &&
                       has_time(command, client);
     if (!command->passed) {
@@ -131,16 +159,9 @@ static void run(struct upstream_job *job, struct conclave_client *client)
     if (this->code != CONCLAVE_OK) {
         this->failure = *conclave_last_failure(client);
     }
-    if (packed.size == 0) {
-        return;
-    }
-    struct answer reply =
-        answer_own(&this->scope, convert_packed_to_json(slice_of(packed.data, packed.size)));
-    this->index = answer_u64(reply, "index");
-    if (command->is_rpc) {
-        buffer_append(&this->answer, packed.data, packed.size);
-    } else {
-        job_answer_json(this, reply);
+    if (packed.size > 0) {
+        command->is_final = !reply_is_provisional(slice_of(packed.data, packed.size));
+        keep_reply(command, slice_of(packed.data, packed.size));
     }
 }
 
@@ -186,7 +207,8 @@ static bool changes_access(struct slice command)
             slice_is_text(kind, "constitution.apply"));
 }
 
-/* Counts a wrong signature towards the rate limit of the client's address. */
+/* Counts a wrong signature towards the rate limit of the client's address. If it is a ballot's,
+ * also pauses the pipeline, which would take the forger's next ballots to a node. */
 static void charge(const struct command *command)
 {
     enum conclave_code code = command->job.code;
@@ -198,7 +220,42 @@ static void charge(const struct command *command)
     if (refused || ended || command->signer.result == SIGNER_NONE) {
         http_charge(command->job.gateway->http, command->caller.request,
                     refused ? LIMIT_WEB_COST_PASSED : LIMIT_WEB_COST_WRONG);
+        if (command->may_pipeline) {
+            pipeline_pause(command->job.gateway->pipeline);
+        }
     }
+}
+
+/* Replaces a refusal by "unknown outcome" if the copy that the pipeline sent may take effect. */
+static void allow_for_copy(struct command *command)
+{
+    struct api_job *job = &command->job;
+    bool is_settled = job->answer.size > 0 ? command->is_final
+                                           : client_depends_on_bytes_only(job->code);
+    if (command->ballot.taken_by[0] != '\0' && !is_settled) {
+        buffer_clear(&job->answer);
+        job->failure = (struct conclave_failure){0};
+        job_refuse(job, CONCLAVE_UNKNOWN_OUTCOME,
+                   "the ballot was sent, but no node reported its outcome: send the same bytes "
+                   "again");
+    }
+}
+
+/* Answers the request, and frees the command. */
+static void finish(struct command *command)
+{
+    struct api_job *job = &command->job;
+    job_know_index(job);
+    if (job->code == CONCLAVE_OK) {
+        forks_refresh_soon(job->gateway->forks);
+    }
+    if (command->is_rpc) {
+        answer_rpc(command);
+    } else {
+        answer_json(command);
+    }
+    job_close(job);
+    memory_free(command);
 }
 
 static void done(struct upstream_job *job)
@@ -208,23 +265,49 @@ static void done(struct upstream_job *job)
     struct api *api = this->gateway->api;
     charge(command);
     (void)access_learn(&api->access, &command->signer, command->generation);
-    job_know_index(this);
     if (command->passed && changes_access(buffer_slice(&this->params))) {
         access_changed(&api->access);
     }
     if (this->code == CONCLAVE_FORK) {
         forks_report(&this->failure);
     }
-    if (this->code == CONCLAVE_OK) {
-        forks_refresh_soon(this->gateway->forks);
+    allow_for_copy(command);
+    finish(command);
+}
+
+static void ballot_decided(struct pipeline_ballot *ballot, enum conclave_code code,
+                           struct slice reply)
+{
+    struct command *command = ballot->context;
+    command->job.code = code;
+    keep_reply(command, reply);
+    finish(command);
+}
+
+static void ballot_returned(struct pipeline_ballot *ballot)
+{
+    struct command *command = ballot->context;
+    job_start(&command->job, UPSTREAM_COMMANDS);
+}
+
+/* Returns true if the pipeline has taken the command. Time must remain for a thread afterwards. */
+static bool try_pipeline(struct command *command)
+{
+    const struct gateway *gateway = command->job.gateway;
+    uint64_t now_ms = client_now_ms();
+    uint64_t deadline_ms = command->is_rpc ? command->caller.deadline_ms
+                                           : now_ms + gateway->cluster->timeout_ms;
+    command->ballot = (struct pipeline_ballot){.command = buffer_slice(&command->job.params),
+                                               .decided = ballot_decided,
+                                               .returned = ballot_returned,
+                                               .context = command};
+    if (!command->may_pipeline ||
+        deadline_ms < now_ms + LIMIT_WEB_PIPELINE_MS + LIMIT_WEB_RPC_LEAST_MS ||
+        !pipeline_send(gateway->pipeline, &command->ballot)) {
+        return false;
     }
-    if (command->is_rpc) {
-        answer_rpc(command);
-    } else {
-        answer_json(command);
-    }
-    job_close(this);
-    memory_free(command);
+    command->caller.deadline_ms = deadline_ms;
+    return true;
 }
 
 static void start(struct gateway *gateway, const struct rpc_caller *caller, bool is_rpc,
@@ -255,7 +338,9 @@ static void start(struct gateway *gateway, const struct rpc_caller *caller, bool
     command->caller = *caller;
     command->is_rpc = is_rpc;
     prepare(command);
-    job_start(&command->job, UPSTREAM_COMMANDS);
+    if (!try_pipeline(command)) {
+        job_start(&command->job, UPSTREAM_COMMANDS);
+    }
 }
 
 void commands_answer(struct gateway *gateway, struct http_request *request)
