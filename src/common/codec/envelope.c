@@ -61,10 +61,52 @@ static enum conclave_code refuse_parse(struct codec_error *error, enum conclave_
     return codec_refuse(error, reason);
 }
 
+static bool skip_bytes(struct slice *rest, size_t count)
+{
+    if (rest->size < count) {
+        return false;
+    }
+    *rest = slice_of(rest->data + count, rest->size - count);
+    return true;
+}
+
+static bool skip_head(struct slice *rest, uint8_t head)
+{
+    return rest->size > 0 && rest->data[0] == head && skip_bytes(rest, 1);
+}
+
+/* Takes a bin 8 or a bin 16 from the front of `rest`. */
+static bool take_bin(struct slice *rest, struct slice *bytes)
+{
+    const uint8_t *head = rest->data;
+    if (rest->size >= 2 && head[0] == 0xc4) {
+        *bytes = slice_of(head + 2, head[1]);
+    } else if (rest->size >= 3 && head[0] == 0xc5) {
+        *bytes = slice_of(head + 3, (size_t)head[1] << 8 | head[2]);
+    } else {
+        return false;
+    }
+    return skip_bytes(rest, (size_t)(bytes->data - head) + bytes->size);
+}
+
+/* The fast path of split_command, which needs no tree. Returns false unless the command is valid,
+ * and has the usual MessagePack headers. */
+static bool split_usual(struct envelope *envelope, struct slice command)
+{
+    _Static_assert(UINT16_MAX <= LIMIT_COMMAND_BYTES, "a bin 16 is never too large");
+    struct slice rest = command;
+    return skip_head(&rest, 0x92) && take_bin(&rest, &envelope->bytes) &&
+           take_bin(&rest, &envelope->signature) && rest.size == 0 &&
+           envelope->signature.size == ENVELOPE_SIGNATURE_BYTES;
+}
+
 /* Splits a command into envelope and signature. */
 static enum conclave_code split_command(struct envelope *envelope, struct slice command,
                                         struct codec_error *error)
 {
+    if (split_usual(envelope, command)) {
+        return CONCLAVE_OK;
+    }
     struct codec_tree outer;
     enum conclave_code rv = codec_parse(&outer, command);
     if (rv != CONCLAVE_OK) {
@@ -165,20 +207,6 @@ void envelope_close(struct envelope *envelope)
     ASSERT(envelope != NULL);
     codec_tree_close(&envelope->tree);
     *envelope = (struct envelope){0};
-}
-
-static bool skip_bytes(struct slice *rest, size_t count)
-{
-    if (rest->size < count) {
-        return false;
-    }
-    *rest = slice_of(rest->data + count, rest->size - count);
-    return true;
-}
-
-static bool skip_head(struct slice *rest, uint8_t head)
-{
-    return rest->size > 0 && rest->data[0] == head && skip_bytes(rest, 1);
 }
 
 static bool skip_values(struct slice *rest, unsigned count)

@@ -254,7 +254,7 @@ static void test_allocation_failures(void **state)
         assert_int_equal(rv, CONCLAVE_NO_MEMORY);
         assert_string_equal(error.text, "out of memory");
     }
-    assert_true(n > 2 && n < 100);
+    assert_true(n > 1 && n < 100);
 }
 
 static void test_ids(void **state)

@@ -114,6 +114,37 @@ static void test_decode_takes_the_short_bin_too(void **state)
     assert_int_equal(decode_copy(SLICE(command)), CONCLAVE_OK);
 }
 
+/* Expects the same result for a command that begins with a fixarray, and for its twin with an array
+ * 16. The twin is always left to msgpack-c. */
+static void expect_like_its_twin(struct slice command)
+{
+    uint8_t twin[256] = {0xdc, 0x00, 0x02};
+    memcpy(twin + 3, command.data + 1, command.size - 1);
+    assert_int_equal(decode_copy(command), decode_copy(slice_of(twin, command.size + 2)));
+}
+
+static void test_usual_headers_are_decoded_like_others(void **state)
+{
+    (void)state;
+    const struct slice commands[] = {
+        SLICE("\x92\xc4\x3f" ENVELOPE "\xc4\x40" SIGNATURE_64 "\x00"),
+        SLICE("\x92\xc5\x00\x3f" ENVELOPE "\xc5\x00\x40" SIGNATURE_64 "\x00"),
+    };
+    for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        uint8_t bytes[200];
+        size_t size = commands[i].size - 1; /* without the surplus byte */
+        assert_int_equal(decode_copy(slice_of(commands[i].data, size)), CONCLAVE_OK);
+        for (size_t cut = 1; cut <= commands[i].size; cut++) {
+            expect_like_its_twin(slice_of(commands[i].data, cut));
+        }
+        for (size_t change = 256; change < size * 256; change++) {
+            memcpy(bytes, commands[i].data, size);
+            bytes[change / 256] = (uint8_t)change;
+            expect_like_its_twin(slice_of(bytes, size));
+        }
+    }
+}
+
 static void test_decode_refuses_a_wrong_command(void **state)
 {
     (void)state;
@@ -486,6 +517,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_decode_by_hand),
         cmocka_unit_test(test_decode_takes_the_short_bin_too),
+        cmocka_unit_test(test_usual_headers_are_decoded_like_others),
         cmocka_unit_test(test_decode_refuses_a_wrong_command),
         cmocka_unit_test(test_decode_refuses_a_wrong_envelope),
         cmocka_unit_test(test_decode_refuses_every_prefix),
