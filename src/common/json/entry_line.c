@@ -163,6 +163,15 @@ static struct slice guess_value(struct comparison *comparison, const char *key)
     return slice_of(start, end == NULL ? 0 : (size_t)(end - start));
 }
 
+/* Like expect_text, for a guess that is not empty and is known to need no escapes. yajl copies a
+ * number unchanged, which saves its search for characters to escape. */
+static void expect_guess(struct comparison *comparison, struct slice guess)
+{
+    const char *quoted = (const char *)guess.data - 1;
+    require(comparison,
+            yajl_gen_number(comparison->generator, quoted, guess.size + 2) == yajl_gen_status_ok);
+}
+
 static uint64_t consume_number(struct comparison *comparison, const char *key)
 {
     char text[U64_TEXT_BYTES] = "";
@@ -206,11 +215,12 @@ static void consume_command(struct comparison *comparison, struct entry_line *li
     size_t offset = line->bytes.size;
     expect_token(comparison, yajl_gen_map_open);
     struct slice text = guess_value(comparison, "command");
-    if (line->command_count == LIMIT_BATCH_COMMANDS || !base64url_decode(text, &line->bytes)) {
+    if (line->command_count == LIMIT_BATCH_COMMANDS || text.size == 0 ||
+        !base64url_decode(text, &line->bytes)) {
         comparison->differs = true;
         return;
     }
-    expect_text(comparison, text);
+    expect_guess(comparison, text);
     struct slice command = slice_of(line->bytes.data + offset, line->bytes.size - offset);
     struct slice name = guess_value(comparison, "code");
     enum conclave_code code = conclave_code_from_name((const char *)name.data, name.size);
