@@ -293,7 +293,7 @@ bool pipeline_send(struct pipeline *pipeline, struct pipeline_ballot *ballot)
         return false;
     }
     if (pipeline->state == PIPELINE_CLOSED &&
-        upstream_start(pipeline->gateway->upstream, UPSTREAM_WAITS, &pipeline->job)) {
+        upstream_start(pipeline->gateway->upstream, UPSTREAM_COMMANDS, &pipeline->job)) {
         pipeline->state = PIPELINE_CONNECTING;
     }
     if (pipeline->state != PIPELINE_OPEN || pipeline->unsent.count >= LIMIT_WEB_WAITING) {
