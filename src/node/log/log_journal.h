@@ -3,7 +3,7 @@
  * The happy path is: an append encodes its entries into one frame (log_frame.h), and overwrites a
  * part of the journal's file -> with that single write it is durable -> the entries stay in memory
  * for reads -> a thread moves them to LMDB in larger transactions. It does so when 128 KiB are
- * waiting (or a quarter of a small file is used), after a pause without appends, when the log
+ * waiting (or a quarter of the file is used), after a pause without appends, when the log
  * closes, and when an append needs the space. The same transaction stores a mark in LMDB, which
  * says up to which frame the entries were moved. Opening the log reads the frames after the mark,
  * moves them to LMDB, and restarts the file with a sequence number never used before. Votes, the

@@ -15,8 +15,10 @@
 #include "node/log/log_tail.h"
 
 #define JOURNAL_FRAMES_AT LOG_FRAME_BLOCK_BYTES /* offset of the first frame */
-/* Entries are moved to LMDB when their frames fill 1 / JOURNAL_DRAIN_SHARE of the file, or
- * JOURNAL_DRAIN_BYTES. So each move is short, and delays concurrent appends only a little. */
+/* Entries are moved to LMDB when their frames fill 1 / JOURNAL_DRAIN_SHARE of the file, or when
+ * they have JOURNAL_DRAIN_BYTES. So each move is short, and delays concurrent appends only a
+ * little. The second limit leaves out the padding of frames: a move takes two syncs, and 32 single
+ * ballots would otherwise cause one. */
 #define JOURNAL_DRAIN_SHARE 4u
 #define JOURNAL_DRAIN_BYTES (128u * 1024u)
 
@@ -88,9 +90,8 @@ static inline uint64_t journal_capacity(const struct log_journal *journal)
 /* Returns true if the thread should begin a round. */
 static inline bool journal_drain_due(const struct log_journal *journal)
 {
-    uint64_t share = journal_capacity(journal) / JOURNAL_DRAIN_SHARE;
-    return journal->drain_now ||
-           journal->used >= (share < JOURNAL_DRAIN_BYTES ? share : JOURNAL_DRAIN_BYTES);
+    return journal->drain_now || journal->tail.bytes >= JOURNAL_DRAIN_BYTES ||
+           journal->used >= journal_capacity(journal) / JOURNAL_DRAIN_SHARE;
 }
 
 /* Moves all entries appended so far to LMDB. Releases the lock meanwhile. `open` is stored in the

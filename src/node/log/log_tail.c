@@ -53,6 +53,14 @@ void log_tail_push(struct log_tail *tail, struct log_tail_entry *entry)
     ASSERT(entry != NULL && tail->count < tail->capacity);
     *place_of(tail, tail->count) = entry;
     tail->count++;
+    tail->bytes += entry->size;
+}
+
+static void release_at(struct log_tail *tail, size_t offset)
+{
+    struct log_tail_entry *entry = *place_of(tail, offset);
+    tail->bytes -= entry->size;
+    log_tail_entry_release(entry);
 }
 
 void log_tail_truncate(struct log_tail *tail, uint64_t index)
@@ -60,7 +68,7 @@ void log_tail_truncate(struct log_tail *tail, uint64_t index)
     ASSERT(index >= 1 && index <= log_tail_next_index(tail));
     while (tail->count > 0 && log_tail_next_index(tail) > index) {
         tail->count--;
-        log_tail_entry_release(*place_of(tail, tail->count));
+        release_at(tail, tail->count);
     }
     if (tail->count == 0) {
         tail->first_index = index;
@@ -70,7 +78,7 @@ void log_tail_truncate(struct log_tail *tail, uint64_t index)
 void log_tail_drop(struct log_tail *tail, uint64_t index)
 {
     while (tail->count > 0 && tail->first_index <= index) {
-        log_tail_entry_release(*place_of(tail, 0));
+        release_at(tail, 0);
         tail->head = (tail->head + 1) & (tail->capacity - 1);
         tail->count--;
         tail->first_index++;

@@ -20,6 +20,7 @@ struct log_tail {
     size_t capacity;
     size_t head; /* position of the first entry in `ring` */
     size_t count;
+    size_t bytes; /* total size of the entries' records */
     /* log index of the first entry, or of the next one if the tail is empty */
     uint64_t first_index;
 };

@@ -173,6 +173,22 @@ static void test_one_write(void **state)
     log_close(log);
 }
 
+/* Each append fills a block of the file, but small entries do not cause a move to LMDB so soon. */
+static void test_padding_causes_no_move(void **state)
+{
+    (void)state;
+    config.bytes = 0;
+    struct log *log = open_log();
+    const struct log_entry entry = {
+        .term = 1, .type = LOG_ENTRY_COMMAND, .data = slice_of_text("a ballot")};
+    uint64_t syncs = disk_faults_sync_count();
+    for (uint64_t index = 1; index <= 200; index++) {
+        assert_int_equal(log_append(log, index, &entry, 1), CONCLAVE_OK);
+    }
+    assert_int_equal(disk_faults_sync_count(), syncs);
+    log_close(log);
+}
+
 /* Writes the journal many times over, with frames of all sizes, some of which are too large for
  * it. */
 static void test_the_file_is_reused_from_its_beginning(void **state)
@@ -449,6 +465,7 @@ int main(void)
         CONTRACT_LOG_TESTS(setup_buffered, teardown),
         cmocka_unit_test_setup_teardown(test_file, make_scratch, remove_scratch),
         cmocka_unit_test_setup_teardown(test_one_write, make_scratch, remove_scratch),
+        cmocka_unit_test_setup_teardown(test_padding_causes_no_move, make_scratch, remove_scratch),
         cmocka_unit_test_setup_teardown(test_the_file_is_reused_from_its_beginning, make_scratch,
                                         remove_scratch),
         cmocka_unit_test_setup_teardown(test_idle, make_scratch, remove_scratch),
