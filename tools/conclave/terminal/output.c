@@ -11,6 +11,7 @@
 #include "common/base/memory.h"
 #include "client/answer/format.h"
 #include "terminal/text.h"
+#include "client/answer/long_list.h"
 
 #define PROSE_LEAST  40u
 #define PROSE_MOST   100u
@@ -212,31 +213,46 @@ static int move_warnings(const struct output *output, json_t *result)
     return json_object_set_new(result, "warnings", all);
 }
 
-static void print_json(const struct output *output, const char *schema, json_t *object,
+static int write_bytes(const char *bytes, size_t size, void *file)
+{
+    return fwrite(bytes, 1, size, file) == size ? 0 : -1;
+}
+
+/* Returns whether the whole object was printed. */
+static bool print_json(const struct output *output, const char *schema, json_t *object,
                        size_t flags)
 {
     json_t *whole = json_object();
+    bool is_printed = false;
     if (whole == NULL || object == NULL ||
         json_object_set_new(whole, "schema", json_sprintf("conclave.%s.v1", schema)) != 0 ||
         json_object_update(whole, object) != 0 || move_warnings(output, whole) != 0) {
         fputs("conclave: out of memory\n", output->error);
     } else {
-        (void)json_dumpf(whole, output->file, flags | output_json_flags(output));
+        is_printed = long_list_dump(whole, write_bytes, output->file,
+                                    flags | output_json_flags(output)) == 0;
         fputs("\n", output->file);
     }
     json_decref(whole);
     json_decref(object);
+    return is_printed;
+}
+
+bool output_json_checked(const struct output *output, const char *schema, json_t *object)
+{
+    ASSERT(output != NULL && schema != NULL);
+    return print_json(output, schema, object, JSON_INDENT(2));
 }
 
 void output_json(const struct output *output, const char *schema, json_t *object)
 {
     ASSERT(output != NULL && schema != NULL);
-    print_json(output, schema, object, JSON_INDENT(2));
+    (void)print_json(output, schema, object, JSON_INDENT(2));
 }
 
 void output_json_line(const struct output *output, const char *schema, json_t *object)
 {
     ASSERT(output != NULL && schema != NULL);
-    print_json(output, schema, object, JSON_COMPACT);
+    (void)print_json(output, schema, object, JSON_COMPACT);
     fflush(output->file);
 }

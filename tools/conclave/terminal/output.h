@@ -85,6 +85,9 @@ void output_bar(const struct output *output, uint64_t have, uint64_t of, size_t 
 void output_json(const struct output *output, const char *schema, json_t *object);
 void output_json_line(const struct output *output, const char *schema, json_t *object);
 
+/* Like output_json, and returns whether the whole object was written. */
+bool output_json_checked(const struct output *output, const char *schema, json_t *object) MUST_USE;
+
 /* Returns the flags of Jansson that all JSON on this output needs. */
 size_t output_json_flags(const struct output *output);
 

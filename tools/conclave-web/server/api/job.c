@@ -13,6 +13,7 @@
 #include "server/client_source.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
+#include "client/answer/long_list.h"
 
 #define ANSWER_BYTES (256u * 1024u * 1024u)
 
@@ -70,14 +71,18 @@ void job_answer_failure(struct http_request *request, enum conclave_code code,
 
 /* --- On the thread --- */
 
+static int append_to_answer(const char *bytes, size_t size, void *context)
+{
+    struct buffer *answer = context;
+    buffer_append(answer, bytes, size);
+    return answer->status == CONCLAVE_OK ? 0 : -1;
+}
+
 void job_answer_json(struct api_job *job, struct answer value)
 {
-    const char *text = value.json == NULL
-                           ? NULL
-                           : scope_own(&job->scope, json_dumps(value.json, JSON_COMPACT), free);
-    if (text != NULL) {
-        buffer_append(&job->answer, text, strlen(text));
-    } else if (job->code == CONCLAVE_OK) {
+    bool is_written = value.json != NULL &&
+                      long_list_dump(value.json, append_to_answer, &job->answer, JSON_COMPACT) == 0;
+    if (!is_written && job->code == CONCLAVE_OK) {
         job->code = CONCLAVE_NO_MEMORY;
     }
 }
