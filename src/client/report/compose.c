@@ -61,6 +61,13 @@ void compose_add(struct answer array, const struct param *fields)
     check(array.scope, json_array_append_new(array.json, item));
 }
 
+void compose_add_long(struct answer array, const struct param *fields)
+{
+    struct scope item = {.parent = array.scope};
+    long_list_add(array, compose_object(&item, fields).json);
+    scope_clear(&item);
+}
+
 void compose_add_text(struct answer array, const char *text)
 {
     check(array.scope, json_array_append_new(array.json, json_string(text)));
@@ -96,6 +103,9 @@ static int compare_entries(const void *first, const void *second)
 
 void compose_sort(struct answer array, const char *number, const char *text)
 {
+    if (long_list_sort_moved(array, number, text)) {
+        return;
+    }
     struct scope work = {.parent = array.scope};
     size_t count = json_array_size(array.json);
     struct entry *entries = scope_allocate(&work, count, sizeof *entries);

@@ -6,6 +6,7 @@
 
 #include "client/answer/answer.h"
 #include "client/answer/params.h"
+#include "client/answer/long_list.h"
 
 /* Returns an object with these fields (NULL: none), which are texts, numbers, flags or JSON. */
 struct answer compose_object(struct scope *scope, const struct param *fields) MUST_USE;
@@ -19,11 +20,14 @@ void compose_add(struct answer array, const struct param *fields);
 void compose_add_text(struct answer array, const char *text);
 void compose_add_value(struct answer array, struct answer value);
 
+/* Like compose_add, for a long list (long_list.h). */
+void compose_add_long(struct answer array, const struct param *fields);
+
 /* Appends all items of another array. */
 void compose_extend(struct answer array, struct answer items);
 
 /* Sorts an array of objects by the number at one path ("": none), and then by the text at another.
- * Items whose number is 0 come last. */
+ * Items whose number is 0 come last. The array may be a long list. */
 void compose_sort(struct answer array, const char *number, const char *text);
 
 /* Return a field that is JSON null if its value is missing, NULL or not known. */

@@ -71,7 +71,7 @@ static struct param measure_field(const char *key, struct counts *counts, enum m
     case COMMENTS:
         return param_number(key, counts->comments);
     case PARTICIPANTS:
-        return compose_number_or_null(key, counts->has_all_events, counts->people.count);
+        return compose_number_or_null(key, counts->has_all_events, people_count(&counts->people));
     case REASONS:
         return percent_field(key, counts->reasons, counts->ballots);
     case MEASURES:
@@ -116,19 +116,20 @@ static struct answer make_activity(const struct facts *facts)
     return activity;
 }
 
-/* Adds the people who took part to an array, with their names. They are sorted by id, like
+/* Adds the people who took part to a long list, with their names. They are sorted by id, like
  * member.list. Returns false if a query failed. */
 static bool add_people(struct facts *facts, struct answer list)
 {
     struct people *people = &facts->periods[PERIOD_NOW].people;
-    if (people->count == 0) {
+    if (people_count(people) == 0) {
         return true;
     }
-    struct pager members = pager_open(facts->source, "id", "member.list", .scope = facts->scope);
+    struct scope pages = {.parent = facts->scope};
+    struct pager members = pager_open(facts->source, "id", "member.list", .scope = &pages);
     pager_foreach (member, &members) {
         const struct person *person = people_find(people, answer_text(member, "id"));
         if (person != NULL) {
-            compose_add(
+            compose_add_long(
                 list,
                 PARAMS(compose_text_at("id", member, "id"), compose_text_at("name", member, "name"),
                        param_number("ballots", person->ballots), param_number("of", person->of),
@@ -139,6 +140,7 @@ static bool add_people(struct facts *facts, struct answer list)
                        param_number("tasks", person->tasks)));
         }
     }
+    scope_clear(&pages);
     return members.code == CONCLAVE_OK;
 }
 
@@ -233,16 +235,16 @@ struct answer report_make(struct source *source, const struct report_period *per
     ASSERT(source != NULL && period != NULL && period->name != NULL);
     struct report_period real = *period;
     struct answer report = answer_borrow(source->scope, NULL);
-    if (!find_beginning(source, &real)) {
+    /* The long lists of the report belong to `work`, so it stays until the source's scope ends. */
+    struct scope *work = scope_child(source->scope);
+    if (work == NULL || !find_beginning(source, &real)) {
         return report;
     }
-    struct scope work = {.parent = source->scope};
     struct facts facts;
-    if (facts_open(&facts, source, &work, &real)) {
+    if (facts_open(&facts, source, work, &real)) {
         struct answer made = make_head(&facts);
-        report = add_body(&facts, made) ? answer_keep(source->scope, made) : report;
+        report = add_body(&facts, made) ? made : report;
     }
     facts_close(&facts);
-    scope_clear(&work);
-    return work.failed ? answer_borrow(source->scope, NULL) : report;
+    return work->failed ? answer_borrow(source->scope, NULL) : report;
 }

@@ -6,6 +6,8 @@
  * depends on the clock.
  *
  * common/schema/answers/reports.c describes the object. Texts of users in it are not escaped.
+ * Its arrays `decided`, `people`, `rationales.copies`, `insight.majority.items`, `process.lines`
+ * and `process.acts` are long lists (client/answer/long_list.h).
  */
 #ifndef REPORT_REPORT_H
 #define REPORT_REPORT_H
@@ -14,6 +16,9 @@
 
 /* 2 January 1971 in UTC, when 1970 has ended in all time zones. */
 #define REPORT_EARLIEST_MS UINT64_C(31622400000)
+
+/* What to do if `failed` is set, because large reports also need a temporary file (spill.h). */
+#define REPORT_SPACE_HINT "free memory, or set TMPDIR to a directory with more free space"
 
 struct report_period {
     const char *name;  /* "day", "week", "month", "quarter", "all" or "" */

@@ -8,7 +8,7 @@
 #include "client/answer/phrase.h"
 #include "client/words/catalogue.h"
 
-#define ITEMS_SHOWN 10u
+#define ITEMS_SHOWN (WORDS_AND_NAMED_MAX - 1)
 
 static const char *find_value(struct scope *scope, struct slice name, const uint64_t *count,
                               const char *const *values)
@@ -174,8 +174,12 @@ const char *words_list_join(struct answer list, const char *separator)
 
 const char *words_and(struct answer list)
 {
-    size_t count = answer_count(list, "");
-    if (count > ITEMS_SHOWN + 1) {
+    return words_and_first(list, answer_count(list, ""));
+}
+
+const char *words_and_first(struct answer list, size_t count)
+{
+    if (count > WORDS_AND_NAMED_MAX) {
         return words_count(list.scope, "text.and_more", count - ITEMS_SHOWN, "items",
                            join_first(list, ITEMS_SHOWN, words_comma()));
     }

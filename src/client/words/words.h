@@ -80,6 +80,10 @@ const char *words_list_join(struct answer list, const char *separator);
 /* Returns "a, b and c". Of a long list, returns the first ten texts and how many follow. */
 const char *words_and(struct answer list);
 
+/* Like words_and, for `count` texts of which `list` has at least the first WORDS_AND_NAMED_MAX. */
+#define WORDS_AND_NAMED_MAX 11u
+const char *words_and_first(struct answer list, size_t count);
+
 /* Like words_and, but never leaves a text out. */
 const char *words_and_all(struct answer list);
 

@@ -215,3 +215,12 @@ struct source *report_source_open(struct json_source *fake, json_t *answers)
     }
     return source;
 }
+
+struct poll_ballots report_add_ballots(struct poll_ballots ballots, const json_t *array)
+{
+    for (size_t i = 0; i < json_array_size(array); i++) {
+        struct ballot ballot = poll_ballots_store(&ballots, json_array_get(array, i));
+        poll_ballots_add(&ballots, &ballot, ballot.index);
+    }
+    return ballots;
+}

@@ -5,7 +5,7 @@
 #ifndef TESTS_UNIT_SUPPORT_REPORT_SOURCE_H
 #define TESTS_UNIT_SUPPORT_REPORT_SOURCE_H
 
-#include "client/report/report.h"
+#include "client/report/facts/poll_ballots.h"
 #include "unit/support/json_source.h"
 
 #define REPORT_START_MS UINT64_C(1767571200000) /* 2026-01-05T00:00:00Z */
@@ -17,6 +17,9 @@ void report_put_times(json_t *value);
 
 /* Returns the value of a JSON text in the notation of machine_json.h, and replaces its times. */
 json_t *report_json(const char *text);
+
+/* Appends an array of ballots in the form of ballot.list to `ballots`, and returns that list. */
+struct poll_ballots report_add_ballots(struct poll_ballots ballots, const json_t *array);
 
 /* Returns a source that answers from the object `answers`. This object has one field for each
  * method: the answer, or for a list the array of all items. For "ballot.list", "poll.roll",

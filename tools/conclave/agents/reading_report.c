@@ -7,6 +7,7 @@
 #include "client/report/period.h"
 #include "client/report/timezone.h"
 #include "client/words/words.h"
+#include "client/answer/long_list.h"
 
 #define ITEMS_MAX 20u /* most items in each list of the result */
 
@@ -18,8 +19,10 @@ static void copy_list(struct agent *agent, json_t *to, const char *name, struct 
 {
     json_t *list = scope_json(items.scope, json_array());
     size_t i = 0;
-    for (; i < answer_count(items, "") && json_array_size(list) < ITEMS_MAX; i++) {
-        json_t *item = show(agent, answer_item(items, i), index);
+    for (; i < long_list_count(items, "") && json_array_size(list) < ITEMS_MAX; i++) {
+        struct scope round = {.parent = items.scope};
+        json_t *item = show(agent, long_list_item(items, i, &round), index);
+        scope_clear(&round);
         if (item != NULL) {
             (void)json_array_append_new(list, item);
         }
@@ -27,7 +30,7 @@ static void copy_list(struct agent *agent, json_t *to, const char *name, struct 
     if (json_array_size(list) > 0) {
         (void)json_object_set(to, name, list);
     }
-    if (i < answer_count(items, "")) {
+    if (i < long_list_count(items, "")) {
         (void)json_object_set_new(to, "incomplete", json_true());
     }
 }
@@ -136,9 +139,9 @@ static void add_process(struct agent *agent, json_t *shown, struct answer report
     struct answer process = answer_own(report.scope, json_object());
     for (size_t i = 0; i < sizeof topics / sizeof topics[0]; i++) {
         struct answer lines = answer_own(report.scope, json_array());
-        answer_foreach (line, report, "process.lines") {
+        long_list_foreach (line, report, "process.lines") {
             if (answer_is(line, "topic", topics[i])) {
-                (void)json_array_append(lines.json, line.json);
+                long_list_add(lines, line.json);
             }
         }
         copy_list(agent, process.json, topics[i], lines, index, show_act);

@@ -1,6 +1,7 @@
 /* `conclave insight` shows how the votes of a poll came about. */
 #include "client/report/insight/insight.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "frame/commands.h"
@@ -9,6 +10,7 @@
 #include "arguments/past.h"
 #include "frame/session.h"
 #include "client/report/timezone.h"
+#include "client/answer/long_list.h"
 
 #define ANSWERS_SHOWN 8u /* most answers shown for one question; --json has all */
 
@@ -36,39 +38,48 @@ static void print_insight(struct cli *cli, struct answer insight)
 
 /* --- Answers side by side --- */
 
-/* Returns the most frequent answer. If several are equally frequent, returns the first one. */
-static const char *most_frequent(json_t *counts)
-{
+/* An answer with the number of its voters. */
+struct given {
     const char *answer;
-    const char *found = NULL;
-    json_t *count;
-    json_int_t most = 0;
-    json_object_foreach(counts, answer, count)
-    {
-        if (found == NULL || json_integer_value(count) > most) {
-            found = answer;
-            most = json_integer_value(count);
+    uint64_t voters;
+};
+
+/* Sets `top` to the `most` most frequent answers. Equally frequent ones keep their order. `top`
+ * needs room for one more. */
+static void find_most_frequent(struct answer all, struct given *top, size_t most)
+{
+    size_t count = 0;
+    long_list_foreach (item, all, "") {
+        size_t at = count;
+        for (; at > 0 && top[at - 1].voters < answer_u64(item, ""); at--) {
+            top[at] = top[at - 1];
         }
+        if (at < most) {
+            top[at] = (struct given){scope_copy(all.scope, slice_of_text(item_walk.key)),
+                                     answer_u64(item, "")};
+        }
+        count += count < most;
     }
-    return found;
 }
 
 /* Returns the number of voters for the most frequent answers: "yes 7; no 3". After a score or
  * options there is a colon: "9: 6; 8: 4" or "fox,owl: 3; owl: 2; 12 other answers". */
 static const char *describe_counts(struct answer all)
 {
-    struct answer rest = answer_own(all.scope, json_copy(all.json));
     struct builder text = builder_begin(all.scope);
-    size_t shown = answer_count(all, "") == ANSWERS_SHOWN + 1 ? ANSWERS_SHOWN + 1 : ANSWERS_SHOWN;
-    for (const char *answer; shown > 0 && (answer = most_frequent(rest.json)) != NULL; shown--) {
+    struct given top[ANSWERS_SHOWN + 2] = {0};
+    size_t count = long_list_count(all, "");
+    size_t shown = count <= ANSWERS_SHOWN + 1 ? count : ANSWERS_SHOWN;
+    find_most_frequent(all, top, shown);
+    for (size_t i = 0; i < shown && top[i].answer != NULL; i++) {
+        const char *answer = top[i].answer;
         bool is_word = strcmp(answer, "yes") == 0 || strcmp(answer, "no") == 0 ||
                        strcmp(answer, "abstain") == 0;
         builder_add_item(&text, "; ", answer);
-        builder_add(&text, answer_format(answer_field(rest, answer), is_word ? " {}" : ": {}"));
-        (void)json_object_del(rest.json, answer);
+        builder_format(&text, "%s %" PRIu64, is_word ? "" : ":", top[i].voters);
     }
-    if (answer_count(rest, "") > 0) {
-        builder_format(&text, "; %zu other answers", answer_count(rest, ""));
+    if (count > shown) {
+        builder_format(&text, "; %zu other answers", count - shown);
     }
     return text.text;
 }
@@ -140,7 +151,7 @@ static int run_insight(struct cli *cli)
     struct answer found = has_answers ? insight_answers(&source, poll, since_ms, members, count)
                                       : insight_make(&source, poll, since_ms);
     if (found.json == NULL && cli->status == 0) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot examine the poll");
+        return cli_error(cli, CONCLAVE_NO_MEMORY, REPORT_SPACE_HINT, "cannot examine the poll");
     }
     if (has_answers && answer_has(found, "hidden")) {
         return cli_error(cli, CONCLAVE_NOT_FOUND, "`conclave ballot list POLL` shows who voted",

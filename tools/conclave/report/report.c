@@ -169,7 +169,8 @@ static struct answer make_report(struct cli *cli, const struct report_period *pe
     const char *url = args_text(&cli->args, "prometheus");
     struct answer report = report_make(&source, period);
     if (report.json == NULL && cli->status == 0) {
-        cli->status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot make the report");
+        cli->status =
+            cli_error(cli, CONCLAVE_NO_MEMORY, REPORT_SPACE_HINT, "cannot make the report");
     }
     const char *problem = report.json == NULL || url == NULL ? NULL : operations_add(report, url);
     if (problem != NULL) {
@@ -180,23 +181,13 @@ static struct answer make_report(struct cli *cli, const struct report_period *pe
     return report;
 }
 
-/* Writes the report as the same JSON that --json prints. */
-static void write_json(struct answer report, struct buffer *buffer)
+/* Writes the report as the same JSON that --json prints. Returns false if it is incomplete. */
+static bool write_json(FILE *file, void *context)
 {
-    char *text = NULL;
-    size_t size = 0;
-    FILE *file = open_memstream(&text, &size);
-    if (file == NULL) {
-        buffer->status = CONCLAVE_NO_MEMORY;
-        return;
-    }
+    const struct answer *report = context;
     const struct output output = {.file = file, .error = stderr};
-    output_json(&output, "report", json_incref(report.json));
-    if (fclose(file) != 0) {
-        buffer->status = CONCLAVE_NO_MEMORY;
-    }
-    buffer_append(buffer, text, size);
-    free(text);
+    return output_json_checked(&output, "report", json_incref(report->json)) &&
+           !report->scope->failed;
 }
 
 /* Prints the text with bold headings, which are the lines that are not indented. */
@@ -213,10 +204,9 @@ static void print_text(const struct output *output, struct slice text)
     }
 }
 
-/* Writes the file of --out. Returns 0 or the exit status. */
-static int write_file(struct cli *cli, const char *path, struct slice text)
+/* Says that the file of --out was written, if `status` is 0. Returns `status`. */
+static int say_written(const struct cli *cli, const char *path, int status)
 {
-    int status = out_file_write(cli, path, text, NULL);
     if (status == 0 && !cli->output.quiet && !cli->output.json) {
         output_print(&cli->output, OUTPUT_PLAIN, "wrote %s\n", path);
     }
@@ -228,16 +218,19 @@ static int put_report(struct cli *cli, const struct form *form, struct answer re
     const char *path = args_text(&cli->args, "out");
     struct buffer text;
     int status = 0;
-    if (path == NULL && form->write == NULL) {
+    if (form->write == NULL && path == NULL) {
         output_json(&cli->output, "report", json_incref(report.json));
         return 0;
     }
+    if (form->write == NULL) {
+        return say_written(cli, path, out_file_stream(cli, path, write_json, &report));
+    }
     buffer_init(&text, REPORT_BYTES);
-    (form->write == NULL ? write_json : form->write)(report, &text);
+    form->write(report, &text);
     if (text.status != CONCLAVE_OK) {
         status = cli_error(cli, text.status, NULL, "cannot write the report");
     } else if (path != NULL) {
-        status = write_file(cli, path, buffer_slice(&text));
+        status = say_written(cli, path, out_file_write(cli, path, buffer_slice(&text), NULL));
     } else if (form->write == report_write_text) {
         print_text(&cli->output, buffer_slice(&text));
     } else {

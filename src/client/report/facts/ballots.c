@@ -1,54 +1,36 @@
-/* See ballots.h. Only the ballots of one poll are in memory at a time. */
+/* See ballots.h. Only the ballots of one poll are stored at a time. */
 #include "client/report/facts/ballots.h"
 
-#include "common/json/convert.h"
 #include "client/report/insight/period_votes.h"
 #include "client/report/facts/poll_ballots.h"
 #include "client/report/rationales/rationales.h"
 #include "client/answer/pager.h"
 #include "client/report/compose.h"
 
-/* Returns the polls that closed in the period, oldest first, without imported and cancelled ones.
- */
+/* Returns a long list of the polls that closed in the period, oldest first, without imported and
+ * cancelled ones. */
 static struct answer closed_polls(const struct facts *facts, const struct counts *counts)
 {
     struct answer polls = compose_array(facts->scope);
-    const char *id;
-    json_t *json;
-    json_object_foreach(facts->polls.json, id, json)
-    {
-        struct answer poll = answer_borrow(facts->scope, json);
+    shelf_foreach (poll, &facts->polls) {
         if (answer_is(poll, "state", "closed") && counts_has_end_of(counts, poll) &&
             !facts_is_imported(poll)) {
-            compose_add_value(polls, poll);
+            long_list_add(polls, poll.json);
         }
     }
     compose_sort(polls, "closed_at", "id");
     return polls;
 }
 
-/* Returns whether any answer has a reason. */
-static bool has_reason(const json_t *ballot)
+static void count_ballots(struct counts *counts, const struct poll_ballots *ballots)
 {
-    const json_t *answers = json_object_get(ballot, "answers");
-    for (size_t i = 0; i < json_array_size(answers); i++) {
-        if (convert_text(json_array_get(answers, i), "why")[0] != '\0') {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void count_ballots(struct counts *counts, const json_t *ballots)
-{
-    for (size_t i = 0; i < json_array_size(ballots); i++) {
-        const json_t *ballot = json_array_get(ballots, i);
-        struct person *person = people_get(&counts->people, convert_text(ballot, "member"));
-        bool reason = has_reason(ballot);
+    for (size_t i = 0; i < poll_ballots_count(ballots); i++) {
+        struct ballot ballot = poll_ballots_at(ballots, i);
+        struct person *person = people_get(&counts->people, ballot.member);
         person->ballots++;
-        person->reasons += reason;
-        counts->ballots += !convert_bool(ballot, "hidden");
-        counts->reasons += reason;
+        person->reasons += ballot.has_reason;
+        counts->ballots += !ballot.is_hidden;
+        counts->reasons += ballot.has_reason;
     }
 }
 
@@ -84,15 +66,14 @@ static bool read_poll(const struct facts *facts, struct counts *counts, struct a
 {
     struct scope round = {.parent = facts->scope};
     const char *id = answer_text(poll, "id");
-    struct answer ballots = answer_u64(poll, "ballots") == 0
-                                ? compose_array(&round)
-                                : poll_ballots_read(facts->source, &round, id);
-    bool good = ballots.json != NULL;
-    count_ballots(counts, ballots.json);
+    struct poll_ballots ballots = {0};
+    bool good = answer_u64(poll, "ballots") == 0 ||
+                poll_ballots_read(&ballots, facts->source, &round, id);
+    count_ballots(counts, &ballots);
     if (good && measured != NULL) {
-        struct answer decisions = answer_field(facts->decided, id);
-        good = rationales_add(&measured->rationales, facts->source, decisions, ballots);
-        period_votes_add(&measured->votes, id, decisions, ballots.json);
+        struct answer decisions = shelf_all(&facts->decided, id, &round);
+        good = rationales_add(&measured->rationales, facts->source, decisions, &ballots);
+        period_votes_add(&measured->votes, id, decisions, &ballots);
     } else if (!good && facts->source->code == CONCLAVE_ARCHIVED) {
         good = count_archived(facts, counts, &round, poll);
     }
@@ -103,8 +84,8 @@ static bool read_poll(const struct facts *facts, struct counts *counts, struct a
 static bool read_polls(const struct facts *facts, struct counts *counts, struct answer polls,
                        struct measured *measured)
 {
-    answer_foreach (poll, polls, "") {
-        if (!read_poll(facts, counts, poll, measured)) {
+    long_list_foreach (poll, polls, "") {
+        if (facts->scope->failed || !read_poll(facts, counts, poll, measured)) {
             return false;
         }
     }
@@ -146,18 +127,19 @@ static bool count_roll(const struct facts *facts, struct people *people, struct 
  * once. */
 static bool read_rolls(const struct facts *facts, struct people *people, struct answer polls)
 {
-    /* Maps roll_key to the number of polls with that roll. */
-    struct answer uses = compose_object(facts->scope, NULL);
-    answer_foreach (poll, polls, "") {
-        uint64_t count = answer_u64(answer_field(uses, roll_key(poll)), "");
-        compose_set(uses, PARAMS(param_number(roll_key(poll), count + 1)));
+    struct names *rolls = names_new(facts->scope);
+    struct spill *uses = spill_new(facts->scope); /* for each roll, the number of its polls */
+    long_list_foreach (poll, polls, "") {
+        size_t roll = names_add(rolls, roll_key(poll));
+        spill_set_u32(uses, roll, spill_u32(uses, roll) + 1);
     }
-    answer_foreach (poll, polls, "") {
-        uint64_t count = answer_u64(answer_field(uses, roll_key(poll)), "");
-        if (count > 0 && !count_roll(facts, people, poll, (uint32_t)count)) {
+    long_list_foreach (poll, polls, "") {
+        size_t roll = names_add(rolls, roll_key(poll));
+        uint32_t count = spill_u32(uses, roll);
+        if (facts->scope->failed || (count > 0 && !count_roll(facts, people, poll, count))) {
             return false;
         }
-        compose_set(uses, PARAMS(param_number(roll_key(poll), 0)));
+        spill_set_u32(uses, roll, 0);
     }
     return true;
 }
@@ -168,9 +150,9 @@ bool ballots_measure(struct facts *facts, struct counts *counts, struct answer *
     struct answer polls = closed_polls(facts, counts);
     struct measured measured = {.rationales = {.copies = compose_array(facts->scope)}};
     struct answer readable = compose_array(facts->scope);
-    answer_foreach (poll, polls, "") {
+    long_list_foreach (poll, polls, "") {
         if (poll_ballots_are_public(poll)) {
-            compose_add_value(readable, poll);
+            long_list_add(readable, poll.json);
         }
     }
     period_votes_open(&measured.votes, readable);
@@ -180,6 +162,5 @@ bool ballots_measure(struct facts *facts, struct counts *counts, struct answer *
         *insight = period_votes_write(&measured.votes, counts->since_ms);
         *rationales = rationales_write(&measured.rationales, counts);
     }
-    period_votes_close(&measured.votes);
     return good;
 }

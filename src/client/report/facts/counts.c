@@ -56,7 +56,8 @@ void counts_open(struct counts *counts, struct scope *scope, const char *zone, u
     ASSERT(since_ms <= until_ms);
     *counts = (struct counts){.since_ms = since_ms,
                               .until_ms = until_ms,
-                              .open_ballots = compose_object(scope, NULL),
+                              .people = people_open(scope),
+                              .open_ballots = names_new(scope),
                               .finished = compose_object(scope, NULL)};
     if (zone != NULL && until_ms - since_ms > PARTS_MAX * HOUR_MS) {
         divide_by_days(counts, zone);
@@ -64,20 +65,16 @@ void counts_open(struct counts *counts, struct scope *scope, const char *zone, u
         divide_equally(counts);
     }
     buffer_init(&counts->durations, SIZE_MAX);
-    if (!people_open(&counts->people)) {
-        scope_fail(scope);
-    }
 }
 
 void counts_close(struct counts *counts)
 {
-    people_close(&counts->people);
     buffer_close(&counts->durations);
 }
 
 bool counts_failed(const struct counts *counts)
 {
-    return counts->people.no_memory || counts->durations.status != CONCLAVE_OK;
+    return counts->durations.status != CONCLAVE_OK;
 }
 
 bool counts_has(const struct counts *counts, uint64_t time_ms)
@@ -100,7 +97,7 @@ static struct counts_part *part_at(struct counts *counts, uint64_t time_ms)
 
 static void add_ballot(struct counts *counts, const struct facts *facts, struct answer event)
 {
-    struct answer poll = facts_poll(facts, answer_text(event, "poll"));
+    struct answer poll = facts_poll(facts, answer_text(event, "poll"), event.scope);
     if (poll.json == NULL || facts_is_imported(poll)) {
         return;
     }
@@ -110,9 +107,8 @@ static void add_ballot(struct counts *counts, const struct facts *facts, struct 
     }
     /* The ballots of polls that ended in the period are counted by ballots.c. */
     if (!counts_has_end_of(counts, poll)) {
-        const char *key = answer_format(event, "{poll}/{member}");
-        person->open += answer_field(counts->open_ballots, key).json == NULL;
-        compose_set(counts->open_ballots, PARAMS(param_flag(key, true)));
+        person->open +=
+            names_add_new(counts->open_ballots, answer_format(event, "{poll}/{member}"));
     }
 }
 
@@ -162,7 +158,7 @@ void counts_add_tasks(struct counts *counts)
 static void add_duration(struct counts *counts, const struct facts *facts, struct answer decision)
 {
     struct answer tally = answer_at(decision, "tally");
-    struct answer proposal = facts_proposal(facts, answer_text(tally, "proposal"));
+    struct answer proposal = facts_proposal(facts, answer_text(tally, "proposal"), tally.scope);
     uint64_t submitted_ms = answer_u64(proposal, "time");
     uint64_t decided_ms = answer_u64(decision, "time");
     if (proposal.json != NULL && !answer_has(tally, "supersedes") && submitted_ms <= decided_ms) {
@@ -177,7 +173,7 @@ void counts_add_decision(struct counts *counts, const struct facts *facts, struc
     if (strcmp(outcome, "cancelled") == 0) {
         return;
     }
-    if (facts_is_imported(facts_poll(facts, answer_text(decision, "poll")))) {
+    if (facts_is_imported(facts_poll(facts, answer_text(decision, "poll"), decision.scope))) {
         counts->imported++;
         return;
     }
@@ -193,7 +189,7 @@ void counts_add_decision(struct counts *counts, const struct facts *facts, struc
 
 void counts_add_proposal(struct counts *counts, const struct facts *facts, struct answer proposal)
 {
-    if (facts_is_imported(facts_poll(facts, answer_text(proposal, "poll")))) {
+    if (facts_is_imported(facts_poll(facts, answer_text(proposal, "poll"), proposal.scope))) {
         return;
     }
     counts->proposals++;

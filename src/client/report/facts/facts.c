@@ -6,14 +6,14 @@
 #include "client/report/process/process.h"
 #include "common/base/state_version.h"
 
-struct answer facts_poll(const struct facts *facts, const char *id)
+struct answer facts_poll(const struct facts *facts, const char *id, struct scope *scope)
 {
-    return answer_field(facts->polls, id);
+    return shelf_last(&facts->polls, id, scope);
 }
 
-struct answer facts_proposal(const struct facts *facts, const char *id)
+struct answer facts_proposal(const struct facts *facts, const char *id, struct scope *scope)
 {
-    return answer_field(facts->proposals, id);
+    return shelf_last(&facts->proposals, id, scope);
 }
 
 bool facts_is_imported(struct answer poll)
@@ -40,24 +40,31 @@ static bool load_cluster(struct facts *facts)
     return facts->cluster.json != NULL;
 }
 
-/* Adds all items of a list to an array, or by their ids to an object. */
-static bool load_list(const struct facts *facts, struct answer into, const char *cursor,
+/* Where the items of a list are kept. One of the fields is set. */
+struct target {
+    const struct shelf *by_id;
+    struct answer long_list;
+};
+
+static bool load_list(const struct facts *facts, struct target into, const char *cursor,
                       const char *method, const struct param *params)
 {
-    struct pager items = pager_open(facts->source, cursor, method, params, .scope = facts->scope);
+    struct scope pages = {.parent = facts->scope};
+    struct pager items = pager_open(facts->source, cursor, method, params, .scope = &pages);
     pager_foreach (item, &items) {
-        if (json_is_array(into.json)) {
-            compose_add_value(into, item);
+        if (into.by_id != NULL) {
+            shelf_add(into.by_id, answer_text(item, "id"), item);
         } else {
-            compose_set(into, PARAMS(compose_value(answer_text(item, "id"), item)));
+            long_list_add(into.long_list, item.json);
         }
     }
+    scope_clear(&pages);
     return items.code == CONCLAVE_OK;
 }
 
 /* Loads the items of the two periods, and for poll.list also the open polls. With `recent`, the
  * node finds these items by an index. Without the index, it ignores `recent`. */
-static bool load_recent(const struct facts *facts, struct answer into, const char *method)
+static bool load_recent(const struct facts *facts, struct target into, const char *method)
 {
     return load_list(facts, into, "id", method,
                      PARAMS(param_number("since", facts->periods[PERIOD_BEFORE].since_ms),
@@ -68,43 +75,48 @@ static bool load_recent(const struct facts *facts, struct answer into, const cha
 /* Loads the decisions, and groups them by poll. */
 static bool load_decisions(const struct facts *facts)
 {
-    if (!load_recent(facts, facts->decisions, "decision.list")) {
+    if (!load_recent(facts, (struct target){.long_list = facts->decisions}, "decision.list")) {
         return false;
     }
     compose_sort(facts->decisions, "time", "id");
-    answer_foreach (decision, facts->decisions, "") {
-        const char *poll = answer_text(decision, "poll");
-        if (answer_field(facts->decided, poll).json == NULL) {
-            compose_set(facts->decided, PARAMS(compose_value(poll, compose_array(facts->scope))));
-        }
-        compose_add_value(answer_field(facts->decided, poll), decision);
+    long_list_foreach (decision, facts->decisions, "") {
+        shelf_add(&facts->decided, answer_text(decision, "poll"), decision);
     }
     return true;
 }
 
 bool facts_load_proposal(const struct facts *facts, const char *id)
 {
-    if (id[0] == '\0' || facts_proposal(facts, id).json != NULL) {
+    if (id[0] == '\0' || shelf_has(&facts->proposals, id)) {
         return true;
     }
+    if (facts->scope->failed) { /* the shelf may have lost the proposal */
+        return false;
+    }
+    struct scope work = {.parent = facts->scope};
     struct answer proposal = source_ask(facts->source, "proposal.get",
                                         PARAMS(param_text("id", id), param_flag("brief", true)),
-                                        .scope = facts->scope);
-    compose_set(facts->proposals, PARAMS(param_json(id, proposal.json)));
-    return proposal.json != NULL;
+                                        .scope = &work);
+    bool good = proposal.json != NULL;
+    if (good) {
+        shelf_add(&facts->proposals, id, proposal);
+    }
+    scope_clear(&work);
+    return good;
 }
 
 /* Loads the proposals that were submitted in the two periods, those that are underway, and those
  * that were decided in the periods. Call this after the decisions are loaded. */
 static bool load_proposals(const struct facts *facts)
 {
+    const struct target proposals = {.by_id = &facts->proposals};
     if (!facts->has_version_4) { /* older nodes may not know the filters, so load all proposals */
-        return load_list(facts, facts->proposals, "id", "proposal.list", NULL);
+        return load_list(facts, proposals, "id", "proposal.list", NULL);
     }
-    bool good = load_recent(facts, facts->proposals, "proposal.list") &&
-                load_list(facts, facts->proposals, "id", "proposal.list",
-                          PARAMS(param_flag("underway", true)));
-    answer_foreach (decision, facts->decisions, "") {
+    bool good =
+        load_recent(facts, proposals, "proposal.list") &&
+        load_list(facts, proposals, "id", "proposal.list", PARAMS(param_flag("underway", true)));
+    long_list_foreach (decision, facts->decisions, "") {
         good = good && facts_load_proposal(facts, answer_text(decision, "tally.proposal"));
     }
     return good;
@@ -112,10 +124,11 @@ static bool load_proposals(const struct facts *facts)
 
 static bool load_lists(const struct facts *facts)
 {
-    return load_recent(facts, facts->polls, "poll.list") && load_decisions(facts) &&
-           load_proposals(facts) &&
-           (!facts->has_version_4 || load_list(facts, facts->tasks, "place", "task.list",
-                                               PARAMS(param_flag("unfinished", true))));
+    return load_recent(facts, (struct target){.by_id = &facts->polls}, "poll.list") &&
+           load_decisions(facts) && load_proposals(facts) &&
+           (!facts->has_version_4 ||
+            load_list(facts, (struct target){.long_list = facts->tasks}, "place", "task.list",
+                      PARAMS(param_flag("unfinished", true))));
 }
 
 /* --- Counts --- */
@@ -136,8 +149,11 @@ static struct counts *counts_at(struct facts *facts, uint64_t time_ms)
 static bool load_poll_of(const struct facts *facts, struct answer item)
 {
     const char *id = answer_text(item, "poll");
-    if (id[0] == '\0' || facts_poll(facts, id).json != NULL) {
+    if (id[0] == '\0' || shelf_has(&facts->polls, id)) {
         return true;
+    }
+    if (facts->scope->failed) { /* the shelf may have lost the poll */
+        return false;
     }
     struct answer poll =
         source_ask(facts->source, "poll.get", PARAMS(param_text("id", id)), .scope = item.scope);
@@ -145,18 +161,16 @@ static bool load_poll_of(const struct facts *facts, struct answer item)
      * if the log time was set back. */
     bool ended_before = !answer_is(poll, "state", "open") &&
                         answer_u64(poll, "closed_at") < facts->periods[PERIOD_BEFORE].since_ms;
-    compose_set(facts->polls, PARAMS(param_if(!ended_before, param_json(id, poll.json))));
+    if (poll.json != NULL && !ended_before) {
+        shelf_add(&facts->polls, id, poll);
+    }
     return poll.json != NULL;
 }
 
 /* Loads the polls about the proposals of both periods, because imported ones are not counted. */
 static bool load_polls_of_proposals(struct facts *facts)
 {
-    const char *id;
-    json_t *json;
-    json_object_foreach(facts->proposals.json, id, json)
-    {
-        struct answer proposal = answer_borrow(facts->scope, json);
+    shelf_foreach (proposal, &facts->proposals) {
         if (counts_at(facts, answer_u64(proposal, "time")) != NULL &&
             !load_poll_of(facts, proposal)) {
             return false;
@@ -178,7 +192,7 @@ static bool count_event(struct facts *facts, struct answer event)
     if (counts == &facts->periods[PERIOD_NOW] && !answer_is(event, "type", "ballot.in")) {
         process_note_event(facts, event);
         if (answer_is(event, "type", "proposal.enacted")) {
-            compose_add_value(facts->enacted, event);
+            long_list_add(facts->enacted, event.json);
         }
     }
     return true;
@@ -198,7 +212,7 @@ static bool count_events(struct facts *facts)
         facts->traces.has_repairs = answer_has(events.page, "repairs_since") &&
                                     answer_u64(events.page, "repairs_since") <=
                                         facts->period->since_ms;
-        answer_foreach (event, events.page, "items") {
+        long_list_foreach (event, events.page, "items") {
             good = good && count_event(facts, event);
         }
     }
@@ -212,25 +226,19 @@ static bool count_events(struct facts *facts)
 
 static void count_objects(struct facts *facts)
 {
-    const char *id;
-    json_t *json;
-    json_object_foreach(facts->polls.json, id, json)
-    {
-        struct answer poll = answer_borrow(facts->scope, json);
+    shelf_foreach (poll, &facts->polls) {
         struct counts *counts = counts_at(facts, answer_u64(poll, "closed_at"));
         if (counts != NULL && counts_has_end_of(counts, poll)) {
             counts_add_poll(counts, poll);
         }
     }
-    json_object_foreach(facts->proposals.json, id, json)
-    {
-        struct answer proposal = answer_borrow(facts->scope, json);
+    shelf_foreach (proposal, &facts->proposals) {
         struct counts *counts = counts_at(facts, answer_u64(proposal, "time"));
         if (counts != NULL) {
             counts_add_proposal(counts, facts, proposal);
         }
     }
-    answer_foreach (decision, facts->decisions, "") {
+    long_list_foreach (decision, facts->decisions, "") {
         struct counts *counts = counts_at(facts, answer_u64(decision, "time"));
         if (counts != NULL) {
             counts_add_decision(counts, facts, decision);
@@ -248,16 +256,16 @@ bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
                             .scope = scope,
                             .period = period,
                             .decisions = compose_array(scope),
-                            .decided = compose_object(scope, NULL),
-                            .polls = compose_object(scope, NULL),
-                            .proposals = compose_object(scope, NULL),
+                            .decided = shelf_open(scope),
+                            .polls = shelf_open(scope),
+                            .proposals = shelf_open(scope),
                             .tasks = compose_array(scope),
                             .enacted = compose_array(scope),
-                            .traces = {.indexes = compose_array(scope),
-                                       .events = compose_object(scope, NULL),
+                            .traces = {.indexes = spill_new(scope),
+                                       .events = shelf_open(scope),
                                        .transfers = compose_object(scope, NULL),
-                                       .accepted = compose_object(scope, NULL),
-                                       .granted = compose_object(scope, NULL)}};
+                                       .accepted = shelf_open(scope),
+                                       .granted = shelf_open(scope)}};
     counts_open(&facts->periods[PERIOD_NOW], scope, period->zone, period->since_ms,
                 period->until_ms);
     counts_open(&facts->periods[PERIOD_BEFORE], scope, NULL, before_ms, period->since_ms);

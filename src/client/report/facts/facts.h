@@ -18,7 +18,7 @@ struct counts {
     bool has_all_events; /* false: some events of the period were not stored */
     struct people people;
     /* Set of "POLL/MEMBER" for the ballots in polls still open at the period's end. */
-    struct answer open_ballots;
+    struct names *open_ballots;
     struct answer finished; /* maps the number of each finished task to its owner */
     uint64_t decisions;
     uint64_t passed;
@@ -59,26 +59,25 @@ struct facts {
     uint64_t index;        /* log index of the last entry */
     uint64_t now_ms;       /* log time of the last entry */
     bool has_version_4;
-    struct answer decisions; /* at least those of the two periods, oldest first */
-    struct answer decided;   /* maps a poll's id to its decisions */
-    /* Maps ids to the polls that are open, or that had ballots, proposals or their end in the two
+    struct answer decisions; /* a long list of at least those of the two periods, oldest first */
+    struct shelf decided;    /* the decisions of each poll, by its id */
+    /* By id, the polls that are open, or that had ballots, proposals or their end in the two
      * periods. */
-    struct answer polls;
-    /* Maps ids to the proposals that are underway, or were submitted or decided in the two
-     * periods. */
-    struct answer proposals;
-    struct answer tasks; /* unfinished tasks, by deadline */
+    struct shelf polls;
+    /* By id, the proposals that are underway, or were submitted or decided in the two periods. */
+    struct shelf proposals;
+    struct answer tasks; /* a long list of the unfinished tasks, by deadline */
     struct counts periods[PERIODS];
-    struct answer enacted; /* the events `proposal.enacted` of the reported period */
+    struct answer enacted; /* a long list of the events `proposal.enacted` of the reported period */
     /* What the events of the reported period say about acts (process/process.h). */
     struct {
-        struct answer indexes;   /* the log entries that may have acts, in order */
-        struct answer events;    /* maps acts_event_key to an array of events */
+        struct spill *indexes;   /* uint64_t: the log entries that may have acts, in order */
+        struct shelf events;     /* by acts_event_key */
         struct answer transfers; /* maps "PROPOSAL/MEMBER" to the entry that took it from them */
-        struct answer accepted;  /* maps a log index to the proposals that it has accepted */
-        struct answer granted;   /* maps a log index to the recoveries whose wait it has ended */
-        bool has_repairs;        /* there is an event for each repair of the cluster */
-        uint64_t first_notice;   /* 0: there is none */
+        struct shelf accepted; /* by log index, the events of the proposals that it has accepted */
+        struct shelf granted;  /* by log index, the events of the recoveries whose wait it ended */
+        bool has_repairs;      /* there is an event for each repair of the cluster */
+        uint64_t first_notice; /* 0: there is none */
         uint64_t last_notice;
     } traces;
 };
@@ -89,9 +88,9 @@ bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
                 const struct report_period *period) MUST_USE;
 void facts_close(struct facts *facts);
 
-/* Return a poll or a proposal, which may be missing. */
-struct answer facts_poll(const struct facts *facts, const char *id);
-struct answer facts_proposal(const struct facts *facts, const char *id);
+/* Return a copy of a poll or a proposal in `scope`, or a missing answer. */
+struct answer facts_poll(const struct facts *facts, const char *id, struct scope *scope);
+struct answer facts_proposal(const struct facts *facts, const char *id, struct scope *scope);
 
 /* Adds an earlier proposal to `proposals`, unless it is there already or `id` is empty. Returns
  * false if the query failed. */

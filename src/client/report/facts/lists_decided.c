@@ -15,7 +15,8 @@
 
 const char *lists_title(const struct facts *facts, struct answer decision)
 {
-    struct answer proposal = facts_proposal(facts, answer_text(decision, "tally.proposal"));
+    struct answer proposal =
+        facts_proposal(facts, answer_text(decision, "tally.proposal"), decision.scope);
     return proposal.json != NULL ? answer_text(proposal, "title")
                                  : answer_text(decision, "tally.title");
 }
@@ -46,7 +47,7 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
 {
     struct scope *scope = decision.scope;
     struct answer tally = answer_at(decision, "tally");
-    struct answer poll = facts_poll(facts, answer_text(decision, "poll"));
+    struct answer poll = facts_poll(facts, answer_text(decision, "poll"), scope);
     struct answer replaces = answer_at(tally, "replaces"); /* earlier releases do not send it */
     const char *tie = words_tie_note(tally);
     struct answer item = compose_object(
@@ -104,10 +105,10 @@ static struct answer ask_decision(const struct facts *facts, struct scope *scope
 /* Adds who could vote on a decision. Only decision.get has the groups, and all questions of a poll
  * have the same ones, so `by_poll` keeps them. Returns false if the query failed. */
 static bool add_voters(const struct facts *facts, struct answer item, struct answer decision,
-                       struct answer by_poll)
+                       const struct shelf *by_poll)
 {
     const char *poll = answer_text(decision, "poll");
-    if (answer_field(by_poll, poll).json == NULL) {
+    if (!shelf_has(by_poll, poll)) {
         struct answer whole = ask_decision(facts, item.scope, answer_text(decision, "id"));
         if (whole.json == NULL) {
             return false;
@@ -121,9 +122,9 @@ static bool add_voters(const struct facts *facts, struct answer item, struct ans
         struct answer voters = compose_object(
             item.scope,
             PARAMS(compose_value("groups", groups), compose_value("lines", words_voters(whole))));
-        compose_set(by_poll, PARAMS(compose_value(poll, voters)));
+        shelf_add(by_poll, poll, voters);
     }
-    struct answer voters = answer_field(by_poll, poll);
+    struct answer voters = shelf_last(by_poll, poll, item.scope);
     compose_set(item, PARAMS(compose_value("roll_groups", answer_at(voters, "groups")),
                              compose_value("voters", answer_at(voters, "lines"))));
     return true;
@@ -131,28 +132,26 @@ static bool add_voters(const struct facts *facts, struct answer item, struct ans
 
 bool lists_add_decided(const struct facts *facts, struct answer decided)
 {
-    struct answer by_poll = compose_object(facts->scope, NULL);
+    struct shelf by_poll = shelf_open(facts->scope);
     bool good = true;
-    answer_foreach (decision, facts->decisions, "") {
-        struct scope round = {.parent = facts->scope};
+    long_list_foreach (decision, facts->decisions, "") {
         if (good && is_decided(facts, decision)) {
-            struct answer item = make_decided(facts, answer_borrow(&round, decision.json));
-            good = answer_has(item, "imported") || add_voters(facts, item, decision, by_poll);
-            compose_add_value(decided, item);
+            struct answer item = make_decided(facts, decision);
+            good = answer_has(item, "imported") || add_voters(facts, item, decision, &by_poll);
+            long_list_add(decided, item.json);
         }
-        scope_clear(&round);
     }
     return good;
 }
 
 bool lists_add_unvoted(const struct facts *facts, struct answer unvoted)
 {
-    answer_foreach (event, facts->enacted, "") {
+    long_list_foreach (event, facts->enacted, "") {
         const char *id = answer_text(event, "proposal");
         if (!facts_load_proposal(facts, id)) {
             return false;
         }
-        struct answer proposal = facts_proposal(facts, id);
+        struct answer proposal = facts_proposal(facts, id, event.scope);
         if (answer_has(proposal, "standing.enacted")) {
             compose_add(unvoted,
                         PARAMS(param_text("id", id), compose_text_at("title", proposal, "title"),
@@ -196,7 +195,8 @@ static bool add_all_superseded(const struct facts *facts, struct answer by, uint
     answer_foreach (replaced, by, "tally.replaces") {
         const char *id = answer_text(replaced, "");
         good = good && facts_load_proposal(facts, id) &&
-               add_superseded(facts, answer_text(facts_proposal(facts, id), "standing.decision"),
+               add_superseded(facts,
+                              answer_text(facts_proposal(facts, id, by.scope), "standing.decision"),
                               by, time_ms, superseded);
     }
     return good;
@@ -210,7 +210,7 @@ static bool add_unvoted_superseded(const struct facts *facts, struct answer by, 
         if (!facts_load_proposal(facts, answer_text(replaced, ""))) {
             return false;
         }
-        struct answer old = facts_proposal(facts, answer_text(replaced, ""));
+        struct answer old = facts_proposal(facts, answer_text(replaced, ""), by.scope);
         if (answer_has(by, "standing.enacted") || answer_has(old, "standing.enacted")) {
             compose_add(superseded,
                         PARAMS(compose_text_at("id", old, "id"),
@@ -228,11 +228,11 @@ static bool add_enacted(const struct facts *facts, struct answer event, struct a
 {
     const char *proposal = answer_text(event, "proposal");
     if (!facts_load_proposal(facts, proposal) ||
-        !add_unvoted_superseded(facts, facts_proposal(facts, proposal), answer_u64(event, "time"),
-                                superseded)) {
+        !add_unvoted_superseded(facts, facts_proposal(facts, proposal, event.scope),
+                                answer_u64(event, "time"), superseded)) {
         return false;
     }
-    const char *id = answer_text(facts_proposal(facts, proposal), "standing.decision");
+    const char *id = answer_text(facts_proposal(facts, proposal, event.scope), "standing.decision");
     if (strchr(id, '/') == NULL) {
         return true;
     }
@@ -245,18 +245,13 @@ static bool add_enacted(const struct facts *facts, struct answer event, struct a
 bool lists_add_superseded(const struct facts *facts, struct answer superseded)
 {
     bool good = true;
-    answer_foreach (decision, facts->decisions, "") {
-        struct scope round = {.parent = facts->scope};
+    long_list_foreach (decision, facts->decisions, "") {
         if (good && is_decided(facts, decision) && !answer_has(decision, "constitution")) {
-            good = add_all_superseded(facts, answer_borrow(&round, decision.json),
-                                      answer_u64(decision, "time"), superseded);
+            good = add_all_superseded(facts, decision, answer_u64(decision, "time"), superseded);
         }
-        scope_clear(&round);
     }
-    answer_foreach (event, facts->enacted, "") {
-        struct scope round = {.parent = facts->scope};
-        good = good && add_enacted(facts, answer_borrow(&round, event.json), superseded);
-        scope_clear(&round);
+    long_list_foreach (event, facts->enacted, "") {
+        good = good && add_enacted(facts, event, superseded);
     }
     return good;
 }

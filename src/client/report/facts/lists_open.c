@@ -18,14 +18,11 @@ static struct answer describe_hidden(struct answer poll)
 struct answer lists_polls(const struct facts *facts)
 {
     struct answer list = compose_array(facts->scope);
-    const char *id;
-    json_t *json;
-    json_object_foreach(facts->polls.json, id, json)
-    {
-        struct answer poll = answer_borrow(facts->scope, json);
+    shelf_foreach (poll, &facts->polls) {
         if (answer_is(poll, "state", "open") && !facts_is_imported(poll)) {
             compose_add(list,
-                        PARAMS(param_text("id", id), compose_text_at("title", poll, "title"),
+                        PARAMS(compose_text_at("id", poll, "id"),
+                               compose_text_at("title", poll, "title"),
                                compose_number_at("closes", poll, "closes_at"),
                                compose_number_at("voted", poll, "voted"),
                                compose_number_at("of", poll, "roll.heads"),
@@ -86,7 +83,7 @@ static const char *state_of(struct answer proposal)
  * none. */
 static uint64_t due_of(const struct facts *facts, struct answer proposal)
 {
-    struct answer poll = facts_poll(facts, answer_text(proposal, "poll"));
+    struct answer poll = facts_poll(facts, answer_text(proposal, "poll"), proposal.scope);
     uint64_t due_ms = answer_u64(proposal, "step.due");
     if (answer_has(poll, "hidden") && answer_is(poll, "state", "open")) {
         /* The vote goes on after the step's deadline, while it is opened or has a second round. */
@@ -96,13 +93,13 @@ static uint64_t due_of(const struct facts *facts, struct answer proposal)
     return due_ms == 0 && answer_is(poll, "state", "open") ? answer_u64(poll, "closes_at") : due_ms;
 }
 
-static void add_proposal(const struct facts *facts, struct answer list, const char *id,
-                         struct answer proposal)
+static void add_proposal(const struct facts *facts, struct answer list, struct answer proposal)
 {
     uint64_t due_ms = due_of(facts, proposal);
     bool is_late = answer_has(proposal, "step.late") || (due_ms > 0 && due_ms < facts->now_ms);
     compose_add(list,
-                PARAMS(param_text("id", id), compose_text_at("title", proposal, "title"),
+                PARAMS(compose_text_at("id", proposal, "id"),
+                       compose_text_at("title", proposal, "title"),
                        compose_text_at("author", proposal, "author"),
                        compose_text_at("stage", proposal, "stage"),
                        compose_text_at("track", proposal, "track"),
@@ -118,13 +115,9 @@ static void add_proposal(const struct facts *facts, struct answer list, const ch
 struct answer lists_proposals(const struct facts *facts)
 {
     struct answer list = compose_array(facts->scope);
-    const char *id;
-    json_t *json;
-    json_object_foreach(facts->proposals.json, id, json)
-    {
-        struct answer proposal = answer_borrow(facts->scope, json);
+    shelf_foreach (proposal, &facts->proposals) {
         if (is_open(proposal)) {
-            add_proposal(facts, list, id, proposal);
+            add_proposal(facts, list, proposal);
         }
     }
     compose_sort(list, "due", "id");
@@ -138,7 +131,7 @@ struct answer lists_tasks(const struct facts *facts)
 {
     const struct counts *counts = &facts->periods[PERIOD_NOW];
     struct answer items = compose_array(facts->scope);
-    answer_foreach (task, facts->tasks, "") {
+    long_list_foreach (task, facts->tasks, "") {
         uint64_t due_ms = answer_u64(task, "due");
         if (due_ms > 0 && due_ms < facts->now_ms) {
             compose_add(items,
@@ -153,7 +146,7 @@ struct answer lists_tasks(const struct facts *facts)
     return compose_object(facts->scope,
                           PARAMS(param_number("added", counts->tasks_added),
                                  param_number("finished", answer_count(counts->finished, "")),
-                                 param_number("open", answer_count(facts->tasks, "")),
+                                 param_number("open", long_list_count(facts->tasks, "")),
                                  param_number("overdue", answer_count(items, "")),
                                  compose_value("items", items)));
 }

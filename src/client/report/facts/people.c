@@ -1,53 +1,44 @@
 /* See people.h. */
 #include "client/report/facts/people.h"
 
-#include "common/base/memory.h"
-
-#define CAPACITY_FIRST 64u
-
-bool people_open(struct people *people)
+struct people people_open(struct scope *scope)
 {
-    *people = (struct people){.places = json_object()};
-    return people->places != NULL;
+    return (struct people){
+        .ids = names_new(scope), .persons = spill_new(scope), .number = NAMES_NONE};
 }
 
-void people_close(struct people *people)
+size_t people_count(const struct people *people)
 {
-    json_decref(people->places);
-    memory_free(people->list);
-    *people = (struct people){0};
+    return names_count(people->ids);
+}
+
+struct person people_at(const struct people *people, size_t number)
+{
+    struct person person = people->current;
+    if (number != people->number) {
+        spill_get(people->persons, number, &person);
+    }
+    return person;
+}
+
+/* Saves the current person, and loads the one with this number. */
+static struct person *load(struct people *people, size_t number)
+{
+    if (people->number != NAMES_NONE) {
+        spill_set(people->persons, people->number, &people->current);
+    }
+    people->current = people_at(people, number);
+    people->number = number;
+    return &people->current;
 }
 
 struct person *people_find(struct people *people, const char *id)
 {
-    const json_t *place = json_object_get(people->places, id);
-    return place == NULL ? NULL : &people->list[json_integer_value(place)];
-}
-
-static bool grow(struct people *people)
-{
-    size_t capacity = people->capacity == 0 ? CAPACITY_FIRST : 2 * people->capacity;
-    struct person *list = memory_resize(people->list, capacity * sizeof *list);
-    if (list == NULL) {
-        return false;
-    }
-    people->list = list;
-    people->capacity = capacity;
-    return true;
+    size_t number = names_find(people->ids, id);
+    return number == NAMES_NONE ? NULL : load(people, number);
 }
 
 struct person *people_get(struct people *people, const char *id)
 {
-    struct person *person = people_find(people, id);
-    if (person != NULL) {
-        return person;
-    }
-    if ((people->count == people->capacity && !grow(people)) ||
-        json_object_set_new(people->places, id, json_integer((json_int_t)people->count)) != 0) {
-        people->no_memory = true;
-        return &people->spare;
-    }
-    ASSERT(people->list != NULL && people->count < people->capacity);
-    people->list[people->count] = (struct person){0};
-    return &people->list[people->count++];
+    return load(people, names_add(people->ids, id));
 }

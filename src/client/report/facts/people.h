@@ -2,11 +2,7 @@
 #ifndef REPORT_PEOPLE_H
 #define REPORT_PEOPLE_H
 
-#include <jansson.h>
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "common/base/assert.h"
+#include "client/report/tables/tables.h"
 
 struct person {
     /* These three fields count only polls that closed in the period. */
@@ -21,24 +17,25 @@ struct person {
     uint32_t tasks; /* finished tasks */
 };
 
-/* A table of persons by member id. */
+/* A table of persons by member id. Only the person that was returned last is in memory. */
 struct people {
-    json_t *places; /* maps a member's id to the index in `list` */
-    struct person *list;
-    size_t count;
-    size_t capacity;
-    bool no_memory;
-    struct person spare; /* a dummy that people_get returns if memory runs out */
+    struct names *ids;
+    struct spill *persons; /* indexed by the numbers of the ids */
+    size_t number;         /* that of `current`, or NAMES_NONE */
+    struct person current;
 };
 
-bool people_open(struct people *people) MUST_USE;
-void people_close(struct people *people);
+struct people people_open(struct scope *scope);
+size_t people_count(const struct people *people);
 
-/* Returns the person with this id, and adds them if necessary. The pointer is valid until the next
- * call. If there is no memory, sets `no_memory` and returns `spare`. */
+/* Returns the person with this id, and adds them if necessary. The caller may change the person.
+ * The pointer is valid until the next call. */
 struct person *people_get(struct people *people, const char *id);
 
-/* Returns the person with this id, or NULL. */
+/* Like people_get, but returns NULL if there is no such person. */
 struct person *people_find(struct people *people, const char *id);
+
+/* Returns the person with a number below people_count. */
+struct person people_at(const struct people *people, size_t number);
 
 #endif

@@ -1,5 +1,11 @@
-/* See poll_ballots.h. */
+/* See poll_ballots.h.
+ *
+ * A ballot is stored as its answers, then a table with the distance back to the answer to each
+ * question (0: none), and then its row: the fixed fields of struct ballot, and the member. An
+ * answer is the offset of its rationale (0: none), followed by its choice. */
 #include "client/report/facts/poll_ballots.h"
+
+#include <string.h>
 
 #include "common/json/convert.h"
 #include "client/answer/pager.h"
@@ -7,86 +13,203 @@
 
 /* Greater than the number of commands in any log entry. */
 #define ENTRY_COMMANDS_MAX 1000000u
-/* Ballots share at most this many distinct answers to a question, because each new answer is
- * compared with all of them. */
-#define SHARED_ANSWERS_MAX 16u
+#define FIXED_BYTES        offsetof(struct ballot, member)
 
-json_t *poll_ballots_pack(const json_t *from, uint64_t position, json_t *answers)
-{
-    uint64_t index = convert_u64(from, "index");
-    uint64_t place = index * ENTRY_COMMANDS_MAX + position;
-    return json_pack("{s:s, s:I, s:I, s:I, s:O, s:I}", "member", convert_text(from, "member"),
-                     "ballot", (json_int_t)convert_u64(from, "ballot"), "index", (json_int_t)index,
-                     "time", (json_int_t)convert_u64(from, "time"), "answers", answers, "place",
-                     (json_int_t)place);
-}
+struct ballot_rows {
+    struct spill *bytes;
+    struct answer columns; /* maps a question to its place in the tables of answers */
+    bool has_reasons[LIMIT_QUESTIONS];
+};
 
-static json_t *pack_answer(const json_t *answer)
+struct poll_ballots poll_ballots_new(struct scope *scope)
 {
-    return json_pack("{s:O?, s:O?, s:O?}", "q", json_object_get(answer, "q"), "a",
-                     json_object_get(answer, "a"), "why", json_object_get(answer, "why"));
-}
-
-/* Returns a new reference to the answer, or to an equal one of an earlier ballot. Returns NULL if
- * memory runs out. `known` maps each question to its shared answers, which have no rationale. */
-static json_t *keep_answer(json_t *known, const json_t *answer)
-{
-    const char *question = convert_text(answer, "q");
-    if (convert_text(answer, "why")[0] != '\0') {
-        return pack_answer(answer);
+    struct ballot_rows *rows = scope_allocate(scope, 1, sizeof *rows);
+    if (rows != NULL) {
+        rows->bytes = spill_new(scope);
+        rows->columns = compose_object(scope, NULL);
+        spill_set_u32(rows->bytes, 0, 0); /* reserves the offset 0, which means "none" */
     }
-    json_t *shared = json_object_get(known, question);
-    for (size_t i = 0; i < json_array_size(shared); i++) {
-        json_t *earlier = json_array_get(shared, i);
-        if (json_equal(json_object_get(earlier, "a"), json_object_get(answer, "a"))) {
-            return json_incref(earlier);
+    return (struct poll_ballots){.rows = rows, .order = spill_new(scope)};
+}
+
+struct poll_ballots poll_ballots_sharing(const struct poll_ballots *other, struct scope *scope)
+{
+    return (struct poll_ballots){.rows = other->rows, .order = spill_new(scope)};
+}
+
+static struct spill *bytes_of(const struct poll_ballots *ballots)
+{
+    return ballots->rows == NULL ? NULL : ballots->rows->bytes;
+}
+
+/* Returns the place of a question, or LIMIT_QUESTIONS if no ballot has answered it. */
+static size_t column_of(const struct ballot_rows *rows, const char *question)
+{
+    const json_t *column = rows == NULL ? NULL : json_object_get(rows->columns.json, question);
+    return column == NULL ? LIMIT_QUESTIONS : (size_t)json_integer_value(column);
+}
+
+/* --- Storing --- */
+
+/* Stores the answers and the row of a ballot, and sets the fields that depend on them. */
+static void store(struct ballot_rows *rows, struct ballot *ballot, const json_t *answers)
+{
+    uint64_t offsets[LIMIT_QUESTIONS] = {0};
+    answer_foreach (answer, answer_borrow(rows->columns.scope, answers), "") {
+        const char *question = answer_text(answer, "q");
+        size_t known = answer_count(rows->columns, "");
+        if (known < LIMIT_QUESTIONS && column_of(rows, question) == LIMIT_QUESTIONS) {
+            compose_set(rows->columns, PARAMS(param_number(question, known)));
+        }
+        size_t column = column_of(rows, question);
+        if (column < LIMIT_QUESTIONS) {
+            struct slice why = slice_of_text(answer_text(answer, "why"));
+            uint64_t reason = why.size == 0 ? 0 : spill_add_text(rows->bytes, why);
+            offsets[column] = spill_append(rows->bytes, &reason, sizeof reason);
+            spill_add_json(rows->bytes, answer_at(answer, "a").json);
+            rows->has_reasons[column] |= why.size > 0;
+            ballot->has_reason |= why.size > 0;
+            ballot->has_choice |= answer_has(answer, "a");
         }
     }
-    if (shared == NULL) {
-        shared = json_array();
-        if (json_object_set_new(known, question, shared) != 0) {
-            return NULL;
-        }
+    uint32_t table[LIMIT_QUESTIONS];
+    ballot->questions = (uint8_t)answer_count(rows->columns, "");
+    ballot->row = spill_size(rows->bytes) + ballot->questions * sizeof table[0];
+    for (size_t i = 0; i < ballot->questions; i++) {
+        table[i] = offsets[i] == 0 ? 0 : (uint32_t)(ballot->row - offsets[i]);
     }
-    json_t *kept = pack_answer(answer);
-    if (json_array_size(shared) < SHARED_ANSWERS_MAX && json_array_append(shared, kept) != 0) {
-        json_decref(kept);
-        return NULL;
-    }
-    return kept;
+    spill_append(rows->bytes, table, ballot->questions * sizeof table[0]);
+    spill_append(rows->bytes, ballot, FIXED_BYTES);
+    spill_add_text(rows->bytes, slice_of_text(ballot->member));
 }
 
-/* Returns a new array with the answers, or NULL if memory runs out. */
-static json_t *keep_answers(json_t *known, const json_t *given)
+struct ballot poll_ballots_store(const struct poll_ballots *ballots, const json_t *given)
 {
-    json_t *answers = json_array();
-    for (size_t i = 0; answers != NULL && i < json_array_size(given); i++) {
-        if (json_array_append_new(answers, keep_answer(known, json_array_get(given, i))) != 0) {
-            json_decref(answers);
-            return NULL;
-        }
+    const json_t *answers = json_object_get(given, "answers");
+    const json_t *first_answers = json_object_get(given, "first");
+    const char *member = convert_text(given, "member");
+    struct ballot ballot = {0};
+    if (ballots->rows == NULL) {
+        return ballot;
     }
-    return answers;
+    memcpy(ballot.member, member, strnlen(member, LIMIT_ID_BYTES));
+    if (json_array_size(first_answers) == 0) {
+        ballot.is_hidden = convert_bool(given, "hidden");
+    } else if (!json_equal(first_answers, answers)) {
+        struct ballot first = ballot;
+        store(ballots->rows, &first, first_answers);
+        ballot.first = first.row;
+    }
+    ballot.number = convert_u64(given, "ballot");
+    ballot.index = convert_u64(given, "index");
+    ballot.time_ms = convert_u64(given, "time");
+    ballot.place = ballot.index * ENTRY_COMMANDS_MAX + convert_u64(given, "position");
+    store(ballots->rows, &ballot, answers);
+    return ballot;
 }
 
-static bool add_ballot(json_t *ballots, json_t *known, const json_t *ballot)
+void poll_ballots_add(const struct poll_ballots *ballots, const struct ballot *ballot, uint64_t key)
 {
-    const json_t *first = json_object_get(ballot, "first");
-    const json_t *given = json_object_get(ballot, "answers");
-    json_t *answers = keep_answers(known, given);
-    json_t *kept = poll_ballots_pack(ballot, convert_u64(ballot, "position"), answers);
-    json_decref(answers);
-    if (json_array_append_new(ballots, kept) != 0) {
-        return false;
-    }
-    if (json_array_size(first) == 0) {
-        return !convert_bool(ballot, "hidden") ||
-               json_object_set_new(kept, "hidden", json_true()) == 0;
-    }
-    return json_equal(first, given) ||
-           json_object_set_new(kept, "first",
-                               json_pack("{s:o}", "answers", keep_answers(known, first))) == 0;
+    const struct spill_entry entry = {
+        .number = key, .text = ballot->row + FIXED_BYTES, .item = ballot->row};
+    spill_append(ballots->order, &entry, sizeof entry);
 }
+
+void poll_ballots_sort(const struct poll_ballots *ballots)
+{
+    spill_sort(ballots->order, bytes_of(ballots));
+}
+
+bool poll_ballots_read(struct poll_ballots *ballots, struct source *source, struct scope *scope,
+                       const char *poll)
+{
+    ASSERT(source != NULL && poll != NULL);
+    struct scope work = {.parent = scope};
+    struct pager pages = pager_open(source, "member", "ballot.list",
+                                    PARAMS(param_text("poll", poll)), .scope = &work,
+                                    .may_be_archived = true);
+    *ballots = poll_ballots_new(scope);
+    pager_foreach (given, &pages) {
+        struct ballot ballot = poll_ballots_store(ballots, given.json);
+        poll_ballots_add(ballots, &ballot, ballot.index);
+    }
+    scope_clear(&work);
+    if (pages.code != CONCLAVE_OK) {
+        *ballots = poll_ballots_new(scope);
+    }
+    poll_ballots_sort(ballots);
+    return pages.code == CONCLAVE_OK;
+}
+
+/* --- Reading --- */
+
+size_t poll_ballots_count(const struct poll_ballots *ballots)
+{
+    return spill_size(ballots->order) / sizeof(struct spill_entry);
+}
+
+struct ballot poll_ballots_row(const struct poll_ballots *ballots, uint64_t row)
+{
+    struct ballot ballot = {0};
+    uint32_t size;
+    spill_read(bytes_of(ballots), row, &ballot, FIXED_BYTES);
+    spill_read(bytes_of(ballots), row + FIXED_BYTES, &size, sizeof size);
+    ASSERT(size < sizeof ballot.member);
+    spill_read(bytes_of(ballots), row + FIXED_BYTES + sizeof size, ballot.member, size);
+    return ballot;
+}
+
+struct ballot poll_ballots_at(const struct poll_ballots *ballots, size_t index)
+{
+    struct spill_entry entry;
+    spill_get(ballots->order, index, &entry);
+    return entry.item == 0 ? (struct ballot){0} : poll_ballots_row(ballots, entry.item);
+}
+
+bool poll_ballots_have_reasons(const struct poll_ballots *ballots, const char *question)
+{
+    size_t column = column_of(ballots->rows, question);
+    return column < LIMIT_QUESTIONS && ballots->rows->has_reasons[column];
+}
+
+/* Returns the offset of a ballot's answer to a question, or 0. */
+static uint64_t find_answer(const struct poll_ballots *ballots, const struct ballot *ballot,
+                            const char *question)
+{
+    size_t column = column_of(ballots->rows, question);
+    uint32_t distance = 0;
+    if (column < ballot->questions) {
+        spill_read(bytes_of(ballots), ballot->row - (ballot->questions - column) * sizeof distance,
+                   &distance, sizeof distance);
+    }
+    return distance == 0 ? 0 : ballot->row - distance;
+}
+
+bool ballot_has_answer(const struct poll_ballots *ballots, const struct ballot *ballot,
+                       const char *question)
+{
+    return find_answer(ballots, ballot, question) != 0;
+}
+
+const json_t *ballot_choice(const struct poll_ballots *ballots, const struct ballot *ballot,
+                            const char *question, struct scope *scope)
+{
+    uint64_t answer = find_answer(ballots, ballot, question);
+    return answer == 0 ? NULL : spill_json(bytes_of(ballots), answer + sizeof(uint64_t), scope);
+}
+
+const char *ballot_reason(const struct poll_ballots *ballots, const struct ballot *ballot,
+                          const char *question, struct scope *scope)
+{
+    uint64_t answer = find_answer(ballots, ballot, question);
+    uint64_t reason = 0;
+    if (answer != 0) {
+        spill_read(bytes_of(ballots), answer, &reason, sizeof reason);
+    }
+    return reason == 0 ? "" : spill_text(bytes_of(ballots), reason, scope);
+}
+
+/* --- Polls --- */
 
 bool poll_ballots_are_public(struct answer poll)
 {
@@ -99,23 +222,4 @@ bool poll_ballots_can_grow(struct answer poll)
 {
     return answer_is(poll, "state", "open") && answer_u64(poll, "hidden.round") < 2 &&
            !answer_is(poll, "hidden.phase", "opening");
-}
-
-struct answer poll_ballots_read(struct source *source, struct scope *scope, const char *poll)
-{
-    ASSERT(source != NULL && poll != NULL);
-    struct scope work = {.parent = scope};
-    struct answer ballots = compose_array(scope);
-    struct answer known = compose_object(&work, NULL);
-    struct pager pages = pager_open(source, "member", "ballot.list",
-                                    PARAMS(param_text("poll", poll)), .scope = &work,
-                                    .may_be_archived = true);
-    pager_foreach (ballot, &pages) {
-        if (!add_ballot(ballots.json, known.json, ballot.json)) {
-            scope_fail(scope);
-        }
-    }
-    scope_clear(&work);
-    compose_sort(ballots, "index", "member");
-    return pages.code == CONCLAVE_OK ? ballots : answer_borrow(scope, NULL);
 }

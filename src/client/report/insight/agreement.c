@@ -6,6 +6,7 @@
 
 #include "common/base/memory.h"
 #include "client/report/insight/chance.h"
+#include "client/report/compose.h"
 
 void agreement_add(struct agreement *agreement, bool is_same, uint64_t have, uint64_t of)
 {
@@ -50,14 +51,6 @@ struct row {
     uint64_t answers; /* how many questions the member answered */
 };
 
-static int compare_rows(const void *first, const void *second)
-{
-    const struct row *a = first;
-    const struct row *b = second;
-    return a->answers != b->answers ? (a->answers < b->answers) - (a->answers > b->answers)
-                                    : (a->member > b->member) - (a->member < b->member);
-}
-
 struct pair {
     size_t members[2];
     struct agreement agreement;
@@ -88,12 +81,24 @@ static size_t rows_max(size_t questions)
     return count;
 }
 
+/* Inserts a row into `rows`, after those with at least as many answers. If there are `max` rows
+ * already, drops the last one. */
+static void add_row(struct pairs *pairs, struct row row, size_t max)
+{
+    size_t at = pairs->row_count;
+    for (; at > 0 && pairs->rows[at - 1].answers < row.answers; at--) {
+        pairs->rows[at] = pairs->rows[at - 1];
+    }
+    pairs->rows[at] = row;
+    pairs->row_count += pairs->row_count < max;
+}
+
 /* Chooses the members with the most answers, and copies their answers. */
 static bool choose_rows(struct pairs *pairs, size_t members)
 {
     const struct votes *votes = pairs->votes;
     size_t max = rows_max(votes->count);
-    pairs->rows = memory_allocate_zeroed(members + 1, sizeof *pairs->rows);
+    pairs->rows = memory_allocate_zeroed(max + 1, sizeof *pairs->rows);
     pairs->parts = memory_allocate_zeroed(votes->count + 1, sizeof *pairs->parts);
     pairs->shares = memory_allocate_zeroed(votes->count + 1, sizeof *pairs->shares);
     pairs->work = memory_allocate_zeroed(2 * votes->count + 1, sizeof *pairs->work);
@@ -102,16 +107,15 @@ static bool choose_rows(struct pairs *pairs, size_t members)
         return false;
     }
     for (size_t i = 0; i < members; i++) {
-        pairs->rows[i].member = i;
+        struct row row = {.member = i};
         for (size_t j = 0; j < votes->count; j++) {
-            pairs->rows[i].answers += votes_get(&votes->questions[j], i) != ANSWER_NONE;
+            row.answers += votes_get(&votes->questions[j], i) != ANSWER_NONE;
+        }
+        if (row.answers > 0) {
+            pairs->voters++;
+            add_row(pairs, row, max);
         }
     }
-    qsort(pairs->rows, members, sizeof *pairs->rows, compare_rows);
-    while (pairs->voters < members && pairs->rows[pairs->voters].answers > 0) {
-        pairs->voters++;
-    }
-    pairs->row_count = pairs->voters < max ? pairs->voters : max;
     pairs->answers = memory_allocate(pairs->row_count * votes->count * sizeof(uint32_t) + 1);
     for (size_t i = 0; pairs->answers != NULL && i < pairs->row_count; i++) {
         for (size_t j = 0; j < votes->count; j++) {
@@ -226,6 +230,11 @@ static uint64_t compare_all(struct pairs *pairs)
     return out;
 }
 
+static const char *id_of(const struct pairs *pairs, size_t member)
+{
+    return names_text(pairs->votes->members, member, pairs->votes->scope);
+}
+
 /* --- Groups --- */
 
 /* A row of the matrix of answers. Sorting these puts rows with the same answers together. */
@@ -245,8 +254,8 @@ static int compare_sorted(const void *first, const void *second)
 
 /* Adds the group of `count` members in `rows` if their agreement is unlikely by chance. Larger
  * groups come first. */
-static bool add_group(const struct pairs *pairs, const char *const *ids, json_t *groups,
-                      const struct sorted *rows, size_t count)
+static bool add_group(const struct pairs *pairs, json_t *groups, const struct sorted *rows,
+                      size_t count)
 {
     size_t place = 0;
     struct agreement agreement = compare_answers(pairs, rows[0].row, rows[1].row);
@@ -257,7 +266,7 @@ static bool add_group(const struct pairs *pairs, const char *const *ids, json_t 
     json_t *members = json_array();
     bool good = members != NULL;
     for (size_t i = 0; good && i < count; i++) {
-        const char *id = ids[pairs->rows[rows[i].row].member];
+        const char *id = id_of(pairs, pairs->rows[rows[i].row].member);
         good = json_array_append_new(members, json_string(id)) == 0;
     }
     while (place < json_array_size(groups) &&
@@ -275,7 +284,7 @@ static bool add_group(const struct pairs *pairs, const char *const *ids, json_t 
 }
 
 /* Returns the groups of three or more members with the same answers to all questions. */
-static json_t *write_groups(const struct pairs *pairs, const char *const *ids)
+static json_t *write_groups(const struct pairs *pairs)
 {
     size_t count = pairs->row_count;
     size_t questions = pairs->votes->count;
@@ -294,7 +303,7 @@ static json_t *write_groups(const struct pairs *pairs, const char *const *ids)
             next++;
         }
         good = next - first < AGREEMENT_GROUP_MIN ||
-               add_group(pairs, ids, groups, rows + first, next - first);
+               add_group(pairs, groups, rows + first, next - first);
     }
     memory_free(rows);
     if (!good) {
@@ -307,21 +316,20 @@ static json_t *write_groups(const struct pairs *pairs, const char *const *ids)
 static json_t *write_pairs(const struct pairs *pairs, uint64_t out)
 {
     json_t *items = json_array();
-    const char **ids = votes_members(pairs->votes);
-    bool good = items != NULL && ids != NULL;
+    bool good = items != NULL;
     for (size_t i = 0; good && i < pairs->best_count; i++) {
         const struct pair *pair = &pairs->best[i];
         const struct agreement *agreement = &pair->agreement;
-        good =
-            json_array_append_new(
-                items, json_pack("{s:[s, s], s:I, s:I, s:I, s:b}", "members", ids[pair->members[0]],
-                                 ids[pair->members[1]], "same", (json_int_t)agreement->same, "of",
-                                 (json_int_t)agreement->questions, "average_tenths",
-                                 (json_int_t)agreement_average(agreement), "stands_out",
-                                 chance_is_rare(pair->chance, votes_pairs(pairs->row_count)))) == 0;
+        good = json_array_append_new(
+                   items, json_pack("{s:[s, s], s:I, s:I, s:I, s:b}", "members",
+                                    id_of(pairs, pair->members[0]), id_of(pairs, pair->members[1]),
+                                    "same", (json_int_t)agreement->same, "of",
+                                    (json_int_t)agreement->questions, "average_tenths",
+                                    (json_int_t)agreement_average(agreement), "stands_out",
+                                    chance_is_rare(pair->chance, votes_pairs(pairs->row_count)))) ==
+               0;
     }
-    json_t *groups = good ? write_groups(pairs, ids) : NULL;
-    memory_free(ids);
+    json_t *groups = good ? write_groups(pairs) : NULL;
     if (groups == NULL) {
         json_decref(items);
         return NULL;
@@ -333,7 +341,7 @@ static json_t *write_pairs(const struct pairs *pairs, uint64_t out)
 
 json_t *agreement_pairs(const struct votes *votes, size_t members)
 {
-    ASSERT(votes != NULL && members <= json_object_size(votes->places));
+    ASSERT(votes != NULL && members <= names_count(votes->members));
     struct pairs pairs = {.votes = votes};
     json_t *written = NULL;
     if (choose_rows(&pairs, members)) {
@@ -377,29 +385,24 @@ static struct agreement compare_with_majority(const struct votes *votes, size_t 
 
 json_t *agreement_majority(const struct votes *votes, size_t members)
 {
-    ASSERT(votes != NULL && members <= json_object_size(votes->places));
-    json_t *items = json_array();
-    const char **ids = votes_members(votes);
-    bool good = items != NULL && ids != NULL;
+    ASSERT(votes != NULL && members <= names_count(votes->members));
+    struct answer items = compose_array(votes->scope);
     uint64_t questions = 0;
     for (size_t i = 0; i < votes->count; i++) {
         questions += has_majority(&votes->questions[i]);
     }
-    for (size_t i = 0; good && i < members; i++) {
+    for (size_t i = 0; i < members; i++) {
         uint64_t chance;
         struct agreement sum = compare_with_majority(votes, i, &chance);
         if (sum.questions > 0 && sum.same == sum.questions && chance_is_rare(chance, members)) {
-            good =
-                json_array_append_new(items, json_pack("{s:s, s:I, s:I}", "member", ids[i], "of",
-                                                       (json_int_t)sum.questions, "average_tenths",
-                                                       (json_int_t)agreement_average(&sum))) == 0;
+            struct scope round = {.parent = votes->scope};
+            compose_add_long(items,
+                             PARAMS(param_text("member", names_text(votes->members, i, &round)),
+                                    param_number("of", sum.questions),
+                                    param_number("average_tenths", agreement_average(&sum))));
+            scope_clear(&round);
         }
     }
-    memory_free(ids);
-    if (!good) {
-        json_decref(items);
-        return NULL;
-    }
-    return json_pack("{s:I, s:I, s:o}", "questions", (json_int_t)questions, "members",
-                     (json_int_t)members, "items", items);
+    return json_pack("{s:I, s:I, s:O}", "questions", (json_int_t)questions, "members",
+                     (json_int_t)members, "items", items.json);
 }

@@ -36,7 +36,7 @@ json_t *agreement_pairs(const struct votes *votes, size_t members) MUST_USE;
 
 /* Returns the members who gave the most frequent answer to every question on which the voters
  * differed, if this is unlikely by chance. Returns NULL if memory runs out. Considers only the
- * first `members` members of `votes`. */
+ * first `members` members of `votes`. Its `items` are a long list in the scope of `votes`. */
 json_t *agreement_majority(const struct votes *votes, size_t members) MUST_USE;
 
 /* Returns the effective number of independent voters. It is lower than the number of voters if

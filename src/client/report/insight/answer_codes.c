@@ -21,9 +21,8 @@ static bool copy_options(struct answer_codes *codes, const json_t *tally)
     if (json_array_size(options) == 0) {
         return true;
     }
-    codes->options = json_array();
-    codes->numbers = json_object();
-    codes->texts = json_array();
+    codes->options = scope_json(codes->scope, json_array());
+    codes->texts = names_new(codes->scope);
     codes->ranks = strcmp(method, "ranked") == 0 || strcmp(method, "stv") == 0;
     codes->drops_last = strcmp(convert_text(rule, "unranked"), "last") == 0;
     for (size_t i = 0; good && i < json_array_size(options); i++) {
@@ -33,23 +32,18 @@ static bool copy_options(struct answer_codes *codes, const json_t *tally)
     if (good && codes->ranks && !convert_is_null(tally, "none")) {
         good = json_array_append_new(codes->options, json_string("none")) == 0;
     }
-    return good && codes->numbers != NULL && codes->texts != NULL;
+    return good;
 }
 
-bool answer_codes_open(struct answer_codes *codes, const json_t *tally)
+struct answer_codes answer_codes_open(struct scope *scope, const json_t *tally)
 {
-    ASSERT(codes != NULL && tally != NULL);
-    *codes = (struct answer_codes){.question = json_string(convert_text(tally, "question"))};
-    return codes->question != NULL && copy_options(codes, tally);
-}
-
-void answer_codes_close(struct answer_codes *codes)
-{
-    json_decref(codes->question);
-    json_decref(codes->options);
-    json_decref(codes->numbers);
-    json_decref(codes->texts);
-    *codes = (struct answer_codes){0};
+    struct answer_codes codes = {
+        .scope = scope,
+        .question = scope_copy(scope, slice_of_text(convert_text(tally, "question")))};
+    if (!copy_options(&codes, tally)) {
+        scope_fail(scope);
+    }
+    return codes;
 }
 
 /* --- Answers that choose between options --- */
@@ -111,24 +105,11 @@ static void put_scores(const struct answer_codes *codes, const json_t *scores, s
     }
 }
 
-/* Returns the code of an answer's text. Assigns the next free code to a new text. */
-static uint32_t number_of(struct answer_codes *codes, const char *text)
+/* Returns the code of an answer with options. Assigns the next free code to a new answer. */
+static uint32_t code_of_choice(const struct answer_codes *codes, const json_t *answer,
+                               struct scope *scope)
 {
-    const json_t *number = json_object_get(codes->numbers, text);
-    uint32_t code = answer_codes_end(codes);
-    if (number != NULL) {
-        return (uint32_t)json_integer_value(number);
-    }
-    codes->failed = codes->failed ||
-                    json_object_set_new(codes->numbers, text, json_integer(code)) != 0 ||
-                    json_array_append_new(codes->texts, json_string(text)) != 0;
-    return codes->failed ? ANSWER_NONE : code;
-}
-
-static uint32_t code_of_choice(struct answer_codes *codes, const json_t *answer)
-{
-    struct scope scope = {0};
-    struct builder text = builder_begin(&scope);
+    struct builder text = builder_begin(scope);
     if (json_is_object(answer)) {
         put_scores(codes, answer, &text);
     } else if (codes->ranks) {
@@ -136,11 +117,7 @@ static uint32_t code_of_choice(struct answer_codes *codes, const json_t *answer)
     } else {
         put_set(codes, answer, ",", &text);
     }
-    codes->failed = codes->failed || scope.failed;
-    uint32_t code = codes->failed ? ANSWER_NONE
-                                  : number_of(codes, text.size == 0 ? "none" : text.text);
-    scope_clear(&scope);
-    return code;
+    return ANSWER_OPTIONS + (uint32_t)names_add(codes->texts, text.size == 0 ? "none" : text.text);
 }
 
 /* --- All answers --- */
@@ -169,38 +146,41 @@ static uint32_t code_of_word(const json_t *answer)
     return *end != '\0' || score > LIMIT_SCORE ? ANSWER_NONE : (uint32_t)(ANSWER_SCORE + score);
 }
 
-uint32_t answer_codes_find(struct answer_codes *codes, const json_t *ballot)
+uint32_t answer_codes_find(const struct answer_codes *codes, const struct poll_ballots *ballots,
+                           const struct ballot *ballot)
 {
-    const json_t *answers = json_object_get(ballot, "answers");
-    for (size_t i = 0; i < json_array_size(answers); i++) {
-        const json_t *item = json_array_get(answers, i);
-        if (strcmp(convert_text(item, "q"), json_string_value(codes->question)) == 0) {
-            const json_t *answer = json_object_get(item, "a");
-            bool chooses = codes->options != NULL &&
-                           (json_is_array(answer) || json_is_object(answer));
-            return chooses ? code_of_choice(codes, answer) : code_of_word(answer);
-        }
+    struct scope work = {.parent = codes->scope};
+    const json_t *answer = ballot_choice(ballots, ballot, codes->question, &work);
+    bool chooses = codes->options != NULL && (json_is_array(answer) || json_is_object(answer));
+    uint32_t code = chooses ? code_of_choice(codes, answer, &work) : code_of_word(answer);
+    scope_clear(&work);
+    return code;
+}
+
+void answer_codes_count(struct spill *voters, uint32_t code, int change)
+{
+    if (code != ANSWER_NONE) {
+        spill_set_u32(voters, code, spill_u32(voters, code) + (uint32_t)change);
     }
-    return ANSWER_NONE;
 }
 
-uint32_t answer_codes_end(const struct answer_codes *codes)
+uint32_t answer_codes_end(const struct spill *voters)
 {
-    return ANSWER_OPTIONS + (uint32_t)json_array_size(codes->texts);
+    return (uint32_t)(spill_size(voters) / sizeof(uint32_t));
 }
 
-uint32_t answer_codes_leader(const struct answer_codes *codes, const uint64_t *voters,
-                             uint64_t *total)
+uint32_t answer_codes_leader(const struct spill *voters, uint64_t *total)
 {
     uint32_t leader = ANSWER_NONE;
-    uint64_t most = 0;
+    uint32_t most = 0;
     *total = 0;
-    for (uint32_t i = ANSWER_NONE + 1; i < answer_codes_end(codes); i++) {
-        *total += voters[i];
-        if (voters[i] > most) {
-            most = voters[i];
-            leader = i;
-        } else if (voters[i] == most) {
+    for (uint32_t code = ANSWER_NONE + 1; code < answer_codes_end(voters); code++) {
+        uint32_t count = spill_u32(voters, code);
+        *total += count;
+        if (count > most) {
+            most = count;
+            leader = code;
+        } else if (count == most) {
             leader = ANSWER_NONE;
         }
     }
@@ -217,7 +197,7 @@ const char *answer_codes_text(const struct answer_codes *codes, uint32_t code, s
         return words[code];
     }
     if (code >= ANSWER_OPTIONS) {
-        return convert_item_text(codes->texts, code - ANSWER_OPTIONS);
+        return names_text(codes->texts, code - ANSWER_OPTIONS, scope);
     }
     return scope_number(scope, code - ANSWER_SCORE);
 }

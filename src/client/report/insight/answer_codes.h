@@ -6,11 +6,8 @@
 #ifndef REPORT_INSIGHT_ANSWER_CODES_H
 #define REPORT_INSIGHT_ANSWER_CODES_H
 
-#include <jansson.h>
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "client/answer/scope.h"
+#include "client/report/facts/poll_ballots.h"
+#include "client/report/tables/tables.h"
 
 enum answer_code {
     ANSWER_NONE, /* not answered */
@@ -25,33 +22,34 @@ enum answer_code {
 #define ANSWER_OPTIONS 1008u
 
 struct answer_codes {
-    json_t *question; /* id of the question */
-    json_t *options;  /* ids of its options in the listed order; NULL: it has none */
-    json_t *numbers;  /* maps the text of an answer with options to its code */
-    json_t *texts;    /* these texts in the order of their codes */
-    bool ranks;       /* the answers are rankings */
+    struct scope *scope;
+    const char *question; /* id of the question */
+    json_t *options;      /* ids of its options in the listed order; NULL: it has none */
+    struct names *texts;  /* the texts of the answers with options, in the order of their codes */
+    bool ranks;           /* the answers are rankings */
     bool drops_last; /* unranked options count as last, so a ranking's last place can be left out */
-    bool failed;     /* memory ran out */
 };
 
 /* Begins to number the answers to a question. `tally` is its tally (docs/reference/PROTOCOL.md).
- * Returns false if memory runs out. Call answer_codes_close in any case. */
-bool answer_codes_open(struct answer_codes *codes, const json_t *tally) MUST_USE;
-void answer_codes_close(struct answer_codes *codes);
+ * The scope owns the codes. */
+struct answer_codes answer_codes_open(struct scope *scope, const json_t *tally);
 
-/* Returns the code of the ballot's answer, or ANSWER_NONE. If memory runs out, sets `failed`. */
-uint32_t answer_codes_find(struct answer_codes *codes, const json_t *ballot);
+/* Returns the code of the ballot's answer, or ANSWER_NONE. */
+uint32_t answer_codes_find(const struct answer_codes *codes, const struct poll_ballots *ballots,
+                           const struct ballot *ballot);
 
-/* Returns a number that is greater than all codes so far. */
-uint32_t answer_codes_end(const struct answer_codes *codes);
+/* Adds `change` to the number of voters with this answer. `voters` has a uint32_t for each code.
+ * ANSWER_NONE is not counted. */
+void answer_codes_count(struct spill *voters, uint32_t code, int change);
 
-/* Returns the most frequent answer, or ANSWER_NONE if two are equally frequent. `voters` has the
- * number of voters for each code. Sets `total` to the number of answers. */
-uint32_t answer_codes_leader(const struct answer_codes *codes, const uint64_t *voters,
-                             uint64_t *total);
+/* Returns a number that is greater than all codes that were counted in `voters`. */
+uint32_t answer_codes_end(const struct spill *voters);
 
-/* Returns the text of an answer, such as "yes", "7" or "fox,owl". It is valid as long as
- * both `codes` and the scope are. */
+/* Returns the most frequent answer in `voters`, or ANSWER_NONE if two are equally frequent. Sets
+ * `total` to the number of answers. */
+uint32_t answer_codes_leader(const struct spill *voters, uint64_t *total);
+
+/* Returns the text of an answer, such as "yes", "7" or "fox,owl". The scope owns it. */
 const char *answer_codes_text(const struct answer_codes *codes, uint32_t code, struct scope *scope);
 
 #endif

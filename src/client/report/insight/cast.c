@@ -6,19 +6,30 @@
 #include "client/report/compose.h"
 #include "client/answer/pager.h"
 
-/* Returns whether an event is about a replaced ballot of a poll. `last` maps each member who
- * replaced a ballot to the number of their valid ballot. */
-static bool is_replaced(struct answer event, const char *poll, struct answer last)
+uint64_t cast_valid_row(const struct cast *cast, const char *member)
 {
-    return answer_is(event, "type", "ballot.in") && answer_is(event, "poll", poll) &&
-           answer_u64(event, "ballot") <
-               answer_u64(answer_field(last, answer_text(event, "member")), "");
+    size_t number = names_find(cast->revisers, member);
+    uint64_t row = 0;
+    if (number != NAMES_NONE) {
+        spill_get(cast->valid_rows, number, &row);
+    }
+    return row;
+}
+
+/* Returns whether an event is about a replaced ballot of a poll. */
+static bool is_replaced(const struct cast *cast, struct answer event, const char *poll)
+{
+    if (!answer_is(event, "type", "ballot.in") || !answer_is(event, "poll", poll)) {
+        return false;
+    }
+    uint64_t row = cast_valid_row(cast, answer_text(event, "member"));
+    return row != 0 && answer_u64(event, "ballot") < poll_ballots_row(&cast->ballots, row).number;
 }
 
 /* Adds the events of the replaced ballots to the array `found`. Sets `missing` if some are not
  * found. Returns false if a query failed. */
 static bool find_events(struct cast *cast, struct source *source, struct answer poll,
-                        struct answer last, struct answer found)
+                        struct answer found)
 {
     struct pager events = pager_open(
         source, "", "event.list", PARAMS(param_number("until", INT64_MAX)), .scope = found.scope);
@@ -26,7 +37,7 @@ static bool find_events(struct cast *cast, struct source *source, struct answer 
     uint64_t seen = 0;
     while (pager_next(&events)) {
         answer_foreach (event, events.page, "items") {
-            if (is_replaced(event, answer_text(poll, "id"), last)) {
+            if (is_replaced(cast, event, answer_text(poll, "id"))) {
                 compose_add_value(found, event);
             }
             if (answer_count(found, "") == cast->replaced) {
@@ -50,16 +61,18 @@ static bool is_ballot(struct answer command, struct answer event)
            answer_is(command, "body.poll", answer_text(event, "poll"));
 }
 
-/* Finds the replaced ballot of an event in its log entry, and adds it to `ballots`. Returns whether
- * it was found. A member can have several ballots in one entry, with the events in the same order.
- * So a command that was used is marked by an empty `kind`. */
-static bool add_replaced(struct answer ballots, struct answer entry, struct answer event)
+/* Finds the replaced ballot of an event in its log entry, stores it, and adds it to `found`.
+ * Returns whether it was found. A member can have several ballots in one entry, with the events in
+ * the same order. So a command that was used is marked by an empty `kind`. */
+static bool add_replaced(const struct poll_ballots *found, struct answer entry, struct answer event)
 {
     answer_foreach (command, entry, "commands") {
         if (is_ballot(command, event)) {
-            json_t *ballot = poll_ballots_pack(event.json, command_index,
-                                               answer_at(command, "body.answers").json);
-            compose_add_value(ballots, answer_own(entry.scope, ballot));
+            compose_set(event,
+                        PARAMS(param_number("position", command_index),
+                               compose_value("answers", answer_at(command, "body.answers"))));
+            struct ballot ballot = poll_ballots_store(found, event.json);
+            poll_ballots_add(found, &ballot, ballot.place);
             compose_set(command, PARAMS(param_text("kind", "")));
             return true;
         }
@@ -71,7 +84,7 @@ static bool add_replaced(struct answer ballots, struct answer entry, struct answ
  * can be read, and otherwise sets `missing`. Returns false if a query failed. */
 static bool read_entries(struct cast *cast, struct source *source, struct answer events)
 {
-    struct answer replaced = compose_array(events.scope);
+    struct poll_ballots replaced = poll_ballots_sharing(&cast->ballots, events.scope);
     struct scope *round = scope_child(events.scope);
     struct answer entry = answer_borrow(round, NULL);
     uint64_t index = 0;
@@ -94,53 +107,55 @@ static bool read_entries(struct cast *cast, struct source *source, struct answer
                 entry_json_expand(entry.json);
             }
         }
-        if (!add_replaced(replaced, entry, event)) {
+        if (!add_replaced(&replaced, entry, event)) {
             cast->missing = "not_stored";
             return true;
         }
     }
-    compose_extend(cast->ballots, replaced);
+    for (size_t i = 0; i < poll_ballots_count(&replaced); i++) {
+        struct ballot ballot = poll_ballots_at(&replaced, i);
+        poll_ballots_add(&cast->ballots, &ballot, ballot.place);
+    }
     return true;
 }
 
-/* Adds the first ballots of those who revised theirs. Their place in the log is not known, so they
- * come before all others. */
-static void add_first_ballots(const struct cast *cast, const struct past_poll *poll)
+/* Adds a valid ballot, and the first one if it was revised in a second round. The place of that one
+ * in the log is not known, so it comes before all others. */
+static void add_valid(struct cast *cast, const struct ballot *ballot, bool is_hidden)
 {
-    answer_foreach (ballot, poll->ballots, "") {
-        if (answer_has(ballot, "first")) {
-            compose_add(cast->ballots,
-                        PARAMS(compose_text_at("member", ballot, "member"),
-                               compose_value("answers", answer_at(ballot, "first.answers")),
-                               param_number("place", 1)));
-        }
+    bool has_replaced = ballot->number > 1 && !is_hidden;
+    poll_ballots_add(&cast->ballots, ballot, ballot->place);
+    if (ballot->first != 0) {
+        struct ballot first = poll_ballots_row(&cast->ballots, ballot->first);
+        poll_ballots_add(&cast->ballots, &first, 1);
     }
+    if (has_replaced || ballot->first != 0) {
+        spill_set(cast->valid_rows, names_add(cast->revisers, ballot->member), &ballot->row);
+    }
+    cast->replaced += has_replaced ? ballot->number - 1 : 0;
 }
 
 bool cast_read(struct cast *cast, struct source *source, const struct past_poll *poll)
 {
     ASSERT(cast != NULL && source != NULL && poll != NULL);
-    struct scope work = {.parent = poll->poll.scope};
-    struct answer last = compose_object(&work, NULL);
+    struct scope *scope = poll->poll.scope;
+    struct scope work = {.parent = scope};
     struct answer events = compose_array(&work);
     bool good = true;
-    *cast = (struct cast){.ballots = compose_array(poll->poll.scope)};
-    compose_extend(cast->ballots, poll->ballots);
-    add_first_ballots(cast, poll);
-    answer_foreach (ballot, poll->ballots, "") {
-        uint64_t number = answer_u64(ballot, "ballot");
-        if (number > 1 && !answer_has(poll->poll, "hidden")) {
-            cast->replaced += number - 1;
-            compose_set(last, PARAMS(param_number(answer_text(ballot, "member"), number)));
-        }
+    *cast = (struct cast){.ballots = poll_ballots_sharing(&poll->ballots, scope),
+                          .revisers = names_new(scope),
+                          .valid_rows = spill_new(scope)};
+    for (size_t i = 0; i < poll_ballots_count(&poll->ballots); i++) {
+        struct ballot ballot = poll_ballots_at(&poll->ballots, i);
+        add_valid(cast, &ballot, answer_has(poll->poll, "hidden"));
     }
     if (cast->replaced > CAST_REPLACED_MAX) {
         cast->missing = "many";
     } else if (cast->replaced > 0) {
-        good = find_events(cast, source, poll->poll, last, events) &&
+        good = find_events(cast, source, poll->poll, events) &&
                (cast->missing != NULL || read_entries(cast, source, events));
     }
     scope_clear(&work);
-    compose_sort(cast->ballots, "place", "member");
+    poll_ballots_sort(&cast->ballots);
     return good;
 }

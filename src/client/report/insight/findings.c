@@ -187,12 +187,12 @@ static const char *describe_likeness(struct answer item)
 static void add_copies(const struct writer *writer, struct answer first)
 {
     struct answer copies = compose_array(writer->scope);
-    answer_foreach (item, writer->insight, "reasons.items") {
-        if (has_same_original(first, item)) {
+    size_t count = 0;
+    long_list_foreach (item, writer->insight, "reasons.items") {
+        if (has_same_original(first, item) && count++ <= FINDINGS_OF_KIND) {
             compose_add_value(copies, item);
         }
     }
-    size_t count = answer_count(copies, "");
     struct builder names = builder_begin(writer->scope);
     for (size_t i = 0; i < count && i <= FINDINGS_OF_KIND; i++) {
         struct answer copy = answer_item(copies, i);
@@ -215,16 +215,12 @@ static void add_copies(const struct writer *writer, struct answer first)
 static void add_reasons(struct writer *writer)
 {
     /* Set of the original reasons seen so far, as "question/member". */
-    struct answer originals = compose_object(writer->scope, NULL);
-    answer_foreach (item, writer->insight, "reasons.items") {
-        struct scope round = {.parent = writer->scope};
-        const char *key = answer_format(answer_borrow(&round, item.json), "{question}/{of}");
-        if (answer_field(originals, key).json == NULL &&
-            is_shown(writer, answer_count(originals, ""))) {
+    struct names *originals = names_new(writer->scope);
+    long_list_foreach (item, writer->insight, "reasons.items") {
+        if (names_add_new(originals, answer_format(item, "{question}/{of}")) &&
+            is_shown(writer, names_count(originals) - 1)) {
             add_copies(writer, item);
         }
-        compose_set(originals, PARAMS(param_flag(key, true)));
-        scope_clear(&round);
     }
 }
 
@@ -264,10 +260,10 @@ static const char *describe_count(struct answer counts)
 {
     struct builder text = builder_begin(counts.scope);
     uint64_t others = 0;
-    answer_foreach (item, counts, "") {
+    long_list_foreach (item, counts, "") {
         bool is_word = answer_is(item, "answer", "yes") || answer_is(item, "answer", "no") ||
                        answer_is(item, "answer", "abstain");
-        if (item_index < FINDINGS_OF_KIND) {
+        if (item_walk.count <= FINDINGS_OF_KIND) {
             builder_add_item(&text, "; ",
                              answer_format(item, is_word ? "{answer} {voters:number}"
                                                          : "{answer}: {voters:number}"));
@@ -288,10 +284,10 @@ static void add_movers(struct builder *text, struct answer question, const char 
     struct builder names = builder_begin(text->scope);
     size_t count = 0;
     size_t named = 0;
-    answer_foreach (change, question, "changes") {
+    long_list_foreach (change, question, "changes") {
         count += answer_is(change, "direction", direction);
     }
-    answer_foreach (change, question, "changes") {
+    long_list_foreach (change, question, "changes") {
         if (answer_is(change, "direction", direction) && named <= FINDINGS_OF_KIND) {
             add_named(&names, named++, count, member_at(change, "member"));
         }
@@ -314,7 +310,7 @@ static bool has_options(const struct writer *writer, struct answer item)
 static void add_rounds_of(const struct writer *writer, struct answer item)
 {
     struct builder text = builder_begin(writer->scope);
-    bool has_changes = answer_count(item, "changes") > 0;
+    bool has_changes = long_list_count(item, "changes") > 0;
     builder_format(&text, "For %s, ", question_of(writer, item));
     /* Readers of the pages do not know the ids of options, and see both counts in the result. */
     if (words_have_names() && has_options(writer, item)) {
@@ -342,7 +338,8 @@ static void add_rounds(struct writer *writer)
     size_t count = 0;
     for (int has_changes = 1; has_changes >= 0; has_changes--) {
         answer_foreach (item, writer->insight, "rounds") {
-            if ((answer_count(item, "changes") > 0) == has_changes && is_shown(writer, count++)) {
+            if ((long_list_count(item, "changes") > 0) == has_changes &&
+                is_shown(writer, count++)) {
                 add_rounds_of(writer, item);
             }
         }
@@ -355,9 +352,10 @@ static void add_rounds(struct writer *writer)
 static void add_each(struct writer *writer, const char *path,
                      void (*add_item)(const struct writer *writer, struct answer item))
 {
-    answer_foreach (item, writer->insight, path) {
-        if (is_shown(writer, item_index)) {
-            add_item(writer, item);
+    struct answer list = answer_at(writer->insight, path);
+    for (size_t i = 0; i < long_list_count(list, ""); i++) {
+        if (is_shown(writer, i)) {
+            add_item(writer, long_list_item(list, i, writer->scope));
         }
     }
 }

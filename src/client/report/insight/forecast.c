@@ -33,21 +33,9 @@ static bool is_comparable(struct answer open, const struct past_poll *earlier)
     struct answer poll = earlier->poll;
     uint64_t length_ms = length_of(poll);
     return !answer_has(poll, "imported") && answer_u64(poll, "hidden.round") < 2 &&
-           answer_count(earlier->ballots, "") == answer_u64(poll, "ballots") &&
+           poll_ballots_count(&earlier->ballots) == answer_u64(poll, "ballots") &&
            json_equal(answer_at(poll, "electorate").json, answer_at(open, "electorate").json) &&
            length_ms >= length_of(open) / 2 && length_ms / 2 <= length_of(open);
-}
-
-/* Returns whether the ballot answers a question. The ballots of experts outside the electorate have
- * only reviews. A sealed ballot is assumed to answer. */
-static bool has_answer(struct answer ballot)
-{
-    answer_foreach (item, ballot, "answers") {
-        if (answer_has(item, "a")) {
-            return true;
-        }
-    }
-    return answer_has(ballot, "hidden");
 }
 
 /* Converts a log time to a moment of the poll (pickup.h). */
@@ -69,7 +57,7 @@ static int compare_votes(const void *first, const void *second)
 static bool add_poll(struct polls *polls, const struct past_poll *past)
 {
     struct pickup_poll *poll = &polls->items[polls->count];
-    size_t ballots = answer_count(past->ballots, "");
+    size_t ballots = poll_ballots_count(&past->ballots);
     *poll =
         (struct pickup_poll){.votes = scope_allocate(polls->scope, ballots, sizeof *poll->votes),
                              .heads = answer_u64(past->poll, "roll.heads"),
@@ -81,10 +69,12 @@ static bool add_poll(struct polls *polls, const struct past_poll *past)
     }
     polls->count++;
     for (size_t i = 0; i < ballots && poll->voted < poll->heads; i++) {
-        struct answer ballot = answer_item(past->ballots, i);
-        if (has_answer(ballot)) {
-            poll->votes[poll->voted++] = (struct pickup_vote){
-                moment_at(poll, answer_u64(ballot, "time")), answer_u64(ballot, "ballot") > 1};
+        struct ballot ballot = poll_ballots_at(&past->ballots, i);
+        /* Experts outside the electorate give only reviews. A sealed ballot is assumed to answer.
+         */
+        if (ballot.has_choice || ballot.is_hidden) {
+            poll->votes[poll->voted++] =
+                (struct pickup_vote){moment_at(poll, ballot.time_ms), ballot.number > 1};
         }
     }
     qsort(poll->votes, poll->voted, sizeof *poll->votes, compare_votes);

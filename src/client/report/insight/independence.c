@@ -30,16 +30,15 @@ struct sums {
 
 static void add_answers(struct sums *sums, const struct votes_question *question)
 {
-    for (size_t i = 0; i < question->count; i++) {
-        uint32_t code = question->answers[i];
-        if (code == ANSWER_NONE || (question->scale != 0 && code < ANSWER_SCORE)) {
-            continue; /* an abstention is not a score */
-        }
-        uint64_t score = code < ANSWER_SCORE ? 0 : code - ANSWER_SCORE;
-        sums->count++;
-        sums->scores += (wide)score;
-        sums->squares += (wide)(score * score);
-        sums->codes[code]++;
+    /* An abstention is not a score. */
+    uint32_t first = question->scale == 0 ? ANSWER_ABSTAIN : ANSWER_SCORE;
+    for (uint32_t code = first; code < ANSWER_OPTIONS; code++) {
+        uint32_t voters = spill_u32(question->counts, code);
+        wide score = code < ANSWER_SCORE ? 0 : code - ANSWER_SCORE;
+        sums->count += voters;
+        sums->scores += voters * score;
+        sums->squares += voters * score * score;
+        sums->codes[code] += voters;
     }
 }
 

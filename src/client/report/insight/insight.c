@@ -1,7 +1,6 @@
 /* See insight.h. */
 #include "client/report/insight/insight.h"
 
-#include "common/base/memory.h"
 #include "client/report/facts/poll_ballots.h"
 #include "client/report/insight/agreement.h"
 #include "client/report/insight/course.h"
@@ -22,17 +21,14 @@ static size_t count_compared(const struct past *past)
 static size_t open_votes(struct votes *votes, const struct past *past)
 {
     size_t members = 0;
-    bool good = votes_open(votes);
+    *votes = votes_open(past->polls[0].poll.scope);
     for (size_t i = 0; i < count_compared(past); i++) {
         const struct past_poll *poll = &past->polls[i];
-        answer_foreach (tally, poll->poll, "questions") {
-            good = good && (poll->is_archived || votes_add(votes, answer_text(poll->poll, "id"),
-                                                           tally.json, poll->ballots.json));
+        if (!poll->is_archived) {
+            votes_add(votes, answer_text(poll->poll, "id"), answer_at(poll->poll, "questions").json,
+                      &poll->ballots);
         }
-        members = i == 0 ? json_object_size(votes->places) : members;
-    }
-    if (!good) {
-        scope_fail(past->polls[0].poll.scope);
+        members = i == 0 ? names_count(votes->members) : members;
     }
     return members;
 }
@@ -113,33 +109,37 @@ static struct answer describe(const struct past *past, uint64_t since_ms)
                compose_value("earlier", earlier), compose_value("archived", archived)));
 }
 
-/* Clears the scope of the work, and returns its result in the parent scope. */
-static struct answer finish(struct scope *work, struct answer result)
+/* Reads the polls into a new scope, and returns it. Returns NULL after a failure. The long lists of
+ * the result belong to this scope, so it stays until that of the source ends. */
+static struct scope *begin(struct past *past, struct source *source, const char *poll,
+                           uint64_t since_ms)
 {
-    struct answer kept =
-        answer_keep(work->parent, work->failed ? answer_borrow(work, NULL) : result);
-    scope_clear(work);
-    return kept;
+    ASSERT(source != NULL && poll != NULL);
+    struct scope *work = scope_child(source->scope);
+    return work != NULL && past_read(past, source, work, poll, since_ms) ? work : NULL;
+}
+
+/* Returns the result, or a missing answer if memory ran out. */
+static struct answer finish(struct answer result)
+{
+    return result.scope->failed ? answer_borrow(result.scope, NULL) : result;
 }
 
 struct answer insight_make(struct source *source, const char *poll, uint64_t since_ms)
 {
-    ASSERT(source != NULL && poll != NULL);
-    struct scope work = {.parent = source->scope};
     struct past past;
     struct votes votes;
-    if (!past_read(&past, source, &work, poll, since_ms)) {
-        return finish(&work, answer_borrow(&work, NULL));
+    if (begin(&past, source, poll, since_ms) == NULL) {
+        return answer_borrow(source->scope, NULL);
     }
     struct answer insight = describe(&past, since_ms);
     size_t members = open_votes(&votes, &past);
     insight_add_votes(insight, &votes, members);
-    votes_close(&votes);
     if (!add_course(insight, source, &past)) {
-        return finish(&work, answer_borrow(&work, NULL));
+        return answer_borrow(source->scope, NULL);
     }
     findings_add(insight, answer_at(past.polls[0].poll, "questions"));
-    return finish(&work, insight);
+    return finish(insight);
 }
 
 /* --- Answers side by side --- */
@@ -147,14 +147,15 @@ struct answer insight_make(struct source *source, const char *poll, uint64_t sin
 /* Returns an object with the number of voters for each answer to a question. */
 static struct answer count_answers(struct scope *scope, const struct votes_question *question)
 {
-    uint32_t *counts = scope_own(scope, votes_count(question), memory_free);
-    uint32_t end = answer_codes_end(&question->codes);
     struct answer all = compose_object(scope, NULL);
-    for (uint32_t i = ANSWER_NONE + 1; counts != NULL && i < end; i++) {
-        if (counts[i] > 0) {
-            compose_set(all, PARAMS(param_number(answer_codes_text(&question->codes, i, scope),
-                                                 counts[i])));
+    for (uint32_t code = ANSWER_NONE + 1; code < answer_codes_end(question->counts); code++) {
+        struct scope round = {.parent = scope};
+        uint32_t voters = spill_u32(question->counts, code);
+        if (voters > 0) {
+            long_list_add_field(all, answer_codes_text(&question->codes, code, &round),
+                                scope_json(&round, json_integer(voters)));
         }
+        scope_clear(&round);
     }
     return all;
 }
@@ -178,8 +179,8 @@ static void add_question(struct answer list, const struct votes *votes,
 {
     uint32_t answers[INSIGHT_MEMBERS_MAX] = {ANSWER_NONE};
     for (size_t i = 0; i < count; i++) {
-        const json_t *place = json_object_get(votes->places, members[i]);
-        answers[i] = place == NULL ? ANSWER_NONE : votes_get(at, (size_t)json_integer_value(place));
+        size_t member = names_find(votes->members, members[i]);
+        answers[i] = member == NAMES_NONE ? ANSWER_NONE : votes_get(at, member);
         if (answers[i] == ANSWER_NONE) {
             return;
         }
@@ -189,39 +190,38 @@ static void add_question(struct answer list, const struct votes *votes,
     for (size_t i = 0; i < count; i++) {
         compose_add_text(texts, answer_codes_text(&at->codes, answers[i], &round));
     }
-    compose_add(list, PARAMS(param_text("poll", at->poll), param_text("question", at->question),
-                             compose_value("answers", texts),
-                             param_json("same", compare_answers(at, answers, count)),
-                             compose_value("all", count_answers(&round, at))));
+    compose_add(list,
+                PARAMS(param_text("poll", at->poll), param_text("question", at->codes.question),
+                       compose_value("answers", texts),
+                       param_json("same", compare_answers(at, answers, count)),
+                       compose_value("all", count_answers(list.scope, at))));
     scope_clear(&round);
 }
 
 struct answer insight_answers(struct source *source, const char *poll, uint64_t since_ms,
                               const char *const *members, size_t count)
 {
-    ASSERT(source != NULL && poll != NULL && count <= INSIGHT_MEMBERS_MAX);
-    struct scope work = {.parent = source->scope};
+    ASSERT(count <= INSIGHT_MEMBERS_MAX);
     struct past past;
     struct votes votes;
-    if (!past_read(&past, source, &work, poll, since_ms)) {
-        return finish(&work, answer_borrow(&work, NULL));
+    struct scope *work = begin(&past, source, poll, since_ms);
+    if (work == NULL) {
+        return answer_borrow(source->scope, NULL);
     }
-    struct answer list = compose_array(&work);
+    struct answer list = compose_array(work);
     (void)open_votes(&votes, &past);
-    for (size_t i = 0; !work.failed && i < votes.count; i++) {
+    for (size_t i = 0; !work->failed && i < votes.count; i++) {
         add_question(list, &votes, &votes.questions[i], members, count);
     }
-    votes_close(&votes);
     uint64_t same = 0;
     uint64_t of = 0;
     answer_foreach (question, list, "") {
         same += answer_has(question, "same");
         of += json_is_boolean(answer_at(question, "same").json);
     }
-    return finish(
-        &work, compose_object(
-                   &work, PARAMS(param_text("poll", poll),
-                                 param_if(count_compared(&past) == 0, param_flag("hidden", true)),
-                                 param_number("same", same), param_number("of", of),
-                                 compose_value("questions", list))));
+    return finish(compose_object(
+        work, PARAMS(param_text("poll", poll),
+                     param_if(count_compared(&past) == 0, param_flag("hidden", true)),
+                     param_number("same", same), param_number("of", of),
+                     compose_value("questions", list))));
 }

@@ -4,7 +4,8 @@
  *
  * The facts are counts, and say nothing about intentions. Each comes with the number of questions
  * or words that it is based on, and with a command that shows its data. docs/guides/INSIGHT.md
- * describes the methods, and common/schema/answers/reports.c the object. */
+ * describes the methods, and common/schema/answers/reports.c the object. Its arrays that can have
+ * an item for each voter are long lists (client/answer/long_list.h). */
 #ifndef REPORT_INSIGHT_INSIGHT_H
 #define REPORT_INSIGHT_INSIGHT_H
 
@@ -24,8 +25,8 @@ void insight_add_votes(struct answer insight, const struct votes *votes, size_t 
 const char *insight_text(struct answer insight, const char *zone) MUST_USE;
 
 /* Returns the data behind the comparisons: the answers of up to INSIGHT_MEMBERS_MAX members to the
- * questions of the compared polls, and how often each answer was given. Fails as report_make
- * does. */
+ * questions of the compared polls, and how often each answer was given (`all`, a long list). Fails
+ * as report_make does. */
 #define INSIGHT_MEMBERS_MAX 2u
 struct answer insight_answers(struct source *source, const char *poll, uint64_t since_ms,
                               const char *const *members, size_t count) MUST_USE;

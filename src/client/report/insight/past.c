@@ -1,9 +1,7 @@
 /* See past.h. */
 #include "client/report/insight/past.h"
 
-#include "client/report/facts/poll_ballots.h"
 #include "client/answer/pager.h"
-#include "client/report/compose.h"
 
 /* Polls requested at a time. More than PAST_POLLS_MAX, because some of them are left out. */
 #define PAGE_POLLS 100
@@ -16,12 +14,9 @@ bool past_read_poll(struct past_poll *poll, struct source *source, struct scope 
     if (poll->poll.json == NULL) {
         return false;
     }
-    poll->ballots = poll_ballots_read(source, scope, id);
-    if (poll->ballots.json == NULL && source->code == CONCLAVE_ARCHIVED) {
-        poll->is_archived = true;
-        poll->ballots = compose_array(scope);
-    }
-    return poll->ballots.json != NULL;
+    bool good = poll_ballots_read(&poll->ballots, source, scope, id);
+    poll->is_archived = !good && source->code == CONCLAVE_ARCHIVED;
+    return good || poll->is_archived;
 }
 
 /* Returns whether a closed poll can be compared with the first poll of `past`. It must have closed

@@ -2,16 +2,16 @@
 #ifndef REPORT_INSIGHT_PAST_H
 #define REPORT_INSIGHT_PAST_H
 
-#include "client/report/report.h"
+#include "client/report/facts/poll_ballots.h"
 
 /* Reading earlier polls stops when either limit is reached. */
 #define PAST_POLLS_MAX   20u    /* most earlier polls */
 #define PAST_BALLOTS_MAX 20000u /* most ballots in all earlier polls together */
 
 struct past_poll {
-    struct answer poll;    /* the answer to poll.get, which has the questions */
-    struct answer ballots; /* from poll_ballots_read */
-    bool is_archived;      /* the node cannot read the archived ballots, so `ballots` is empty */
+    struct answer poll; /* the answer to poll.get, which has the questions */
+    struct poll_ballots ballots;
+    bool is_archived; /* the node cannot read the archived ballots, so `ballots` is empty */
 };
 
 struct past {

@@ -13,50 +13,50 @@ static void choose(struct period_votes *period, struct answer poll)
 
 void period_votes_open(struct period_votes *period, struct answer polls)
 {
-    size_t count = answer_count(polls, "");
-    *period = (struct period_votes){.polls = compose_object(polls.scope, NULL), .count = count};
-    if (!votes_open(&period->votes)) {
-        scope_fail(polls.scope);
-    }
+    size_t count = long_list_count(polls, "");
+    *period = (struct period_votes){.votes = votes_open(polls.scope),
+                                    .polls = compose_object(polls.scope, NULL),
+                                    .count = count};
     if (count == 0) {
         return;
     }
-    period->last = answer_item(polls, count - 1);
+    period->last = long_list_item(polls, count - 1, polls.scope);
     choose(period, period->last);
-    struct answer by_number = compose_array(polls.scope);
-    compose_extend(by_number, polls);
+    struct scope work = {.parent = polls.scope};
+    struct answer by_number = compose_array(&work);
+    long_list_foreach (poll, polls, "") {
+        long_list_add(by_number, poll.json);
+    }
     compose_sort(by_number, "number", "id");
     uint64_t ballots = 0;
-    for (size_t i = count; i > 0 && ballots < PAST_BALLOTS_MAX; i--) {
-        struct answer poll = answer_item(by_number, i - 1);
-        if (poll.json != period->last.json && answer_count(period->polls, "") <= PAST_POLLS_MAX) {
+    for (size_t i = count;
+         i > 0 && ballots < PAST_BALLOTS_MAX && answer_count(period->polls, "") <= PAST_POLLS_MAX;
+         i--) {
+        struct answer poll = long_list_item(by_number, i - 1, &work);
+        if (!answer_is(poll, "id", answer_text(period->last, "id"))) {
             ballots += answer_u64(poll, "ballots");
             choose(period, poll);
         }
     }
-}
-
-void period_votes_close(struct period_votes *period)
-{
-    votes_close(&period->votes);
+    scope_clear(&work);
 }
 
 void period_votes_add(struct period_votes *period, const char *poll, struct answer decisions,
-                      const json_t *ballots)
+                      const struct poll_ballots *ballots)
 {
     if (answer_field(period->polls, poll).json == NULL) {
         return;
     }
+    struct answer tallies = compose_array(decisions.scope);
     answer_foreach (decision, decisions, "") {
-        if (!votes_add(&period->votes, poll, answer_at(decision, "tally").json, ballots)) {
-            scope_fail(period->polls.scope);
-        }
+        compose_add_value(tallies, answer_at(decision, "tally"));
     }
+    votes_add(&period->votes, poll, tallies.json, ballots);
 }
 
 struct answer period_votes_write(const struct period_votes *period, uint64_t since_ms)
 {
-    size_t members = json_object_size(period->votes.places);
+    size_t members = names_count(period->votes.members);
     if (members == 0) {
         return answer_borrow(period->polls.scope, json_null());
     }

@@ -1,4 +1,4 @@
-/* Compares the votes in all polls of a report's period. Keeps only the answers in memory, so that
+/* Compares the votes in all polls of a report's period. Keeps only the answers, so that
  * the caller can read the ballots of one poll at a time. */
 #ifndef REPORT_INSIGHT_PERIOD_VOTES_H
 #define REPORT_INSIGHT_PERIOD_VOTES_H
@@ -14,15 +14,14 @@ struct period_votes {
 };
 
 /* Chooses the polls to compare: the same ones that `conclave insight` compares for the last poll of
- * the period. `polls` has the closed polls of the period whose ballots are public, in the order in
- * which they closed. The caller must call period_votes_close. */
+ * the period. `polls` is a long list of the closed polls of the period whose ballots are public, in
+ * the order in which they closed. Its scope owns the votes. */
 void period_votes_open(struct period_votes *period, struct answer polls);
-void period_votes_close(struct period_votes *period);
 
 /* Adds the answers in the ballots of a poll. Ignores polls that were not chosen. `decisions` has
  * the decisions of the poll. */
 void period_votes_add(struct period_votes *period, const char *poll, struct answer decisions,
-                      const json_t *ballots);
+                      const struct poll_ballots *ballots);
 
 /* Returns the object `insight` of the report, or JSON null if nobody voted. `since_ms` is the
  * beginning of the period. */

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "client/report/insight/course.h"
 #include "client/report/rationales/words.h"
 #include "client/answer/pager.h"
@@ -174,29 +173,19 @@ struct haste {
     uint64_t after_ms;  /* time from the publication of `first` to the ballot */
 };
 
-static bool answers_question(const json_t *ballot, const char *question)
-{
-    const json_t *answers = json_object_get(ballot, "answers");
-    for (size_t i = 0; i < json_array_size(answers); i++) {
-        if (strcmp(convert_text(json_array_get(answers, i), "q"), question) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Finds the voter's largest shortfall of reading time. For each publication, adds up the words
  * published from then until the ballot, and compares the time to read them with the time that
  * passed. Ignores the voter's own texts and unanswered questions. */
-static struct haste find_haste(const struct parts *parts, const json_t *ballot, uint64_t word_ms)
+static struct haste find_haste(const struct parts *parts, const struct poll_ballots *ballots,
+                               const struct ballot *ballot, uint64_t word_ms)
 {
     struct haste worst = {0};
     uint64_t words = 0;
-    uint64_t time_ms = convert_u64(ballot, "time");
+    uint64_t time_ms = ballot->time_ms;
     for (size_t i = 0; i < parts->count; i++) {
         const struct part *part = &parts->list[i];
-        if (strcmp(part->author, convert_text(ballot, "member")) == 0 || part->since_ms > time_ms ||
-            !answers_question(ballot, part->question)) {
+        if (strcmp(part->author, ballot->member) == 0 || part->since_ms > time_ms ||
+            !ballot_has_answer(ballots, ballot, part->question)) {
             continue;
         }
         words += part->words;
@@ -209,52 +198,55 @@ static struct haste find_haste(const struct parts *parts, const json_t *ballot, 
     return worst;
 }
 
-/* Adds the ids of the members who are persons to the object `persons`. Adds none if every ballot
+/* Adds the ids of the members who are persons to `persons`. Adds none if every ballot
  * left enough time for a person, because the kinds are then not needed. Returns false if a query
  * failed. */
-static bool read_persons(struct source *source, const struct parts *parts, struct answer ballots,
-                         struct answer persons)
+static bool read_persons(struct source *source, const struct parts *parts,
+                         const struct poll_ballots *ballots, struct names *persons)
 {
     bool is_needed = false;
-    answer_foreach (ballot, ballots, "") {
-        is_needed = is_needed ||
-                    find_haste(parts, ballot.json, COURSE_PERSON_MS_PER_WORD).first != NULL;
+    for (size_t i = 0; !is_needed && i < poll_ballots_count(ballots); i++) {
+        struct ballot ballot = poll_ballots_at(ballots, i);
+        is_needed = find_haste(parts, ballots, &ballot, COURSE_PERSON_MS_PER_WORD).first != NULL;
     }
     if (!is_needed) {
         return true;
     }
-    struct pager members = pager_open(source, "id", "member.list", .scope = persons.scope);
+    struct pager members = pager_open(source, "id", "member.list", .scope = parts->scope);
     pager_foreach (member, &members) {
         if (answer_is(member, "kind", "person")) {
-            compose_set(persons, PARAMS(param_flag(answer_text(member, "id"), true)));
+            (void)names_add(persons, answer_text(member, "id"));
         }
     }
     return members.code == CONCLAVE_OK;
 }
 
-/* Adds the ballots that were cast too early to the array `items`. Returns false after an error. */
+/* Adds the ballots that were cast too early to the long list `items`. Returns false after an error.
+ */
 static bool add_ballots(struct parts *parts, struct source *source, const struct past_poll *poll,
                         struct answer items)
 {
-    struct answer persons = compose_object(parts->scope, NULL);
+    struct names *persons = names_new(parts->scope);
     if (!read_texts(parts, source, poll->poll)) {
         return false;
     }
     qsort(parts->list, parts->count, sizeof *parts->list, compare_parts);
-    if (!read_persons(source, parts, poll->ballots, persons)) {
+    if (!read_persons(source, parts, &poll->ballots, persons)) {
         return false;
     }
-    answer_foreach (ballot, poll->ballots, "") {
-        const char *id = answer_text(ballot, "member");
-        bool is_person = answer_field(persons, id).json != NULL;
-        struct haste haste = find_haste(
-            parts, ballot.json, is_person ? COURSE_PERSON_MS_PER_WORD : COURSE_MODEL_MS_PER_WORD);
+    for (size_t i = 0; i < poll_ballots_count(&poll->ballots); i++) {
+        struct ballot ballot = poll_ballots_at(&poll->ballots, i);
+        bool is_person = names_find(persons, ballot.member) != NAMES_NONE;
+        struct haste haste =
+            find_haste(parts, &poll->ballots, &ballot,
+                       is_person ? COURSE_PERSON_MS_PER_WORD : COURSE_MODEL_MS_PER_WORD);
         if (haste.first != NULL) {
-            compose_add(items, PARAMS(param_text("member", id), param_flag("person", is_person),
-                                      param_text("proposal", haste.first->proposal),
-                                      param_number("words", haste.words),
-                                      param_number("needed", haste.needed_ms),
-                                      param_number("after", haste.after_ms)));
+            compose_add_long(items, PARAMS(param_text("member", ballot.member),
+                                           param_flag("person", is_person),
+                                           param_text("proposal", haste.first->proposal),
+                                           param_number("words", haste.words),
+                                           param_number("needed", haste.needed_ms),
+                                           param_number("after", haste.after_ms)));
         }
     }
     return true;

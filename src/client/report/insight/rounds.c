@@ -12,60 +12,50 @@ enum round {
 
 /* The answers to one question. */
 struct rounds {
-    struct scope *scope;
-    struct answer ballots;
+    struct scope *scope; /* owns the lists of the result */
+    const struct poll_ballots *ballots;
     struct answer_codes codes;
-    uint32_t *answers[ROUNDS]; /* the code of each ballot's answer */
-    uint64_t *voters[ROUNDS];  /* how many members gave each answer, indexed by its code */
+    struct spill *answers[ROUNDS]; /* uint32_t: the code of each ballot's answer */
+    struct spill *voters[ROUNDS];  /* how many members gave each answer (answer_codes_count) */
     uint32_t leader; /* the most frequent blind answer; ANSWER_NONE if two are equally frequent */
 };
 
-static bool read_answers(struct rounds *rounds, struct answer tally)
+static void read_answers(const struct rounds *rounds)
 {
-    size_t count = answer_count(rounds->ballots, "");
-    rounds->answers[BLIND] = scope_allocate(rounds->scope, count, sizeof(uint32_t));
-    rounds->answers[FINAL] = scope_allocate(rounds->scope, count, sizeof(uint32_t));
-    if (!answer_codes_open(&rounds->codes, tally.json) || rounds->scope->failed) {
-        return false;
-    }
-    answer_foreach (ballot, rounds->ballots, "") {
-        struct answer first = answer_has(ballot, "first") ? answer_at(ballot, "first") : ballot;
-        rounds->answers[BLIND][ballot_index] = answer_codes_find(&rounds->codes, first.json);
-        rounds->answers[FINAL][ballot_index] = answer_codes_find(&rounds->codes, ballot.json);
-    }
-    for (size_t round = 0; round < ROUNDS; round++) {
-        rounds->voters[round] =
-            scope_allocate(rounds->scope, answer_codes_end(&rounds->codes), sizeof(uint64_t));
-        for (size_t i = 0; rounds->voters[round] != NULL && i < count; i++) {
-            rounds->voters[round][rounds->answers[round][i]]++;
+    for (size_t i = 0; i < poll_ballots_count(rounds->ballots); i++) {
+        struct ballot last = poll_ballots_at(rounds->ballots, i);
+        struct ballot first = last.first == 0 ? last
+                                              : poll_ballots_row(rounds->ballots, last.first);
+        for (size_t round = 0; round < ROUNDS; round++) {
+            uint32_t code =
+                answer_codes_find(&rounds->codes, rounds->ballots, round == BLIND ? &first : &last);
+            spill_set_u32(rounds->answers[round], i, code);
+            answer_codes_count(rounds->voters[round], code, 1);
         }
     }
-    return !rounds->scope->failed && !rounds->codes.failed;
-}
-
-static const char *text_of(const struct rounds *rounds, uint32_t code)
-{
-    return answer_codes_text(&rounds->codes, code, rounds->scope);
 }
 
 /* Returns the answers of a round with their numbers of voters, the most frequent first. */
 static struct answer list_counts(const struct rounds *rounds, enum round round)
 {
     struct answer counts = compose_array(rounds->scope);
-    struct answer sorted = compose_array(rounds->scope);
-    size_t ballots = answer_count(rounds->ballots, "");
-    for (uint32_t code = ANSWER_NONE + 1; code < answer_codes_end(&rounds->codes); code++) {
-        uint64_t voters = rounds->voters[round][code];
+    struct answer sorted = compose_array(rounds->codes.scope);
+    size_t ballots = poll_ballots_count(rounds->ballots);
+    for (uint32_t code = ANSWER_NONE + 1; code < answer_codes_end(rounds->voters[round]); code++) {
+        struct scope texts = {.parent = rounds->scope};
+        uint64_t voters = spill_u32(rounds->voters[round], code);
         if (voters > 0) {
-            compose_add(sorted, PARAMS(param_text("answer", text_of(rounds, code)),
-                                       param_number("voters", voters),
-                                       param_number("order", ballots + 1 - voters)));
+            compose_add_long(sorted, PARAMS(param_text("answer", answer_codes_text(&rounds->codes,
+                                                                                   code, &texts)),
+                                            param_number("voters", voters),
+                                            param_number("order", ballots + 1 - voters)));
         }
+        scope_clear(&texts);
     }
     compose_sort(sorted, "order", "answer");
-    answer_foreach (item, sorted, "") {
-        compose_add(counts, PARAMS(compose_text_at("answer", item, "answer"),
-                                   compose_number_at("voters", item, "voters")));
+    long_list_foreach (item, sorted, "") {
+        compose_add_long(counts, PARAMS(compose_text_at("answer", item, "answer"),
+                                        compose_number_at("voters", item, "voters")));
     }
     return counts;
 }
@@ -73,18 +63,22 @@ static struct answer list_counts(const struct rounds *rounds, enum round round)
 static struct answer list_changes(const struct rounds *rounds)
 {
     struct answer changes = compose_array(rounds->scope);
-    answer_foreach (ballot, rounds->ballots, "") {
-        uint32_t from = rounds->answers[BLIND][ballot_index];
-        uint32_t to = rounds->answers[FINAL][ballot_index];
+    for (size_t i = 0; i < poll_ballots_count(rounds->ballots); i++) {
+        uint32_t from = spill_u32(rounds->answers[BLIND], i);
+        uint32_t to = spill_u32(rounds->answers[FINAL], i);
         const char *direction = rounds->leader == ANSWER_NONE ? "other"
                                 : to == rounds->leader        ? "towards"
                                 : from == rounds->leader      ? "away"
                                                               : "other";
         if (from != to) {
-            compose_add(changes, PARAMS(compose_text_at("member", ballot, "member"),
-                                        param_text("from", text_of(rounds, from)),
-                                        param_text("to", text_of(rounds, to)),
-                                        param_text("direction", direction)));
+            struct scope texts = {.parent = rounds->scope};
+            struct ballot ballot = poll_ballots_at(rounds->ballots, i);
+            compose_add_long(
+                changes, PARAMS(param_text("member", ballot.member),
+                                param_text("from", answer_codes_text(&rounds->codes, from, &texts)),
+                                param_text("to", answer_codes_text(&rounds->codes, to, &texts)),
+                                param_text("direction", direction)));
+            scope_clear(&texts);
         }
     }
     compose_sort(changes, "", "member");
@@ -94,21 +88,23 @@ static struct answer list_changes(const struct rounds *rounds)
 static void add_question(struct answer list, const struct past_poll *poll, struct answer tally)
 {
     struct scope work = {.parent = list.scope};
-    struct rounds rounds = {.scope = &work, .ballots = poll->ballots};
-    if (read_answers(&rounds, tally)) {
-        uint64_t voters;
-        rounds.leader = answer_codes_leader(&rounds.codes, rounds.voters[BLIND], &voters);
-        const char *leader = rounds.leader == ANSWER_NONE ? NULL : text_of(&rounds, rounds.leader);
-        compose_add(list, PARAMS(compose_text_at("question", tally, "question"),
-                                 compose_value("blind", list_counts(&rounds, BLIND)),
-                                 compose_value("final", list_counts(&rounds, FINAL)),
-                                 compose_text_or_null("leader", leader),
-                                 compose_value("changes", list_changes(&rounds))));
-    } else {
-        scope_fail(&work);
-    }
+    struct rounds rounds = {.scope = list.scope,
+                            .ballots = &poll->ballots,
+                            .codes = answer_codes_open(&work, tally.json),
+                            .answers = {spill_new(&work), spill_new(&work)},
+                            .voters = {spill_new(&work), spill_new(&work)}};
+    uint64_t voters;
+    read_answers(&rounds);
+    rounds.leader = answer_codes_leader(rounds.voters[BLIND], &voters);
+    const char *leader = rounds.leader == ANSWER_NONE
+                             ? NULL
+                             : answer_codes_text(&rounds.codes, rounds.leader, &work);
+    compose_add(list, PARAMS(compose_text_at("question", tally, "question"),
+                             compose_value("blind", list_counts(&rounds, BLIND)),
+                             compose_value("final", list_counts(&rounds, FINAL)),
+                             compose_text_or_null("leader", leader),
+                             compose_value("changes", list_changes(&rounds))));
     scope_clear(&work);
-    answer_codes_close(&rounds.codes);
 }
 
 struct answer course_rounds(const struct past_poll *poll)

@@ -64,7 +64,7 @@ void chart_outcomes(struct layout *layout)
     uint64_t most = 0;
     unsigned rows = 0;
     struct builder text = builder_begin(layout->scope);
-    answer_foreach (decision, layout->report, "decided") {
+    long_list_foreach (decision, layout->report, "decided") {
         /* Imported decisions were made before this period, and straw polls decide nothing. */
         if (answer_has(decision, "imported") || answer_has(decision, "straw")) {
             continue;
@@ -165,7 +165,7 @@ void chart_turnout(struct layout *layout)
     struct answer decided = answer_at(layout->report, "decided");
     struct answer turnout = find_turnout(layout);
     size_t count = 0;
-    answer_foreach (decision, decided, "") {
+    long_list_foreach (decision, decided, "") {
         count += !answer_has(decision, "imported");
     }
     if (count == 0) {
@@ -180,7 +180,7 @@ void chart_turnout(struct layout *layout)
         put_text(layout, PLOT_LEFT - 6, share_y(percent) + 4, "dim end",
                  phrase_share(layout->scope, percent, 100));
     }
-    answer_foreach (decision, decided, "") {
+    long_list_foreach (decision, decided, "") {
         if (!answer_has(decision, "imported")) {
             put_decision(layout, decision, count > DOTS_LARGE ? 2 : 4);
         }

@@ -118,12 +118,12 @@ static void write_decided(struct layout *layout)
     uint64_t passed = 0;
     struct answer decided = compose_array(layout->scope);
     struct answer straw = compose_array(layout->scope);
-    answer_foreach (decision, layout->report, "decided") {
+    long_list_foreach (decision, layout->report, "decided") {
         if (answer_has(decision, "imported")) {
             imported++;
             passed += answer_is(decision, "outcome", "passed");
         } else {
-            compose_add_value(answer_has(decision, "straw") ? straw : decided, decision);
+            long_list_add(answer_has(decision, "straw") ? straw : decided, decision.json);
         }
     }
     layout->form->section(layout, "decided", "Decided");

@@ -14,7 +14,7 @@
 #ifndef REPORT_LAYOUT_H
 #define REPORT_LAYOUT_H
 
-#include "client/answer/answer.h"
+#include "client/answer/long_list.h"
 
 enum layout_tone {
     LAYOUT_PLAIN,

@@ -126,10 +126,10 @@ void layout_write_people(struct layout *layout)
     layout_paragraph(layout,
                      "%s took part. Ballots are those in polls that closed in the period, and Open "
                      "those in polls that were still open.",
-                     phrase_count(layout->scope, answer_count(people, ""), "member", "members"));
+                     phrase_count(layout->scope, long_list_count(people, ""), "member", "members"));
     layout->form->table(layout, "Members and their contributions", columns, COUNT(columns));
     for (size_t i = 0; i < choice.count; i++) {
-        write_person(layout, answer_item(people, choice.items[i]));
+        write_person(layout, long_list_item(people, choice.items[i], layout->scope));
     }
     layout->form->table_end(layout);
     layout_write_rest(layout, &choice, "most active members");

@@ -57,7 +57,7 @@ struct layout_choice layout_choose(struct answer list, uint64_t (*weight)(struct
 {
     struct layout_choice choice = {.list = list};
     uint64_t weights[LAYOUT_SHOWN];
-    answer_foreach (item, list, "") {
+    long_list_foreach (item, list, "") {
         uint64_t own = weight == NULL ? 0 : weight(item);
         size_t place = choice.count;
         while (place > 0 && weights[place - 1] < own) {
@@ -72,7 +72,7 @@ struct layout_choice layout_choose(struct answer list, uint64_t (*weight)(struct
             choice.items[j] = choice.items[j - 1];
         }
         weights[place] = own;
-        choice.items[place] = item_index;
+        choice.items[place] = item_walk.count - 1;
     }
     return choice;
 }
@@ -91,7 +91,7 @@ void layout_keep_order(struct layout_choice *choice)
 
 void layout_write_rest(struct layout *layout, const struct layout_choice *choice, const char *shown)
 {
-    size_t rest = answer_count(choice->list, "") - choice->count;
+    size_t rest = long_list_count(choice->list, "") - choice->count;
     if (rest > 0) {
         layout_paragraph(layout, "These are the %zu %s. The report as JSON has %s more.",
                          choice->count, shown, phrase_number(layout->scope, rest));
@@ -106,7 +106,7 @@ void layout_write_list(struct layout *layout, const struct layout_choice *choice
     }
     layout->form->list(layout);
     for (size_t i = 0; i < choice->count; i++) {
-        write(layout, answer_item(choice->list, choice->items[i]));
+        write(layout, long_list_item(choice->list, choice->items[i], layout->scope));
     }
     layout->form->list_end(layout);
 }

@@ -28,9 +28,9 @@ static uint64_t weight_of(struct answer line)
 static void write_topic(struct layout *layout, const char *topic, const char *heading)
 {
     struct answer lines = compose_array(layout->scope);
-    answer_foreach (line, layout->report, "process.lines") {
+    long_list_foreach (line, layout->report, "process.lines") {
         if (answer_is(line, "topic", topic)) {
-            compose_add_value(lines, line);
+            long_list_add(lines, line.json);
         }
     }
     struct layout_choice choice = layout_choose(lines, weight_of);
@@ -54,7 +54,7 @@ void layout_write_process(struct layout *layout)
     write_topic(layout, "members", "Members and offices");
     write_topic(layout, "votes", "Polls and proposals");
     write_topic(layout, "other", "Meetings, comments, tasks and nodes");
-    if (answer_has(process, "has_events") && archived + answer_count(process, "lines") == 0) {
+    if (answer_has(process, "has_events") && archived + long_list_count(process, "lines") == 0) {
         layout_paragraph(layout, "%s, and no rule, member or office changed.",
                          answer_has(process, "has_repairs") ? "Nobody acted by hand"
                                                             : "No act by hand was found");

@@ -3,43 +3,75 @@
 #include "client/report/layout/layout.h"
 #include "client/answer/phrase.h"
 #include "client/report/compose.h"
+#include "client/report/tables/tables.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 #define NAMED 3u /* most members named in a line; the others are only counted */
 
-/* Adds a copied reason to the group of copies of the same reason. A group is {poll, question, of:
- * author of the original, members: authors of the copies, percent: the lowest similarity}. */
-static void add_to_group(struct answer groups, struct answer copy)
+/* The copies of the same reason. */
+struct group {
+    uint64_t count;
+    uint64_t percent;          /* the lowest similarity */
+    size_t firsts[NAMED + 1u]; /* the indexes of the first copies */
+};
+
+/* Returns a group as {poll, question, of: author of the original, count, members: authors of the
+ * first copies, percent}. */
+static struct answer describe_group(const struct group *group, struct answer copies,
+                                    struct scope *scope)
 {
-    answer_foreach (group, groups, "") {
-        if (answer_is(group, "poll", answer_text(copy, "poll")) &&
-            answer_is(group, "question", answer_text(copy, "question")) &&
-            answer_is(group, "of", answer_text(copy, "of"))) {
-            compose_add_value(answer_at(group, "members"), answer_at(copy, "member"));
-            if (answer_u64(copy, "percent") < answer_u64(group, "percent")) {
-                compose_set(group, PARAMS(compose_number_at("percent", copy, "percent")));
-            }
-            return;
-        }
+    struct answer first = long_list_item(copies, group->firsts[0], scope);
+    struct answer members = compose_array(scope);
+    for (size_t i = 0; i < group->count && i < COUNT(group->firsts); i++) {
+        compose_add_text(members,
+                         answer_text(long_list_item(copies, group->firsts[i], scope), "member"));
     }
-    struct answer members = compose_array(groups.scope);
-    compose_add_value(members, answer_at(copy, "member"));
-    compose_add(groups, PARAMS(compose_text_at("poll", copy, "poll"),
-                               compose_text_at("question", copy, "question"),
-                               compose_text_at("of", copy, "of"), compose_value("members", members),
-                               compose_number_at("percent", copy, "percent")));
+    return compose_object(
+        scope, PARAMS(compose_text_at("poll", first, "poll"),
+                      compose_text_at("question", first, "question"),
+                      compose_text_at("of", first, "of"), param_number("count", group->count),
+                      compose_value("members", members), param_number("percent", group->percent)));
+}
+
+/* Returns a long list of the groups, in the order of their first copies. */
+static struct answer group_copies(struct answer copies)
+{
+    struct scope work = {.parent = copies.scope};
+    struct answer list = compose_array(copies.scope);
+    struct names *originals = names_new(&work);
+    struct spill *groups = spill_new(&work);
+    struct group group;
+    long_list_foreach (copy, copies, "") {
+        size_t number = names_add(originals, answer_format(copy, "{poll}/{question}/{of}"));
+        spill_get(groups, number, &group);
+        if (group.count == 0 || answer_u64(copy, "percent") < group.percent) {
+            group.percent = answer_u64(copy, "percent");
+        }
+        if (group.count++ < COUNT(group.firsts)) {
+            group.firsts[group.count - 1] = copy_walk.count - 1;
+        }
+        spill_set(groups, number, &group);
+    }
+    for (size_t i = 0; i < names_count(originals); i++) {
+        struct scope round = {.parent = &work};
+        spill_get(groups, i, &group);
+        long_list_add(list, describe_group(&group, copies, &round).json);
+        scope_clear(&round);
+    }
+    scope_clear(&work);
+    return list;
 }
 
 static uint64_t size_of(struct answer group)
 {
-    return answer_count(group, "members");
+    return answer_u64(group, "count");
 }
 
 /* Writes a line such as "ann, bob, cat and 4 others wrote the same as dan". */
 static void write_group(struct layout *layout, struct answer group)
 {
-    size_t count = answer_count(group, "members");
+    size_t count = size_of(group);
     size_t named = count <= NAMED + 1 ? count : NAMED;
     bool is_same = answer_u64(group, "percent") == 100;
     struct builder title = builder_begin(layout->scope);
@@ -61,11 +93,7 @@ static void write_group(struct layout *layout, struct answer group)
 
 static void write_copies(struct layout *layout, struct answer copies)
 {
-    struct answer groups = compose_array(layout->scope);
-    answer_foreach (copy, copies, "") {
-        add_to_group(groups, copy);
-    }
-    struct layout_choice choice = layout_choose(groups, size_of);
+    struct layout_choice choice = layout_choose(group_copies(copies), size_of);
     layout_write_list(layout, &choice, write_group);
     layout_write_rest(layout, &choice, "reasons that were repeated most");
 }

@@ -41,12 +41,9 @@ const char *acts_event_key(struct scope *scope, uint64_t index, const char *fiel
  * `path`. */
 static struct answer take_event(const struct draft *draft, const char *field, const char *path)
 {
-    struct answer events = answer_field(draft->acts->facts->traces.events,
-                                        acts_event_key(draft->scope, draft->place->index, field,
-                                                       answer_text(draft->act.body, path)));
-    struct answer event = answer_keep(draft->scope, answer_item(events, 0));
-    (void)json_array_remove(events.json, 0); /* fails harmlessly if there is none */
-    return event;
+    const char *key = acts_event_key(draft->scope, draft->place->index, field,
+                                     answer_text(draft->act.body, path));
+    return shelf_take(&draft->acts->facts->traces.events, key, draft->scope);
 }
 
 static struct answer ask(struct draft *draft, const char *method, const struct param *params)
@@ -187,14 +184,14 @@ static void describe_ending(struct draft *draft)
     static const struct batch_rule complete = {"close", "id", NULL};
     const struct facts *facts = draft->acts->facts;
     struct scope *scope = draft->scope;
-    struct answer poll = answer_borrow(scope, facts_poll(facts, id_of(draft)).json);
+    struct answer poll = facts_poll(facts, id_of(draft), scope);
     bool closes = strcmp(draft->act.command, "poll.close") == 0;
     uint64_t end_ms = answer_u64(poll, "closes_at");
     uint64_t voted = answer_u64(poll, "voted");
     uint64_t roll = answer_u64(poll, "roll.heads");
     struct answer standings = words_list(scope);
-    answer_foreach (decision, answer_field(facts->decided, id_of(draft)), "") {
-        words_add(standings, describe_standing(answer_borrow(scope, decision.json)));
+    answer_foreach (decision, shelf_all(&facts->decided, id_of(draft), scope), "") {
+        words_add(standings, describe_standing(decision));
     }
     if (answer_count(standings, "") == 0) { /* its trustees have not opened it yet */
         words_add(standings, words_outcome(scope, "hidden"));
@@ -253,7 +250,7 @@ static const char *proposal_of(struct draft *draft, const char *on)
 
 static struct answer find_proposal(struct draft *draft, const char *id)
 {
-    struct answer proposal = facts_proposal(draft->acts->facts, id);
+    struct answer proposal = facts_proposal(draft->acts->facts, id, draft->scope);
     return proposal.json != NULL || id[0] == '\0'
                ? proposal
                : ask(draft, "proposal.get",
@@ -263,16 +260,16 @@ static struct answer find_proposal(struct draft *draft, const char *id)
 /* Returns whether the sender was the author of a subject's proposal. */
 static bool is_author(struct draft *draft, const char *on)
 {
-    struct answer authors = draft->acts->authors;
-    if (answer_field(authors, on).json == NULL) {
+    const struct shelf *authors = &draft->acts->authors;
+    if (!shelf_has(authors, on)) {
         const char *id = proposal_of(draft, on);
         struct answer proposal = find_proposal(draft, id);
         struct answer known = compose_object(
             draft->scope,
             PARAMS(param_text("proposal", id), compose_text_at("author", proposal, "author")));
-        compose_set(authors, PARAMS(compose_value(on, known)));
+        shelf_add(authors, on, known);
     }
-    struct answer known = answer_field(authors, on);
+    struct answer known = shelf_last(authors, on, draft->scope);
     const char *key = scope_join(draft->scope, "/", answer_text(known, "proposal"), draft->act.by);
     return answer_is(known, "author", draft->act.by) ||
            answer_u64(answer_field(draft->acts->facts->traces.transfers, key), "") >=
@@ -418,7 +415,7 @@ static uint64_t weight_of(const char *command, struct answer body)
 
 void acts_open(struct acts *acts, const struct facts *facts)
 {
-    *acts = (struct acts){.facts = facts, .authors = compose_object(facts->scope, NULL)};
+    *acts = (struct acts){.facts = facts, .authors = shelf_open(facts->scope)};
     lines_open(&acts->lines, facts->scope);
 }
 
@@ -462,9 +459,9 @@ bool acts_add_command(struct acts *acts, const struct act_place *place, struct a
 
 static bool became_active(const struct draft *draft, const char *member)
 {
-    struct answer events =
-        answer_field(draft->acts->facts->traces.events,
-                     acts_event_key(draft->scope, draft->place->index, "member", member));
+    struct answer events = shelf_all(
+        &draft->acts->facts->traces.events,
+        acts_event_key(draft->scope, draft->place->index, "member", member), draft->scope);
     answer_foreach (event, events, "") {
         if (answer_is(event, "type", "member.changed") && answer_is(event, "status", "active")) {
             return true;
@@ -491,7 +488,7 @@ static void add_without_author(struct acts *acts, const struct act_place *place,
 void acts_add_recoveries(struct acts *acts, const struct act_place *place, struct scope *scope)
 {
     struct answer granted =
-        answer_field(acts->facts->traces.granted, scope_number(scope, place->index));
+        shelf_all(&acts->facts->traces.granted, scope_number(scope, place->index), scope);
     answer_foreach (event, granted, "") {
         const char *member = words_name(scope, WORDS_MEMBER, answer_text(event, "member"));
         add_without_author(acts, place, scope,
@@ -503,7 +500,7 @@ bool acts_add_admissions(struct acts *acts, const struct act_place *place, struc
 {
     struct draft draft = {.acts = acts, .place = place, .scope = scope};
     struct answer accepted =
-        answer_field(acts->facts->traces.accepted, scope_number(scope, place->index));
+        shelf_all(&acts->facts->traces.accepted, scope_number(scope, place->index), scope);
     answer_foreach (event, accepted, "") {
         const char *id = answer_text(event, "proposal");
         struct answer proposal = find_proposal(&draft, id);

@@ -8,7 +8,7 @@
 struct acts {
     const struct facts *facts;
     struct lines lines;
-    struct answer authors; /* maps proposals and decisions, as in `on` of a task, to authors */
+    struct shelf authors; /* the authors of proposals and decisions, by `on` of a task */
 };
 
 /* The place of a command in the log. */

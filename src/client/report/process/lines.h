@@ -4,7 +4,7 @@
 #ifndef REPORT_LINES_H
 #define REPORT_LINES_H
 
-#include "client/answer/answer.h"
+#include "client/report/tables/tables.h"
 
 /* Says how acts of one kind share a line. */
 struct batch_rule {
@@ -30,14 +30,17 @@ struct act {
 };
 
 struct lines {
-    struct answer acts;   /* `acts` of the report */
-    struct answer drafts; /* the unfinished lines, by what their acts have in common */
+    struct answer acts;     /* `acts` of the report, a long list */
+    struct names *keys;     /* numbers the lines by what their acts have in common */
+    struct spill *drafts;   /* for each line, what its acts add up to */
+    struct answer firsts;   /* a long list with the fields of each line's first act */
+    struct names *subjects; /* "LINE/SUBJECT" for the subjects of each line */
 };
 
 void lines_open(struct lines *lines, struct scope *scope);
 void lines_add(struct lines *lines, const struct act *act);
 
-/* Returns `lines` of the report, in the order of their first acts. */
+/* Returns `lines` of the report as a long list, in the order of their first acts. */
 struct answer lines_finish(const struct lines *lines) MUST_USE;
 
 #endif

@@ -47,50 +47,48 @@ static const struct trace {
     {"trustees.", NULL},
 };
 
-/* The entries to read, as an array of log indexes in ascending order. */
+/* The entries to read, as log indexes in ascending order. */
 struct wanted {
-    struct answer indexes;
+    struct spill *indexes;
     size_t next;
 };
 
 struct walk {
     const struct facts *facts;
     struct acts acts;
-    struct answer notices; /* those of the period, in order */
-    size_t next_notice;
-    struct answer seen;   /* the set of commands so far, because the log can hold copies */
+    struct long_list_walk notices; /* those of the period, in order */
+    struct answer notice;          /* the next of them; missing after the last one */
+    struct names *seen;            /* the set of commands so far, because the log can hold copies */
     uint64_t first_bound; /* the entry that adopted the first constitution, or UINT64_MAX */
     uint64_t archived;    /* wanted entries that the node cannot read */
 };
 
-static uint64_t index_at(struct answer indexes, size_t place)
+static size_t count_indexes(const struct spill *indexes)
 {
-    return answer_u64(answer_item(indexes, place), "");
+    return spill_size(indexes) / sizeof(uint64_t);
 }
 
-static void add_index(struct answer indexes, uint64_t index)
+/* Returns 0 after the last index. */
+static uint64_t index_at(const struct spill *indexes, size_t place)
 {
-    size_t count = answer_count(indexes, "");
+    uint64_t index;
+    spill_get(indexes, place, &index);
+    return index;
+}
+
+static void add_index(struct spill *indexes, uint64_t index)
+{
+    size_t count = count_indexes(indexes);
     if (count == 0 || index_at(indexes, count - 1) < index) {
-        struct scope round = {.parent = indexes.scope};
-        compose_add_value(indexes, answer_own(&round, json_integer((json_int_t)index)));
-        scope_clear(&round);
+        spill_append(indexes, &index, sizeof index);
     }
 }
 
 /* --- Events --- */
 
-static void add_event(struct answer lists, const char *key, struct answer event)
-{
-    if (answer_field(lists, key).json == NULL) {
-        compose_set(lists, PARAMS(compose_value(key, compose_array(event.scope))));
-    }
-    compose_add_value(answer_field(lists, key), event);
-}
-
 static void keep_event(const struct facts *facts, struct answer event, const char *subject)
 {
-    add_event(facts->traces.events,
+    shelf_add(&facts->traces.events,
               acts_event_key(event.scope, answer_u64(event, "index"), subject,
                              answer_text(event, subject)),
               event);
@@ -109,9 +107,9 @@ void process_note_event(struct facts *facts, struct answer event)
         compose_set(facts->traces.transfers,
                     PARAMS(param_number(answer_format(event, "{proposal}/{from}"), index)));
     } else if (strcmp(type, "proposal.changed") == 0 && answer_is(event, "stage", "accepted")) {
-        add_event(facts->traces.accepted, answer_format(event, "{index}"), event);
+        shelf_add(&facts->traces.accepted, answer_format(event, "{index}"), event);
     } else if (strcmp(type, "recovery.changed") == 0 && answer_is(event, "change", "granted")) {
-        add_event(facts->traces.granted, answer_format(event, "{index}"), event);
+        shelf_add(&facts->traces.granted, answer_format(event, "{index}"), event);
     }
     for (size_t i = 0; i < sizeof traces / sizeof traces[0]; i++) {
         if (strncmp(type, traces[i].prefix, strlen(traces[i].prefix)) == 0) {
@@ -125,35 +123,36 @@ void process_note_event(struct facts *facts, struct answer event)
 
 /* --- Notices --- */
 
-static bool load_notices(struct walk *walk)
+/* Adds the notices of the period to a long list. Returns false if a query failed. */
+static bool load_notices(const struct facts *facts, struct answer list)
 {
-    const struct facts *facts = walk->facts;
     if (facts->traces.first_notice == 0) {
         return true;
     }
-    struct pager notices =
-        pager_open(facts->source, "id", "notice.list", .scope = walk->notices.scope);
-    notices.after = scope_number(walk->notices.scope, facts->traces.first_notice - 1);
+    struct scope pages = {.parent = list.scope};
+    struct pager notices = pager_open(facts->source, "id", "notice.list", .scope = &pages);
+    notices.after = scope_number(&pages, facts->traces.first_notice - 1);
     notices.wanted = facts->traces.last_notice - facts->traces.first_notice + 1;
     pager_foreach (notice, &notices) {
         if (counts_has(&facts->periods[PERIOD_NOW], answer_u64(notice, "time"))) {
-            compose_add_value(walk->notices, notice);
+            long_list_add(list, notice.json);
         }
     }
+    scope_clear(&pages);
     return notices.code == CONCLAVE_OK;
 }
 
-static struct answer next_notice(const struct walk *walk)
+static void read_next_notice(struct walk *walk)
 {
-    return answer_item(walk->notices, walk->next_notice);
+    if (walk->notices.round == NULL || !long_list_next(&walk->notices, &walk->notice)) {
+        walk->notice.json = NULL;
+    }
 }
 
 static void add_next_notice(struct walk *walk)
 {
-    struct scope round = {.parent = walk->notices.scope};
-    acts_add_notice(&walk->acts, answer_borrow(&round, next_notice(walk).json));
-    walk->next_notice++;
-    scope_clear(&round);
+    acts_add_notice(&walk->acts, walk->notice);
+    read_next_notice(walk);
 }
 
 static bool is_of_command(struct answer notice)
@@ -165,9 +164,9 @@ static bool is_of_command(struct answer notice)
  * a command. */
 static void add_notices(struct walk *walk, uint64_t index)
 {
-    for (struct answer notice; (notice = next_notice(walk)).json != NULL;) {
-        uint64_t own = answer_u64(notice, "index");
-        if (own > index || (own == index && is_of_command(notice))) {
+    while (walk->notice.json != NULL) {
+        uint64_t own = answer_u64(walk->notice, "index");
+        if (own > index || (own == index && is_of_command(walk->notice))) {
             return;
         }
         add_next_notice(walk);
@@ -197,12 +196,8 @@ static bool is_decoded(struct answer command)
  * again once its command has expired, so the expiry is part of the key. */
 static bool is_new(const struct walk *walk, struct answer command)
 {
-    const char *key = answer_format(command, "{request}/{not_after}");
-    if (!answer_is(command, "code", "ok") || answer_field(walk->seen, key).json != NULL) {
-        return false;
-    }
-    compose_set(walk->seen, PARAMS(param_flag(key, true)));
-    return true;
+    return answer_is(command, "code", "ok") &&
+           names_add_new(walk->seen, answer_format(command, "{request}/{not_after}"));
 }
 
 static bool add_entry(struct walk *walk, struct answer entry)
@@ -215,7 +210,7 @@ static bool add_entry(struct walk *walk, struct answer entry)
         return true;
     }
     entry_json_expand(entry.json);
-    answer_foreach (command, entry, "commands") {
+    long_list_foreach (command, entry, "commands") {
         /* An accepted command can be decoded, unless memory runs out. */
         if (answer_is(command, "code", "ok") && !is_decoded(command)) {
             scope_fail(entry.scope);
@@ -227,7 +222,7 @@ static bool add_entry(struct walk *walk, struct answer entry)
         (void)json_object_del(answer_at(command, "body").json, "logo");
         place.is_bound |= answer_is(command, "kind", "constitution.apply");
         add_notices(walk, place.is_bound ? place.index : place.index - 1);
-        if (reports(next_notice(walk), place.index, command)) {
+        if (reports(walk->notice, place.index, command)) {
             add_next_notice(walk);
         } else if (!acts_add_command(&walk->acts, &place, command)) {
             return false;
@@ -244,7 +239,7 @@ static bool read_run(struct walk *walk, struct wanted *wanted, struct scope *sco
     struct source *source = walk->facts->source;
     uint64_t first = index_at(wanted->indexes, wanted->next);
     uint64_t last = first;
-    for (size_t i = wanted->next + 1; i < answer_count(wanted->indexes, ""); i++) {
+    for (size_t i = wanted->next + 1; i < count_indexes(wanted->indexes); i++) {
         uint64_t index = index_at(wanted->indexes, i);
         if (index - last > RUN_GAP_MOST || index - first >= LIMIT_PAGE_ITEMS) {
             break;
@@ -260,8 +255,8 @@ static bool read_run(struct walk *walk, struct wanted *wanted, struct scope *sco
         wanted->next++;
         return page.json != NULL || source->code == CONCLAVE_ARCHIVED;
     }
-    answer_foreach (entry, page, "items") {
-        if (first + entry_index == index_at(wanted->indexes, wanted->next)) {
+    long_list_foreach (entry, page, "items") {
+        if (first + entry_walk.count - 1 == index_at(wanted->indexes, wanted->next)) {
             wanted->next++;
             if (!add_entry(walk, entry)) {
                 return false;
@@ -273,15 +268,16 @@ static bool read_run(struct walk *walk, struct wanted *wanted, struct scope *sco
 
 /* Returns the entries that events point to, and that of the last restore, which has no event before
  * state machine version 5. */
-static struct answer find_wanted(const struct facts *facts, struct scope *scope)
+static struct spill *find_wanted(const struct facts *facts, struct scope *scope)
 {
-    struct answer indexes = compose_array(scope);
+    struct spill *indexes = spill_new(scope);
     uint64_t restored = answer_u64(facts->cluster, "restored.index");
-    answer_foreach (index, facts->traces.indexes, "") {
-        if (restored != 0 && restored < answer_u64(index, "")) {
+    for (size_t i = 0; i < count_indexes(facts->traces.indexes); i++) {
+        uint64_t index = index_at(facts->traces.indexes, i);
+        if (restored != 0 && restored < index) {
             add_index(indexes, restored);
         }
-        add_index(indexes, answer_u64(index, ""));
+        add_index(indexes, index);
     }
     if (restored != 0) {
         add_index(indexes, restored);
@@ -303,14 +299,16 @@ static bool find_first_constitution(struct walk *walk, struct scope *scope)
 struct answer process_make(const struct facts *facts)
 {
     struct scope work = {.parent = facts->scope};
+    struct answer notices = compose_array(&work);
     struct walk walk = {.facts = facts,
-                        .notices = compose_array(&work),
-                        .seen = compose_object(&work, NULL),
+                        .notices = long_list_begin(notices),
+                        .seen = names_new(&work),
                         .first_bound = UINT64_MAX};
     struct wanted wanted = {.indexes = find_wanted(facts, &work)};
     acts_open(&walk.acts, facts);
-    bool good = find_first_constitution(&walk, &work) && load_notices(&walk);
-    while (good && !work.failed && wanted.next < answer_count(wanted.indexes, "")) {
+    bool good = find_first_constitution(&walk, &work) && load_notices(facts, notices);
+    read_next_notice(&walk);
+    while (good && !facts->scope->failed && wanted.next < count_indexes(wanted.indexes)) {
         struct scope round = {.parent = &work};
         good = read_run(&walk, &wanted, &round);
         scope_clear(&round);

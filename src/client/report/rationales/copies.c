@@ -1,36 +1,34 @@
 /* See copies.h. */
 #include "client/report/rationales/copies.h"
 
-#include "common/base/memory.h"
 #include "client/report/rationales/quality.h"
-#include "client/report/rationales/rationales.h"
 
-bool copies_find(const json_t *ballots, const char *question, copies_found *found, void *context)
+void copies_find(const struct poll_ballots *ballots, const char *question, struct scope *scope,
+                 copies_found *found, void *context)
 {
     ASSERT(question != NULL && found != NULL);
-    size_t count = json_array_size(ballots);
-    size_t added = 0;
+    struct scope round = {.parent = scope};
     struct quality_texts *texts = quality_texts_new();
-    /* For each reason in `texts`, the index of its ballot. */
-    size_t *places = memory_allocate((count + 1) * sizeof *places);
-    bool good = texts != NULL && places != NULL;
-    for (size_t i = 0; good && i < count; i++) {
-        struct slice reason = slice_of_text(rationales_find(json_array_get(ballots, i), question));
-        if (reason.size > 0) {
-            places[added++] = i;
-            good = quality_texts_add(texts, reason);
-        }
+    bool good = texts != NULL;
+    /* A ballot without a reason adds an empty text, so texts have the numbers of their ballots. */
+    for (size_t i = 0; good && i < poll_ballots_count(ballots); i++) {
+        struct ballot ballot = poll_ballots_at(ballots, i);
+        good = quality_texts_add(texts,
+                                 slice_of_text(ballot_reason(ballots, &ballot, question, &round)));
+        scope_clear(&round);
     }
-    for (size_t i = 0; good && i < added; i++) {
-        unsigned percent;
-        const json_t *ballot = json_array_get(ballots, places[i]);
-        struct slice reason = slice_of_text(rationales_find(ballot, question));
-        size_t first = quality_texts_similar(texts, reason, i, &percent);
+    for (size_t i = 0; good && i < poll_ballots_count(ballots); i++) {
+        struct copy copy = {.index = i, .ballot = poll_ballots_at(ballots, i)};
+        struct slice reason = slice_of_text(ballot_reason(ballots, &copy.ballot, question, &round));
+        size_t first = quality_texts_similar(texts, reason, i, &copy.percent);
         if (first < i) {
-            good = found(context, places[i], places[first], percent);
+            copy.original = poll_ballots_at(ballots, first);
+            found(context, &copy);
         }
+        scope_clear(&round);
+    }
+    if (!good || quality_texts_failed(texts)) {
+        scope_fail(scope);
     }
     quality_texts_free(texts);
-    memory_free(places);
-    return good;
 }

@@ -2,21 +2,22 @@
 #ifndef REPORT_COPIES_H
 #define REPORT_COPIES_H
 
-#include <jansson.h>
-#include <stdbool.h>
-#include <stddef.h>
+#include "client/report/facts/poll_ballots.h"
 
-#include "common/base/assert.h"
+/* A reason that is similar to an earlier one. */
+struct copy {
+    size_t index; /* of `ballot` in its list */
+    struct ballot ballot;
+    struct ballot original;
+    unsigned percent; /* the similarity */
+};
 
-/* Called for each reason that is similar to an earlier one. `ballot` and `earlier` are the
- * positions of their ballots, and `percent` is the similarity. Returns false after an error, which
- * ends the search. */
-typedef bool copies_found(void *context, size_t ballot, size_t earlier, unsigned percent);
+typedef void copies_found(void *context, const struct copy *copy);
 
 /* Compares the reasons for the answers to `question`, and calls `found` for each one that is
- * similar to an earlier one. `ballots` must be in the order in which they were cast. Returns false
- * if `found` failed or memory runs out. */
-bool copies_find(const json_t *ballots, const char *question, copies_found *found, void *context)
-    MUST_USE;
+ * similar to an earlier one. `ballots` must be in the order in which they were cast. If memory runs
+ * out, sets `failed` in the scope. */
+void copies_find(const struct poll_ballots *ballots, const char *question, struct scope *scope,
+                 copies_found *found, void *context);
 
 #endif

@@ -48,7 +48,7 @@ void quality_measure(const struct quality_question *question, struct slice ratio
                      struct quality *quality);
 
 /* The texts of one question, to find near-duplicates. The time grows with the number of words, not
- * with the number of pairs. */
+ * with the number of pairs. Their index lies in spills (client/answer/spill.h). */
 struct quality_texts;
 struct quality_texts *quality_texts_new(void); /* NULL: no memory */
 bool quality_texts_add(struct quality_texts *texts, struct slice text) MUST_USE;
@@ -60,6 +60,9 @@ bool quality_texts_add(struct quality_texts *texts, struct slice text) MUST_USE;
 #define QUALITY_COPY_PERCENT 70u
 size_t quality_texts_similar(struct quality_texts *texts, struct slice text, size_t self,
                              unsigned *percent);
+
+/* Returns whether memory or disk space has run out, so that a search may have missed a text. */
+bool quality_texts_failed(const struct quality_texts *texts);
 
 /* Returns the cost of all calls so far: the number of index entries and hashes read. */
 uint64_t quality_texts_steps(const struct quality_texts *texts);

@@ -25,8 +25,8 @@ struct answers {
     /* The decision on the question; its scope is cleared after the question. */
     struct answer decision;
     const char *question;
-    const json_t *ballots;
-    struct marks *marks; /* one for each ballot */
+    const struct poll_ballots *ballots;
+    struct spill *marks; /* a struct marks for each ballot */
 };
 
 const char *rationales_find(const json_t *ballot, const char *question)
@@ -53,31 +53,34 @@ static void mark(struct marks *marks, const struct quality *quality)
 
 static void measure_texts(const struct answers *answers, const struct quality_question *question)
 {
-    for (size_t i = 0; i < json_array_size(answers->ballots); i++) {
-        struct quality quality;
-        struct slice reason =
-            slice_of_text(rationales_find(json_array_get(answers->ballots, i), answers->question));
-        if (reason.size > 0) {
-            quality_measure(question, reason, &quality);
-            mark(&answers->marks[i], &quality);
+    for (size_t i = 0; i < poll_ballots_count(answers->ballots); i++) {
+        struct scope round = {.parent = answers->decision.scope};
+        struct ballot ballot = poll_ballots_at(answers->ballots, i);
+        const char *reason = ballot_reason(answers->ballots, &ballot, answers->question, &round);
+        if (reason[0] != '\0') {
+            struct quality quality;
+            struct marks marks;
+            quality_measure(question, slice_of_text(reason), &quality);
+            spill_get(answers->marks, i, &marks);
+            mark(&marks, &quality);
+            spill_set(answers->marks, i, &marks);
         }
+        scope_clear(&round);
     }
 }
 
-/* Adds a text that is similar to an earlier one. */
-static bool add_copy(void *context, size_t ballot, size_t earlier, unsigned percent)
+static void add_copy(void *context, const struct copy *copy)
 {
     const struct answers *answers = context;
-    const json_t *copy = json_array_get(answers->ballots, ballot);
-    const json_t *original = json_array_get(answers->ballots, earlier);
-    answers->marks[ballot].is_copied = true;
-    compose_add(answers->rationales->copies,
-                PARAMS(compose_text_at("poll", answers->decision, "poll"),
-                       param_text("question", answers->question),
-                       param_text("member", convert_text(copy, "member")),
-                       param_text("of", convert_text(original, "member")),
-                       param_number("percent", percent)));
-    return true;
+    struct marks marks;
+    spill_get(answers->marks, copy->index, &marks);
+    marks.is_copied = true;
+    spill_set(answers->marks, copy->index, &marks);
+    compose_add_long(
+        answers->rationales->copies,
+        PARAMS(compose_text_at("poll", answers->decision, "poll"),
+               param_text("question", answers->question), param_text("member", copy->ballot.member),
+               param_text("of", copy->original.member), param_number("percent", copy->percent)));
 }
 
 /* Returns the title of the question, and the title and text of its proposal. Returns "" if the node
@@ -102,19 +105,9 @@ static const char *read_subject(struct rationales *rationales, struct source *so
                         answer_text(proposal, "title"), answer_text(proposal, "body"));
 }
 
-static bool has_reasons(const struct answers *answers)
-{
-    for (size_t i = 0; i < json_array_size(answers->ballots); i++) {
-        if (rationales_find(json_array_get(answers->ballots, i), answers->question)[0] != '\0') {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool add_question(struct answers *answers, struct source *source)
 {
-    if (!has_reasons(answers)) {
+    if (!poll_ballots_have_reasons(answers->ballots, answers->question)) {
         return true; /* nothing to measure, so skip the query for the proposal */
     }
     struct answer tally = answer_at(answers->decision, "tally");
@@ -133,43 +126,39 @@ static bool add_question(struct answers *answers, struct source *source)
     }
     if (terms != NULL) {
         measure_texts(answers, &question);
-    }
-    if (terms == NULL || !copies_find(answers->ballots, answers->question, add_copy, answers)) {
+        copies_find(answers->ballots, answers->question, tally.scope, add_copy, answers);
+    } else {
         scope_fail(tally.scope);
     }
     quality_terms_free(terms);
     return true;
 }
 
-static void count_marks(struct rationales *rationales, const struct marks *marks, size_t count)
+static void count_marks(struct rationales *rationales, const struct spill *all)
 {
-    for (size_t i = 0; i < count; i++) {
-        rationales->complete += marks[i].has_reason && !marks[i].is_incomplete;
-        rationales->is_short += marks[i].is_short;
-        rationales->padded += marks[i].is_padded;
-        rationales->vague += marks[i].is_vague;
-        rationales->copied += marks[i].is_copied;
+    for (size_t i = 0; i < spill_size(all) / sizeof(struct marks); i++) {
+        struct marks marks;
+        spill_get(all, i, &marks);
+        rationales->complete += marks.has_reason && !marks.is_incomplete;
+        rationales->is_short += marks.is_short;
+        rationales->padded += marks.is_padded;
+        rationales->vague += marks.is_vague;
+        rationales->copied += marks.is_copied;
     }
 }
 
 bool rationales_add(struct rationales *rationales, struct source *source, struct answer decisions,
-                    struct answer ballots)
+                    const struct poll_ballots *ballots)
 {
-    size_t count = answer_count(ballots, "");
-    struct answers answers = {.rationales = rationales,
-                              .ballots = ballots.json,
-                              .marks = scope_allocate(ballots.scope, count, sizeof *answers.marks)};
+    struct answers answers = {
+        .rationales = rationales, .ballots = ballots, .marks = spill_new(decisions.scope)};
     bool good = answers.marks != NULL;
-    answer_foreach (decision, decisions, "") {
-        struct scope round = {.parent = ballots.scope};
-        answers.decision = answer_borrow(&round, decision.json);
+    long_list_foreach (decision, decisions, "") {
+        answers.decision = decision;
         answers.question = answer_text(decision, "tally.question");
         good = good && add_question(&answers, source);
-        scope_clear(&round);
     }
-    if (good) {
-        count_marks(rationales, answers.marks, count);
-    }
+    count_marks(rationales, answers.marks);
     return good;
 }
 

@@ -3,6 +3,7 @@
 #define REPORT_RATIONALES_H
 
 #include "client/report/facts/facts.h"
+#include "client/report/facts/poll_ballots.h"
 
 /* Numbers of ballots by the quality of their rationales. A ballot with several rationales is
  * complete if all of them are. It is short, padded, vague or copied if one of them is. */
@@ -13,16 +14,16 @@ struct rationales {
     uint64_t vague;
     uint64_t copied;
     uint64_t unknown_texts; /* questions whose proposal cannot be read from the archive */
-    struct answer copies;   /* an array, which the caller makes */
+    struct answer copies;   /* a long list, which the caller makes */
 };
 
-/* Returns a ballot's rationale for its answer to a question, or "". */
+/* Returns the rationale for a question in a ballot of ballot.list, or "". */
 const char *rationales_find(const json_t *ballot, const char *question);
 
 /* Adds the ballots of a poll, in the order in which they arrived. `decisions` are those of the
  * poll. Returns false if a query failed or memory ran out. */
 bool rationales_add(struct rationales *rationales, struct source *source, struct answer decisions,
-                    struct answer ballots) MUST_USE;
+                    const struct poll_ballots *ballots) MUST_USE;
 
 /* Returns the object `rationales` of the report. */
 struct answer rationales_write(const struct rationales *rationales, const struct counts *counts)

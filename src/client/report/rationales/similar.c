@@ -17,6 +17,7 @@
 #include "common/base/memory.h"
 #include "client/report/rationales/quality.h"
 #include "client/report/rationales/words.h"
+#include "client/report/tables/tables.h"
 
 #define SKETCH_MAX     256u /* texts with fewer shingles are compared exactly */
 #define KEY_HASHES     16u
@@ -24,7 +25,6 @@
 #define POSTINGS_MAX   32u
 #define CANDIDATES_MAX 32u
 #define RECENT_HASHES  256u
-#define NONE           UINT32_MAX
 
 struct sketch {
     uint64_t hashes[2 * SKETCH_MAX]; /* the smallest hashes, sorted, without duplicates */
@@ -33,15 +33,18 @@ struct sketch {
 };
 
 struct text {
-    size_t first; /* index of the text's first hash in quality_texts.hashes */
-    uint32_t count;
+    uint64_t first; /* offset of the text's first hash in quality_texts.hashes */
+    uint64_t count;
 };
 
-/* A slot of the index: a hash, and the linked list of texts that have it in their sketch. */
-struct slot {
-    uint64_t hash;
-    uint32_t first, last; /* ends of the list of postings; NONE if the slot is free */
-    uint32_t count;
+/* The texts that have a key. Most keys have only one, so the earliest text needs no posting: it is
+ * the `next` of the last posting, or `head` itself. */
+union postings {
+    struct {
+        uint32_t count; /* 0: no text has the key */
+        uint32_t head;
+    };
+    uint64_t value; /* in quality_texts.index */
 };
 
 struct posting {
@@ -50,15 +53,12 @@ struct posting {
 };
 
 struct quality_texts {
-    struct text *texts;
-    size_t text_count, text_capacity;
-    uint64_t *hashes; /* the sketches of all texts */
-    size_t hash_count, hash_capacity;
-    struct posting *postings;
-    size_t posting_count, posting_capacity;
-    struct slot *slots;
-    size_t slot_used, slot_capacity; /* the capacity is a power of two */
-    uint64_t steps;                  /* see quality_texts_steps */
+    struct scope scope;
+    struct spill *texts;
+    struct spill *hashes; /* the sketches of all texts */
+    struct spill *postings;
+    struct hashes index;
+    uint64_t steps; /* see quality_texts_steps; without those of the index */
 };
 
 static int compare_hashes(const void *a, const void *b)
@@ -130,83 +130,30 @@ static uint32_t make_keys(const struct sketch *sketch, uint64_t keys[KEYS_MAX])
     return count;
 }
 
-/* Makes room for `more` elements in a growing array. */
-static bool reserve(void **array, size_t *capacity, size_t count, size_t more, size_t size)
+static void add_posting(struct quality_texts *texts, uint64_t key, uint32_t text)
 {
-    if (more <= *capacity - count) {
-        return true;
-    }
-    size_t wanted = *capacity * 2 > count + more ? *capacity * 2 : count + more;
-    void *data = memory_resize(*array, wanted * size);
-    if (data == NULL) {
-        return false;
-    }
-    *array = data;
-    *capacity = wanted;
-    return true;
-}
-
-/* Returns the slot of a hash, or the free one where it belongs. Adds the slots read to `steps`. */
-static struct slot *find_slot(struct slot *slots, size_t capacity, uint64_t hash, uint64_t *steps)
-{
-    size_t i = hash & (capacity - 1);
-    (*steps)++;
-    while (slots[i].first != NONE && slots[i].hash != hash) {
-        i = (i + 1) & (capacity - 1);
-        (*steps)++;
-    }
-    return &slots[i];
-}
-
-/* Enlarges the hash table if necessary, so that at least half of it is free after adding `more`
- * hashes. */
-static bool reserve_slots(struct quality_texts *texts, size_t more)
-{
-    size_t capacity = texts->slot_capacity == 0 ? 64 : texts->slot_capacity;
-    while (capacity < 2 * (texts->slot_used + more)) {
-        capacity *= 2;
-    }
-    if (capacity == texts->slot_capacity) {
-        return true;
-    }
-    struct slot *slots = memory_allocate(capacity * sizeof *slots);
-    if (slots == NULL) {
-        return false;
-    }
-    for (size_t i = 0; i < capacity; i++) {
-        slots[i].first = NONE;
-    }
-    for (size_t i = 0; i < texts->slot_capacity; i++) {
-        if (texts->slots[i].first != NONE) {
-            *find_slot(slots, capacity, texts->slots[i].hash, &texts->steps) = texts->slots[i];
-        }
-    }
-    memory_free(texts->slots);
-    texts->slots = slots;
-    texts->slot_capacity = capacity;
-    return true;
-}
-
-static void add_posting(struct quality_texts *texts, uint64_t hash, uint32_t text)
-{
-    struct slot *slot = find_slot(texts->slots, texts->slot_capacity, hash, &texts->steps);
-    uint32_t posting = (uint32_t)texts->posting_count;
-    if (slot->first == NONE) {
-        *slot = (struct slot){.hash = hash, .first = posting};
-        texts->slot_used++;
-    } else if (slot->count == POSTINGS_MAX) {
+    union postings postings = {.value = hashes_get(&texts->index, key)};
+    const struct posting posting = {text, postings.head};
+    if (postings.count == POSTINGS_MAX) {
         return;
-    } else {
-        texts->postings[slot->last].next = posting;
     }
-    slot->last = posting;
-    slot->count++;
-    texts->postings[texts->posting_count++] = (struct posting){text, NONE};
+    postings.head =
+        postings.count++ == 0
+            ? text
+            : (uint32_t)(spill_append(texts->postings, &posting, sizeof posting) / sizeof posting);
+    hashes_set(&texts->index, key, postings.value);
 }
 
 struct quality_texts *quality_texts_new(void)
 {
-    return memory_allocate_zeroed(1, sizeof(struct quality_texts));
+    struct quality_texts *texts = memory_allocate_zeroed(1, sizeof *texts);
+    if (texts != NULL) {
+        texts->texts = spill_new(&texts->scope);
+        texts->hashes = spill_new(&texts->scope);
+        texts->postings = spill_new(&texts->scope);
+        texts->index = hashes_open(&texts->scope);
+    }
+    return texts;
 }
 
 bool quality_texts_add(struct quality_texts *texts, struct slice text)
@@ -214,35 +161,30 @@ bool quality_texts_add(struct quality_texts *texts, struct slice text)
     ASSERT(texts != NULL);
     struct sketch sketch;
     uint64_t keys[KEYS_MAX];
-    make_sketch(text, &sketch);
-    uint32_t key_count = make_keys(&sketch, keys);
-    if (texts->posting_count + key_count >= NONE ||
-        !reserve((void **)&texts->texts, &texts->text_capacity, texts->text_count, 1,
-                 sizeof *texts->texts) ||
-        !reserve((void **)&texts->hashes, &texts->hash_capacity, texts->hash_count, sketch.count,
-                 sizeof *texts->hashes) ||
-        !reserve((void **)&texts->postings, &texts->posting_capacity, texts->posting_count,
-                 key_count, sizeof *texts->postings) ||
-        !reserve_slots(texts, key_count)) {
+    uint64_t number = spill_size(texts->texts) / sizeof(struct text);
+    if (number >= UINT32_MAX / KEYS_MAX) {
         return false;
     }
+    make_sketch(text, &sketch);
+    uint32_t key_count = make_keys(&sketch, keys);
     for (uint32_t i = 0; i < key_count; i++) {
-        add_posting(texts, keys[i], (uint32_t)texts->text_count);
+        add_posting(texts, keys[i], (uint32_t)number);
     }
-    if (sketch.count > 0) {
-        memcpy(texts->hashes + texts->hash_count, sketch.hashes,
-               sketch.count * sizeof *texts->hashes);
-    }
-    texts->texts[texts->text_count++] = (struct text){texts->hash_count, sketch.count};
-    texts->hash_count += sketch.count;
-    return true;
+    const struct text added = {
+        spill_append(texts->hashes, sketch.hashes, sketch.count * sizeof sketch.hashes[0]),
+        sketch.count};
+    spill_append(texts->texts, &added, sizeof added);
+    return !texts->scope.failed;
 }
 
 /* Returns the resemblance of two texts in percent, rounded down. */
 static unsigned compare(struct quality_texts *texts, const struct sketch *sketch, size_t other)
 {
-    const uint64_t *hashes = texts->hashes + texts->texts[other].first;
-    uint32_t count = texts->texts[other].count;
+    struct text text;
+    uint64_t hashes[SKETCH_MAX];
+    spill_get(texts->texts, other, &text);
+    uint32_t count = (uint32_t)text.count;
+    spill_read(texts->hashes, text.first, hashes, count * sizeof hashes[0]);
     uint32_t common = 0;
     uint32_t all = 0;
     uint32_t a = 0, b = 0;
@@ -288,13 +230,17 @@ static size_t find_candidates(struct quality_texts *texts, const struct sketch *
                               struct candidate candidates[KEYS_MAX * POSTINGS_MAX])
 {
     uint64_t keys[KEYS_MAX];
-    uint32_t key_count = texts->slot_capacity == 0 ? 0 : make_keys(sketch, keys);
+    uint32_t key_count = make_keys(sketch, keys);
     size_t found = 0;
     for (uint32_t i = 0; i < key_count; i++) {
-        uint32_t posting =
-            find_slot(texts->slots, texts->slot_capacity, keys[i], &texts->steps)->first;
-        for (; posting != NONE; posting = texts->postings[posting].next) {
-            candidates[found++] = (struct candidate){texts->postings[posting].text, 1};
+        union postings postings = {.value = hashes_get(&texts->index, keys[i])};
+        struct posting posting = {.next = postings.head};
+        for (uint32_t left = postings.count; left > 1; left--) {
+            spill_get(texts->postings, posting.next, &posting);
+            candidates[found++] = (struct candidate){posting.text, 1};
+        }
+        if (postings.count > 0) {
+            candidates[found++] = (struct candidate){posting.next, 1};
         }
     }
     texts->steps += found;
@@ -338,19 +284,21 @@ size_t quality_texts_similar(struct quality_texts *texts, struct slice text, siz
     return earliest;
 }
 
+bool quality_texts_failed(const struct quality_texts *texts)
+{
+    return texts->scope.failed;
+}
+
 uint64_t quality_texts_steps(const struct quality_texts *texts)
 {
     ASSERT(texts != NULL);
-    return texts->steps;
+    return texts->steps + texts->index.steps;
 }
 
 void quality_texts_free(struct quality_texts *texts)
 {
     if (texts != NULL) {
-        memory_free(texts->texts);
-        memory_free(texts->hashes);
-        memory_free(texts->postings);
-        memory_free(texts->slots);
+        scope_clear(&texts->scope);
         memory_free(texts);
     }
 }

@@ -59,9 +59,9 @@ static void add_polls(const struct alerts *alerts, struct answer report)
 {
     const struct facts *facts = alerts->facts;
     size_t count = 0;
-    answer_foreach (item, report, "open.polls") {
+    long_list_foreach (item, report, "open.polls") {
         uint64_t closes_ms = answer_u64(item, "closes");
-        if (alerts_misses_quorum(facts, facts_poll(facts, answer_text(item, "id"))) &&
+        if (alerts_misses_quorum(facts, facts_poll(facts, answer_text(item, "id"), item.scope)) &&
             count++ < EACH_MAX) {
             add(alerts, closes_ms <= facts->now_ms + CRITICAL_MS, closes_ms,
                 scope_format(alerts->scope, "The poll %s has no quorum yet and closes on %s.",
@@ -125,8 +125,8 @@ static void add_trustees(const struct alerts *alerts, struct answer report)
 {
     const struct facts *facts = alerts->facts;
     size_t count = 0;
-    answer_foreach (item, report, "open.polls") {
-        struct answer poll = facts_poll(facts, answer_text(item, "id"));
+    long_list_foreach (item, report, "open.polls") {
+        struct answer poll = facts_poll(facts, answer_text(item, "id"), item.scope);
         bool waits = false;
         const char *text = answer_has(poll, "hidden") ? describe_trustees(alerts, poll, &waits)
                                                       : NULL;
@@ -134,7 +134,7 @@ static void add_trustees(const struct alerts *alerts, struct answer report)
             add(alerts, waits, answer_u64(item, "closes"), text);
         }
     }
-    answer_foreach (item, report, "decided") {
+    long_list_foreach (item, report, "decided") {
         if (answer_is(item, "outcome", "not_opened") && count++ < EACH_MAX) {
             add(alerts, false, answer_u64(item, "closed"),
                 scope_format(alerts->scope,
@@ -148,7 +148,7 @@ static void add_trustees(const struct alerts *alerts, struct answer report)
 /* Adds an alert for a proposal that is late or stuck. */
 static void add_proposal(const struct alerts *alerts, struct answer item)
 {
-    struct answer proposal = facts_proposal(alerts->facts, answer_text(item, "id"));
+    struct answer proposal = facts_proposal(alerts->facts, answer_text(item, "id"), item.scope);
     bool is_stuck = answer_has(item, "stuck");
     uint64_t due_ms = answer_u64(item, "due");
     const char *helper = words_helper(answer_at(proposal, "step"));

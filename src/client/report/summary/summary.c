@@ -28,8 +28,9 @@ static const char *describe_late(const struct facts *facts, struct answer report
     };
     const size_t kinds = sizeof late / sizeof late[0];
     size_t left = 0;
-    answer_foreach (poll, report, "open.polls") {
-        late[0].count += alerts_misses_quorum(facts, facts_poll(facts, answer_text(poll, "id")));
+    long_list_foreach (poll, report, "open.polls") {
+        late[0].count +=
+            alerts_misses_quorum(facts, facts_poll(facts, answer_text(poll, "id"), poll.scope));
     }
     answer_foreach (proposal, report, "open.proposals") {
         late[1].count += answer_has(proposal, "stuck");
@@ -64,8 +65,8 @@ static const char *describe_late(const struct facts *facts, struct answer report
 static uint64_t count_voters(const struct counts *counts)
 {
     uint64_t count = 0;
-    for (size_t i = 0; i < counts->people.count; i++) {
-        count += counts->people.list[i].ballots > 0;
+    for (size_t i = 0; i < people_count(&counts->people); i++) {
+        count += people_at(&counts->people, i).ballots > 0;
     }
     return count;
 }
@@ -92,16 +93,17 @@ static const char *describe_people(const struct facts *facts)
         return scope_format(scope, "%s voted in the polls that closed.",
                             phrase_count(scope, count_voters(now), "member", "members"));
     }
-    const char *who = now->people.count == 0
+    const char *who = people_count(&now->people) == 0
                           ? "Nobody"
-                          : phrase_count(scope, now->people.count, "member", "members");
+                          : phrase_count(scope, people_count(&now->people), "member", "members");
     const char *so_far = facts->period->until_ms > facts->now_ms + 1 ? " so far" : "";
     if (!now->exists || !before->exists || !before->has_all_events) {
         return scope_format(scope, "%s took part%s.", who, so_far);
     }
-    return scope_format(scope, "%s took part%s, %s in the %s before.", who, so_far,
-                        describe_change(scope, now->people.count, before->people.count),
-                        facts->period->name[0] == '\0' ? "period" : facts->period->name);
+    return scope_format(
+        scope, "%s took part%s, %s in the %s before.", who, so_far,
+        describe_change(scope, people_count(&now->people), people_count(&before->people)),
+        facts->period->name[0] == '\0' ? "period" : facts->period->name);
 }
 
 /* --- The next deadline --- */
@@ -117,12 +119,12 @@ struct next {
 static void find_next(struct next *next, const struct facts *facts, struct answer items,
                       const char *field, const struct next *kind)
 {
-    answer_foreach (item, items, "") {
+    long_list_foreach (item, items, "") {
         uint64_t time_ms = answer_u64(item, field);
         if (time_ms > facts->now_ms && (next->time_ms == 0 || time_ms < next->time_ms)) {
             *next = *kind;
             next->time_ms = time_ms;
-            next->title = answer_text(item, "title");
+            next->title = scope_copy(facts->scope, slice_of_text(answer_text(item, "title")));
         }
     }
 }

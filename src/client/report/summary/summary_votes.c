@@ -8,6 +8,7 @@
 #include "client/words/count.h"
 #include "client/words/figures.h"
 #include "client/words/outcome.h"
+#include "client/answer/long_list.h"
 
 /* A vote was close if its support differs from the needed share by at most this many
  * thousandths. */
@@ -29,7 +30,7 @@ static bool is_vote(struct answer item)
 /* Returns the first decision that was voted on in the period, or a missing answer. */
 static struct answer first_vote(struct answer report)
 {
-    answer_foreach (item, report, "decided") {
+    long_list_foreach (item, report, "decided") {
         if (is_vote(item)) {
             return item;
         }
@@ -85,7 +86,7 @@ const char *summary_decided(const struct facts *facts, struct answer report)
 
 static struct answer find_decided(struct answer report, const char *id)
 {
-    answer_foreach (item, report, "decided") {
+    long_list_foreach (item, report, "decided") {
         if (answer_is(item, "id", id)) {
             return item;
         }
@@ -135,19 +136,19 @@ static uint64_t margin_of(struct answer decision)
 }
 
 /* Returns the vote with the smallest margin, if that is small, or a missing answer. */
-static struct answer find_closest(const struct facts *facts, struct answer report)
+static struct answer find_closest(const struct facts *facts)
 {
     struct answer closest = answer_borrow(facts->scope, NULL);
     uint64_t smallest = CLOSE_THOUSANDTHS + 1;
-    answer_foreach (decision, facts->decisions, "") {
+    long_list_foreach (decision, facts->decisions, "") {
         uint64_t margin = margin_of(decision);
         if (margin >= smallest ||
             !counts_has(&facts->periods[PERIOD_NOW], answer_u64(decision, "time"))) {
             continue;
         }
-        struct answer item = find_decided(report, answer_text(decision, "id"));
-        if (item.json != NULL && is_vote(item)) {
-            closest = decision;
+        if (!answer_has(decision, "straw") &&
+            !facts_is_imported(facts_poll(facts, answer_text(decision, "poll"), decision.scope))) {
+            closest = answer_keep(facts->scope, decision);
             smallest = margin;
         }
     }
@@ -166,13 +167,15 @@ static const char *describe_closest(const struct facts *facts, struct answer dec
 /* Returns the vote in which the most members took part, or a missing answer. */
 static struct answer find_widest(struct answer report)
 {
-    struct answer widest = first_vote(report);
-    answer_foreach (item, report, "decided") {
-        if (is_vote(item) && answer_u64(item, "voted") > answer_u64(widest, "voted")) {
-            widest = item;
+    size_t widest = SIZE_MAX;
+    uint64_t most = 0;
+    long_list_foreach (item, report, "decided") {
+        if (is_vote(item) && (widest == SIZE_MAX || answer_u64(item, "voted") > most)) {
+            widest = item_walk.count - 1;
+            most = answer_u64(item, "voted");
         }
     }
-    return widest;
+    return long_list_item(answer_at(report, "decided"), widest, report.scope);
 }
 
 static const char *describe_widest(const struct facts *facts, struct answer decided)
@@ -188,7 +191,7 @@ static const char *describe_widest(const struct facts *facts, struct answer deci
 
 const char *summary_important(const struct facts *facts, struct answer report)
 {
-    struct answer closest = find_closest(facts, report);
+    struct answer closest = find_closest(facts);
     struct answer widest = find_widest(report);
     return answer_count(report, "superseded") > 0 ? describe_superseded(report)
            : closest.json != NULL                 ? describe_closest(facts, closest)

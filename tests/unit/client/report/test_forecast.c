@@ -43,8 +43,10 @@ static void set_poll(struct past *past, size_t i, const char *state, const unsig
         "'heads']}}]}",
         state, hour, hour + 100, hour + 100, json_array_size(ballots));
     report_put_times(poll);
-    past->polls[i] = (struct past_poll){.poll = answer_own(&scope, poll),
-                                        .ballots = answer_own(&scope, ballots)};
+    past->polls[i] =
+        (struct past_poll){.poll = answer_own(&scope, poll),
+                           .ballots = report_add_ballots(poll_ballots_new(&scope), ballots)};
+    json_decref(ballots);
 }
 
 /* Sets `past` to an open poll in which 4 of 10 members have voted, and ten earlier ones. */
@@ -122,7 +124,7 @@ static void only_comparable_polls_count(void **state)
     set(&past, 2, "closes_at", "'@849'"); /* 49 hours instead of 100 */
     set(&past, 3, "closes_at", "'@902'"); /* 202 hours */
     set(&past, 4, "imported", "{'source': 'minutes'}");
-    json_array_clear(past.polls[5].ballots.json);
+    past.polls[5].ballots = poll_ballots_new(&scope);
     set(&past, 6, "closes_at", "'@450'"); /* 50 hours are enough */
     json_t *forecast = make(&past);
     machine_expect_at(forecast, "earlier_polls", "5");
@@ -167,7 +169,7 @@ static void reviews_are_no_votes(void **state)
     set_past(&past);
     json_t *review = report_json("{'ballot': 1, 'time': '@1045', 'answers': [{'q': 'a', 'a': null, "
                                  "'review': 'approve'}]}");
-    assert_int_equal(json_array_append_new(past.polls[0].ballots.json, review), 0);
+    (void)report_add_ballots(past.polls[0].ballots, scope_json(&scope, json_pack("[o]", review)));
     json_t *forecast = make(&past);
     machine_expect_at(forecast, "voted", "4");
     json_decref(forecast);

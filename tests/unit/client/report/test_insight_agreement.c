@@ -11,8 +11,23 @@
 #include "client/report/insight/agreement.h"
 #include "client/report/insight/chance.h"
 #include "unit/support/machine_json.h"
+#include "unit/support/report_source.h"
 
 #define POLL "p"
+
+static struct scope table; /* owns the votes of a test */
+
+static void close_table(void)
+{
+    assert_false(table.failed);
+    scope_clear(&table);
+}
+
+static void add_ballots(struct votes *votes, json_t *tally, const json_t *array)
+{
+    struct poll_ballots ballots = report_add_ballots(poll_ballots_new(&table), array);
+    votes_add(votes, POLL, scope_json(&table, json_pack("[O]", tally)), &ballots);
+}
 
 /* Adds a question. `answers` has the answer of each member: a digit, "y", "n", "a" (abstain) or "-"
  * (none). The members are m0, m1 and so on. */
@@ -30,7 +45,7 @@ static void add(struct votes *votes, const char *method, const char *answers)
                                       i, votes->count, word);
         assert_int_equal(json_array_append_new(ballots, ballot), 0);
     }
-    assert_true(votes_add(votes, POLL, tally, ballots));
+    add_ballots(votes, tally, ballots);
     json_decref(ballots);
     json_decref(tally);
 }
@@ -48,7 +63,7 @@ static void expect_independence(struct votes *votes, const char *expected)
     json_t *found = agreement_independence(votes, POLL);
     machine_expect(found, "%s", expected);
     json_decref(found);
-    votes_close(votes);
+    close_table();
 }
 
 /* --- Independent voters --- */
@@ -61,8 +76,7 @@ static void published_kappa(void **state)
     static const unsigned counts[10][5] = {
         {0, 0, 0, 0, 14}, {0, 2, 6, 4, 2}, {0, 0, 3, 5, 6}, {0, 3, 9, 2, 0}, {2, 2, 8, 1, 1},
         {7, 7, 0, 0, 0},  {3, 2, 6, 3, 0}, {2, 5, 3, 2, 2}, {6, 5, 2, 1, 0}, {0, 2, 2, 3, 7}};
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     for (size_t i = 0; i < 10; i++) {
         char answers[15] = "";
         size_t size = 0;
@@ -84,8 +98,7 @@ static void published_kappa(void **state)
 static void scores_differ_by_distance(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     repeat(&votes, "score", "00", 5);
     repeat(&votes, "score", "42", 5);
     add(&votes, "yesno", "yn"); /* ignored, because most questions have scores */
@@ -98,8 +111,7 @@ static void scores_differ_by_distance(void **state)
 static void voters_may_disagree(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     repeat(&votes, "yesno", "yn", 10);
     expect_independence(&votes, "{'voters': 2, 'questions': 10, 'effective_tenths': 20, "
                                 "'agreement_permille': -1000, 'why': null}");
@@ -108,12 +120,11 @@ static void voters_may_disagree(void **state)
 static void independence_may_be_unknown(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     repeat(&votes, "yesno", "yyy", 10);
     expect_independence(&votes, "{'voters': 3, 'questions': 10, 'effective_tenths': null, "
                                 "'agreement_permille': null, 'why': 'all_equal'}");
-    assert_true(votes_open(&votes));
+    votes = votes_open(&table);
     repeat(&votes, "yesno", "yny", 9);
     expect_independence(&votes, "{'voters': 3, 'questions': 9, 'effective_tenths': null, "
                                 "'agreement_permille': null, 'why': 'few_questions'}");
@@ -127,8 +138,7 @@ static void independence_may_be_unknown(void **state)
 static void pairs_counted_by_hand(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     repeat(&votes, "yesno", "yynn-", 11);
     add(&votes, "yesno", "yynny");
     json_t *pairs = agreement_pairs(&votes, 5);
@@ -146,7 +156,7 @@ static void pairs_counted_by_hand(void **state)
                       "{'members': ['m0', 'm4'], 'same': 1, 'of': 1, 'average_tenths': 4, "
                       "'stands_out': false}");
     json_decref(pairs);
-    votes_close(&votes);
+    close_table();
 }
 
 /* m0, m2 and m4 always give the same answers. m1 and m3 do so too, but a group needs three members.
@@ -155,8 +165,7 @@ static void pairs_counted_by_hand(void **state)
 static void groups_counted_by_hand(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     repeat(&votes, "yesno", "ynyny", 6);
     repeat(&votes, "yesno", "nynyn", 6);
     json_t *pairs = agreement_pairs(&votes, 5);
@@ -164,15 +173,14 @@ static void groups_counted_by_hand(void **state)
     machine_expect_at(pairs, "groups",
                       "[{'members': ['m0', 'm2', 'm4'], 'of': 12, 'average_tenths': 48}]");
     json_decref(pairs);
-    votes_close(&votes);
+    close_table();
 }
 
 /* If all voters always agree, no pair and no member stands out. */
 static void unanimity_says_nothing(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     repeat(&votes, "yesno", "yyyy", 30);
     json_t *pairs = agreement_pairs(&votes, 4);
     json_t *majority = agreement_majority(&votes, 4);
@@ -181,7 +189,7 @@ static void unanimity_says_nothing(void **state)
     machine_expect(majority, "{'questions': 0, 'members': 4, 'items': []}");
     json_decref(pairs);
     json_decref(majority);
-    votes_close(&votes);
+    close_table();
 }
 
 /* Ten tosses of a coin show heads at least 9 times with the probability 11/1024, and 10 times with
@@ -216,8 +224,7 @@ static void what_is_rare(void **state)
 static void rare_answers_may_coincide(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     repeat(&votes, "score", "0123456789", 9);
     add(&votes, "score", "0023456789");
     json_t *pairs = agreement_pairs(&votes, 10);
@@ -226,7 +233,7 @@ static void rare_answers_may_coincide(void **state)
                       "{'members': ['m0', 'm1'], 'same': 1, 'of': 10, 'average_tenths': 0, "
                       "'stands_out': false}");
     json_decref(pairs);
-    votes_close(&votes);
+    close_table();
 }
 
 /* Only one pair is compared, so the limit is 1/20. Of four voters, one always differs, so half of
@@ -240,14 +247,13 @@ static void a_single_pair(void **state)
         unsigned stand_out;
     } cases[] = {{10, 1}, {9, 0}};
     for (size_t i = 0; i < 2; i++) {
-        struct votes votes;
-        assert_true(votes_open(&votes));
+        struct votes votes = votes_open(&table);
         repeat(&votes, "yesno", "yyyn", cases[i].same);
         repeat(&votes, "yesno", "ynyy", 13 - cases[i].same);
         json_t *pairs = agreement_pairs(&votes, 2);
         machine_expect_at(pairs, "stand_out", "%u", cases[i].stand_out);
         json_decref(pairs);
-        votes_close(&votes);
+        close_table();
     }
 }
 
@@ -260,8 +266,7 @@ static void independent_members_are_rarely_named(void **state)
     uint64_t random = 1;
     unsigned named = 0;
     for (unsigned i = 0; i < 200; i++) {
-        struct votes votes;
-        assert_true(votes_open(&votes));
+        struct votes votes = votes_open(&table);
         for (unsigned question = 0; question < 10; question++) {
             char answers[13] = "";
             for (unsigned member = 0; member < 12; member++) {
@@ -273,7 +278,7 @@ static void independent_members_are_rarely_named(void **state)
         json_t *pairs = agreement_pairs(&votes, 12);
         named += convert_u64(pairs, "stand_out") > 0;
         json_decref(pairs);
-        votes_close(&votes);
+        close_table();
     }
     assert_in_range(named, 1, 20);
 }
@@ -286,8 +291,7 @@ static void independent_members_are_rarely_named(void **state)
 static void always_with_the_majority(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     repeat(&votes, "yesno", "yyynn", 10);
     repeat(&votes, "yesno", "ynnyy", 10);
     repeat(&votes, "yesno", "nnnnn", 5);
@@ -296,7 +300,7 @@ static void always_with_the_majority(void **state)
     machine_expect(majority, "{'questions': 20, 'members': 5, 'items': [{'member': 'm0', 'of': 20, "
                              "'average_tenths': 120}]}");
     json_decref(majority);
-    votes_close(&votes);
+    close_table();
 }
 
 /* --- Ten times the usual size --- */
@@ -315,7 +319,7 @@ static void add_random(struct votes *votes, size_t count, uint64_t *random)
                                    "answers", "q", "q", "a", i == 700 ? fifth : answer);
         assert_int_equal(json_array_append_new(ballots, ballot), 0);
     }
-    assert_true(votes_add(votes, POLL, tally, ballots));
+    add_ballots(votes, tally, ballots);
     json_decref(ballots);
     json_decref(tally);
 }
@@ -326,7 +330,7 @@ static void a_thousand_voters(void **state)
     (void)state;
     struct votes votes;
     uint64_t random = 1;
-    assert_true(votes_open(&votes));
+    votes = votes_open(&table);
     for (size_t i = 0; i < 40; i++) {
         add_random(&votes, 1000, &random);
     }
@@ -337,7 +341,7 @@ static void a_thousand_voters(void **state)
     machine_expect_at(pairs, "items.0.same", "40");
     assert_int_equal(json_array_size(machine_at(pairs, "items")), AGREEMENT_PAIRS_SHOWN);
     json_decref(pairs);
-    votes_close(&votes);
+    close_table();
 }
 
 /* If there are more than AGREEMENT_MEMBERS_MAX members, only so many are compared, and the object
@@ -347,13 +351,13 @@ static void too_many_voters(void **state)
     (void)state;
     struct votes votes;
     uint64_t random = 1;
-    assert_true(votes_open(&votes));
+    votes = votes_open(&table);
     add_random(&votes, 10000, &random);
     json_t *pairs = agreement_pairs(&votes, 10000);
     machine_expect_at(pairs, "members", "1000");
     machine_expect_at(pairs, "of", "10000");
     json_decref(pairs);
-    votes_close(&votes);
+    close_table();
 }
 
 int main(void)

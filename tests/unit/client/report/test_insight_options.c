@@ -10,6 +10,7 @@
 #include "common/json/convert.h"
 #include "client/report/insight/agreement.h"
 #include "unit/support/machine_json.h"
+#include "unit/support/report_source.h"
 
 #define ANIMALS "'options': [{'id': 'fox'}, {'id': 'owl'}, {'id': 'cat'}]"
 
@@ -25,6 +26,20 @@ static const char *const skipped = "{'question': 'q', 'none': 'None', 'rule': {'
 static const char *const stv = "{'question': 'q', 'none': null, 'rule': {'method': 'stv'}, " ANIMALS
                                "}";
 
+static struct scope table; /* owns the votes of a test */
+
+static void close_table(void)
+{
+    assert_false(table.failed);
+    scope_clear(&table);
+}
+
+static void add_ballots(struct votes *votes, json_t *tally, const json_t *array)
+{
+    struct poll_ballots ballots = report_add_ballots(poll_ballots_new(&table), array);
+    votes_add(votes, "p", scope_json(&table, json_pack("[O]", tally)), &ballots);
+}
+
 /* Adds a question with the answers of the members m0, m1 and so on: a JSON array. */
 static void add(struct votes *votes, const char *question, const char *answers)
 {
@@ -38,7 +53,7 @@ static void add(struct votes *votes, const char *question, const char *answers)
                                    "a", json_array_get(given, i));
         assert_int_equal(json_array_append_new(ballots, ballot), 0);
     }
-    assert_true(votes_add(votes, "p", tally, ballots));
+    add_ballots(votes, tally, ballots);
     json_decref(tally);
     json_decref(given);
     json_decref(ballots);
@@ -76,15 +91,15 @@ static void what_the_same_answer_is(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct votes votes;
         struct scope scope = {0};
-        assert_true(votes_open(&votes));
+        votes = votes_open(&table);
         add(&votes, cases[i].question, cases[i].answers);
         const struct votes_question *question = &votes.questions[0];
-        assert_string_equal(answer_codes_text(&question->codes, question->answers[0], &scope),
+        assert_string_equal(answer_codes_text(&question->codes, votes_get(question, 0), &scope),
                             cases[i].first);
         scope_clear(&scope);
         assert_int_equal(question->voters, 2);
         assert_int_equal(question->same, cases[i].is_same);
-        votes_close(&votes);
+        close_table();
     }
 }
 
@@ -94,8 +109,7 @@ static void what_the_same_answer_is(void **state)
 static void rankings_are_compared(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     for (size_t i = 0; i < 12; i++) {
         add(&votes, ranked, "[['owl', 'fox'], ['owl', 'fox'], ['owl', 'fox'], ['fox'], ['cat']]");
     }
@@ -108,15 +122,14 @@ static void rankings_are_compared(void **state)
     machine_expect_at(majority, "items.0", "{'member': 'm0', 'of': 12, 'average_tenths': 72}");
     json_decref(pairs);
     json_decref(majority);
-    votes_close(&votes);
+    close_table();
 }
 
 /* The questions have different options, so answers to different questions are not compared. */
 static void independence_needs_common_answers(void **state)
 {
     (void)state;
-    struct votes votes;
-    assert_true(votes_open(&votes));
+    struct votes votes = votes_open(&table);
     for (size_t i = 0; i < 12; i++) {
         add(&votes, approval, "[['owl'], ['fox']]");
     }
@@ -132,7 +145,7 @@ static void independence_needs_common_answers(void **state)
     machine_expect(independence, "{'voters': 2, 'questions': 10, 'effective_tenths': 20, "
                                  "'agreement_permille': -1000, 'why': null}");
     json_decref(independence);
-    votes_close(&votes);
+    close_table();
 }
 
 int main(void)

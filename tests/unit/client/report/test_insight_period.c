@@ -9,6 +9,7 @@
 #include "client/report/insight/past.h"
 #include "client/report/insight/period_votes.h"
 #include "unit/support/machine_json.h"
+#include "unit/support/report_source.h"
 
 /* Returns `count` closed polls in the order in which they closed. Their numbers give the order in
  * which they opened. The poll p1 opened first and closed last. */
@@ -39,8 +40,10 @@ static void add_all(struct period_votes *period, const json_t *polls, const char
                                        "{'member': '%s', 'answers': [{'q': 'q', 'a': '%s'}]}, "
                                        "{'member': 'cat', 'answers': [{'q': 'q', 'a': '%s'}]}]",
                                        ann, ann, third, ann, cat);
+        struct poll_ballots stored =
+            report_add_ballots(poll_ballots_new(period->polls.scope), ballots);
         period_votes_add(period, json_string_value(json_object_get(poll, "id")),
-                         answer_borrow(period->polls.scope, decisions), ballots);
+                         answer_borrow(period->polls.scope, decisions), &stored);
         json_decref(ballots);
     }
     json_decref(decisions);
@@ -67,7 +70,6 @@ static void many_polls(void **state)
                       "['conclave insight p1 ann bob --since 2026-12-14T00:00:00.123Z']}");
     machine_expect_at(insight, "more", "0");
     assert_false(scope.failed);
-    period_votes_close(&period);
     scope_clear(&scope);
 }
 
@@ -90,7 +92,6 @@ static void a_group(void **state)
     machine_expect_at(insight, "findings.1.about", "'majority'");
     machine_expect_at(insight, "more", "0");
     assert_false(scope.failed);
-    period_votes_close(&period);
     scope_clear(&scope);
 }
 
@@ -104,7 +105,6 @@ static void no_votes(void **state)
     json_t *insight = period_votes_write(&period, 0).json;
     assert_true(json_is_null(insight));
     assert_false(scope.failed);
-    period_votes_close(&period);
     scope_clear(&scope);
 }
 

@@ -1,4 +1,5 @@
-/* Tests that the ballots which reports keep in memory share equal answers, and lose no others. */
+/* Tests that reports get back each answer of the ballots that they store, in the order of the log.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -6,7 +7,6 @@
 
 #include <cmocka.h>
 
-#include "common/json/convert.h"
 #include "client/report/facts/poll_ballots.h"
 #include "unit/support/json_source.h"
 
@@ -31,32 +31,34 @@ static json_t *ask(void *context, const char *method, json_t *params)
     return json_pack("{s:o, s:b}", "items", items, "more", 0);
 }
 
-static const json_t *answer_of(const json_t *ballots, size_t ballot, size_t question)
-{
-    return json_array_get(json_object_get(json_array_get(ballots, ballot), "answers"), question);
-}
-
-static void only_equal_answers_are_shared(void **state)
+static void answers_are_kept(void **state)
 {
     (void)state;
     struct json_source fake;
     struct source *source = json_source_open(&fake, ask, NULL);
-    json_t *ballots = json_source_close(&fake, poll_ballots_read(source, &fake.scope, "party"));
-    assert_int_equal(json_array_size(ballots), BALLOTS);
+    struct scope *scope = &fake.scope;
+    struct poll_ballots ballots;
+    assert_true(poll_ballots_read(&ballots, source, scope, "party"));
+    assert_int_equal(poll_ballots_count(&ballots), BALLOTS);
     for (size_t i = 0; i < BALLOTS; i++) {
-        const json_t *tea = answer_of(ballots, i, 0);
-        assert_int_equal(convert_u64(json_array_get(ballots, i), "time"), 5000 + i);
-        assert_string_equal(convert_text(tea, "a"), "yes");
-        assert_string_equal(convert_text(tea, "why"), i == 3 ? "Warm." : "");
-        assert_int_equal(tea == answer_of(ballots, 0, 0), i != 3);
-        assert_string_equal(convert_text(answer_of(ballots, i, 1), "q"), "cake");
-        assert_int_equal(convert_u64(answer_of(ballots, i, 1), "a"), i);
+        struct ballot ballot = poll_ballots_at(&ballots, i);
+        assert_string_equal(ballot.member, scope_format(scope, "m%zu", i));
+        assert_int_equal(ballot.time_ms, 5000 + i);
+        assert_int_equal(ballot.has_reason, i == 3);
+        assert_string_equal(json_string_value(ballot_choice(&ballots, &ballot, "tea", scope)),
+                            "yes");
+        assert_string_equal(ballot_reason(&ballots, &ballot, "tea", scope), i == 3 ? "Warm." : "");
+        assert_string_equal(json_string_value(ballot_choice(&ballots, &ballot, "cake", scope)),
+                            scope_number(scope, i));
+        assert_false(ballot_has_answer(&ballots, &ballot, "soup"));
     }
-    json_decref(ballots);
+    assert_true(poll_ballots_have_reasons(&ballots, "tea"));
+    assert_false(poll_ballots_have_reasons(&ballots, "cake"));
+    assert_null(json_source_close(&fake, answer_borrow(scope, NULL)));
 }
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(only_equal_answers_are_shared)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(answers_are_kept)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

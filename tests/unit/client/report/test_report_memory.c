@@ -1,0 +1,189 @@
+/* Tests that the memory of reports and insights does not grow with the ballots. Everybody in a poll
+ * has another ranking, and every second voter copies the reason of the voter before. The cache of
+ * the spills is small, so that a few thousand voters exceed it many times. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <malloc.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "client/answer/long_list.h"
+#include "client/report/insight/insight.h"
+#include "common/base/sanitized.h"
+#include "common/json/convert.h"
+#include "unit/support/machine_json.h"
+#include "unit/support/report_source.h"
+
+#define CACHE_BYTES  (128u * 1024u)
+#define FEW_VOTERS   1200u /* more than are compared in pairs */
+#define MANY_VOTERS  4800u
+#define PAGE_ITEMS   100u
+#define OPTIONS      7u
+#define SAMPLE_EVERY 128u
+/* The peak may grow by less than one pointer for each further voter. */
+#define GROWTH_BYTES ((MANY_VOTERS - FEW_VOTERS) * sizeof(void *))
+
+#define TALLY                                                                                    \
+    "{'question': 'q', 'title': 'Which?', 'none': null, 'rule': {'method': 'stv'}, 'options': [" \
+    "{'id': 'a'}, {'id': 'b'}, {'id': 'c'}, {'id': 'd'}, {'id': 'e'}, {'id': 'f'}, {'id': 'g'}]}"
+
+static unsigned voters;
+static size_t peak_bytes;
+
+#if SANITIZED
+size_t __sanitizer_get_current_allocated_bytes(void); /* NOLINT(*): the sanitizers define it */
+#define allocated_bytes __sanitizer_get_current_allocated_bytes
+#else
+static size_t allocated_bytes(void)
+{
+    struct mallinfo2 heap = mallinfo2();
+    return heap.uordblks + heap.hblkhd;
+}
+#endif
+
+/* Every phase of a report makes JSON values, so Jansson's allocations are when to look at the whole
+ * heap. */
+static void *allocate_and_sample(size_t size)
+{
+    static unsigned calls;
+    size_t bytes = ++calls % SAMPLE_EVERY == 0 ? allocated_bytes() : 0;
+    peak_bytes = bytes > peak_bytes ? bytes : peak_bytes;
+    return malloc(size);
+}
+
+/* --- The cluster --- */
+
+/* Returns the permutation of the options with this number. */
+static json_t *ranking_of(unsigned number)
+{
+    char left[] = "abcdefg";
+    json_t *ranking = json_array();
+    for (unsigned count = OPTIONS; count > 0; number /= count--) {
+        assert_int_equal(json_array_append_new(ranking, json_stringn(&left[number % count], 1)), 0);
+        left[number % count] = left[count - 1];
+    }
+    return ranking;
+}
+
+/* Returns an item that serves as a member, as a voter on the roll, as a ballot and as its event. */
+static json_t *make_item(unsigned i)
+{
+    json_t *id = json_sprintf("m%u", i);
+    unsigned n = i / 2;
+    return json_pack("{s:O, s:o, s:s, s:s, s:i, s:i, s:I, s:[{s:s, s:o, s:o}]}", "id", id, "member",
+                     id, "type", "ballot.in", "poll", "big", "ballot", 1, "index", 10 + i, "time",
+                     (json_int_t)(REPORT_START_MS + i), "answers", "q", "q", "a", ranking_of(i),
+                     "why", json_sprintf("a%u b%u c%u d%u e%u f%u", n, n, n, n, n, n));
+}
+
+static json_t *make_page(const json_t *params)
+{
+    const char *after = convert_text(params, "after");
+    unsigned first = after[0] == '\0' ? (unsigned)convert_u64(params, "from")
+                                      : (unsigned)strtoul(after + 1, NULL, 10) + 1;
+    json_t *items = json_array();
+    for (unsigned i = first; i < first + PAGE_ITEMS; i++) {
+        assert_int_equal(json_array_append_new(items, make_item(i)), 0);
+    }
+    return json_pack("{s:o, s:b}", "items", items, "more", first + PAGE_ITEMS < voters);
+}
+
+static json_t *ask(void *answers, const char *method, json_t *params)
+{
+    bool is_events = strcmp(method, "event.list") == 0;
+    if (!is_events && strstr("ballot.list member.list poll.roll", method) == NULL) {
+        return report_source_ask(answers, method, params);
+    }
+    json_t *page = make_page(params);
+    if (is_events) {
+        json_int_t next = (json_int_t)(convert_u64(params, "from") + PAGE_ITEMS);
+        assert_int_equal(json_object_set_new(page, "next", json_pack("[I, i]", next, 0)), 0);
+    }
+    return page;
+}
+
+/* --- The documents. Each is checked by a count that follows from the cluster above --- */
+
+static struct answer make_report(struct source *source)
+{
+    const struct report_period week = {"week", REPORT_START_MS, REPORT_START_MS + REPORT_WEEK_MS,
+                                       NULL};
+    struct answer report = report_make(source, &week);
+    assert_int_equal(long_list_count(report, "people"), voters);
+    assert_int_equal(long_list_count(report, "rationales.copies"), voters / 2);
+    assert_int_equal(answer_u64(report, "activity.0.ballots"), voters);
+    struct buffer *text = scope_buffer(report.scope, SIZE_MAX);
+    report_write_text(report, text);
+    buffer_append(text, "", 1);
+    assert_non_null(strstr((const char *)text->data, "m1 wrote the same as m0"));
+    return report;
+}
+
+static struct answer make_insight(struct source *source)
+{
+    struct answer insight = insight_make(source, "big", 0);
+    assert_int_equal(long_list_count(insight, "reasons.items"), voters / 2);
+    assert_int_equal(answer_u64(insight, "pairs.of"), voters);
+    return insight;
+}
+
+static struct answer make_answers(struct source *source)
+{
+    struct answer answers = insight_answers(source, "big", 0, NULL, 0);
+    assert_int_equal(long_list_count(answers, "questions.0.all"), voters);
+    return answers;
+}
+
+static int discard(const char *bytes, size_t size, void *context)
+{
+    (void)bytes;
+    (void)size;
+    (void)context;
+    return 0;
+}
+
+/* Makes a document and writes it as JSON. Returns the most bytes that this had allocated. */
+static size_t measure(struct answer (*make)(struct source *source), unsigned count)
+{
+    json_t *answers = machine_json(
+        "{'cluster.get': {'index': 9000, 'time': '@100', 'created': '@0', 'rules': 4}, "
+        "'poll.list': [{'id': 'big', 'state': 'closed', 'opened_at': '@0', 'closed_at': '@9', "
+        "'ballots': %u, 'questions': [" TALLY "]}], 'proposal.list': [], 'task.list': [], "
+        "'decision.list': [{'id': 'big/q', 'poll': 'big', 'outcome': 'passed', 'time': '@9', "
+        "'tally': " TALLY "}]}",
+        count);
+    struct json_source fake;
+    struct source *source = json_source_open(&fake, ask, answers);
+    size_t before = allocated_bytes();
+    report_put_times(answers);
+    voters = count;
+    peak_bytes = before;
+    assert_int_equal(long_list_dump(make(source).json, discard, NULL, JSON_COMPACT), 0);
+    assert_false(fake.scope.failed);
+    assert_null(json_source_close(&fake, answer_borrow(&fake.scope, NULL)));
+    json_decref(answers);
+    return peak_bytes - before;
+}
+
+static void memory_does_not_grow(void **state)
+{
+    (void)state;
+    struct answer (*const makers[])(struct source *) = {make_report, make_insight, make_answers};
+    for (size_t i = 0; i < sizeof makers / sizeof makers[0]; i++) {
+        size_t few = measure(makers[i], FEW_VOTERS);
+        assert_in_range(measure(makers[i], MANY_VOTERS), CACHE_BYTES, few + GROWTH_BYTES);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(memory_does_not_grow)};
+    spill_set_cache_bytes(CACHE_BYTES);
+    json_set_alloc_funcs(allocate_and_sample, free);
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
