@@ -85,10 +85,11 @@ test('ballots in the gateway\'s pipeline', { timeout: 600_000 }, async (t) => {
     const { post, relay } = await startWithRelay(t, true);
     relay.take();
     relay.drop = ({ method }) => method === 'submit';
-    const command = ballot('ada');
-    const answer = await post(command);
-    assert.deepEqual([answer.status, answer.body.index], [200, `${(await fromNode(command)).index}`]);
-    assert.equal(relay.take().filter((request) => isBallotOf('ada', request)).length, 1);
+    const ballots = Array.from({ length: 8 }, () => ballot('ada')); // several, because half of the threads begin at the other node anyway
+    for (const [i, answer] of (await Promise.all(ballots.map(post))).entries()) {
+      assert.deepEqual([answer.status, answer.body.index], [200, `${(await fromNode(ballots[i])).index}`]);
+    }
+    assert.equal(relay.take().filter((request) => isBallotOf('ada', request)).length, ballots.length);
   });
 
   await t.test('a refusal that is not stored does not hide a copy that is on its way', async (t) => {
@@ -117,8 +118,9 @@ test('ballots in the gateway\'s pipeline', { timeout: 600_000 }, async (t) => {
     await team.submit('chair', 'cluster.set', { reads: 'members' });
     const { post, connect, relay } = await startWithRelay(t, false);
     const passedOn = () => relay.take().filter((request) => isBallotOf('nobody', request) || isBallotOf('ada', request)).length;
-    const authors = Array.from({ length: 2 * UNCHECKED_MOST }, (_, i) => (i % 8 === 7 ? 'bob' : ['nobody', 'ada'][i % 2])); // only bob's are valid
-    const answers = await Promise.all(authors.map((author) => ballot(author, { signer: 'bob' })).map(post));
+    const authors = Array.from({ length: UNCHECKED_MOST + 48 }, (_, i) => (i % 8 === 7 ? 'bob' : ['nobody', 'ada'][i % 2])); // only bob's are valid
+    const settle = (command) => until('an answer', () => post(command).then((answer) => !answer.body.retryable && answer));
+    const answers = await Promise.all(authors.map((author) => settle(ballot(author, { signer: 'bob' }))));
     for (const [i, { status, body }] of answers.entries()) {
       const refusal = `"${authors[i]}" is not a member of this cluster, or has another key`;
       assert.deepEqual([status, body.detail], authors[i] === 'bob' ? [200, undefined] : [403, refusal]);
