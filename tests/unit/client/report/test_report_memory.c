@@ -1,6 +1,7 @@
-/* Tests that the memory of reports and insights does not grow with the ballots. Everybody in a poll
- * has another ranking, and every second voter copies the reason of the voter before. The cache of
- * the spills is small, so that a few thousand voters exceed it many times. */
+/* Tests that the memory of reports and insights does not grow with the ballots. Everybody in a
+ * sealed poll has another ranking, and has changed it in the second round. Every second voter
+ * copies the reason of the voter before. The cache of the spills is small, so that a few thousand
+ * voters exceed it many times. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -75,10 +76,12 @@ static json_t *make_item(unsigned i)
 {
     json_t *id = json_sprintf("m%u", i);
     unsigned n = i / 2;
-    return json_pack("{s:O, s:o, s:s, s:s, s:i, s:i, s:I, s:[{s:s, s:o, s:o}]}", "id", id, "member",
-                     id, "type", "ballot.in", "poll", "big", "ballot", 1, "index", 10 + i, "time",
-                     (json_int_t)(REPORT_START_MS + i), "answers", "q", "q", "a", ranking_of(i),
-                     "why", json_sprintf("a%u b%u c%u d%u e%u f%u", n, n, n, n, n, n));
+    return json_pack("{s:O, s:o, s:s, s:s, s:i, s:i, s:I, s:[{s:s, s:o, s:o}], s:[{s:s, s:o}]}",
+                     "id", id, "member", id, "type", "ballot.in", "poll", "big", "ballot", 1,
+                     "index", 10 + i, "time", (json_int_t)(REPORT_START_MS + i), "answers", "q",
+                     "q", "a", ranking_of(i), "why",
+                     json_sprintf("a%u b%u c%u d%u e%u f%u", n, n, n, n, n, n), "first", "q", "q",
+                     "a", ranking_of(i + 1));
 }
 
 static json_t *make_page(const json_t *params)
@@ -129,6 +132,11 @@ static struct answer make_insight(struct source *source)
     struct answer insight = insight_make(source, "big", 0);
     assert_int_equal(long_list_count(insight, "reasons.items"), voters / 2);
     assert_int_equal(answer_u64(insight, "pairs.of"), voters);
+    assert_int_equal(long_list_count(insight, "rounds.0.blind"), voters);
+    assert_int_equal(long_list_count(insight, "rounds.0.changes"), voters);
+    /* The changes are sorted by member: m0, m1, m10. */
+    struct answer third = long_list_item(answer_at(insight, "rounds.0.changes"), 2, insight.scope);
+    assert_string_equal(answer_text(third, "member"), "m10");
     return insight;
 }
 
@@ -153,6 +161,7 @@ static size_t measure(struct answer (*make)(struct source *source), unsigned cou
     json_t *answers = machine_json(
         "{'cluster.get': {'index': 9000, 'time': '@100', 'created': '@0', 'rules': 4}, "
         "'poll.list': [{'id': 'big', 'state': 'closed', 'opened_at': '@0', 'closed_at': '@9', "
+        "'hidden': {'mode': 'sealed', 'round': 2, 'secret_keys': ['k']}, "
         "'ballots': %u, 'questions': [" TALLY "]}], 'proposal.list': [], 'task.list': [], "
         "'decision.list': [{'id': 'big/q', 'poll': 'big', 'outcome': 'passed', 'time': '@9', "
         "'tally': " TALLY "}]}",
