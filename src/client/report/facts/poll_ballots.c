@@ -163,7 +163,10 @@ struct ballot poll_ballots_at(const struct poll_ballots *ballots, size_t index)
 {
     struct spill_entry entry;
     spill_get(ballots->order, index, &entry);
-    return entry.item == 0 ? (struct ballot){0} : poll_ballots_row(ballots, entry.item);
+    if (entry.item == 0) { /* after a failure */
+        return (struct ballot){0};
+    }
+    return poll_ballots_row(ballots, entry.item);
 }
 
 bool poll_ballots_have_reasons(const struct poll_ballots *ballots, const char *question)

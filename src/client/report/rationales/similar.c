@@ -39,12 +39,9 @@ struct text {
 
 /* The texts that have a key. Most keys have only one, so the earliest text needs no posting: it is
  * the `next` of the last posting, or `head` itself. */
-union postings {
-    struct {
-        uint32_t count; /* 0: no text has the key */
-        uint32_t head;
-    };
-    uint64_t value; /* in quality_texts.index */
+struct postings {
+    uint32_t count; /* 0: no text has the key */
+    uint32_t head;
 };
 
 struct posting {
@@ -130,9 +127,16 @@ static uint32_t make_keys(const struct sketch *sketch, uint64_t keys[KEYS_MAX])
     return count;
 }
 
+/* The index has `count` in the upper half of a value, and `head` in the lower half. */
+static struct postings find_postings(struct quality_texts *texts, uint64_t key)
+{
+    uint64_t value = hashes_get(&texts->index, key);
+    return (struct postings){(uint32_t)(value >> 32), (uint32_t)value};
+}
+
 static void add_posting(struct quality_texts *texts, uint64_t key, uint32_t text)
 {
-    union postings postings = {.value = hashes_get(&texts->index, key)};
+    struct postings postings = find_postings(texts, key);
     const struct posting posting = {text, postings.head};
     if (postings.count == POSTINGS_MAX) {
         return;
@@ -141,7 +145,7 @@ static void add_posting(struct quality_texts *texts, uint64_t key, uint32_t text
         postings.count++ == 0
             ? text
             : (uint32_t)(spill_append(texts->postings, &posting, sizeof posting) / sizeof posting);
-    hashes_set(&texts->index, key, postings.value);
+    hashes_set(&texts->index, key, (uint64_t)postings.count << 32 | postings.head);
 }
 
 struct quality_texts *quality_texts_new(void)
@@ -233,7 +237,7 @@ static size_t find_candidates(struct quality_texts *texts, const struct sketch *
     uint32_t key_count = make_keys(sketch, keys);
     size_t found = 0;
     for (uint32_t i = 0; i < key_count; i++) {
-        union postings postings = {.value = hashes_get(&texts->index, keys[i])};
+        struct postings postings = find_postings(texts, keys[i]);
         struct posting posting = {.next = postings.head};
         for (uint32_t left = postings.count; left > 1; left--) {
             spill_get(texts->postings, posting.next, &posting);
