@@ -82,6 +82,9 @@ for program in conclaved conclave-web; do # both units allow the same system cal
     printf '#!/bin/sh\nexec %s %s "$@"\n' "$work/sandbox" "$work/bin/$program.real" >"$work/bin/$program"
 done
 chmod 755 "$work/bin"/* "$work/sandbox" "$work/cluster/local"
+unpacked=$source_dir/build/servers/lib25519 # by tools/setup, on Debian 12
+[[ ! -d $unpacked ]] || install -D -m 644 -t "$work/lib" "$unpacked"/*
+export LD_LIBRARY_PATH=$work/lib
 if [[ $(id -u) = 0 ]]; then
     chown 65534:65534 "$work/home"
     as=(setpriv --reuid=65534 --regid=65534 --clear-groups)
@@ -109,6 +112,7 @@ confined() { # NODE
 for n in 1 2 3; do
     check "node $n is confined, and nobody" confined "$n"
 done
+[[ ! -d $unpacked ]] || check "lib25519 is loaded" grep -q 'with lib25519' "$work/home/cluster/node1.log"
 check "a poll opens" conclave poll open p --title P --for 1h --question 'q,title=Is this well?' --policy simple-majority
 check "a ballot is cast" conclave vote p q=yes --yes
 check "it is counted" conclave tally p
