@@ -57,7 +57,7 @@ test('conclaved(8) has every command and option', async () => {
   assert.ok(commands.length >= 4);
   const missing = commands.filter((command) => !text.includes(`.Cm ${command}\n`)).map((command) => `conclaved ${command}`);
   for (const words of [[], ...commands.map((command) => [command])]) {
-    const own = [...(await help(...words)).matchAll(/^ {2}(--[a-z-]+)/gm)].map((match) => match[1]);
+    const own = [...(await help(...words)).matchAll(/^ {2}(--[a-z\d-]+)/gm)].map((match) => match[1]);
     missing.push(...own.filter((option) => !new RegExp(`Fl -${option.slice(2)}(?![\\w-])`).test(text)).map((option) => ['conclaved', ...words, option].join(' ')));
   }
   assert.equal(missing.length, 0, `docs/man/conclaved.8 lacks: ${missing.join(', ')}`);

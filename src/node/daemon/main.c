@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "common/auth/auth.h"
-#include "common/auth/fast_verify.h"
 #include "common/auth/process.h"
 #include "common/base/file_owner.h"
 #include "node/daemon/archive.h"
@@ -46,21 +45,6 @@ static enum node_status prepare(const struct config *config)
     return code == CONCLAVE_CONFIG || code == CONCLAVE_WRONG_CLUSTER ? NODE_CONFIG : NODE_FAILED;
 }
 
-static enum node_status run(const struct config *config)
-{
-    const char *problem = "the setting lib25519 is off";
-    enum fast_verify_state state = config->lib25519 ? fast_verify_start(&problem)
-                                                    : FAST_VERIFY_MISSING;
-    if (state == FAST_VERIFY_ON) {
-        LOG_INFO("checking signatures with lib25519 and libsodium");
-    } else if (state == FAST_VERIFY_MISSING) {
-        LOG_INFO("checking signatures with libsodium alone", FIELD_TEXT("reason", problem));
-    } else {
-        LOG_WARN("checking signatures with libsodium alone", FIELD_TEXT("reason", problem));
-    }
-    return node_run(config);
-}
-
 /* Starts the node. libuv's thread pool mostly verifies signatures, so it gets one thread for each
  * verification worker. */
 static int start(const struct config *config)
@@ -93,7 +77,7 @@ static int start(const struct config *config)
         LOG_WARN("the log file cannot be given to the owner of the data directory",
                  FIELD_TEXT("reason", strerror(errno)));
     }
-    enum node_status status = config->prepare ? prepare(config) : run(config);
+    enum node_status status = config->prepare ? prepare(config) : node_run(config);
     logger_close();
     return (int)status;
 }

@@ -18,6 +18,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "common/auth/fast_verify.h"
 #include "common/base/state_version.h"
 #include "node/daemon/port_holder.h"
 #include "common/service/notify.h"
@@ -566,6 +567,20 @@ static void log_start(const struct node *node)
              FIELD_U64("pid", (uint64_t)getpid()));
 }
 
+static void choose_signature_library(const struct config *config)
+{
+    const char *problem = "the setting lib25519 is off";
+    enum fast_verify_state state = config->lib25519 ? fast_verify_start(&problem)
+                                                    : FAST_VERIFY_MISSING;
+    if (state == FAST_VERIFY_ON) {
+        LOG_INFO("checking signatures with lib25519 and libsodium");
+    } else if (state == FAST_VERIFY_MISSING) {
+        LOG_INFO("checking signatures with libsodium alone", FIELD_TEXT("reason", problem));
+    } else {
+        LOG_WARN("checking signatures with libsodium alone", FIELD_TEXT("reason", problem));
+    }
+}
+
 /* Closes everything but the storage. The event loop has ended. */
 static void close_parts(struct node *node)
 {
@@ -611,6 +626,7 @@ static enum node_status run_once(struct node *node, bool *again)
     enum node_status status = NODE_STOPPED;
     code = node_open(node);
     if (code == CONCLAVE_OK) {
+        choose_signature_library(node->config);
         log_start(node);
         notify_ready();
     } else {
