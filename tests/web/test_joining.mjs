@@ -40,8 +40,15 @@ async function voteByLink({ team, device, named, links, cluster }) {
   assert.doesNotMatch(await textOf(phone), /\b(key|id|file)\b/i);
   assert.deepEqual(await inspect(phone), []);
   assert.equal((await named('Mira Primer'))[0].joined, false, 'opening the link, as a mail scanner does, must not use it');
+  await phone.evaluate(() => {
+    globalThis.headings = new Set();
+    new MutationObserver(() => globalThis.headings.add(document.querySelector('h1')?.textContent)).observe(document.body, { childList: true, subtree: true });
+  });
   await press(phone, 'Join as Mira Primer');
   await (await fieldOf(phone, 'Yes')).focus();
+  const headings = await phone.evaluate(() => [...globalThis.headings].join('\n'));
+  assert.match(headings, /A new roof/);
+  assert.doesNotMatch(headings, /link is missing/, 'no error appears while the page of the vote loads');
   await phone.keyboard.press('Space');
   await press(phone, 'Cast my vote: Yes');
   await sees(phone, 'Your vote is in.');

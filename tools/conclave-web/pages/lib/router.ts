@@ -1,6 +1,6 @@
 // Follows links between pages without a request for a new document.
 import { options, type VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { ROOT } from './root.ts';
 
 /**
@@ -74,6 +74,17 @@ export function useLocation() {
     path: (belowRoot(location.pathname) ?? location.pathname).replace(/(?<=.)\/+$/, ''),
     search: new URLSearchParams(location.search),
   };
+}
+
+/**
+ * Returns the fragment of the page's address, with its "#". A page that the reader has left stays
+ * on the screen until the next one is loaded, and keeps its fragment for that time.
+ */
+export function useFragment() {
+  const { path } = useLocation();
+  const own = useRef({ path, hash: '' }).current;
+  if (path === own.path) own.hash = location.hash;
+  return own.hash;
 }
 
 /**

@@ -11,7 +11,7 @@ import { identityOf, markSeen, useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { NAME_MOST } from '../lib/people.ts';
 import { errorOf } from '../lib/problem.ts';
-import { useLocation } from '../lib/router.ts';
+import { useFragment } from '../lib/router.ts';
 import { Act } from '../parts/act.tsx';
 import { Failure, Heading, Loaded } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
@@ -80,8 +80,7 @@ function ByLink({ fragment }: { fragment: string }) {
 }
 
 export function AddKey({ search }: { search: URLSearchParams }) {
-  useLocation(); // renders again if another link is opened in this tab
-  const { hash } = location;
+  const hash = useFragment();
   let content;
   try {
     content =

@@ -11,7 +11,7 @@ import { useIdentity } from '../lib/keys.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { hasWebAuthn } from '../lib/passkey.ts';
 import { callingName, NAME_MOST } from '../lib/people.ts';
-import { navigate, useLocation } from '../lib/router.ts';
+import { navigate, useFragment } from '../lib/router.ts';
 import { dateTime, deadlineOf, longDate } from '../lib/time.tsx';
 import { Capable } from '../parts/capable.tsx';
 import { Door } from '../parts/door.tsx';
@@ -306,8 +306,7 @@ async function look(fragment: string) {
 }
 
 export function Join() {
-  useLocation(); // renders again if another link is opened in this tab
-  const { hash } = location;
+  const hash = useFragment();
   const answer = useLoaded(`link ${hash}`, () => look(hash));
   const isRead = useIdentity() !== undefined;
   return (
