@@ -86,10 +86,10 @@ async function checkChoice({ browser, site }) {
 // --- Joining and voting ---
 
 /** Invites a person, and returns the secret of the link. */
-async function invite(team, id, name) {
+async function invite(team, id, name, fields = {}) {
   const secret = randomBytes(16);
   const link = keyOf(Buffer.from(hkdfSync('sha256', secret, '', 'conclave link v1', 32))).publicKey;
-  await team.submit('ada', 'member.invite', { people: [{ id, name, link }] });
+  await team.submit('ada', 'member.invite', { people: [{ id, name, link, ...fields }] });
   return secret.toString('base64url');
 }
 
@@ -176,6 +176,21 @@ async function checkMainPages({ team, site }, page, language) {
   assert.deepEqual(faults, []);
 }
 
+/** The cluster gives these to-do items English titles: unread notices, and the call to apply. */
+async function checkOwnTitles({ browser, site, team }, page) {
+  await invite(team, 'twice', 'سمير');
+  await invite(team, 'twice', 'سمير'); // a new link is a notice
+  await page.goto(site);
+  const secret = await invite(team, 'newcomer', WORDS.ar.name, { status: 'applicant' });
+  const newcomer = await deviceOf(browser, 'ar', `${site}/join#${secret}`);
+  await press(newcomer, WORDS.ar.join);
+  for (const [home, address] of [[page, '/notices'], [newcomer, '/submit']]) {
+    await home.waitForSelector(`main li a[href="${address}"]`);
+    assert.deepEqual(await englishOn(home, team), []);
+  }
+  await newcomer.browserContext().close();
+}
+
 /** The figure above the seats reads from the right, with the votes in favour first. So must the seats. */
 async function checkSeats({ site }, page) {
   await page.goto(`${site}/decisions/H-001-vote/H-001`);
@@ -201,6 +216,7 @@ test('languages', { timeout: 900_000 }, async (t) => {
   await signIn(page, group.site, team.keyFile('ada'));
   await t.test('de: the main pages are accessible and fit a phone', () => checkMainPages(group, page, 'de'));
   await t.test('ar: the main pages are accessible, fit a phone, and have no English', () => checkMainPages(group, page, 'ar'));
+  await t.test('ar: the to-do list has no English', () => checkOwnTitles(group, page));
   await t.test('ar: yes is on the right', () => checkSeats(group, page));
   await t.test('the check finds seeded English', () => findSeededEnglish(group, page));
   await page.close();

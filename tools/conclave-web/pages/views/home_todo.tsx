@@ -152,10 +152,18 @@ function Recovery({ item, isOwn }: { item: Api.TodoItem; isOwn: boolean }) {
   );
 }
 
+/** The kinds whose title is an English text of the cluster. Their description takes its place. */
+const UNTITLED = ['asks', 'apply'];
+
+function titleOf({ kind, title, words }: Api.TodoItem) {
+  if (kind === 'notices') return t('Unread notices');
+  return UNTITLED.includes(kind) ? capital(words?.what ?? '') : title || (words?.action ?? '');
+}
+
 /** Returns the line below the title of an item. It must not repeat the title. */
 function detailOf({ kind, due, words }: Api.TodoItem) {
   if (kind === 'notices') return t('What officers have done');
-  if (kind === 'asks') return null;
+  if (UNTITLED.includes(kind)) return null;
   return kind === 'task' && due !== '0'
     ? t('Your task, due on {date}', { date: dayAndMonth(Number(due)) })
     : capital(words?.what ?? '');
@@ -170,7 +178,7 @@ const Waiting = ({ item }: { item: Api.TodoItem }) => (
       />
     }
     href={todoPage(item)}
-    title={item.title || (item.words?.action ?? '')}
+    title={titleOf(item)}
     end={<Due item={item} />}
   >
     {detailOf(item)}
