@@ -111,7 +111,7 @@ build() {
         show cmake --preset release -DBUILD_TESTING=OFF >"$directory/configure.out" || { cat "$directory/configure.out"; exit 1; }
         head -n 1 "$directory/configure.out"
     fi
-    local command=(cmake --build --preset release --target conclave conclaved conclave-web)
+    local command=(cmake --build --preset release --target conclave conclaved conclave-web libconclave) # all that `cmake --install` needs
     printf '%s$ %s%s\n' "$blue" "${command[*]}" "$plain"
     "${command[@]}" 2>&1 | while IFS= read -r line; do
         if [[ "$line" =~ ^\[([0-9]+)/([0-9]+)\] ]]; then
