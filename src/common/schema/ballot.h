@@ -32,14 +32,18 @@
     F(poll, ID, REQUIRED, 0, 0, "The poll") \
     F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
+    F(since, TIME, OPTIONAL, 0, 0, "Only ballots from this time on") \
+    F(until, TIME, OPTIONAL, 0, 0, "Only ballots before this time") \
     F(brief, FLAG, OPTIONAL, 0, 0, "Leave out the rationales, and where each ballot came from")
 
 #define BALLOT_QUERIES(Q) \
     Q(ballot_get, BALLOT_GET, "ballot.get", .path = "polls/{poll}/ballots/{member}", \
       .example = "{'poll': 'lunch', 'member': 'bob'}") \
     Q(ballot_list, BALLOT_LIST, "ballot.list", .path = "polls/{poll}/ballots", \
-      .details = "In the order of the voters' admission. With `brief`, the node does not read " \
-                 "the log, so `why`, `imported` and `by` are nil.", \
+      .details = \
+          "In the order of the voters' admission. With `brief`, the node does not read " \
+          "the log, so `why`, `imported` and `by` are nil. With `since` or `until`, a page " \
+          "can be empty although it has `more`.", \
       .example = "{'poll': 'lunch', 'limit': 1}")
 
 #define BALLOT_IN(F) \

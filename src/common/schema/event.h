@@ -6,6 +6,7 @@
 
 #define EVENT_LIST(F) \
     F(from, INDEX, OPTIONAL, 1, UINT64_MAX, "The log entry whose events come first") \
+    F(to, INDEX, OPTIONAL, 1, UINT64_MAX, "The log entry whose events come last") \
     F(since, TIME, OPTIONAL, 0, 0, "Start with the events of this log time instead") \
     F(until, TIME, OPTIONAL, 0, 0, "End before the events of this log time") \
     F(position, NUMBER, OPTIONAL, 0, 0, "The first event in that entry") \

@@ -113,22 +113,43 @@
 
 #define MEMBER_GET(F) F(id, ID, REQUIRED, 0, 0, "The member")
 
+#define MEMBER_FILTER(F) \
+    F(invited, FLAG, OPTIONAL, 0, 0, "Only members who have not joined") \
+    F(invitation, WORD, OPTIONAL, 0, 0, "none, valid, expired or waiting") \
+    F(status, WORD, OPTIONAL, 0, 0, "active, applicant, suspended, retired, historic or revoked") \
+    F(kind, WORD, OPTIONAL, 0, 0, "model, person or service") \
+    F(group, TEXT, OPTIONAL, 1, LIMIT_LABEL_BYTES, "Only members with this class or role") \
+    F(any_group, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "Only members with one of these") \
+    F(named, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, \
+      "Only members whose name or id has these words") \
+    F(any_name, LABELS, OPTIONAL, 0, LIMIT_LISTED_IDS, "Only members with one of these names")
+
 #define MEMBER_LIST(F) \
     F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
-    F(applicants, FLAG, OPTIONAL, 0, 0, "Only applicants, in the order of their admission") \
-    F(invited, FLAG, OPTIONAL, 0, 0, "Only members who have not joined, in the same order") \
+    F(by_admission, FLAG, OPTIONAL, 0, 0, "In the order of admission") \
+    F(applicants, FLAG, OPTIONAL, 0, 0, "Only applicants") \
     F(spelled, ID, OPTIONAL, 0, 0, "Only members with this id in any letter case") \
     F(ids, LABELS, OPTIONAL, 0, LIMIT_LISTED_IDS, "Only the members with these ids") \
-    F(named, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "Only members whose name or id has these words")
+    MEMBER_FILTER(F)
+
+#define MEMBER_COUNT(F) \
+    F(after, ID, OPTIONAL, 0, 0, "The `next` of the previous page") \
+    MEMBER_FILTER(F)
 
 #define MEMBER_QUERIES(Q) \
+    Q(member_count, MEMBER_COUNT, "member.count", .path = "member-counts", \
+      .details = "Totals of the members whom `member.list` selects with these params. A page " \
+                 "covers 4,096 members, so add up all pages.", \
+      .example = "{'status': 'active'}") \
     Q(member_get, MEMBER_GET, "member.get", .path = "members/{id}", .example = "{'id': 'bob'}") \
     Q(member_list, MEMBER_LIST, "member.list", .path = "members", \
-      .details = "By id. `spelled` finds at most 8 members, and overrides the other params. " \
-                 "So does `ids`, which keeps its order and leaves out unknown ids. `named` " \
-                 "[searches](SEMANTICS.md#search), so a page can be empty although it has " \
-                 "`more`. Older nodes ignore all three. Only `spelled` and `ids` find trustees.", \
+      .details = "By id, but `applicants` and `invited` in the order of admission. `spelled` " \
+                 "finds at most 8 members, and overrides the other params. So does `ids`, which " \
+                 "keeps its order and leaves out unknown ids. Only these two find trustees. " \
+                 "`named` [searches](SEMANTICS.md#search), and overrides `any_name`, whose " \
+                 "names must have the same words in any order. With a filter, a page can be " \
+                 "empty although it has `more`. Older nodes ignore what they do not know.", \
       .example = "{'limit': 2, 'after': 'ann'}")
 
 #define MEMBER_CHANGED(F) \

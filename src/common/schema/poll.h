@@ -92,6 +92,7 @@
 #define POLL_ROLL(F) \
     F(id, ID, REQUIRED, 0, 0, "The poll") \
     F(member, ID, OPTIONAL, 0, 0, "Only this member") \
+    F(missing, FLAG, OPTIONAL, 0, 0, "Without `member`: only electors who have no ballot") \
     F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
 
@@ -134,7 +135,9 @@
     Q(poll_list, POLL_LIST, "poll.list", .path = "polls", \
       .example = "{'state': 'open', 'limit': 2}") \
     Q(poll_roll, POLL_ROLL, "poll.roll", .path = "polls/{id}/roll", \
-      .details = "In the order of admission.", .example = "{'id': 'lunch', 'limit': 3}") \
+      .details = "In the order of admission. With `missing`, a page can be empty although it has " \
+                 "`more`.", \
+      .example = "{'id': 'lunch', 'limit': 3}") \
     Q(poll_waiting, POLL_WAITING, "poll.waiting", .path = "polls/waiting", \
       .summary = "List the open polls in which a member has not voted yet", \
       .details = "Shows only open polls that have the member on their roll, and no ballot of the " \

@@ -181,6 +181,9 @@ enum conclave_code query_event_list(const struct query *query)
     if (code == CONCLAVE_OK && params.until != SCHEMA_ABSENT) {
         code = event_search_end(query, first, params.until, &end);
     }
+    if (code == CONCLAVE_OK && params.to < end) {
+        end = params.to + 1;
+    }
     if (code == CONCLAVE_OK) {
         code = event_search_stored(query, first, &stored_ms);
     }

@@ -4,11 +4,11 @@
 #include "governance/group/power.h"
 #include "governance/member/affiliation.h"
 #include "governance/member/invitation.h"
+#include "governance/member/member_filter.h"
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
 #include "governance/member/query_member.h"
 #include "governance/member/trustee.h"
-#include "governance/state/match.h"
 #include "common/schema/member.h"
 
 #define MEMBER_PAIRS 16u
@@ -209,59 +209,89 @@ static enum conclave_code write_numbered(const struct query *query, uint32_t num
     return code;
 }
 
-/* Writes the member, but omits a trustee. */
-static enum conclave_code write_listed(const struct query *query, const struct member *member,
-                                       struct buffer *item)
-{
-    if (member->status == MEMBER_TRUSTEE) {
-        return CONCLAVE_OK;
-    }
-    codec_write_map(item, MEMBER_PAIRS);
-    return write_pairs(query, item, member);
-}
+struct listing {
+    struct member_filter filter;
+    bool by_number; /* the keys of the scan are numbers instead of ids */
+    struct buffer seen;
+};
 
-static enum conclave_code write_member(const struct query *query, void *context, struct slice id,
+/* Writes the member if the filter selects it. */
+static enum conclave_code write_listed(const struct query *query, void *context, struct slice key,
                                        struct slice value, struct buffer *item)
 {
-    (void)context;
-    (void)id;
-    uint32_t number;
+    struct listing *listing = context;
+    uint32_t number = 0;
     bool key_ended;
+    bool selected = false;
+    enum invitation_state invitation;
     struct member member;
-    enum conclave_code code = member_find_decode(value, &number, &key_ended);
+    enum conclave_code code = CONCLAVE_CORRUPT;
+    if (!listing->by_number) {
+        code = member_find_decode(value, &number, &key_ended);
+    } else if (key.size == sizeof number) {
+        number = load_be32(key.data);
+        code = CONCLAVE_OK;
+    }
     code = code == CONCLAVE_OK ? member_load(query->transaction, number, &member) : code;
-    return code == CONCLAVE_OK ? write_listed(query, &member, item) : code;
+    if (code == CONCLAVE_OK) {
+        buffer_clear(&listing->seen);
+        buffer_append(&listing->seen, member.id.data, member.id.size);
+        code = member_filter_test(&listing->filter, &member, &selected, &invitation);
+    }
+    if (code != CONCLAVE_OK || !selected) {
+        return code;
+    }
+    codec_write_map(item, MEMBER_PAIRS);
+    return write_pairs(query, item, &member);
 }
 
-static enum conclave_code write_by_number(const struct query *query, void *context,
-                                          struct slice number, struct slice value,
-                                          struct buffer *item)
+void query_members_scan(struct scan *scan, enum key_space space, uint32_t after)
 {
-    (void)context;
-    (void)value;
-    return number.size == sizeof(uint32_t) ? write_numbered(query, load_be32(number.data), item)
-                                           : CONCLAVE_CORRUPT;
+    struct key prefix;
+    struct key last;
+    key_begin(&prefix, space);
+    key_of_u32(&last, space, after);
+    scan_begin(scan, &prefix);
+    scan_after(scan, &last);
 }
 
-/* Answers with a page of the list of applicants, or of invitations. */
-static enum conclave_code list_by_number(const struct query *query,
-                                         const struct member_list_params *params)
+static enum conclave_code begin_scan(const struct query *query,
+                                     const struct member_list_params *params, bool by_number,
+                                     struct scan *scan)
+{
+    if (!by_number) {
+        struct key prefix;
+        key_begin(&prefix, KEY_MEMBER_ID);
+        scan_begin(scan, &prefix);
+        return query_scan_after(query, scan, params->after);
+    }
+    uint32_t after = 0;
+    enum key_space space = params->invited      ? KEY_INVITATION
+                           : params->applicants ? KEY_APPLICANT
+                                                : KEY_MEMBER;
+    enum conclave_code code =
+        params->after.size > 0 ? query_member_number(query, params->after, &after) : CONCLAVE_OK;
+    query_members_scan(scan, space, after);
+    return code;
+}
+
+/* Answers with a page of the members whom the parameters select. */
+static enum conclave_code list_selected(const struct query *query,
+                                        const struct member_list_params *params)
 {
     struct scan scan;
-    struct key prefix;
-    key_begin(&prefix, params->invited ? KEY_INVITATION : KEY_APPLICANT);
-    scan_begin(&scan, &prefix);
-    if (params->after.size > 0) {
-        uint32_t after;
-        enum conclave_code code = query_member_number(query, params->after, &after);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-        struct key key = scan.prefix;
-        key_u32(&key, after);
-        scan_after(&scan, &key);
+    struct listing listing;
+    listing.by_number = params->invited || params->applicants || params->by_admission;
+    buffer_init(&listing.seen, LIMIT_ID_BYTES);
+    enum conclave_code code = member_filter_open(&listing.filter, query, params);
+    code = code == CONCLAVE_OK ? begin_scan(query, params, listing.by_number, &scan) : code;
+    if (code == CONCLAVE_OK) {
+        code = query_list_matching(query, params->limit, &scan, write_listed, &listing,
+                                   member_filter_is_set(&listing.filter) ? &listing.seen : NULL);
     }
-    return query_list(query, params->limit, &scan, write_by_number, NULL);
+    member_filter_close(&listing.filter);
+    buffer_close(&listing.seen);
+    return code;
 }
 
 /* Answers with the members whose id is `id` in any letter case. */
@@ -316,48 +346,6 @@ static enum conclave_code list_ids(const struct query *query, const msgpack_obje
     return code;
 }
 
-struct naming {
-    struct match match;
-    struct buffer seen;
-};
-
-static enum conclave_code write_named(const struct query *query, void *context, struct slice id,
-                                      struct slice value, struct buffer *item)
-{
-    struct naming *naming = context;
-    struct member member;
-    uint32_t number;
-    bool key_ended;
-    buffer_clear(&naming->seen);
-    buffer_append(&naming->seen, id.data, id.size);
-    enum conclave_code code = member_find_decode(value, &number, &key_ended);
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, number, &member);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    match_begin(&naming->match);
-    match_add_id(&naming->match, id);
-    (void)match_add(&naming->match, member.name, id);
-    return match_is_complete(&naming->match) ? write_listed(query, &member, item)
-                                             : match_status(&naming->match);
-}
-
-static enum conclave_code list_named(const struct query *query,
-                                     const struct member_list_params *params, struct scan *scan)
-{
-    struct naming naming;
-    buffer_init(&naming.seen, LIMIT_ID_BYTES);
-    enum conclave_code code = match_open(&naming.match, query, "named", params->named);
-    if (code == CONCLAVE_OK) {
-        code = query_list_matching(query, params->limit, scan, write_named, &naming, &naming.seen);
-    }
-    match_close(&naming.match);
-    buffer_close(&naming.seen);
-    return code;
-}
-
 enum conclave_code query_member_list(const struct query *query)
 {
     struct member_list_params params;
@@ -368,21 +356,7 @@ enum conclave_code query_member_list(const struct query *query)
     if (params.spelled.size > 0) {
         return list_spellings(query, params.spelled);
     }
-    if (params.ids != NULL) {
-        return list_ids(query, params.ids);
-    }
-    if (params.applicants || params.invited) {
-        return list_by_number(query, &params);
-    }
-    struct key prefix;
-    struct scan scan;
-    key_begin(&prefix, KEY_MEMBER_ID);
-    scan_begin(&scan, &prefix);
-    code = query_scan_after(query, &scan, params.after);
-    if (code == CONCLAVE_OK && params.named.data != NULL) {
-        return list_named(query, &params, &scan);
-    }
-    return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_member, NULL) : code;
+    return params.ids != NULL ? list_ids(query, params.ids) : list_selected(query, &params);
 }
 
 /* Refuses an unknown id, and names the members who have it in another letter case. */

@@ -502,13 +502,31 @@ enum conclave_code query_ballot_get(const struct query *query)
     return code;
 }
 
+struct listing {
+    const struct poll *poll;
+    uint64_t since_ms, until_ms;
+    struct buffer seen;
+};
+
 static enum conclave_code write_item(const struct query *query, void *context, struct slice member,
                                      struct slice value, struct buffer *item)
 {
+    struct listing *listing = context;
     struct ballot ballot;
+    struct member voter;
     enum conclave_code code = member.size == 4 ? ballot_decode(value, &ballot) : CONCLAVE_CORRUPT;
-    return code == CONCLAVE_OK ? write_ballot(query, item, context, load_be32(member.data), &ballot)
-                               : code;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (ballot.time_ms >= listing->since_ms && ballot.time_ms < listing->until_ms) {
+        return write_ballot(query, item, listing->poll, load_be32(member.data), &ballot);
+    }
+    code = member_load(query->transaction, load_be32(member.data), &voter);
+    if (code == CONCLAVE_OK) {
+        buffer_clear(&listing->seen);
+        buffer_append(&listing->seen, voter.id.data, voter.id.size);
+    }
+    return code;
 }
 
 enum conclave_code query_ballot_list(const struct query *query)
@@ -541,7 +559,13 @@ enum conclave_code query_ballot_list(const struct query *query)
         uint64_t limit = decrypts && (params.limit == 0 || params.limit > SEALED_PAGE_ITEMS)
                              ? SEALED_PAGE_ITEMS
                              : params.limit;
-        code = query_list(params.brief ? &without_log : query, limit, &scan, write_item, poll);
+        struct listing listing = {.poll = poll,
+                                  .since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since,
+                                  .until_ms = params.until};
+        buffer_init(&listing.seen, LIMIT_ID_BYTES);
+        code = query_list_matching(params.brief ? &without_log : query, limit, &scan, write_item,
+                                   &listing, &listing.seen);
+        buffer_close(&listing.seen);
     }
     poll_free(poll);
     return code;

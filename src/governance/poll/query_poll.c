@@ -458,12 +458,46 @@ static enum conclave_code write_voter(const struct query *query, struct buffer *
     return write_carried_by(query, buffer, poll, voter->member);
 }
 
+static enum conclave_code is_missing(const struct query *query, const struct poll *poll,
+                                     const struct roll_voter *voter, bool *missing)
+{
+    struct key key;
+    bool voted = false;
+    key_of_u32_u32(&key, KEY_BALLOT, poll->number, voter->member);
+    enum conclave_code code = store_has(query->transaction, &key, &voted);
+    *missing = voter->elector && !voted;
+    return code;
+}
+
+/* Ends a page after this voter, who is not on it. */
+static enum conclave_code end_after(const struct query *query, uint32_t voter, struct page *page)
+{
+    struct member member = {0};
+    enum conclave_code code = member_load(query->transaction, voter, &member);
+    page->more = true;
+    page->next = member.id;
+    return code;
+}
+
 static enum conclave_code fill_roll(const struct query *query, const struct poll *poll,
-                                    uint32_t after, struct page *page)
+                                    uint32_t after, bool only_missing, struct page *page)
 {
     struct roll_voter voter;
+    uint32_t left_out = 0;
     enum conclave_code code;
     while ((code = roll_next(query->transaction, poll->roll, after, &voter)) == CONCLAVE_OK) {
+        bool wanted = true;
+        after = voter.member;
+        code = only_missing ? is_missing(query, poll, &voter, &wanted) : CONCLAVE_OK;
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        if (!wanted && ++left_out == LIMIT_PAGE_ITEMS) {
+            return end_after(query, after, page);
+        }
+        if (!wanted) {
+            continue;
+        }
         if (page_full(page)) {
             return CONCLAVE_OK;
         }
@@ -474,7 +508,6 @@ static enum conclave_code fill_roll(const struct query *query, const struct poll
         if (!page_claim_item(page)) {
             return CONCLAVE_OK;
         }
-        after = voter.member;
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -517,7 +550,7 @@ enum conclave_code query_poll_roll(const struct query *query)
     code = query_load_poll(query, params.id, poll);
     if (code == CONCLAVE_OK) {
         code = member != 0 ? add_one_voter(query, poll, member, &page)
-                           : fill_roll(query, poll, after, &page);
+                           : fill_roll(query, poll, after, params.missing, &page);
     }
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);

@@ -132,6 +132,7 @@ struct query;
     H("meeting.occurrences", query_meeting_occurrences) \
     H("meeting.sitting", query_meeting_sitting)         \
     H("meeting.sittings", query_meeting_sittings)       \
+    H("member.count", query_member_count)               \
     H("member.get", query_member_get)                   \
     H("member.list", query_member_list)                 \
     H("node.list", query_node_list)                     \

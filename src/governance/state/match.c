@@ -102,23 +102,46 @@ void match_begin(struct match *match)
     match->work += OBJECT_WORK;
 }
 
-/* Searches a text. Returns the offset of the first word in its folded form, or MATCH_NOWHERE. */
-static size_t find(struct match *match, struct slice text)
+/* Searches a folded text. Returns the offset of the first word, or MATCH_NOWHERE. */
+static size_t find_folded(struct match *match, const struct buffer *folded)
 {
     size_t first = MATCH_NOWHERE;
-    match->folded.size = 0; /* keeps an earlier failure for match_status */
-    fold(text, &match->folded);
-    match->work += text.size > match->folded.size ? text.size : match->folded.size;
-    for (uint32_t i = 0; match->folded.size > 0 && i < match->word_count; i++) {
-        const uint8_t *found = memmem(match->folded.data, match->folded.size, match->word[i].data,
-                                      match->word[i].size);
+    for (uint32_t i = 0; folded->size > 0 && i < match->word_count; i++) {
+        const uint8_t *found =
+            memmem(folded->data, folded->size, match->word[i].data, match->word[i].size);
         if (found != NULL) {
-            size_t offset = (size_t)(found - match->folded.data);
+            size_t offset = (size_t)(found - folded->data);
             first = offset < first ? offset : first;
             match->missing &= ~(1u << i);
         }
     }
     return first;
+}
+
+/* Searches a text. Returns the offset of the first word in its folded form, or MATCH_NOWHERE. */
+static size_t find(struct match *match, struct slice text)
+{
+    match->folded.size = 0; /* keeps an earlier failure for match_status */
+    fold(text, &match->folded);
+    match->work += text.size > match->folded.size ? text.size : match->folded.size;
+    return find_folded(match, &match->folded);
+}
+
+static size_t letters_of(const struct buffer *folded)
+{
+    size_t letters = 0;
+    for (size_t i = 0; i < folded->size; i++) {
+        letters += folded->data[i] != ' ' && folded->data[i] != ',';
+    }
+    return letters;
+}
+
+bool match_is_all_of(struct match *match, const struct match *other)
+{
+    match_begin(match);
+    (void)find_folded(match, &other->folded);
+    return match_is_complete(match) && (match->word_count == MATCH_WORDS_MAX ||
+                                        letters_of(&match->words) == letters_of(&other->folded));
 }
 
 bool match_may_show(struct match *match, struct slice text, struct slice of)

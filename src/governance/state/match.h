@@ -40,6 +40,10 @@ bool match_may_show(struct match *match, struct slice text, struct slice of);
  * `of` is the id of the member who wrote or bears it, or empty. */
 bool match_add(struct match *match, struct slice text, struct slice of);
 
+/* Returns whether the text that `other` has searched last consists of the words of `match`, in any
+ * order and with or without commas. With MATCH_WORDS_MAX words, the text can have more. */
+bool match_is_all_of(struct match *match, const struct match *other);
+
 /* Searches the object's id, which matches only a word that it starts with. Otherwise short words
  * would find random ids. */
 void match_add_id(struct match *match, struct slice id);
