@@ -29,7 +29,7 @@ const routes = [
   ['comments?on=proposal%2FH-001'], ['comments/1'], ['comments/count?on=proposal/H-001'], ['comments/threads'], ['meetings'], ['meetings/weekly'], ['meetings/weekly/occurrences'], ['todo?member=ada'], ['cluster'], ['nodes'], ['nodes/tokens'],
   ['meetings/weekly/sitting'], ['meetings/weekly/sittings'], ['meetings/weekly/attendance'], ['meetings/weekly/business'], ['minutes?meeting=weekly'],
   ['log/entries?from=1&limit=3'], ['log/events?from=1&limit=3'], ['record/checkpoint'], ['record/leaves?from=0&limit=2'], ['record/proof?leaf=0'], ['record/receipt?poll=lunch&member=cleo'], ['record/signers'], ['status'], [''],
-  ['withholdings'], ['recoveries'], ['links'], ['asks'], ['search?q=threads'], ['members?named=lind'], ['members?ids=ada&ids=bob'],
+  ['withholdings'], ['recoveries'], ['links'], ['asks'], ['search?q=threads'], ['members?named=lind'], ['member-counts'], ['reports?brief=true'], ['members?ids=ada&ids=bob'],
   ['groups'], ['groups/chair'], ['groups/chair/holders'], ['notices'], ['constitution/versions'], ['plan?proposal=H-001'],
   ['trustees'], ['trustees/trustee1/work'], ['polls/blind', 'poll show blind'], ['polls/blind/key'], ['polls/blind/ceremony'], ['polls/blind/box'], ['polls/blind/ballots'],
   ['polls/blind/tally'], ['polls/twice'], ['polls/revised/ballots'], ['decisions/revised/q'], ['decisions/ranking/q'], ['polls/ranking/steps'], ['polls/ranking/rankings'],
@@ -39,7 +39,8 @@ const routes = [
 const problems = [
   ['polls?limit=0', 400, 'bad_request'], ['polls?limit=1001', 400, 'bad_request'], ['polls?limit=1&limit=2', 400, 'bad_request'], ['polls?colour=red', 400, 'bad_request'],
   ['comments', 400, 'bad_request'], ['decisions?in_force=perhaps', 400, 'bad_request'], ['commands/ada/xyz', 400, 'bad_request'], ['polls/none', 404, 'unknown_poll'],
-  ['members/none', 404, 'unknown_member'], ['nothing', 404, 'not_found'], ['events?types=%ff', 400, 'bad_request'],
+  ['members/none', 404, 'unknown_member'], ['nothing', 404, 'not_found'], ['events?types=%ff', 400, 'bad_request'], ['events?except=ballot', 400, 'bad_request'],
+  ['reports?brief=true&format=html', 400, 'bad_request'],
   ['reports?format=pdf', 400, 'bad_request'], ['reports?period=sometimes', 400, 'bad_request'], ['calendar?who=ada', 400, 'bad_request'], ['insights', 400, 'bad_request'], ['insights?poll=none', 404, 'unknown_poll'], ['calendar?format=pdf', 400, 'bad_request'],
   ['minutes', 400, 'bad_request'], ['minutes?meeting=weekly&format=pdf', 400, 'bad_request'], ['minutes?meeting=none', 404, 'not_found'], ['meetings/weekly/sitting?at=1', 404, 'not_found'],
   ['constitution', 404, 'not_found'], ['packed?of=members', 400, 'bad_request'], ['log/original?from=1', 401, 'proof_needed'],

@@ -42,6 +42,8 @@ const struct shape shapes_of_reports[] = {
                                   N("proposals", ""), N("decisions", ""))),
           "Equal parts of the period"),
         F("people", LIST(NAMED("report_person")), "The members who took part, by id"),
+        MAY("more_people", JSON_NUMBER,
+            "With `brief`: how many are left out. The 100 with the most contributions stay"),
         F("rationales", OBJECT(
             N("ballots", ""),
             N("reasons", ""),

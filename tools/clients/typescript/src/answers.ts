@@ -29,6 +29,7 @@ export interface Paths {
   'meetings/{id}/business': MeetingBusinessAnswer;
   'meetings/{id}/sitting': MeetingSittingAnswer;
   'meetings/{id}/sittings': MeetingSittingsAnswer;
+  'member-counts': MemberCountAnswer;
   'members/{id}': MemberGetAnswer;
   'members': MemberListAnswer;
   'nodes': NodeListAnswer;
@@ -121,6 +122,10 @@ export interface Queries {
     after?: string;
     /** The maximum number of items */
     limit?: number | Integer;
+    /** Only ballots from this time on */
+    since?: number | Integer;
+    /** Only ballots before this time */
+    until?: number | Integer;
     /** Leave out the rationales, and where each ballot came from */
     brief?: boolean;
   };
@@ -183,6 +188,8 @@ export interface Queries {
   'log/events': {
     /** The log entry whose events come first */
     from?: number | Integer;
+    /** The log entry whose events come last */
+    to?: number | Integer;
     /** Start with the events of this log time instead */
     since?: number | Integer;
     /** End before the events of this log time */
@@ -270,6 +277,23 @@ export interface Queries {
     /** The maximum number of items */
     limit?: number | Integer;
   };
+  'member-counts': {
+    /** The `next` of the previous page */
+    after?: string;
+    /** Only members who have not joined */
+    invited?: boolean;
+    invitation?: 'none' | 'valid' | 'expired' | 'waiting';
+    status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+    kind?: 'model' | 'person' | 'service';
+    /** Only members with this class or role */
+    group?: string;
+    /** Only members with one of these */
+    any_group?: Array<string>;
+    /** Only members whose name or id has these words */
+    named?: string;
+    /** Only members with one of these names */
+    any_name?: Array<string>;
+  };
   'members/{id}': {
     /** The member */
     id: string;
@@ -279,16 +303,27 @@ export interface Queries {
     after?: string;
     /** The maximum number of items */
     limit?: number | Integer;
-    /** Only applicants, in the order of their admission */
+    /** In the order of admission */
+    by_admission?: boolean;
+    /** Only applicants */
     applicants?: boolean;
-    /** Only members who have not joined, in the same order */
-    invited?: boolean;
     /** Only members with this id in any letter case */
     spelled?: string;
     /** Only the members with these ids */
     ids?: Array<string>;
+    /** Only members who have not joined */
+    invited?: boolean;
+    invitation?: 'none' | 'valid' | 'expired' | 'waiting';
+    status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+    kind?: 'model' | 'person' | 'service';
+    /** Only members with this class or role */
+    group?: string;
+    /** Only members with one of these */
+    any_group?: Array<string>;
     /** Only members whose name or id has these words */
     named?: string;
+    /** Only members with one of these names */
+    any_name?: Array<string>;
   };
   'nodes': {
   };
@@ -378,6 +413,8 @@ export interface Queries {
     id: string;
     /** Only this member */
     member?: string;
+    /** Without `member`: only electors who have no ballot */
+    missing?: boolean;
     /** Start after this member */
     after?: string;
     /** The maximum number of items */
@@ -647,6 +684,8 @@ export interface Queries {
     format?: string;
     /** The time zone of days and times, such as Europe/Berlin or -03:30; by default UTC */
     zone?: string;
+    /** true: JSON without `process.acts`, `rationales.copies` and most `people` */
+    brief?: string;
   };
   'insights': {
     /** The poll */
@@ -1371,6 +1410,18 @@ export type MeetingSittingAnswer = {
 
 export type MeetingSittingsAnswer = {
   items: Array<SittingSummary>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type MemberCountAnswer = {
+  items: Array<MemberTotal>;
   /** The log index of the state that is shown */
   index: Integer;
   /** Whether another page follows */
@@ -2278,6 +2329,8 @@ export type Report = {
   }>;
   /** The members who took part, by id */
   people: Array<ReportPerson>;
+  /** With `brief`: how many are left out. The 100 with the most contributions stay */
+  more_people?: number;
   rationales: {
     ballots: number;
     reasons: number;
@@ -6597,6 +6650,21 @@ export type SittingSummary = {
   attended: Integer;
   /** How many discussions and votes began */
   business: Integer;
+};
+
+/** The members of one status and kind, and one state of their invitation. */
+export type MemberTotal = {
+  status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+  kind: 'model' | 'person' | 'service';
+  /** `none` after the join */
+  invitation: 'none' | 'valid' | 'expired' | 'waiting';
+  members: Integer;
+  /** The sum of their weights */
+  weight: Integer;
+  /** The lowest weight */
+  lightest: Integer;
+  /** The highest weight */
+  heaviest: Integer;
 };
 
 export type MemberKey = {

@@ -15,6 +15,7 @@
 #include "common/base/decimal.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
+#include "server/api/brief.h"
 #include "server/api/health.h"
 #include "server/api/routes.h"
 #include "server/limits.h"
@@ -83,15 +84,22 @@ static bool parse_period(struct scope *scope, const char *name, const char *zone
     return true;
 }
 
-/* Makes a report. `params` has the period, the format and the time zone, each ended by a NUL. */
+/* Makes a report. `params` has the period, the format, the time zone and `brief`, each ended by a
+ * NUL. */
 static void make_report(struct api_job *job, struct conclave_client *client)
 {
     const char *name = (const char *)job->params.data;
     const char *format = name + strlen(name) + 1;
     const char *zone = format + strlen(format) + 1;
+    const char *brief = zone + strlen(zone) + 1;
+    bool is_brief = strcmp(brief, "true") == 0;
     struct source *source = job_source(job, client);
     struct report_period period;
     if (!check_layout(job, format, zone)) {
+        return;
+    }
+    if (is_brief ? strcmp(format, "json") != 0 : strcmp(brief, "false") != 0) {
+        fail(job, "brief is false, or true with the format json");
         return;
     }
     struct answer cluster = source_ask(source, "cluster.get");
@@ -105,8 +113,11 @@ static void make_report(struct api_job *job, struct conclave_client *client)
                   "in order, such as 2026-12-01..2026-12-15");
         return;
     }
-    answer_in_format(job, report_make(source, &period), format, report_write_html,
-                     report_write_markdown);
+    struct answer report = report_make(source, &period);
+    if (is_brief && report.json != NULL) {
+        brief_report(report);
+    }
+    answer_in_format(job, report, format, report_write_html, report_write_markdown);
 }
 
 /* --- insights?poll=lunch --- */
@@ -260,8 +271,8 @@ static void make_logo(struct api_job *job, struct conclave_client *client)
 
 static const struct document documents[] = {
     {"reports",
-     {"period", "format", "zone"},
-     {"week", "json", ""},
+     {"period", "format", "zone", "brief"},
+     {"week", "json", "", "false"},
      UPSTREAM_REPORTS,
      false,
      make_report},

@@ -387,7 +387,7 @@ static bool is_parameter(void *context, const char *name, const char *value)
 {
     (void)context;
     return strcmp(name, "after") == 0 || strcmp(name, "types") == 0 ||
-           http_parameter_is_ignorable(value);
+           strcmp(name, "except") == 0 || http_parameter_is_ignorable(value);
 }
 
 /* Reads the parameters. Answers the request and returns false if they are wrong. */
@@ -395,14 +395,17 @@ static bool read_request(struct http_request *request, uint64_t *index, uint64_t
 {
     const char *after = http_header(request, "Last-Event-ID");
     const char *list = http_parameter(request, "types");
+    const char *except = http_parameter(request, "except");
+    uint64_t unwanted = 0;
     struct slice unknown;
     const char *problem = NULL;
     after = after == NULL || after[0] == '\0' ? http_parameter(request, "after") : after;
     if (!http_parameters(request, NULL, is_parameter)) {
-        problem = "the parameters here are \"after\" and \"types\"";
+        problem = "the parameters here are \"after\", \"types\" and \"except\"";
     } else if (after != NULL && (!decimal_parse_u64(after, index) || *index == UINT64_MAX)) {
         problem = "the id of the last event is no log index";
-    } else if (list != NULL && !types_parse(list, types, &unknown)) {
+    } else if ((list != NULL && !types_parse(list, types, &unknown)) ||
+               (except != NULL && !types_parse(except, &unwanted, &unknown))) {
         problem = scope_format(
             http_scope(request),
             "there is no type of event \"%.*s\"; docs/reference/PROTOCOL.md lists them",
@@ -411,6 +414,7 @@ static bool read_request(struct http_request *request, uint64_t *index, uint64_t
     if (problem != NULL) {
         problem_answer(request, CONCLAVE_BAD_REQUEST, problem);
     }
+    *types &= ~unwanted;
     return problem == NULL;
 }
 

@@ -608,6 +608,12 @@ SittingSummary = TypedDict("SittingSummary", {"id": str, "at": Time, "attended":
     "business": Integer})
 MeetingSittingsAnswer = TypedDict("MeetingSittingsAnswer", {"items": list[SittingSummary],
     "index": Integer, "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
+MemberTotal = TypedDict("MemberTotal", {"status": Literal["active", "applicant", "suspended",
+    "retired", "historic", "revoked"], "kind": Literal["model", "person", "service"],
+    "invitation": Literal["none", "valid", "expired", "waiting"], "members": Integer,
+    "weight": Integer, "lightest": Integer, "heaviest": Integer})
+MemberCountAnswer = TypedDict("MemberCountAnswer", {"items": list[MemberTotal], "index": Integer,
+    "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 MemberGetAnswer_Invitation = TypedDict("MemberGetAnswer_Invitation", {"by": str, "until": Time,
     "waiting": Optional[Hex]})
 MemberKey = TypedDict("MemberKey", {"key": Hex, "from": Integer, "until": Optional[Integer],
@@ -1216,8 +1222,9 @@ Report = TypedDict("Report", {"period": Report_Period, "before": Report_Before, 
     "unvoted": NotRequired[list[Report_Unvoted]], "superseded": list[Report_Superseded],
     "open": Report_Open, "tasks": Report_Tasks, "measures": list[Report_Measures],
     "activity": list[Report_Activity], "people": list[ReportPerson],
-    "rationales": Report_Rationales, "insight": Optional[Report_Insight], "process": ReportProcess,
-    "alerts": list[Report_Alerts], "operations": Optional[Report_Operations]})
+    "more_people": NotRequired[int], "rationales": Report_Rationales,
+    "insight": Optional[Report_Insight], "process": ReportProcess, "alerts": list[Report_Alerts],
+    "operations": Optional[Report_Operations]})
 Insight_Hidden = TypedDict("Insight_Hidden", {"mode": Literal["sealed", "secret"],
     "answers": Literal["none", "first", "all"]})
 Insight_Reasons_Items = TypedDict("Insight_Reasons_Items", {"question": str, "member": str,
@@ -1701,6 +1708,8 @@ class Get(Protocol):
     @overload
     def __call__(self, route: Literal["meetings/{id}/sittings"], params: Params = None) -> MeetingSittingsAnswer: ...
     @overload
+    def __call__(self, route: Literal["member-counts"], params: Params = None) -> MemberCountAnswer: ...
+    @overload
     def __call__(self, route: Literal["members/{id}"], params: Params = None) -> MemberGetAnswer: ...
     @overload
     def __call__(self, route: Literal["members"], params: Params = None) -> MemberListAnswer: ...
@@ -1832,6 +1841,8 @@ class List(Protocol):
     def __call__(self, route: Literal["meetings/{id}/business"], params: Params = None) -> Iterator[Business]: ...
     @overload
     def __call__(self, route: Literal["meetings/{id}/sittings"], params: Params = None) -> Iterator[SittingSummary]: ...
+    @overload
+    def __call__(self, route: Literal["member-counts"], params: Params = None) -> Iterator[MemberTotal]: ...
     @overload
     def __call__(self, route: Literal["members"], params: Params = None) -> Iterator[Member]: ...
     @overload

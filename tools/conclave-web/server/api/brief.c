@@ -1,0 +1,67 @@
+/* See brief.h. */
+#include "server/api/brief.h"
+
+#include <stdlib.h>
+
+#include "client/report/compose.h"
+
+#define PEOPLE_MOST 100u
+
+struct rank {
+    uint64_t contributions;
+    size_t place; /* in `people` */
+};
+
+static int by_place(const void *one, const void *other)
+{
+    const struct rank *a = one;
+    const struct rank *b = other;
+    return (a->place > b->place) - (a->place < b->place);
+}
+
+static int most_active_first(const void *one, const void *other)
+{
+    const struct rank *a = one;
+    const struct rank *b = other;
+    int order = (a->contributions < b->contributions) - (a->contributions > b->contributions);
+    return order != 0 ? order : by_place(a, b);
+}
+
+static uint64_t contributions_of(struct answer person)
+{
+    static const char *const kinds[] = {"ballots", "open",      "comments",
+                                        "reviews", "proposals", "tasks"};
+    uint64_t sum = 0;
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        sum += answer_u64(person, kinds[i]);
+    }
+    return sum;
+}
+
+void brief_report(struct answer report)
+{
+    struct scope *scope = report.scope;
+    json_t *people = answer_at(report, "people").json;
+    size_t count = json_array_size(people);
+    size_t kept = count < PEOPLE_MOST ? count : PEOPLE_MOST;
+    struct rank *ranks = scope_allocate(scope, count + 1, sizeof *ranks);
+    if (ranks == NULL) {
+        return;
+    }
+    for (size_t i = 0; i < count; i++) {
+        struct answer person = answer_borrow(scope, json_array_get(people, i));
+        ranks[i] = (struct rank){contributions_of(person), i};
+    }
+    qsort(ranks, count, sizeof *ranks, most_active_first);
+    qsort(ranks, kept, sizeof *ranks, by_place);
+    struct answer active = compose_array(scope);
+    for (size_t i = 0; i < kept; i++) {
+        json_t *person = json_array_get(people, ranks[i].place);
+        compose_add_value(active, answer_borrow(scope, person));
+    }
+    compose_set(report,
+                PARAMS(compose_value("people", active), param_number("more_people", count - kept)));
+    compose_set(answer_at(report, "process"), PARAMS(compose_value("acts", compose_array(scope))));
+    compose_set(answer_at(report, "rationales"),
+                PARAMS(compose_value("copies", compose_array(scope))));
+}
