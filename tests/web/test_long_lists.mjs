@@ -1,6 +1,5 @@
-// Tests that pages of a large cluster load only what they show, and the rest when the reader asks for it.
+// Tests that pages load only the beginning of a long list, and the rest when the reader asks for it. test_page_bytes.mjs has the lists of members.
 import assert from 'node:assert/strict';
-import { createHash } from 'node:crypto';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster } from '../process/support/cluster.mjs';
@@ -14,7 +13,6 @@ test('long lists', { timeout: 600_000 }, async (t) => {
   const site = cluster.webUrl();
   const submit = (kind, bodies) => submitEach(cluster, bodies.length, (i) => ({ kind, body: bodies[i] }));
   const poll = (id, title) => ({ id, title, open_for_ms: 86_400_000, questions: [{ id: 'q', title: 'Shall we?', policy: 'simple-majority' }] });
-  await submit('member.admit', times(9999, (n) => ({ id: `m${n}`, key: createHash('sha256').update(n).digest(), status: n === '248' ? 'applicant' : 'active' })));
   await submit('poll.open', [poll('first', 'The first poll')]);
   await submit('poll.open', times(10, (n) => poll(`later-${n}`, 'A later poll')));
   await submit('proposal.submit', [{ id: 'first', title: 'The first proposal', body: '' }]);
@@ -24,30 +22,8 @@ test('long lists', { timeout: 600_000 }, async (t) => {
 
   const page = await open(await launch(t), site);
   await signIn(page, site, path.join(cluster.data, 'chair.key'));
-  let requests = [];
-  page.on('request', (request) => requests.push(request.url().replace(`${site}/api/v1/`, '')));
-  const visit = async (address) => {
-    await page.goto('about:blank'); // the previous page may still reload its lists
-    requests = [];
-    return page.goto(site + address);
-  };
-  const listsOfMembers = () => [...new Set(requests.filter((request) => request.startsWith('members?')))];
+  const visit = (address) => page.goto(site + address);
   const text = () => page.evaluate(() => document.body.innerText);
-
-  await t.test('all of 10,000 members are loaded only for a search', async () => {
-    await visit('/members');
-    await sees(page, 'Show 100 more');
-    await sees(page, '100 of 10,000 are listed.');
-    assert.deepEqual(listsOfMembers().filter((request) => request.includes('after=')), []);
-    await press(page, 'Show 100 more');
-    await sees(page, '200 of 10,000 are listed.');
-    await sees(page, 'm198');
-    await page.type('input[aria-label="Find somebody"]', 'm998');
-    await sees(page, '11 of 11 are listed.');
-    await visit('/members?status=applicant');
-    await sees(page, '1 of 1 are listed.');
-    await sees(page, 'm248');
-  });
 
   await t.test("a member's page has the latest votes and proposals", async () => {
     await visit('/members/chair');

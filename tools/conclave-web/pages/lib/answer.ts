@@ -2,12 +2,14 @@
 //
 // Parts of a page that show the same answer share one request. Events can arrive many times a
 // second, and in thousands of browsers at once. So a page pauses between two requests. The pause
-// grows with the server's response time. A hidden page reloads when it becomes visible.
+// grows with the server's response time, and in a crowd (crowd.ts) with the size of the answer. A
+// hidden page reloads when it becomes visible.
 import type * as Api from 'conclave-client/answers.ts';
 import type { Route } from 'conclave-client/gateway.ts';
 import { Problem } from 'conclave-client/problem.ts';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { get, type ParamsOf } from './api.ts';
+import { isOfCrowd } from './crowd.ts';
 import { listen, watchState, type ClusterEvent } from './live.ts';
 import { errorOf } from './problem.ts';
 
@@ -17,9 +19,11 @@ export type Loading<T> = {
   problem: Error | null;
   reload: () => Promise<void>;
 };
+/** Gets the answer that is shown, and whether an event may have changed it. */
+type Load<T> = (shown: T | undefined, isOutdated: boolean) => Promise<T>;
 /** A part of the page that shows an answer. */
 type Subscriber = {
-  load: () => Promise<unknown>;
+  load: (shown: never, isOutdated: boolean) => Promise<unknown>;
   concerns: (event: ClusterEvent) => boolean;
   render: () => void;
 };
@@ -27,6 +31,9 @@ type Subscriber = {
 const KNOWN_MOST = 200;
 const PAUSE_MS = 400;
 const PAUSE_FACTOR = 8;
+/** The events of a crowd reload an answer at this rate, but at least once a minute. */
+const CROWD_BYTES_S = 500;
+const CROWD_PAUSE_MOST_MS = 60_000;
 
 class Source {
   value: unknown = undefined;
@@ -34,8 +41,11 @@ class Source {
   users = new Set<Subscriber>();
   running: Promise<void> | null = null;
   again = false;
+  isOutdated = false;
+  loadedAt = 0;
   readyAt = 0;
   timer = 0;
+  dueAt = 0;
 
   /** Loads the answer now. If this is called during a request, the answer is loaded once more. */
   reload() {
@@ -52,17 +62,22 @@ class Source {
       clearTimeout(this.timer);
       this.timer = 0;
       const begun = performance.now();
+      const { isOutdated } = this;
+      this.isOutdated = false;
       try {
         const [user] = this.users;
-        this.value = await user.load();
+        const shown = this.value as never; // all users of a key load the same type
+        this.value = await user.load(shown, isOutdated);
         this.problem = null;
       } catch (error) {
         this.problem = errorOf(error);
+        this.isOutdated ||= isOutdated;
         // Drop the old answer, because a suspended member gets no updates and it would look
         // current.
         if (error instanceof Problem && error.code === 'not_active') this.value = undefined;
       }
       const now = performance.now();
+      this.loadedAt = now;
       this.readyAt = now + Math.max(PAUSE_MS, PAUSE_FACTOR * (now - begun));
       for (const { render } of this.users) render();
     }
@@ -72,15 +87,25 @@ class Source {
    * Loads the answer after a pause. The pause is partly random, so that not all browsers send
    * requests at once.
    */
-  reloadSoon() {
-    if (this.timer !== 0 || this.users.size === 0) return;
-    const waitMs = Math.max(0, this.readyAt - performance.now()) + Math.random() * PAUSE_MS;
+  reloadSoon(isForCrowd = false) {
+    this.isOutdated = true;
+    if (this.users.size === 0 || (this.timer !== 0 && isForCrowd)) return;
+    const readyAt = Math.max(this.readyAt, isForCrowd ? this.loadedAt + this.#crowdPauseMs() : 0);
+    const waitMs = Math.max(0, readyAt - performance.now()) + Math.random() * PAUSE_MS;
+    if (this.timer !== 0 && this.dueAt <= performance.now() + waitMs) return;
+    clearTimeout(this.timer);
+    this.dueAt = performance.now() + waitMs;
     this.timer = setTimeout(() => {
       this.timer = 0;
       if (document.hidden)
         document.addEventListener('visibilitychange', () => this.reloadSoon(), { once: true });
       else this.reload();
     }, waitMs);
+  }
+
+  #crowdPauseMs() {
+    const bytes = JSON.stringify(this.value ?? null).length;
+    return Math.min(CROWD_PAUSE_MOST_MS, (1000 * bytes) / CROWD_BYTES_S);
   }
 }
 
@@ -103,8 +128,8 @@ function sourceOf(key: string) {
 
 listen((events) => {
   for (const source of sources.values()) {
-    if (events === null || [...source.users].some(({ concerns }) => events.some(concerns)))
-      source.reloadSoon();
+    const own = events?.filter((event) => [...source.users].some((user) => user.concerns(event)));
+    if (!own || own.length > 0) source.reloadSoon(own?.every(isOfCrowd));
   }
 });
 watchState((state) => {
@@ -130,7 +155,7 @@ export function reloadAll() {
  */
 export function useLoaded<T>(
   key: string | null,
-  load: () => Promise<T>,
+  load: Load<T>,
   concerns: (event: ClusterEvent) => boolean = () => false,
 ): Loading<T> {
   const [, render] = useState(0);

@@ -18,6 +18,13 @@ export function watchIndexes(watcher: (index: number) => void) {
   noteIndex = watcher;
 }
 
+/** Is called after the gateway has answered a command of this tab (live.ts). */
+let noteCommand = () => {};
+
+export function watchCommands(watcher: () => void) {
+  noteCommand = watcher;
+}
+
 /** Whether the page's URL contains a password for a proxy. If so, fetch refuses relative URLs. */
 const hasPassword = /^\w+:\/\/[^/]*@/.test(globalThis.document?.baseURI ?? '');
 
@@ -26,7 +33,8 @@ export const gateway = new Gateway(async (path, options) => {
   const address = hasPassword ? urlOf(`/api/v1/${path}`) : `${ROOT}/api/v1/${path}`;
   const response = await fetch(address, options);
   const index = response.headers.get('Conclave-Index');
-  if (index && path !== 'events' && !options.method) noteIndex(Number(index));
+  if (index && !path.startsWith('events') && !options.method) noteIndex(Number(index));
+  if (path === 'commands') noteCommand();
   return response;
 });
 

@@ -6,7 +6,8 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { readMessages, type Message } from 'conclave-client/event_stream.ts';
 import { pause, Problem, problemOf } from 'conclave-client/problem.ts';
-import { request, watchIndexes } from './api.ts';
+import { request, watchCommands, watchIndexes } from './api.ts';
+import { isCrowded, noteEvents, noteHeartbeat, standIns, streamPath } from './crowd.ts';
 import { errorOf } from './problem.ts';
 
 /** The fields by which pages recognize the events that concern them. Each event has only some. */
@@ -78,6 +79,8 @@ function closeGap(seen: Partial<typeof start>) {
 }
 
 watchIndexes((answers) => closeGap({ answers }));
+// In a crowd, the event of the reader's own ballot would be late or missing.
+watchCommands(() => isCrowded() && publish(null));
 
 /** Events that arrived since the last call of the listeners. */
 let collected: ClusterEvent[] = [];
@@ -94,15 +97,30 @@ function publishCollected() {
   if (events.some(({ type }) => type.startsWith('text.'))) publish(null);
 }
 
+function collect(events: ClusterEvent[]) {
+  collected.push(...events);
+  if (!isPaced) publishCollected();
+}
+
+/** Returns true if the stream must be replaced by one with other types of events. */
 function handle(message: Message) {
   heardAt = Date.now();
   if (message.id) last = message.id;
-  if (message.type === 'reset') publish(null);
-  else if (message.data) {
-    const data = JSON.parse(message.data) as Api.EventMessage;
-    collected.push(...data.events);
-    if (!isPaced) publishCollected();
+  if (message.type === 'reset') {
+    publish(null);
+    return false;
   }
+  if (message.data) {
+    const { events } = JSON.parse(message.data) as Api.EventMessage;
+    collect(events);
+    return noteEvents(events);
+  }
+  if (noteHeartbeat(Number(last))) {
+    publish(null);
+    return true;
+  }
+  standIns().then(collect, () => publish(null)); // the page shows the error of its own requests
+  return false;
 }
 
 /**
@@ -133,7 +151,7 @@ async function readStream(isLate: boolean) {
   heardAt = Date.now();
   const stop = supervise(connection);
   try {
-    const response = await request('events', {
+    const response = await request(streamPath(), {
       headers: last ? { 'Last-Event-ID': last } : {},
       signal: connection.signal,
     });
@@ -142,8 +160,9 @@ async function readStream(isLate: boolean) {
     if (isLate && !last)
       publish(null); // reload, because events may have been missed
     else if (!last) closeGap({ stream: Number(response.headers.get('Conclave-Index')) });
-    for await (const message of readMessages(response.body)) handle(message);
+    for await (const message of readMessages(response.body)) if (handle(message)) break;
   } finally {
+    connection.abort();
     stop();
   }
 }

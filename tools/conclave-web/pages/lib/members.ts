@@ -1,93 +1,73 @@
-// All members, loaded once for each tab. After an event only the changed members are loaded,
-// because a cluster can have many thousands.
+// Counts and finds members on the server, because a cluster can have many thousands.
 import type * as Api from 'conclave-client/answers.ts';
-import { useEffect, useState } from 'preact/hooks';
+import { useLoaded } from './answer.ts';
 import { get } from './api.ts';
-import { listen, type ClusterEvent } from './live.ts';
+import type { ClusterEvent } from './live.ts';
+import { list } from './pages.ts';
 import { changesMember } from './people.ts';
-import { errorOf } from './problem.ts';
 
-const PAGE = 1000;
-/** If more members change at once, loading all members is cheaper. */
-const CHANGES_MOST = 50;
-
-const NONE = { members: new Map<string, Api.Member>(), complete: false, problem: null };
-
-let members = new Map<string, Api.Member>();
-const listeners = new Set<() => void>();
-let problem: Error | null = null;
-let complete = false;
-let loading: Promise<void> | null = null;
-let stop = () => {};
-
-const changed = () => {
-  for (const listener of listeners) listener();
+/** The parameters that select members. */
+export type Selection = Partial<Record<'status' | 'kind' | 'group' | 'named', string>> & {
+  invited?: boolean;
+  invitation?: Api.MemberTotal['invitation'];
+  any_group?: string[];
 };
 
-async function loadAll() {
-  const found = new Map<string, Api.Member>();
-  for (let after: string | undefined; ;) {
-    const page = await get('members', { limit: PAGE, after });
-    for (const member of page.items) found.set(member.id, member);
-    if (!complete) {
-      // shows the first members while the others are loading
-      members = new Map(found);
-      changed();
+/** The limits of one request: of a search, of `any_name`, and of the headers. */
+const WORDS_MOST = 8;
+const NAMES_MOST = 50;
+const ADDRESS_MOST = 4000;
+
+export const changesMembers = (event: ClusterEvent) =>
+  changesMember(event) || event.type === 'constitution.adopted';
+
+async function loadTotals(selection: Selection) {
+  const totals: Api.MemberTotal[] = [];
+  let after: string | undefined;
+  do {
+    const page = await get('member-counts', { ...selection, after });
+    totals.push(...page.items);
+    after = page.next;
+  } while (after);
+  return totals;
+}
+
+/** Returns the totals of the selected members, unless `selection` is null. */
+export const useTotals = (selection: Selection | null) =>
+  useLoaded(
+    selection && `totals ${JSON.stringify(selection)}`,
+    () => loadTotals(selection ?? {}),
+    changesMembers,
+  ).value;
+
+export const countOf = (totals: Api.MemberTotal[]) =>
+  totals.reduce((sum, { members }) => sum + Number(members), 0);
+
+/** Returns the number of the selected members, or undefined until it is known. */
+export function useCount(selection: Selection | null) {
+  const totals = useTotals(selection);
+  return totals && countOf(totals);
+}
+
+/** Returns the words of a typed name that the cluster can search for. */
+export const searchWords = (name: string) =>
+  name
+    .split(/[\s,]+/)
+    .filter(Boolean)
+    .slice(0, WORDS_MOST)
+    .join(' ');
+
+/** Returns the members who have one of these names, in any order of its words. */
+export async function membersWithNames(names: string[]) {
+  const left = names.map(searchWords).filter(Boolean);
+  const found: Api.Member[] = [];
+  while (left.length > 0) {
+    const some: string[] = [];
+    while (left.length > 0 && some.length < NAMES_MOST) {
+      some.push(...left.splice(-1));
+      if (encodeURIComponent(some.join()).length > ADDRESS_MOST) break;
     }
-    after = page.items.at(-1)?.id;
-    if (!page.more || after === undefined) break;
+    found.push(...(await list('members', { any_name: some }, 'id')));
   }
-  members = found;
-  complete = true;
-}
-
-/** Runs one job after the other, so that an old answer never replaces a newer one. */
-function run(job: () => Promise<void>) {
-  loading = (loading ?? Promise.resolve())
-    .then(job)
-    .then(
-      () => {
-        problem = null;
-      },
-      (error: unknown) => {
-        problem = errorOf(error);
-      },
-    )
-    .then(changed);
-}
-
-function update(events: ClusterEvent[] | null) {
-  const ids = new Set(events?.filter(changesMember).map((event) => event.member));
-  const isAdopted = events?.some(({ type }) => type === 'constitution.adopted');
-  if (events === null || isAdopted || ids.size > CHANGES_MOST) run(loadAll);
-  else if (ids.size > 0) {
-    run(async () => {
-      const news = await Promise.all([...ids].map((id) => get('members/{id}', { id })));
-      for (const member of news) members.set(member.id, member);
-      members = new Map(members);
-    });
-  }
-}
-
-/**
- * Returns the members that are loaded so far, by id, and whether these are all members. Loads
- * nothing until `wanted` is true.
- */
-export function useMembers(wanted = true) {
-  const [, render] = useState(0);
-  useEffect(() => {
-    if (!wanted) return undefined;
-    const listener = () => render((count) => count + 1);
-    if (listeners.size === 0) {
-      stop = listen(update);
-      run(loadAll);
-    }
-    listeners.add(listener);
-    listener(); // members may have arrived between the rendering and this effect
-    return () => {
-      listeners.delete(listener);
-      if (listeners.size === 0) stop();
-    };
-  }, [wanted]);
-  return wanted ? { members, complete, problem } : NONE;
+  return found;
 }

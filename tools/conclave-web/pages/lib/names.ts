@@ -1,7 +1,7 @@
 // The members whom a page names. Only these are loaded, because a group can have many thousands.
 //
-// The first request fetches a page of members, which in most groups is everybody. Members beyond it
-// are fetched when a part asks for them. Events keep all of them up to date.
+// A small group is loaded whole, so that members of the same name are told apart. In a large one,
+// members are fetched when a part asks for them. Events keep all of them up to date.
 import type * as Api from 'conclave-client/answers.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { get } from './api.ts';
@@ -10,7 +10,7 @@ import { listen, watchState } from './live.ts';
 import { changesMember } from './people.ts';
 import { dateOf } from './time.tsx';
 
-const FIRST_PAGE = 200;
+const SMALL_GROUP = 200;
 /** The most members that one request can name. */
 const IDS_MOST = 50;
 
@@ -20,7 +20,8 @@ const known = new Map<string, Api.Member | null>();
 const bearers = new Map<string, Api.Member[]>();
 const wanted = new Set<string>();
 const listeners = new Set<() => void>();
-let hasFirstPage = false;
+/** Null until the size of the group is known. */
+let isSmall: boolean | null = null;
 let hasFailed = false;
 let isLoading = false;
 
@@ -31,12 +32,13 @@ const spellingOf = (member: Api.Member) =>
   plainName(member).normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim();
 
 async function fetchWanted() {
-  if (!hasFirstPage) {
-    for (const member of (await get('members', { limit: FIRST_PAGE })).items) {
+  if (isSmall === null) {
+    const fits = Number((await get('cluster', {})).counts.members) <= SMALL_GROUP;
+    for (const member of fits ? (await get('members', { limit: SMALL_GROUP })).items : []) {
       known.set(member.id, member);
       wanted.delete(member.id);
     }
-    hasFirstPage = true;
+    isSmall = fits;
   }
   const ids = [...wanted];
   wanted.clear();
@@ -78,7 +80,7 @@ function want(ids: Iterable<string>) {
 
 /** Loads all known members again: after missed events, and for another reader. */
 export function reloadNames() {
-  hasFirstPage = false;
+  isSmall = null;
   hasFailed = false;
   want(known.keys());
 }
@@ -88,7 +90,7 @@ listen((events) => {
   const changed = events.filter(changesMember).map(({ member = '' }) => member);
   // In a small group, a new member may share the name of one who is shown.
   return want(
-    changed.filter((id) => id && (known.has(id) || (hasFirstPage && known.size < FIRST_PAGE))),
+    changed.filter((id) => id && (known.has(id) || (isSmall && known.size < SMALL_GROUP))),
   );
 });
 watchState((state) => state === 'live' && hasFailed && reloadNames());

@@ -1,6 +1,5 @@
 // Reads lists that the API returns page by page.
 import type { Item, ListRoute } from 'conclave-client/gateway.ts';
-import { useState } from 'preact/hooks';
 import { useLoaded } from './answer.ts';
 import { get, type ParamsOf } from './api.ts';
 import type { ClusterEvent } from './live.ts';
@@ -11,25 +10,32 @@ const PAGE_MOST = 1000;
 
 /** The field of the last item whose value is the parameter `after` of the next page. */
 type Cursor<R extends ListRoute> = keyof Item<R>;
-/** The first items of a list. `more` is true if others follow. */
-type Beginning<R extends ListRoute> = { items: Item<R>[]; more: boolean };
+/** The first items of a list. `more` is true if others follow, which begin after `next`. */
+type Beginning<R extends ListRoute> = { items: Item<R>[]; more: boolean; next?: string };
+
+const NO_ITEMS = { items: [], more: false };
 
 /**
  * Reads pages until the list ends or `nextLimit` returns 0. `nextLimit` gets the numbers of items
- * and pages read so far.
+ * and pages read so far. Continues `begun` if it is given.
  */
 async function read<R extends ListRoute>(
   route: R,
   params: ParamsOf<R>,
   cursor: Cursor<R>,
   nextLimit: (items: number, pages: number) => number,
+  begun?: Beginning<R>,
 ): Promise<Beginning<R>> {
-  const items: Item<R>[] = [];
-  let after: string | undefined;
+  const items = [...(begun?.items ?? [])];
+  let after = begun?.next;
   for (let pages = 0; ; pages++) {
     const limit = nextLimit(items.length, pages);
-    if (limit <= 0) return { items, more: true };
-    const page: Beginning<R> & { next?: unknown } = await get(route, { ...params, after, limit });
+    if (limit <= 0) return { items, more: true, next: after };
+    const page: Omit<Beginning<R>, 'next'> & { next?: unknown } = await get(route, {
+      ...params,
+      after,
+      limit,
+    });
     items.push(...page.items);
     const next = page.next ?? page.items.at(-1)?.[cursor];
     if (!page.more || typeof next !== 'string') return { items, more: false };
@@ -43,7 +49,8 @@ export const readList = <R extends ListRoute>(
   params: ParamsOf<R>,
   cursor: Cursor<R>,
   most: number,
-) => read(route, params, cursor, (items) => Math.min(PAGE_MOST, most - items));
+  begun?: Beginning<R>,
+) => read(route, params, cursor, (items) => Math.min(PAGE_MOST, most - items), begun);
 
 /** Returns the items of a whole list, at most 10,000. */
 export const list = async <R extends ListRoute>(route: R, params: ParamsOf<R>, cursor: Cursor<R>) =>
@@ -60,20 +67,35 @@ export const readPages = <R extends ListRoute>(
   pages: number,
 ) => read(route, params, cursor, (_, done) => (done < pages ? params.limit : 0));
 
-/** Returns the loaded part of a list, and `showMore`, which loads the next part. */
+/** The lists of which the reader has asked for more. */
+const growing = new Set<string>();
+
+/**
+ * Returns the loaded part of a list, and `showMore`, which adds the next `step` items. The list
+ * stays on the page meanwhile, so that the keyboard keeps its place. Loads nothing if `params` is
+ * null.
+ */
 export function usePages<R extends ListRoute>(
   route: R,
-  params: ParamsOf<R>,
+  params: ParamsOf<R> | null,
   cursor: Cursor<R>,
   concerns: (event: ClusterEvent) => boolean,
+  step = PAGE,
 ) {
-  const name = `${route} ${JSON.stringify(params)}`;
-  const [wanted, setWanted] = useState({ name, most: PAGE });
-  const most = wanted.name === name ? wanted.most : PAGE;
-  const loaded = useLoaded(
-    `${name} ${most}`,
-    () => readList(route, params, cursor, most),
+  const name = `${route} ${JSON.stringify(params)} ${step}`;
+  const loaded = useLoaded<Beginning<R>>(
+    params && name,
+    async (shown, isOutdated) => {
+      const isGrowing = growing.delete(name);
+      const steps = Math.max(1, Math.ceil((shown?.items.length ?? 0) / step) + Number(isGrowing));
+      const begun = isGrowing && !isOutdated && shown?.more ? shown : undefined;
+      return params ? readList(route, params, cursor, steps * step, begun) : NO_ITEMS;
+    },
     concerns,
   );
-  return { loaded, showMore: () => setWanted({ name, most: most + PAGE }) };
+  const showMore = () => {
+    growing.add(name);
+    loaded.reload();
+  };
+  return { loaded, showMore };
 }

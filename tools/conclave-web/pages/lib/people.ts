@@ -88,13 +88,14 @@ export const keysInForce = (member: Api.MemberGetAnswer) =>
 export const sparesInForce = (member: Api.MemberGetAnswer) =>
   (member.spares ?? []).filter((key) => key.purpose !== 'link');
 
+export const isRole = (group: string) =>
+  ['chair', 'operator'].includes(group) || group.startsWith('expert:');
+
 type Stored = Pick<Api.Member, 'classes' | 'roles'>;
 
 /** Divides groups between the two lists that store them. A member's present groups do not move. */
 export function storedGroups(groups: string[], now: Stored = { classes: [], roles: [] }): Stored {
   const isNew = (group: string) => !now.classes.includes(group) && !now.roles.includes(group);
-  const isRole = (group: string) =>
-    ['chair', 'operator'].includes(group) || group.startsWith('expert:');
   return {
     classes: groups.filter((group) =>
       isNew(group) ? !isRole(group) : now.classes.includes(group),

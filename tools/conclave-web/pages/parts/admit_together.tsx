@@ -2,10 +2,12 @@
 // many of them. A group needs that if it adopted its constitution before it invited its members.
 import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
+import { useLoaded } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
-import { useMembers } from '../lib/members.ts';
 import { nextId } from '../lib/next_id.ts';
+import { readList } from '../lib/pages.ts';
+import { changesMember } from '../lib/people.ts';
 import { navigate } from '../lib/router.ts';
 import { Act } from './act.tsx';
 import { Tick, toggled } from './choices.tsx';
@@ -17,10 +19,12 @@ function Together() {
   const [spared, setSpared] = useState<string[]>([]);
   // An applicant who is admitted before joining could join only with a confirmation, and that
   // needs the power `membership`.
-  const ids = [...useMembers().members.values()]
-    .filter(({ status, joined }) => status === 'applicant' && joined !== false)
-    .slice(0, EFFECTS_MOST)
-    .map(({ id }) => id);
+  const joined = useLoaded(
+    'applicants who have joined',
+    () => readList('members', { applicants: true, invitation: 'none' }, 'id', EFFECTS_MOST),
+    changesMember,
+  );
+  const ids = joined.value?.items.map(({ id }) => id) ?? [];
   const chosen = ids.filter((id) => !spared.includes(id));
   const command = async (): Promise<Command<'proposal.submit'>> => {
     if (chosen.length === 0) throw new Error(t('Choose a member first.'));

@@ -1,9 +1,10 @@
 // Hides the functions that need a chair, or a power of the constitution, from other readers, and
 // tells them whom to ask.
 import type { ComponentChildren } from 'preact';
+import { useAnswer } from '../lib/answer.ts';
 import { canSign, useIdentity } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
-import { useMembers } from '../lib/members.ts';
+import { changesMember } from '../lib/people.ts';
 import { maySome, useConstitution, useReader } from '../lib/reader.ts';
 import { CannotSign } from './cannot_sign.tsx';
 import { Loaded } from './parts.tsx';
@@ -35,9 +36,8 @@ const WithoutPower = () => (
 );
 
 function WithoutChair() {
-  const chairs = [...useMembers().members.values()].filter(
-    ({ status, roles }) => status === 'active' && roles.includes('chair'),
-  );
+  const holders = useAnswer('groups/{group}/holders', { group: 'chair', limit: 20 }, changesMember);
+  const chairs = holders.value?.items.filter(({ active }) => active) ?? [];
   return (
     <div class="note">
       <p>

@@ -1,19 +1,11 @@
 // Offers officers to renew the links of those who were invited, but have not joined.
 import type * as Api from 'conclave-client/answers.ts';
-import { useLoaded } from '../lib/answer.ts';
 import { t } from '../lib/language.tsx';
+import { countOf, useTotals } from '../lib/members.ts';
 import { list } from '../lib/pages.ts';
 import { may, useReader, type Reader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { Action, Status } from './parts.tsx';
-
-/** Returns those who have not joined, unless `isWanted` is false. */
-export const useInvited = (isWanted: boolean) =>
-  useLoaded(
-    isWanted ? 'invited' : null,
-    () => list('members', { invited: true }, 'id'),
-    ({ type }) => type.startsWith('member.'),
-  ).value?.filter(({ joined }) => joined === false) ?? []; // earlier releases ignore `invited`
 
 export const mayInvite = (reader: Reader, { status }: Pick<Api.Member, 'status'>) =>
   (status === 'active' && may(reader, 'membership')) ||
@@ -34,22 +26,25 @@ export async function renewLinks(reader: Reader, members: Api.Member[]) {
 
 export function ExpiredLinks() {
   const reader = useReader();
-  const expired = useInvited(mayInvite(reader, { status: 'applicant' })).filter(
-    (member) => hasExpired(member) && mayInvite(reader, member),
-  );
+  const expired = { invited: true, invitation: 'expired' } as const;
+  const totals = useTotals(mayInvite(reader, { status: 'applicant' }) ? expired : null) ?? [];
+  const count = countOf(totals.filter((total) => mayInvite(reader, total)));
+  const renew = async () => {
+    const members = await list('members', expired, 'id');
+    await renewLinks(
+      reader,
+      members.filter((member) => mayInvite(reader, member)),
+    );
+  };
   return (
-    expired.length > 0 && (
-      <Status
-        tone="warn"
-        icon="clock"
-        action={<Action run={() => renewLinks(reader, expired)}>{t('Send new links')}</Action>}
-      >
+    count > 0 && (
+      <Status tone="warn" icon="clock" action={<Action run={renew}>{t('Send new links')}</Action>}>
         {t(
           {
             one: '{count} person cannot join, because their invitation has expired.',
             other: '{count} people cannot join, because their invitations have expired.',
           },
-          { count: expired.length },
+          { count },
         )}
       </Status>
     )

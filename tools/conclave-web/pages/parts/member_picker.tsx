@@ -1,16 +1,17 @@
 // A field that finds a member by name. The cluster searches, so it works with any number of them.
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { ComponentChildren } from 'preact';
 import { useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { membersSpelled } from '../lib/member_id.ts';
+import { searchWords } from '../lib/members.ts';
+import { useSettled } from '../lib/settled.ts';
 import { Input } from './input.tsx';
 import { Failure } from './parts.tsx';
 import { Face, Name } from './person.tsx';
 
 const SHOWN = 8;
-const TYPING_MS = 250;
 
 /** Returns the first members with these words in their name, and those with this id. */
 async function membersNamed(words: string) {
@@ -37,16 +38,11 @@ export function MemberPicker({
   change: (id: string) => void;
 }) {
   const [typed, setTyped] = useState('');
-  const [words, setWords] = useState('');
-  useEffect(() => {
-    const timer = setTimeout(() => setWords(typed.trim()), TYPING_MS);
-    return () => clearTimeout(timer);
-  }, [typed]);
+  const words = useSettled(searchWords(typed));
   const found = useLoaded(words ? `named ${words}` : null, () => membersNamed(words));
   const box = useRef<HTMLDivElement>(null);
   const choose = (id: string) => {
     setTyped('');
-    setWords('');
     change(id);
     box.current?.querySelector('input')?.focus();
   };

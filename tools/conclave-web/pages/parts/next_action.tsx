@@ -8,8 +8,12 @@ import { Time } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { Second } from './attached.tsx';
 import { amends } from './effects.tsx';
+import { Shortened } from './parts.tsx';
 import { Name } from './person.tsx';
 import { ReviewForm } from './reviews.tsx';
+
+/** Each item can load a comment and a name. */
+const STEP = 10;
 
 /** Returns the reader's to-do items about the proposal and its comments. */
 function useTodo({ id }: Api.Proposal, member: string) {
@@ -91,23 +95,27 @@ export function NextAction({ proposal, reader }: { proposal: Api.Proposal; reade
     <section class="card up" aria-labelledby="next">
       <h2 id="next">{t('Your turn')}</h2>
       {review && <Reviewing proposal={proposal} />}
-      {others.map((item) => {
-        const href = addressOf(item, proposal, reader) ?? '';
-        return (
-          <p class="row" key={`${item.kind} ${item.id}`}>
-            <span class="grow">
-              <What item={item} />
-              {item.kind === 'task' && <small dir="auto">{item.detail || item.title}</small>}
-              {item.due !== '0' && (
-                <small>{tx('Due {time}', { time: <Time at={item.due} /> })}</small>
-              )}
-            </span>
-            <a class={href.startsWith('#') ? 'button' : 'button main'} href={href}>
-              {item.words?.action}
-            </a>
-          </p>
-        );
-      })}
+      <Shortened items={others} step={STEP} more={t('Show more')}>
+        {(shown) =>
+          shown.map((item) => {
+            const href = addressOf(item, proposal, reader) ?? '';
+            return (
+              <p class="row" key={`${item.kind} ${item.id}`}>
+                <span class="grow">
+                  <What item={item} />
+                  {item.kind === 'task' && <small dir="auto">{item.detail || item.title}</small>}
+                  {item.due !== '0' && (
+                    <small>{tx('Due {time}', { time: <Time at={item.due} /> })}</small>
+                  )}
+                </span>
+                <a class={href.startsWith('#') ? 'button' : 'button main'} href={href}>
+                  {item.words?.action}
+                </a>
+              </p>
+            );
+          })
+        }
+      </Shortened>
     </section>
   );
 }

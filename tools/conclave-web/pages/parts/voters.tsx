@@ -1,18 +1,19 @@
 // Lists of the ballots with their reasons, and of the members who have not voted.
 import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
-import { useLoaded } from '../lib/answer.ts';
 import { t, tx } from '../lib/language.tsx';
-import { readList } from '../lib/pages.ts';
+import type { ClusterEvent } from '../lib/live.ts';
+import { usePages } from '../lib/pages.ts';
 import { isSecondRound, isVoting } from '../lib/phase.ts';
 import { AnswerOf, Answers } from './answer.tsx';
 import { Revisions } from './hidden_lazy.tsx';
 import { Listed } from './listed.tsx';
-import { Loaded, Section } from './parts.tsx';
+import { Loaded, More, Section } from './parts.tsx';
 import { Face, Name } from './person.tsx';
 import { Withhold } from './withhold.tsx';
 
-const PAGE = 200; // ballots that are loaded before the reader asks for more
+const WHOLE_MOST = 200; // voters of a poll whose lists are loaded whole
+const PAGE = 50; // of a larger poll
 const SHOWN = 10;
 const UNFOLDED_MOST = 6; // different answers
 
@@ -29,19 +30,8 @@ const Voter = ({ ballot: { member, by } }: { ballot: Api.Ballot }) => (
   </>
 );
 
-/**
- * Returns the beginning of a poll's list, and `showMore`, which loads more of it. Loads nothing if
- * `name` is null.
- */
-function useList<T>(name: string | null, poll: Api.Poll, load: (most: number) => Promise<T>) {
-  const [most, setMost] = useState(PAGE);
-  const loaded = useLoaded(
-    name && `${name} ${poll.id} ${most}`,
-    () => load(most),
-    (event) => event.poll === poll.id,
-  );
-  return { loaded, showMore: () => setMost(most * 5) };
-}
+const stepOf = ({ roll }: Api.Poll) => (Number(roll.heads) <= WHOLE_MOST ? WHOLE_MOST : PAGE);
+const about = (poll: Api.Poll) => (event: ClusterEvent) => event.poll === poll.id;
 
 /** Returns the poll with only the questions that a ballot answers. */
 const answeredBy = (poll: Api.Poll, { answers }: Api.Ballot) => ({
@@ -167,8 +157,12 @@ function WithReasons({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] 
 
 /** Shows the ballots of a poll, or of some of its questions. Ballots with reasons come first. */
 export function Ballots({ poll }: { poll: Api.Poll }) {
-  const { loaded, showMore } = useList('ballots', poll, (most) =>
-    readList('polls/{poll}/ballots', { poll: poll.id }, 'member', most),
+  const { loaded, showMore } = usePages(
+    'polls/{poll}/ballots',
+    { poll: poll.id },
+    'member',
+    about(poll),
+    stepOf(poll),
   );
   const all = loaded.value?.items ?? [];
   const hidden = all.filter((ballot) => ballot.hidden);
@@ -222,8 +216,12 @@ export function Ballots({ poll }: { poll: Api.Poll }) {
 /** Lists the members who have not voted. The roll is loaded when the reader unfolds the list. */
 function Missing({ poll }: { poll: Api.Poll }) {
   const [open, setOpen] = useState(false);
-  const { loaded, showMore } = useList(open ? 'roll' : null, poll, (most) =>
-    readList('polls/{id}/roll', { id: poll.id }, 'member', most),
+  const { loaded, showMore } = usePages(
+    'polls/{id}/roll',
+    open ? { id: poll.id, missing: true } : null,
+    'member',
+    about(poll),
+    stepOf(poll),
   );
   const count = Number(poll.roll.heads) - Number(poll.voted);
   if (count === 0) return <p class="small">{t('Everybody has voted.')}</p>;
@@ -262,11 +260,7 @@ function Missing({ poll }: { poll: Api.Poll }) {
                     })}
                 />
               </p>
-              {more && (
-                <p>
-                  <button onClick={showMore}>{t('Look further')}</button>
-                </p>
-              )}
+              {more && <More show={showMore} />}
             </>
           )}
         </Loaded>

@@ -1,6 +1,7 @@
 // The choice, in the form for a new poll, of who sees the answers. It offers only what the cluster
 // accepts (docs/reference/HIDDEN.md), and says why something is missing.
 import type * as Api from 'conclave-client/answers.ts';
+import type { Roll } from '../lib/poll_preview.ts';
 import { t } from '../lib/language.tsx';
 import { exactLength } from '../lib/time.tsx';
 import { Choices, type Offer } from '../parts/choices.tsx';
@@ -23,7 +24,7 @@ export type HidingDraft = { hiding?: Hiding; secondMs?: number };
 /** What decides which choices can work. `options` is their number. */
 export type Planned = {
   questions: { policy: Api.PolicyMap; options: number }[];
-  roll: Api.Member[];
+  roll: Roll | undefined;
   hasDelegates: boolean;
 };
 
@@ -39,7 +40,7 @@ function cellsOf({ policy, options }: Planned['questions'][number]) {
 
 /** Returns why the poll can be neither sealed nor secret, or ''. */
 function againstHiding({ questions, roll }: Planned) {
-  if (roll.length > HIDDEN_ROLL) return t('It has too many voters.');
+  if (roll && roll.heads > HIDDEN_ROLL) return t('It has too many voters.');
   return questions.some(({ policy }) => policy.early_close ?? policy.close_when)
     ? t('Its rule closes it as soon as the result is certain.')
     : '';
@@ -53,10 +54,10 @@ function againstSecret({ questions, roll, hasDelegates }: Planned) {
   if (questions.some(({ policy }) => namesVoters(policy)))
     return t('Its rule needs to know who answered what, for a veto, a review or a reason.');
   if (hasDelegates) return t('Members can let others vote for them.');
-  if (roll.length < SECRET_LEAST) return t('It has fewer than three voters.');
-  if (roll.some(({ weight }) => weight !== roll[0].weight))
-    return t('Its voters have different weights.');
-  if (rankings.length > 0 && roll.length > SECRET_RANKED_ROLL) return t('It has too many voters.');
+  if (roll && roll.heads < SECRET_LEAST) return t('It has fewer than three voters.');
+  if (roll?.isEven === false) return t('Its voters have different weights.');
+  if (rankings.length > 0 && roll && roll.heads > SECRET_RANKED_ROLL)
+    return t('It has too many voters.');
   const isTooLarge =
     rankings.length > 1 ||
     rankings.some(({ policy, options }) => options + Number(policy.none ?? 0) > SECRET_RANKED) ||

@@ -6,14 +6,14 @@ import type { Command } from 'conclave-client/sign.ts';
 import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
+import { concernsGroups } from '../lib/groups.ts';
 import { useKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
-import { useMembers } from '../lib/members.ts';
 import { useNames } from '../lib/names.ts';
 import { newId } from '../lib/new_id.ts';
-import { list } from '../lib/pages.ts';
-import { wrongId } from '../lib/people.ts';
-import { consequences, rollOf } from '../lib/poll_preview.ts';
+import { list, readList } from '../lib/pages.ts';
+import { isRole, wrongId } from '../lib/people.ts';
+import { useConsequences, useRoll, type Roll } from '../lib/poll_preview.ts';
 import { groupsUnder, may, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { awaitsPoll, titleWords } from '../lib/steps.ts';
@@ -212,36 +212,40 @@ function Ties({ question, context }: { question: Question; context: Context }) {
   );
 }
 
-function Preview({
-  draft,
-  members,
-  context,
-}: {
-  draft: Draft;
-  members: Api.Member[];
-  context: Context;
-}) {
-  const { bound } = useReader();
-  const roll = rollOf(members, draft.classes, bound);
-  const weight = roll.reduce((sum, member) => sum + Number(member.weight), 0);
-  const names = roll.slice(0, NAMES_MOST).map(({ name, id }) => name || id);
-  if (roll.length > NAMES_MOST) names.push(t('{count} more', { count: roll.length - NAMES_MOST }));
+function Voting({ roll: { selection, heads, weight } }: { roll: Roll }) {
+  const first = useLoaded(`roll ${JSON.stringify(selection)} ${heads}`, () =>
+    readList('members', selection, 'id', NAMES_MOST),
+  );
+  const names = first.value?.items.map(({ name, id }) => name || id) ?? [];
+  if (first.value && heads > NAMES_MOST)
+    names.push(t('{count} more', { count: heads - NAMES_MOST }));
+  return (
+    <Fact
+      icon="people"
+      title={t(
+        { one: '{count} member can vote', other: '{count} members can vote' },
+        { count: heads },
+      )}
+    >
+      <Listed items={names} />
+      {weight !== heads && (
+        <small>{t('Together they have a weight of {weight}.', { weight })}</small>
+      )}
+    </Fact>
+  );
+}
+
+const Consequences = ({ policy, roll }: { policy: Api.PolicyMap; roll: Roll }) =>
+  useConsequences(policy, roll, useReader().bound).map(({ text, never }) => (
+    <small class={never ? 'wrong' : ''}>{text}</small>
+  ));
+
+function Preview({ draft, roll, context }: { draft: Draft; roll?: Roll; context: Context }) {
   const closes = Date.parse(draft.closes);
   return (
     <Section title={t('What will happen')}>
       <Facts>
-        <Fact
-          icon="people"
-          title={t(
-            { one: '{count} member can vote', other: '{count} members can vote' },
-            { count: roll.length },
-          )}
-        >
-          <Listed items={names} />
-          {weight !== roll.length && (
-            <small>{t('Together they have a weight of {weight}.', { weight })}</small>
-          )}
-        </Fact>
+        {roll && <Voting roll={roll} />}
         {closes > 0 && (
           <Fact icon="clock" title={t('Closes {time}', { time: deadlineOf(closes) })} />
         )}
@@ -254,10 +258,7 @@ function Preview({
                 <bdi>{titleOf(question, context) || t('Question {number}', { number: i + 1 })}</bdi>
               }
             >
-              {policy &&
-                consequences(policy, roll, members, bound).map(({ text, never }) => (
-                  <small class={never ? 'wrong' : ''}>{text}</small>
-                ))}
+              {policy && roll && <Consequences policy={policy} roll={roll} />}
               <Ties question={question} context={context} />
             </Fact>
           );
@@ -318,8 +319,7 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
   const reader = useReader();
   const allowsAll = may(reader, 'polls');
   const own = groupsUnder(reader.powers, 'polls');
-  const defined = useAnswer(reader.bound ? 'groups' : null, { limit: 1000 }).value?.items ?? [];
-  const members = [...useMembers().members.values()];
+  const defined = useAnswer('groups', { limit: 1000 }, concernsGroups).value?.items ?? [];
   const policy = policies.find(({ id }) => id === 'simple-majority')?.id ?? policies[0]?.id ?? '';
   const fresh = { ...NO_OPTIONS, title: '', proposal: '', policy };
   const [blank] = useState<Draft>(() => ({
@@ -340,9 +340,8 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
   const change = (more: Partial<Draft>) => setDraft({ ...draft, ...more });
   const groups = reader.bound
     ? defined.filter(({ id }) => allowsAll || own.includes(id))
-    : [...new Set(members.flatMap(({ classes }) => classes))]
-        .sort()
-        .map((id) => ({ id, title: '' }));
+    : defined.filter(({ id }) => !isRole(id) && id !== 'members' && id !== 'applicants');
+  const roll = useRoll(draft.classes);
   const trustees = useTrustees().filter(({ named }) => named);
   const planned: Planned = {
     questions: draft.questions.flatMap((question) => {
@@ -350,7 +349,7 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
       const options = question.proposal ? 0 : optionsOf(question, context).length;
       return rule ? [{ policy: rule, options }] : [];
     }),
-    roll: rollOf(members, draft.classes, reader.bound),
+    roll,
     hasDelegates: draft.hasDelegates,
   };
   const opened = ({ id }: { id: string }) => {
@@ -401,7 +400,7 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
         <More draft={draft} change={change} />
       </div>
       <div class="stack">
-        <Preview draft={draft} members={members} context={context} />
+        <Preview draft={draft} roll={roll} context={context} />
         <ExpiredLinks />
         <WhoIsTold isForAll={draft.classes.length === 0} />
         <Act

@@ -8,11 +8,16 @@ import { t } from '../lib/language.tsx';
 import { clockTime, dayOf, fullTime } from '../lib/time.tsx';
 import { Empty, Heading, Loaded, Section, Shortened } from '../parts/parts.tsx';
 
-/** The number of log entries that are loaded at once. */
+/** The number of log entries, and of events, after which the reader must ask for more. */
 const PART = 200;
-const PAGE = 1000;
+/** The most events of several entries in one request, and of a single entry. */
+const PAGE = 250;
+const ENTRY_PAGE = 1000;
 /** One entry can have hundreds of events, and each row loads a name or a title. */
-const ROWS_STEP = 200;
+const ROWS_STEP = 100;
+
+/** The events from the log entry `first` on, the latest first. */
+type Latest = { first: number; events: Api.Event[] };
 
 /**
  * Combines consecutive ballots of the same poll into one item. Leaves out `member.changed` and
@@ -51,17 +56,39 @@ function joined(events: Api.Event[]) {
   return rows;
 }
 
-/** Loads the events of the latest `count` entries, the latest first. */
-async function loadLatest(count: number) {
-  const last = Number((await get('cluster', {})).index);
-  const first = Math.max(1, last - count + 1);
+/** Returns the events of these entries, or null if they are too many for several entries. */
+async function loadEntries(from: number, to: number) {
   const events: Api.Event[] = [];
-  for (let [from, position] = [first, 0]; ;) {
-    const page = await get('log/events', { from, position, limit: PAGE });
-    events.push(...page.items);
-    if (!page.more) return { first, events: events.reverse() };
-    [from, position] = page.next.map(Number);
+  for (let position = 0; ;) {
+    const limit = from === to ? ENTRY_PAGE : PAGE;
+    const page = await get('log/events', { from, to, position, limit });
+    // Older nodes ignore `to`.
+    events.push(...page.items.filter(({ index }) => Number(index) <= to));
+    if (!page.more || Number(page.next[0]) > to) return events.reverse();
+    if (from < to) return null;
+    position = Number(page.next[1]);
   }
+}
+
+/** Adds the previous part. The cluster reads only forwards, so this tries out how far to go. */
+async function withEarlier({ first, events }: Latest): Promise<Latest> {
+  const end = Math.max(1, first - PART);
+  const added: Api.Event[] = [];
+  for (let entries = PART; first > end && added.length < PART;) {
+    const from = Math.max(end, first - entries);
+    const found = await loadEntries(from, first - 1);
+    entries = found ? 2 * entries : 1;
+    if (!found) continue;
+    added.push(...found);
+    first = from;
+  }
+  return { first, events: [...events, ...added] };
+}
+
+async function loadLatest(parts: number) {
+  let latest: Latest = { first: Number((await get('cluster', {})).index) + 1, events: [] };
+  for (let done = 0; done < parts; done++) latest = await withEarlier(latest);
+  return latest;
 }
 
 function Days({ all }: { all: ReturnType<typeof joined> }) {
@@ -92,13 +119,14 @@ function Days({ all }: { all: ReturnType<typeof joined> }) {
 }
 
 export function History() {
-  const [count, setCount] = useState(PART);
-  const latest = useLoaded(
-    `history ${count}`,
-    () => loadLatest(count),
+  const [parts, setParts] = useState(1);
+  // This stays on the page while more entries are loading.
+  const before = useRef<Latest | undefined>(undefined);
+  const latest = useLoaded<Latest>(
+    `history ${parts}`,
+    (shown) => (!shown && before.current ? withEarlier(before.current) : loadLatest(parts)),
     () => true,
   );
-  const before = useRef(latest.value); // stays on the page while more entries are loading
   if (latest.value || latest.problem) before.current = latest.value;
   return (
     <>
@@ -123,7 +151,7 @@ export function History() {
                 <button
                   type="button"
                   aria-busy={!latest.value}
-                  onClick={() => setCount(count + PART)}
+                  onClick={() => latest.value && setParts(parts + 1)}
                 >
                   {t('Show earlier entries')}
                 </button>

@@ -3,6 +3,7 @@
 // Without a constitution the cluster has no list of attendance. But every ballot and note is signed
 // and has a time, so those who cast or wrote one during the meeting are known to have taken part.
 import type * as Api from 'conclave-client/answers.ts';
+import { useRef, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
@@ -18,11 +19,10 @@ import { fullTime } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Input } from '../parts/input.tsx';
 import { DecisionItem, outcomeText } from '../parts/outcome.tsx';
-import { Action, Badge, Empty, Loaded, Section, Shortened } from '../parts/parts.tsx';
+import { Action, Badge, Empty, Loaded, More, Section } from '../parts/parts.tsx';
 import { Person } from '../parts/person.tsx';
 import { isSubject, Subject, titleOf } from '../parts/subject.tsx';
 
-const READ_MOST = 10_000;
 const PEOPLE_STEP = 50;
 /** Minutes name this many people, because they must fit into a comment. */
 const NAMED_MOST = 200;
@@ -63,20 +63,27 @@ export function heldSpan({ at, next, previous, status, for_ms: length }: Api.Mee
   return begun ? { since: Number(begun), until: Number(begun) + Number(length) } : null;
 }
 
-async function loadPresent(on: string, polls: string[], { since, until }: Span) {
-  const [notes, ...ballots] = await Promise.all([
-    readList('comments', { on, since }, 'comment', READ_MOST),
-    ...polls.map((poll) =>
-      readList('polls/{poll}/ballots', { poll, words: undefined }, 'member', READ_MOST),
-    ),
-  ]);
+/** Returns those who took part: all of them, or at least `most` if there are `more`. */
+async function loadPresent(on: string, polls: string[], { since, until }: Span, most: number) {
   const isDuring = ({ time }: { time: string }) => Number(time) >= since && Number(time) < until;
-  return [
-    ...new Set([
-      ...notes.items.filter(isDuring).map(({ author }) => author),
-      ...ballots.flatMap(({ items }) => items.filter(isDuring).map(({ member }) => member)),
-    ]),
-  ];
+  let notes = await readList('comments', { on, since }, 'comment', PEOPLE_STEP);
+  const authors = () => new Set(notes.items.filter(isDuring).map(({ author }) => author));
+  while (notes.more && notes.items.every(isDuring) && authors().size <= most)
+    notes = await readList(
+      'comments',
+      { on, since },
+      'comment',
+      notes.items.length + PEOPLE_STEP,
+      notes,
+    );
+  const ids = authors();
+  for (const poll of polls) {
+    if (ids.size > most) break;
+    const params = { poll, since, until, brief: true, words: undefined };
+    const { items } = await readList('polls/{poll}/ballots', params, 'member', most + 1);
+    for (const { member } of items.filter(isDuring)) ids.add(member);
+  }
+  return { ids: [...ids], more: ids.size > most };
 }
 
 function Undecided({ id }: { id: string }) {
@@ -133,17 +140,14 @@ function Minutes({
   present: string[];
 }) {
   const [text, setText] = useKept<string | null>(`minutes ${useReader().id} ${on}`, null);
-  const named = present.slice(0, NAMED_MOST);
+  const named = present.length > NAMED_MOST ? [] : present;
   const nameOf = useNames(named);
   const draft = () =>
     setText(
       [
         `## ${t('Minutes of {time}', { time: fullTime(span.since) })}`,
         present.length > NAMED_MOST
-          ? t(
-              { one: '{count} member took part.', other: '{count} members took part.' },
-              { count: present.length },
-            )
+          ? t('More than {count} members took part.', { count: NAMED_MOST })
           : t('Took part: {names}', {
               names: new Intl.ListFormat(locale).format(named.map(nameOf)),
             }),
@@ -195,36 +199,40 @@ export function Attendance({ meeting, span }: { meeting: Api.Meeting; span: Span
   const isRunning = Date.now() < span.until;
   const concerns = (event: ClusterEvent) =>
     isRunning && (event.on === on || polls.includes(event.poll ?? ''));
+  const [hasNoted, setNoted] = useState(false); // a long list may end before the reader
+  const [shown, setShown] = useState(PEOPLE_STEP);
+  const most = Math.ceil(shown / NAMED_MOST) * NAMED_MOST;
   const present = useLoaded(
-    topics ? `present ${on} ${span.since} ${polls.join()}` : null,
-    () => loadPresent(on, polls, span),
+    topics ? `present ${on} ${span.since} ${polls.join()} ${most}` : null,
+    () => loadPresent(on, polls, span, most),
     concerns,
   );
+  const before = useRef(present.value); // stays on the page while more are loading
+  if (present.value || present.problem) before.current = present.value;
   return (
     <Section title={t('Who took part')} aside={<span class="small">{fullTime(span.since)}</span>}>
       <p class="small">
         {t('These members wrote a note during the meeting, or voted on its agenda.')}
       </p>
-      <Loaded from={present}>
-        {(ids) => (
+      <Loaded from={{ ...present, value: before.current }}>
+        {({ ids, more }) => (
           <>
             {ids.length === 0 && <Empty>{t('Nobody is recorded.')}</Empty>}
-            <Shortened items={ids} step={PEOPLE_STEP} more={t('Show more')}>
-              {(shown) => (
-                <ul class="row present">
-                  {shown.map((id) => (
-                    <li key={id}>
-                      <Person id={id} />
-                    </li>
-                  ))}
-                </ul>
-              )}
-            </Shortened>
-            {isRunning && reader.active && !ids.includes(reader.id) && (
+            <ul class="row present">
+              {ids.slice(0, shown).map((id) => (
+                <li key={id}>
+                  <Person id={id} />
+                </li>
+              ))}
+            </ul>
+            {(more || ids.length > shown) && <More show={() => setShown(shown + PEOPLE_STEP)} />}
+            {isRunning && reader.active && !hasNoted && !ids.includes(reader.id) && (
               <Action
                 kind="main"
                 run={() =>
-                  submitOnce('comment.add', { on, body: t('I am here.') }).then(present.reload)
+                  submitOnce('comment.add', { on, body: t('I am here.') })
+                    .then(present.reload)
+                    .then(() => setNoted(true))
                 }
               >
                 {t('Note that I am here')}

@@ -1,6 +1,7 @@
 // One occurrence of a meeting under a constitution: its attendance, the motions that are under way
 // or waiting, the results, and the links to the minutes.
 import type * as Api from 'conclave-client/answers.ts';
+import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
@@ -12,13 +13,13 @@ import { submitOnce } from '../lib/submit_once.ts';
 import { exactLength, fullTime, Time } from '../lib/time.tsx';
 import { Glyph, Icon } from '../parts/icon.tsx';
 import { DecisionItem } from '../parts/outcome.tsx';
-import { Action, Badge, Empty, Item, Loaded, More, Section, Shortened } from '../parts/parts.tsx';
+import { Action, Badge, Empty, Item, Loaded, More, Section } from '../parts/parts.tsx';
 import { Name, Person } from '../parts/person.tsx';
 
 type Props = { sitting: Api.Sitting };
 
 const READ_MOST = 2000;
-const PEOPLE_STEP = 30;
+const PEOPLE_STEP = 50;
 
 const proposalPage = (id: string) => `/${pathOf('proposals', id)}`;
 const movesProposals = ({ type }: ClusterEvent) => /^(proposal|poll)\./.test(type);
@@ -60,31 +61,36 @@ function OwnAttendance({ sitting: { meeting: id, at, group } }: Props) {
 }
 
 function Present({ sitting: { meeting: id, at } }: Props) {
-  const attendees = useLoaded(
-    `attendance ${id} ${at}`,
-    () => readList('meetings/{id}/attendance', { id, at }, 'id', READ_MOST),
+  const [open, setOpen] = useState(false);
+  const { loaded, showMore } = usePages(
+    'meetings/{id}/attendance',
+    open ? { id, at } : null,
+    'id',
     (event) => event.type === 'meeting.attendance' && event.meeting === id,
+    PEOPLE_STEP,
   );
   return (
-    <Loaded from={attendees}>
-      {({ items }) => (
-        <Shortened
-          items={items.filter(({ left }) => left === '0')}
-          step={PEOPLE_STEP}
-          more={t('Show more')}
-        >
-          {(shown) => (
-            <ul class="row present">
-              {shown.map((member) => (
-                <li key={member.id}>
-                  <Person id={member.id} />
-                </li>
-              ))}
-            </ul>
+    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{t('Show who is present')}</summary>
+      {open && (
+        <Loaded from={loaded}>
+          {({ items, more }) => (
+            <>
+              <ul class="row present">
+                {items
+                  .filter(({ left }) => left === '0')
+                  .map((member) => (
+                    <li key={member.id}>
+                      <Person id={member.id} />
+                    </li>
+                  ))}
+              </ul>
+              {more && <More show={showMore} />}
+            </>
           )}
-        </Shortened>
+        </Loaded>
       )}
-    </Loaded>
+    </details>
   );
 }
 
@@ -97,12 +103,7 @@ export const Presence = ({ sitting }: Props) => (
         <p class={`note ${met ? '' : 'warn'}`}>{sitting.words?.quorum[i]}</p>
       ))}
     </div>
-    {sitting.present !== '0' && (
-      <details>
-        <summary>{t('Show who is present')}</summary>
-        <Present sitting={sitting} />
-      </details>
-    )}
+    {sitting.present !== '0' && <Present sitting={sitting} />}
   </Section>
 );
 

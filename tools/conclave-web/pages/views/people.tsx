@@ -1,14 +1,17 @@
-// Who belongs: groups, and the list of members. A large group is loaded whole only for a search.
+// Who belongs: groups, and the list of members. A small group is loaded whole. In a large one,
+// the cluster searches.
 import type * as Api from 'conclave-client/answers.ts';
 import { useMemo, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
-import { useGroupTitles } from '../lib/groups.ts';
+import { useGroups, useGroupTitles } from '../lib/groups.ts';
 import { locale, t, tx } from '../lib/language.tsx';
-import { useMembers } from '../lib/members.ts';
-import { changesMember, foldedName, kindWords, standingWords, statusWords } from '../lib/people.ts';
-import { useReader } from '../lib/reader.ts';
+import { changesMembers, countOf, searchWords, useCount, useTotals } from '../lib/members.ts';
+import { usePages } from '../lib/pages.ts';
+import { foldedName, kindWords, NAME_MOST, standingWords, statusWords } from '../lib/people.ts';
+import { useConstitution, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
+import { useSettled } from '../lib/settled.ts';
 import { dateOf, dayAndMonth } from '../lib/time.tsx';
 import { hasExpired, mayInvite } from '../parts/expired_links.tsx';
 import { Icon } from '../parts/icon.tsx';
@@ -20,12 +23,12 @@ import { isUnderWay, useRecoveries } from '../parts/recoveries.tsx';
 import { GroupCards } from './groups.tsx';
 import { Waiting } from './people_waiting.tsx';
 
-/** A group of this size is loaded with the first request. */
-const FIRST = 500;
+/** A group of this size is loaded whole. */
+const WHOLE_MOST = 500;
 const PAGE = 100;
 
 const labels = (member: Api.Member) => [...member.roles, ...member.classes];
-const isInvited = ({ joined, status }: Api.Member) =>
+const isInvited = ({ joined, status }: Pick<Api.Member, 'joined' | 'status'>) =>
   joined === false && (status === 'active' || status === 'applicant');
 
 /** What each parameter of the address is compared with. */
@@ -36,25 +39,20 @@ const FILTERS: Record<string, (member: Api.Member) => string[]> = {
   invited: (member) => (isInvited(member) ? ['1'] : []),
 };
 
-type Entry = { member: Api.Member; text: string };
-
-function sorted(members: Api.Member[]): Entry[] {
+function byName(members: Api.Member[]) {
   const { compare } = new Intl.Collator(locale, { numeric: true });
-  return members
-    .map((member) => ({ member, text: foldedName(member.name || member.id) }))
-    .sort((a, b) => compare(a.member.name || a.member.id, b.member.name || b.member.id));
+  return [...members].sort((a, b) => compare(a.name || a.id, b.name || b.id));
 }
 
-function find(entries: Entry[], search: URLSearchParams) {
+function find(members: Api.Member[], search: URLSearchParams) {
   const typed = foldedName(search.get('q') ?? '');
   const words = typed.split(' ');
   const filters = Object.entries(FILTERS).filter(([name]) => search.get(name));
-  return entries
+  return members
     .filter(
-      ({ member, text }) =>
-        words.every((word) => text.includes(word)) || member.id.toLowerCase() === typed,
+      ({ id, name }) =>
+        words.every((word) => foldedName(name || id).includes(word)) || id.toLowerCase() === typed,
     )
-    .map(({ member }) => member)
     .filter((member) =>
       filters.every(([name, valuesOf]) => valuesOf(member).includes(search.get(name) ?? '')),
     );
@@ -114,46 +112,77 @@ function Row({
   );
 }
 
-/** Returns the members by name, and the number of all. Loads all only if `needsAll` is true. */
-function useListed(needsAll: boolean) {
-  const first = useAnswer('members', { limit: FIRST }, changesMember);
-  const isLarge = first.value?.more === true;
-  const cluster = useAnswer(isLarge ? 'cluster' : null, {}, changesMember);
-  const { members, complete, problem } = useMembers(needsAll && isLarge);
-  const entries = useMemo(
-    () => sorted(members.size > 0 ? [...members.values()] : (first.value?.items ?? [])),
-    [members, first.value],
-  );
+/** Returns the parameters of the API for those of the address. */
+function useSelection(search: URLSearchParams) {
+  const valueOf = (name: string) => search.get(name) || undefined;
   return {
-    entries,
-    total: complete || !isLarge ? entries.length : Number(cluster.value?.counts.members ?? FIRST),
-    complete: complete || first.value?.more === false,
-    problem: first.problem ?? problem,
+    named: useSettled(searchWords(search.get('q') ?? '')) || undefined,
+    status: valueOf('status'),
+    kind: valueOf('kind'),
+    group: valueOf('label'),
+    invited: search.get('invited') === '1' || undefined,
   };
 }
 
-function Summary({ members }: { members: Api.Member[] }) {
-  const active = members.filter(({ status }) => status === 'active');
-  const joined = active.length - active.filter(isInvited).length;
+/**
+ * Returns the members to show, and the number of all who fit the search. They are sorted by name,
+ * unless they are many in a large group. `shown` is undefined until they are loaded.
+ */
+function useListed(search: URLSearchParams) {
+  const cluster = useAnswer('cluster', {}, changesMembers);
+  const isLarge = Number(cluster.value?.counts.members) > WHOLE_MOST;
+  const selection = useSelection(search);
+  const { loaded, showMore } = usePages(
+    'members',
+    cluster.value ? { ...(isLarge && selection), by_admission: true } : null,
+    'id',
+    changesMembers,
+    isLarge ? PAGE : WHOLE_MOST,
+  );
+  const { items, more = false } = loaded.value ?? {};
+  const isByName = !isLarge || (!more && Number(items?.length) <= PAGE);
+  const ordered = useMemo(() => items && (isByName ? byName(items) : items), [items, isByName]);
+  const found = isLarge ? ordered : ordered && find(ordered, search);
+  const counted = useCount(isLarge && more ? selection : null);
+  const [wanted, setWanted] = useState({ of: '', most: PAGE });
+  const most = wanted.of === search.toString() ? wanted.most : PAGE;
+  return {
+    shown: isLarge ? found : found?.slice(0, most),
+    total: more ? counted : found?.length,
+    isByName,
+    problem: cluster.problem ?? loaded.problem,
+    showMore: isLarge ? showMore : () => setWanted({ of: search.toString(), most: most + PAGE }),
+  };
+}
+
+function Summary({ totals }: { totals: Api.MemberTotal[] }) {
+  const ofActive = totals.filter(({ status }) => status === 'active');
+  const active = countOf(ofActive);
+  const joined = countOf(ofActive.filter(({ invitation }) => invitation === 'none'));
   return (
     <>
-      {t({ one: '{count} member.', other: '{count} members.' }, { count: active.length })}{' '}
-      {joined < active.length &&
+      {t({ one: '{count} member.', other: '{count} members.' }, { count: active })}{' '}
+      {joined < active &&
         t({ one: '{count} has joined.', other: '{count} have joined.' }, { count: joined })}
     </>
   );
 }
 
-/** Shows the common filters. Each has its count once all members are loaded. */
-function Common({ entries, search }: { entries: Entry[] | null; search: URLSearchParams }) {
+/** Shows the common filters. Each has its count once the totals are loaded. */
+function Common({ totals, search }: { totals?: Api.MemberTotal[]; search: URLSearchParams }) {
   const present = new URLSearchParams([...search].filter(([name]) => name in FILTERS)).toString();
-  const items = [
+  const tabs: [string, string, ((total: Api.MemberTotal) => boolean)?][] = [
     ['', t('Everyone')],
-    ['invited=1', t('Invited')],
-    ['status=applicant', t('Applying')],
-    ['kind=model', t('AI agents')],
-  ].flatMap(([query, title]) => {
-    const count = query && entries ? find(entries, new URLSearchParams(query)).length : null;
+    [
+      'invited=1',
+      t('Invited'),
+      ({ status, invitation }) => isInvited({ status, joined: invitation === 'none' }),
+    ],
+    ['status=applicant', t('Applying'), ({ status }) => status === 'applicant'],
+    ['kind=model', t('AI agents'), ({ kind }) => kind === 'model'],
+  ];
+  const items = tabs.flatMap(([query, title, counts]) => {
+    const count = counts && totals ? countOf(totals.filter(counts)) : null;
     const text = count === null ? title : `${title} ${count.toLocaleString(locale)}`;
     const current = query === present;
     return count === 0 && !current
@@ -164,15 +193,16 @@ function Common({ entries, search }: { entries: Entry[] | null; search: URLSearc
 }
 
 function Filters({
-  members,
+  totals,
   search,
   change,
 }: {
-  members: Api.Member[];
+  totals: Api.MemberTotal[];
   search: URLSearchParams;
   change: (name: string, value: string) => void;
 }) {
   const titleOf = useGroupTitles();
+  const groups = useGroups().map(({ id }) => id);
   const filter = <Value extends string>(
     name: string,
     label: string,
@@ -194,16 +224,16 @@ function Filters({
       {filter(
         'status',
         t('Status'),
-        members.map(({ status }) => status),
+        totals.map(({ status }) => status),
         statusWords,
       )}
       {filter(
         'kind',
         t('Kind'),
-        members.map(({ kind }) => kind),
+        totals.map(({ kind }) => kind),
         kindWords,
       )}
-      {filter('label', t('Group'), members.flatMap(labels), titleOf)}
+      {filter('label', t('Group'), groups, titleOf)}
     </div>
   );
 }
@@ -211,13 +241,12 @@ function Filters({
 export function People({ search }: { search: URLSearchParams }) {
   const reader = useReader();
   const titleOf = useGroupTitles();
-  const [most, setMost] = useState(PAGE);
-  // The reader has begun to search, to filter, or to read on.
-  const [isUsed, setUsed] = useState(false);
-  const needsAll = isUsed || search.size > 0;
-  const { entries, total, complete, problem } = useListed(needsAll);
-  const members = useMemo(() => entries.map(({ member }) => member), [entries]);
-  const found = useMemo(() => find(entries, search), [entries, search.toString()]);
+  const groups = useGroups().map(({ id }) => id);
+  // A constitution leaves labels such as `chair` in place, but they mean nothing under it.
+  const isBound = Boolean(useConstitution().value?.constitution);
+  const isInForce = (label: string) => !isBound || groups.includes(label);
+  const totals = useTotals({});
+  const { shown, total, isByName, problem, showMore } = useListed(search);
   const lost =
     useRecoveries()
       .value?.items.filter(isUnderWay)
@@ -226,11 +255,9 @@ export function People({ search }: { search: URLSearchParams }) {
     const next = new URLSearchParams(search);
     if (value) next.set(name, value);
     else next.delete(name);
-    setMost(PAGE);
-    setUsed(true);
     navigate(`/people${next.size > 0 ? `?${next}` : ''}`, { replace: true });
   };
-  const count = needsAll ? found.length : total;
+  const left = shown && total ? total - shown.length : 0;
   const invite = mayInvite(reader, { status: 'applicant' }) && (
     <a class="button main" href="/people/invite">
       <Icon name="plus" />
@@ -240,11 +267,7 @@ export function People({ search }: { search: URLSearchParams }) {
   return (
     <>
       <Heading title={t('People')} actions={invite}>
-        {complete ? (
-          <Summary members={members} />
-        ) : (
-          total > 0 && t({ one: '{count} person', other: '{count} people' }, { count: total })
-        )}
+        {totals && <Summary totals={totals} />}
       </Heading>
       {problem && <Failure problem={problem} />}
       <Waiting reader={reader} />
@@ -252,52 +275,45 @@ export function People({ search }: { search: URLSearchParams }) {
       <RefusedAddresses />
       <section class="stack tight" aria-label={t('Everyone')}>
         <div class="row spread">
-          <Common entries={complete ? entries : null} search={search} />
+          <Common totals={totals} search={search} />
           <input
             class="find-people"
             type="search"
             aria-label={t('Find somebody')}
             placeholder={t('Find somebody')}
             value={search.get('q') ?? ''}
-            onFocus={() => setUsed(true)}
+            maxlength={NAME_MOST}
             onInput={(event) => change('q', event.currentTarget.value)}
           />
         </div>
-        <p class={complete && search.size === 0 ? 'unseen' : 'small'} role="status">
-          {complete || (!needsAll && total > 0)
-            ? t('{shown} of {total} are listed.', {
-                shown: Math.min(most, count),
-                total: search.size > 0 ? count : total,
-              })
-            : !problem && t('Loading …')}
+        <p class={isByName && shown && search.size === 0 ? 'unseen' : 'small'} role="status">
+          {shown && total !== undefined
+            ? t('{shown} of {total} are listed.', { shown: shown.length, total })
+            : !problem && t('Loading …')}{' '}
+          {shown && !isByName && t('Those who came first are at the top.')}
         </p>
-        {complete && found.length === 0 && <Empty>{t('Nobody fits this search.')}</Empty>}
+        {shown?.length === 0 && <Empty>{t('Nobody fits this search.')}</Empty>}
         <ul class="list people">
-          {found.slice(0, most).map((member) => (
+          {shown?.map((member) => (
             <Row
               key={member.id}
               member={member}
-              titles={labels(member).map(titleOf)}
+              titles={labels(member).filter(isInForce).map(titleOf)}
               isOwn={member.id === reader.id}
               isLost={lost.includes(member.id)}
             />
           ))}
         </ul>
-        {count > most && (
+        {left > 0 && (
           <div>
-            <button
-              onClick={() => {
-                setUsed(true);
-                setMost(most + PAGE);
-              }}
-            >
-              {t('Show {count} more', { count: Math.min(PAGE, count - most) })}
+            <button onClick={showMore}>
+              {t('Show {count} more', { count: Math.min(PAGE, left) })}
             </button>
           </div>
         )}
-        <details open={search.has('label') || undefined} onToggle={() => setUsed(true)}>
+        <details open={search.has('label') || undefined}>
           <summary>{t('Filter by status, kind or group')}</summary>
-          <Filters members={members} search={search} change={change} />
+          <Filters totals={totals ?? []} search={search} change={change} />
         </details>
       </section>
     </>

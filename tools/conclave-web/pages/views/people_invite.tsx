@@ -2,11 +2,12 @@
 import type * as Api from 'conclave-client/answers.ts';
 import type { TargetedEvent } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { useAnswer, useLoaded } from '../lib/answer.ts';
+import { useAnswer } from '../lib/answer.ts';
 import { addToRound, LINK_DAYS, storedRound, type Terms } from '../lib/inviting.ts';
 import { t, tx } from '../lib/language.tsx';
-import { memberAddresses, useMailer } from '../lib/mail.ts';
-import { useMembers } from '../lib/members.ts';
+import { useMailer } from '../lib/mail.ts';
+import { useCount } from '../lib/members.ts';
+import { useNamesakes } from '../lib/namesakes.ts';
 import { kindWords } from '../lib/people.ts';
 import { judge, readPeople, textOfFile, type Judged } from '../lib/people_list.ts';
 import { useProblem } from '../lib/problem.ts';
@@ -216,18 +217,16 @@ function Form({ begin }: { begin: () => void }) {
   const reader = useReader();
   const admits = may(reader, 'membership');
   const hasMailer = useMailer();
-  const { members, complete, problem } = useMembers();
-  const addresses = useLoaded(hasMailer ? 'all addresses' : null, () => memberAddresses()).value;
   const [text, setText] = useState('');
   const [insisted, setInsisted] = useState<string[]>([]);
   const [terms, setTerms] = useState<Terms>({ status: admits ? 'active' : 'applicant' });
-  const people = useMemo(
-    () => judge(readPeople(text), [...members.values()], addresses ?? [], insisted),
-    [text, members, addresses, insisted],
-  );
+  const listed = useMemo(() => readPeople(text), [text]);
+  const names = listed.filter(({ fault }) => !fault).map(({ name }) => name);
+  const { members, addresses, complete, problem } = useNamesakes(names, hasMailer === true);
+  const people = judge(listed, members, addresses, insisted);
   const guests = people.filter(({ skipped }) => !skipped);
   const skipped = people.filter((person) => person.skipped);
-  const active = [...members.values()].filter(({ status }) => status === 'active').length;
+  const active = useCount({ status: 'active' }) ?? 0;
   const invite = async () => {
     if (guests.length === 0)
       throw new Error(t('There is nobody to invite. Enter some names first.'));

@@ -1,15 +1,16 @@
 // What waits at the top of People: recoveries, joins to confirm, and requests to join.
 import type * as Api from 'conclave-client/answers.ts';
-import { useAnswer } from '../lib/answer.ts';
+import { useLoaded } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { membersWithNames } from '../lib/members.ts';
 import { usePages } from '../lib/pages.ts';
-import { foldedName } from '../lib/people.ts';
+import { changesMember } from '../lib/people.ts';
 import { may, type Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
-import { ExpiredLinks, mayInvite, useInvited } from '../parts/expired_links.tsx';
-import { Action, Section, Shortened, Status } from '../parts/parts.tsx';
+import { ExpiredLinks, mayInvite } from '../parts/expired_links.tsx';
+import { Action, More, Section, Shortened, Status } from '../parts/parts.tsx';
 import { Face, Name } from '../parts/person.tsx';
 import { isUnderWay, RecoveryWords, useRecoveries } from '../parts/recoveries.tsx';
 
@@ -31,9 +32,7 @@ function Ask({
   reload: () => Promise<void>;
 }) {
   const { id, name, time } = ask;
-  const hasNamesake = useAnswer('members', { named: name, limit: 20 }).value?.items.some(
-    (member) => foldedName(member.name) === foldedName(name),
-  );
+  const namesakes = useLoaded(`members called ${name}`, () => membersWithNames([name])).value;
   const answer = (status: Api.MemberAnswerBody['status']) => () =>
     submitOnce('member.answer', { id, status }).then(reload);
   return (
@@ -44,7 +43,7 @@ function Ask({
           <bdi>{name}</bdi>
         </b>
         <small>{tx('Asked {time}', { time: <Time at={time} /> })}</small>
-        {hasNamesake && (
+        {Boolean(namesakes?.length) && (
           <p class="wrong">{t('We have a member of this name. Did they lose access?')}</p>
         )}
       </div>
@@ -87,7 +86,9 @@ function Asks({ reader }: { reader: Reader }) {
 export function Waiting({ reader }: { reader: Reader }) {
   const invites = mayInvite(reader, { status: 'applicant' });
   const recoveries = useRecoveries().value?.items.filter(isUnderWay) ?? [];
-  const joins = useInvited(invites).filter(({ invitation }) => invitation?.waiting);
+  const waiting = invites ? { invited: true, invitation: 'waiting' } : null;
+  const { loaded, showMore } = usePages('members', waiting, 'id', changesMember);
+  const joins = loaded.value?.items.filter(({ invitation }) => invitation?.waiting) ?? [];
   const rows = [
     ...recoveries.map((recovery) => (
       <Status
@@ -107,7 +108,14 @@ export function Waiting({ reader }: { reader: Reader }) {
   return (
     <>
       <Shortened items={rows} step={STEP} more={t('Show more')}>
-        {(shown) => shown.length > 0 && <div class="stack tight">{shown}</div>}
+        {(shown) =>
+          shown.length > 0 && (
+            <div class="stack tight">
+              {shown}
+              {shown.length === rows.length && loaded.value?.more && <More show={showMore} />}
+            </div>
+          )
+        }
       </Shortened>
       <ExpiredLinks />
       {invites && <Asks reader={reader} />}

@@ -208,9 +208,9 @@ export function AgreementChart({
   const ballots = useLoaded(
     member && polls.length > 0 ? `agreement ${polls.join(' ')}` : null,
     async () =>
-      (await Promise.all(polls.map((poll) => get('polls/{poll}/ballots', { poll })))).flatMap(
-        ({ items }) => items,
-      ),
+      (
+        await Promise.all(polls.map((poll) => get('polls/{poll}/ballots', { poll, brief: true })))
+      ).flatMap(({ items }) => items),
   );
   if (!member || polls.length === 0) return null;
   const nameOfMember = (id: string) => people.find((person) => person.id === id)?.name || id;

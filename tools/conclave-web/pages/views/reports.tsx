@@ -119,6 +119,17 @@ function Periods({ period, now }: { period: string; now: number }) {
 
 const iso = (ms: number) => new Date(ms).toISOString();
 
+/**
+ * Loads the report in the reader's time zone. If the gateway does not know the zone's name, uses
+ * its present offset.
+ */
+const load = (period: string, brief: boolean) =>
+  get('reports', { period, brief, zone: timeZone() }).catch((error: unknown) => {
+    if (error instanceof Problem && error.code === 'bad_request')
+      return get('reports', { period, brief, zone: zoneOffset() });
+    throw error;
+  });
+
 function Downloads({ report, period }: { report: Api.Report; period: string }) {
   const { zone = 'UTC' } = report.period;
   const name = `report-${period}`;
@@ -140,11 +151,11 @@ function Downloads({ report, period }: { report: Api.Report; period: string }) {
         d.arithmetic.join('; '),
       ]),
     );
-  const acts = () =>
+  const acts = async () =>
     saveTable(
       `${name}-acts.csv`,
       ['time', 'entry', 'topic', 'by', 'command', 'text'],
-      report.process.acts.map((a) => [
+      (await load(period, false)).process.acts.map((a) => [
         iso(a.time),
         a.index,
         a.topic,
@@ -153,11 +164,11 @@ function Downloads({ report, period }: { report: Api.Report; period: string }) {
         a.text,
       ]),
     );
-  const people = () =>
+  const people = async () =>
     saveTable(
       `${name}-people.csv`,
       ['member', 'name', 'ballots', 'of', 'reasons', 'comments', 'reviews', 'proposals', 'tasks'],
-      report.people.map((p) => [
+      (await load(period, false)).people.map((p) => [
         p.id,
         p.name,
         p.ballots,
@@ -243,7 +254,7 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
   );
 }
 
-function People({ people }: { people: Api.ReportPerson[] }) {
+function People({ report: { people, more_people: more = 0 } }: { report: Api.Report }) {
   const contributions = (person: Api.ReportPerson) =>
     person.ballots +
     person.open +
@@ -286,7 +297,7 @@ function People({ people }: { people: Api.ReportPerson[] }) {
           />
           {people.length > SHOWN_MOST && (
             <p class="soft">
-              {t('and {count} more, in the CSV file', { count: people.length - SHOWN_MOST })}
+              {t('and {count} more, in the CSV file', { count: people.length + more - SHOWN_MOST })}
             </p>
           )}
         </>
@@ -333,11 +344,11 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
           <TurnoutChart votes={votes} activity={activity} until={report.period.until} />
           <DurationChart votes={votes} />
           <ActivityChart activity={activity} />
-          <AgreementChart votes={votes} people={people} />
+          {!report.more_people && <AgreementChart votes={votes} people={people} />}
         </div>
       </Section>
       <div class="columns">
-        <People people={people} />
+        <People report={report} />
         <Open open={open} late={tasks.items} />
       </div>
       <Downloads report={report} period={period} />
@@ -352,20 +363,9 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
   );
 }
 
-/**
- * Loads the report in the reader's time zone. If the gateway does not know the zone's name, uses
- * its present offset.
- */
-const load = (period: string) =>
-  get('reports', { period, zone: timeZone() }).catch((error: unknown) => {
-    if (error instanceof Problem && error.code === 'bad_request')
-      return get('reports', { period, zone: zoneOffset() });
-    throw error;
-  });
-
 export function Reports({ search }: { search: URLSearchParams }) {
   const period = search.get('period') || 'week';
-  const report = useLoaded(`report ${period}`, () => load(period));
+  const report = useLoaded(`report ${period}`, () => load(period, true));
   const since = report.value && dateRange(report.value.period.since, report.value.period.until - 1);
   const title = /^\d{4}-\d\d-\d\d/.test(period) && since ? since : titleOf(period);
   return (

@@ -2,9 +2,8 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { useLoaded } from '../../lib/answer.ts';
 import { locale, t, tx } from '../../lib/language.tsx';
-import { useMembers } from '../../lib/members.ts';
+import { useCount } from '../../lib/members.ts';
 import { list } from '../../lib/pages.ts';
-import { rollOf } from '../../lib/poll_preview.ts';
 import type { Rules, Share } from '../../lib/rules.ts';
 import { longDate } from '../../lib/time.tsx';
 import { pageOf } from '../../lib/todo.ts';
@@ -21,8 +20,7 @@ const leastOf = ([numerator, denominator, comparison]: Share, whole: number) =>
 
 /** Pictures the vote on an amendment, if it is a vote of yes and no among all members. */
 export function Hurdle({ rules }: { rules: Rules }) {
-  const loaded = useMembers();
-  const members = loaded.complete ? rollOf([...loaded.members.values()], []).length : 0;
+  const members = useCount({ status: 'active' }) ?? 0;
   const vote = amendingTrack(rules)?.[1].steps.find(({ kind }) => kind === 'vote');
   const policy = rules.policies?.[vote?.policy ?? ''];
   const isGeneral = [vote?.by ?? 'members'].flat().includes('members') && !vote?.policies;

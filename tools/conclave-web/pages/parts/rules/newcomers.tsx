@@ -1,16 +1,10 @@
 // Tells a chair, before the first constitution is adopted, who can still get in afterwards.
 import { t } from '../../lib/language.tsx';
-import { useMembers } from '../../lib/members.ts';
+import { countOf, useTotals } from '../../lib/members.ts';
 import type { Rules } from '../../lib/rules.ts';
 import { Fact, Facts, Section, Status } from '../parts.tsx';
 
-const usePeople = () => {
-  const { members, complete } = useMembers();
-  const people = [...members.values()].filter(
-    ({ status, kind }) => status === 'active' && kind !== 'service',
-  );
-  return complete ? people : null;
-};
+const usePeople = () => useTotals({ status: 'active' })?.filter(({ kind }) => kind !== 'service');
 
 const inviteButton = (look: string) => (
   <a class={look} href="/people/invite">
@@ -20,7 +14,7 @@ const inviteButton = (look: string) => (
 
 /** Warns a chair who has invited nobody yet. */
 export const InviteFirst = () =>
-  usePeople()?.length === 1 && (
+  countOf(usePeople() ?? []) === 1 && (
     <Status tone="warn" icon="people" action={inviteButton('button main')}>
       <b>{t('You are the only member so far.')}</b>{' '}
       {t('Invite today’s members first. Under most constitutions, newcomers need a vote.')}
@@ -31,7 +25,7 @@ export function Newcomers({ rules }: { rules: Rules }) {
   const people = usePeople();
   const isHeld = (power: string) => Boolean(rules.powers?.[power]?.length);
   if (!people || isHeld('membership')) return null;
-  const count = people.filter(({ joined }) => joined === false).length;
+  const count = countOf(people.filter(({ invitation }) => invitation !== 'none'));
   return (
     <Section title={t('Is everybody invited?')} aside={inviteButton('link')}>
       <InviteFirst />
@@ -40,7 +34,7 @@ export function Newcomers({ rules }: { rules: Rules }) {
           icon="people"
           title={t(
             { one: '{count} member can vote', other: '{count} members can vote' },
-            { count: people.length },
+            { count: countOf(people) },
           )}
         >
           {isHeld('register')
