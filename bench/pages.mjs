@@ -1,4 +1,4 @@
-// Measures how soon the web pages are usable. See --help.
+// Measures how soon the web pages are usable, and how many bytes they load. See --help.
 /* global document, addEventListener */
 import { Cluster, binaryDirectory } from '../tests/process/support/cluster.mjs';
 import { launch, open, press, sees, signIn, waitFor } from '../tests/web/support/browser.mjs';
@@ -7,16 +7,20 @@ import { HiddenPolls } from '../tests/web/support/hidden.mjs';
 import { arrive, settled } from '../tests/web/support/looks.mjs';
 import { Team } from '../tests/web/support/world.mjs';
 import { parseOptions } from './options.mjs';
+import { measureBytes } from './pages_bytes.mjs';
 
-const usage = `usage: node bench/pages.mjs [--loads N] [--ballots N] [--kbit N] [--delay MS] [--port BASE] [--programs DIR]
+const usage = `usage: node bench/pages.mjs [--loads N] [--ballots N] [--members N] [--kbit N] [--delay MS] [--port BASE] [--programs DIR]
 
 Starts a separate cluster with a club of 48 members, and loads the pages with which people arrive in Chromium, with an empty cache.
 Prints the size of each page, and the time until its button or ballot is there. Chromium emulates the network.
 With --ballots, it measures sealed and secret ballots instead: the time from the tap until the ballot is sent, and how long the page freezes.
+With --members, it fills one node with a large association instead, in which all vote. It prints the bytes of every page with all its parts
+unfolded, for a visitor, a member and an officer, and what open pages load during a vote.
 Needs the packages of the web tests: tools/dev/node-packages tests/web
 
   --loads N       loads of each page (default 9)
   --ballots N     measure N hidden ballots of each kind (at most 16)
+  --members N     measure bytes with N members (from 10 to 10000, the most for a sealed poll)
   --kbit N        speed of the network in kbit/s (default 10000)
   --delay MS      delay of each request (default 40)
   --port BASE     the cluster listens from this port on (default: a free one)
@@ -103,10 +107,13 @@ async function measurePages(cluster, browser, options) {
 
 const undo = [];
 try {
-  const options = parseOptions('bench/pages', usage, { loads: 9, ballots: 0, kbit: 10_000, delay: 40, port: 0, programs: binaryDirectory });
+  const options = parseOptions('bench/pages', usage, { loads: 9, ballots: 0, members: 0, kbit: 10_000, delay: 40, port: 0, programs: binaryDirectory });
   const owner = { after: (step) => undo.push(step) };
-  const cluster = await Cluster.start(owner, 3, { programs: options.programs, portBase: options.port, web: true, trustees: options.ballots > 0 });
-  await (options.ballots ? measureBallots : measurePages)(cluster, await launch(owner), options);
+  if (options.members > 0) await measureBytes(owner, await launch(owner), options);
+  else {
+    const cluster = await Cluster.start(owner, 3, { programs: options.programs, portBase: options.port, web: true, trustees: options.ballots > 0 });
+    await (options.ballots ? measureBallots : measurePages)(cluster, await launch(owner), options);
+  }
 } catch (error) {
   console.error(`bench/pages: ${error.message}`);
   process.exitCode = 1;

@@ -2,12 +2,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { run } from '../tests/process/support/cluster.mjs';
+import { prose, times } from '../tests/process/support/prose.mjs';
 import { launch, signIn } from '../tests/web/support/browser.mjs';
-import { DAY_MS, PATIENCE_MS, proposal, prose, times } from './queries_data.mjs';
+import { Traffic } from '../tests/web/support/traffic.mjs';
+import { DAY_MS, proposal } from './queries_data.mjs';
 
 const SAMPLES = 5;
 const REQUESTS = 10; // to the node, in one sample
-const QUIET_MS = 400; // a page is loaded if it has waited for no answer for this time
 const MAX_LOG_INDEX = 2n ** 63n - 1n;
 
 // --- Processor time ---
@@ -53,38 +54,20 @@ const command = (...args) => (hive) => median(async () => {
 
 // --- Pages ---
 
-// Opens a tab in which the chair is signed in, and has seen no page yet.
+// Opens a tab in which the chair is signed in.
 export async function openTab(scope, hive) {
   hive.browser ??= await launch(scope);
-  hive.tab = await (await hive.browser.createBrowserContext()).newPage();
-  await signIn(hive.tab, hive.site, hive.chairKey);
-  await hive.tab.goto('about:blank');
+  const tab = await (await hive.browser.createBrowserContext()).newPage();
+  await signIn(tab, hive.site, hive.chairKey);
+  await tab.goto('about:blank');
+  hive.traffic = await Traffic.of(tab);
 }
 
 // Returns the addresses that a page requests from the HTTP API, except the stream of events.
-export async function requestsOf({ tab, site }, address) {
-  const urls = [];
-  const waiting = new Set();
-  let changedMs = performance.now();
-  const begin = (sent) => {
-    if (!/\/api\/v1\/(?!events)/.test(sent.url())) return;
-    urls.push(sent.url());
-    waiting.add(sent);
-  };
-  const end = (sent) => {
-    waiting.delete(sent);
-    changedMs = performance.now();
-  };
-  tab.on('request', begin).on('requestfinished', end).on('requestfailed', end);
-  await tab.goto(site + address);
-  await tab.waitForSelector('h1');
-  const deadlineMs = performance.now() + PATIENCE_MS;
-  while (waiting.size > 0 || performance.now() - changedMs < QUIET_MS || await tab.evaluate(() => globalThis.document.body.innerText.includes('Loading …'))) {
-    if (performance.now() > deadlineMs) throw new Error(`the page ${address} does not finish loading`);
-    await new Promise((resolve) => { setTimeout(resolve, 50); });
-  }
-  tab.off('request', begin).off('requestfinished', end).off('requestfailed', end);
-  await tab.goto('about:blank');
+async function requestsOf({ traffic, site }, address) {
+  await traffic.visit(site + address);
+  const { urls } = traffic.take();
+  await traffic.page.goto('about:blank');
   return urls;
 }
 

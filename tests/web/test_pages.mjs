@@ -6,10 +6,10 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
-import { Cluster, sourceDirectory, until } from '../process/support/cluster.mjs';
+import { Cluster, until } from '../process/support/cluster.mjs';
 import { fill, fillOptions } from './support/world.mjs';
 import { fillHidden } from './support/hidden.mjs';
-import { arrive, faultsOf, FIRST_PAGE_BYTES, settled } from './support/looks.mjs';
+import { allAddresses, arrive, faultsOf, FIRST_PAGE_BYTES, settled } from './support/looks.mjs';
 import { inspect, launch, open, press, shows, signIn } from './support/browser.mjs';
 
 const FIRST_PAGE_MS = 30_000; // tests share the processors: bench/pages.mjs measures the time
@@ -23,20 +23,8 @@ const MORE = ['/no-such-page', '/search?q=threads', '/polls/H-001-vote', '/polls
   '/polls/ballot-box', '/polls/twice', '/decisions/revised/q', '/polls/ranking',
   `/chair/admit?id=kim&name=Kim&key=ed25519:${'A'.repeat(43)}`];
 
-/** Returns an address for every page. Reads them from the table in app.tsx, so that the test covers new pages, too. */
-function addresses() {
-  const source = fs.readFileSync(path.join(sourceDirectory, 'tools/conclave-web/pages/app.tsx'), 'utf8');
-  const patterns = [...source.matchAll(/^ {2}\[\s*'(\/[^']*)',\s+async/gm)].map(([, pattern]) => pattern);
-  assert.ok(patterns.length >= 8, 'the table of pages in app.tsx was not found');
-  return [...MORE, ...patterns.map((pattern) => pattern.replace(/([\w-]+)((\/:\w+)+)/g, (_, place, names) => {
-    const values = EXAMPLES[place] ?? [];
-    assert.equal(values.length, names.split('/').length - 1, `EXAMPLES has no example for ${pattern}`);
-    return [place, ...values].join('/');
-  }))];
-}
-
 async function checkAll(browser, site) {
-  const left = addresses();
+  const left = [...MORE, ...allAddresses(EXAMPLES)];
   const faults = [];
   await Promise.all(Array.from({ length: TABS }, async () => {
     const page = await open(browser, site);

@@ -1,10 +1,26 @@
 // Checks that every page must pass: accessibility, narrow screens, the keyboard, and the size of a first page.
 // CONCLAVE_SCREENSHOTS=DIR saves pictures of the checked pages there.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
 import path from 'node:path';
+import { sourceDirectory } from '../../process/support/cluster.mjs';
 import { inspect, waitFor } from './browser.mjs';
 
 export const FIRST_PAGE_BYTES = 100_000;
 export const PHONE_AND_DESKTOP = [[320, 'light'], [1280, 'dark']];
+
+// Returns an address for every page. Reads them from the table in app.tsx, so that new pages are covered, too. `examples` has the values for
+// ":id" and the like, by the part of the path before it.
+export function allAddresses(examples) {
+  const source = fs.readFileSync(path.join(sourceDirectory, 'tools/conclave-web/pages/app.tsx'), 'utf8');
+  const patterns = [...source.matchAll(/^ {2}\[\s*'(\/[^']*)',\s+async/gm)].map(([, pattern]) => pattern);
+  assert.ok(patterns.length >= 8, 'the table of pages in app.tsx was not found');
+  return patterns.map((pattern) => pattern.replace(/([\w-]+)((\/:\w+)+)/g, (_, place, names) => {
+    const values = examples[place] ?? [];
+    assert.equal(values.length, names.split('/').length - 1, `there is no example for ${pattern}`);
+    return [place, ...values].join('/');
+  }));
+}
 
 export const settled = (page) => waitFor(page, 'the whole page', () => document.querySelector('h1') && !document.body.innerText.includes('Loading'));
 
