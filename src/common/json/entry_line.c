@@ -163,8 +163,9 @@ static struct slice guess_value(struct comparison *comparison, const char *key)
     return slice_of(start, end == NULL ? 0 : (size_t)(end - start));
 }
 
-/* Like expect_text, for a guess that is not empty and is known to need no escapes. yajl copies a
- * number unchanged, which saves its search for characters to escape. */
+/* Like expect_text, for a result of guess_value that is not empty and needs no escapes. The text
+ * and its quotes are passed to yajl as a number, because yajl copies a number without searching it
+ * for characters to escape. */
 static void expect_guess(struct comparison *comparison, struct slice guess)
 {
     const char *quoted = (const char *)guess.data - 1;

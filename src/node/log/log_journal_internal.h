@@ -16,9 +16,9 @@
 
 #define JOURNAL_FRAMES_AT LOG_FRAME_BLOCK_BYTES /* offset of the first frame */
 /* Entries are moved to LMDB when their frames fill 1 / JOURNAL_DRAIN_SHARE of the file, or when
- * they have JOURNAL_DRAIN_BYTES. So each move is short, and delays concurrent appends only a
- * little. The second limit leaves out the padding of frames: a move takes two syncs, and 32 single
- * ballots would otherwise cause one. */
+ * their total size reaches JOURNAL_DRAIN_BYTES. So each move is short, and delays concurrent
+ * appends only a little. That size does not include the padding of frames. Otherwise a single
+ * client would cause a move, which takes two syncs, after every 32 ballots. */
 #define JOURNAL_DRAIN_SHARE 4u
 #define JOURNAL_DRAIN_BYTES (128u * 1024u)
 

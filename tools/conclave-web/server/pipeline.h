@@ -1,11 +1,11 @@
 /* Sends many ballots at a time on one connection to the leader, from the event loop. This is the
  * fast path for ballots: it needs no thread, no query and no signature check in the gateway.
  *
- * The happy path is: a ballot is sent -> the node checks it -> its reply arrives. The pipeline has
- * one answer to everything else, be it a wrong signature, another error, a broken connection or
- * LIMIT_WEB_PIPELINE_MS without an answer. It closes the connection, gives all ballots back, and
- * accepts none for LIMIT_WEB_PIPELINE_PAUSE_MS. The caller sends those by the threads of
- * upstream.h, which check signatures and try other nodes.
+ * The happy path is: a ballot is sent -> the node checks it -> its reply arrives. The failure modes
+ * are a wrong signature, any other error, a broken connection, and no answer within
+ * LIMIT_WEB_PIPELINE_MS. In each case the pipeline closes the connection, gives all ballots back,
+ * and accepts none for LIMIT_WEB_PIPELINE_PAUSE_MS. The caller then sends the ballots by the
+ * threads of upstream.h, which check signatures and try other nodes.
  *
  * So a forger gets at most LIMIT_WEB_PIPELINE_BALLOTS wrong signatures to a node for each pause,
  * and no voter waits behind the node's rate limit. The connection never proves the gateway's key,

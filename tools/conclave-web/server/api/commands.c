@@ -226,7 +226,8 @@ static void charge(const struct command *command)
     }
 }
 
-/* Replaces a refusal by "unknown outcome" if the copy that the pipeline sent may take effect. */
+/* A ballot that the pipeline gave back may still be at a node, and may take effect there. So this
+ * replaces a thread's refusal by "unknown outcome", unless the refusal holds for every copy. */
 static void allow_for_copy(struct command *command)
 {
     struct api_job *job = &command->job;
