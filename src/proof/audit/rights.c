@@ -37,7 +37,7 @@ void audit_rights_close(struct audit_rights *rights)
         paged_free(rights->heap, rights->first_meeting);
         rights->first_meeting = next;
     }
-    audit_deadlines_close(&rights->deadlines, rights->heap);
+    deadlines_close(&rights->deadlines, rights->heap);
     for (size_t i = 0; i < rights->comment_count; i++) {
         paged_free(rights->heap, rights->comments[i].groups.items);
     }

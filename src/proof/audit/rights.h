@@ -10,7 +10,7 @@
 
 #include "proof/audit/attendance.h"
 #include "proof/audit/constitution/election.h"
-#include "proof/audit/deadlines.h"
+#include "common/base/deadlines.h"
 #include "proof/audit/meeting_series.h"
 #include "proof/audit/links.h"
 #include "proof/audit/tracks.h"
@@ -77,9 +77,9 @@ struct audit_workflow_run {
     uint32_t
         restores; /* those before the step began; log time cannot tell, because it can go back */
     uint64_t since_ms;
-    uint64_t report_ms;          /* when the next report on the work is due; 0: never */
-    struct audit_deadline timer; /* the next deadline of the step; its owner is the proposal */
-    uint32_t done;               /* bit i: the proposal has finished step i */
+    uint64_t report_ms;    /* when the next report on the work is due; 0: never */
+    struct deadline timer; /* the next deadline of the step; its owner is the proposal */
+    uint32_t done;         /* bit i: the proposal has finished step i */
     /* The index and the round of a review with `keep_reviews` that a revision has interrupted. The
      * round is 0 if there is none. */
     uint32_t kept_place, kept_round;
@@ -229,7 +229,7 @@ struct audit_rights {
     struct audit_authorship *first_application;
     uint32_t proposal_count;
     uint32_t rounds; /* of reviews, of all proposals */
-    struct audit_deadlines deadlines;
+    struct deadlines deadlines;
     /* The proposal whose step the last command may have ended, by resolving a concern, finishing a
      * task or changing the reviews; or NULL. */
     struct audit_authorship *relieved;

@@ -136,9 +136,9 @@ static enum conclave_code add(struct audit_rights *rights, struct slice id, uint
     }
     proposal->next = rights->first_proposal;
     rights->first_proposal = proposal;
-    proposal->run.timer = (struct audit_deadline){.order = proposal->number, .owner = proposal};
+    proposal->run.timer = (struct deadline){.order = proposal->number, .owner = proposal};
     *made = proposal;
-    return audit_deadlines_reserve(&rights->deadlines, rights->heap, rights->proposal_count);
+    return deadlines_reserve(&rights->deadlines, rights->heap, rights->proposal_count);
 }
 
 enum conclave_code audit_authorship_add_own(struct audit_rights *rights, struct slice id,

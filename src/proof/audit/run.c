@@ -20,7 +20,7 @@ static uint64_t sooner(uint64_t one_ms, uint64_t other_ms)
 static uint64_t end_of(const struct audit_workflow_run *run)
 {
     return run->step.kind == AUDIT_STEP_ENACT ? run->since_ms + run->step.at_least_ms
-           : run->late                        ? AUDIT_NEVER
+           : run->late                        ? DEADLINE_NEVER
                                               : run->since_ms + run->step.within_ms;
 }
 
@@ -37,15 +37,15 @@ void audit_run_set_timer(struct audit *audit, struct audit_authorship *proposal)
     }
     bool timed = run->state == AUDIT_RUN_ACTIVE && !audit_attached_is_qualified(proposal) &&
                  run->step.kind != AUDIT_STEP_VOTE && !run->awaits_meeting;
-    audit_deadlines_set(&audit->rights.deadlines, &run->timer, timed ? timer_ms : AUDIT_NEVER);
+    deadlines_set(&audit->rights.deadlines, &run->timer, timed ? timer_ms : DEADLINE_NEVER);
 }
 
 struct audit_authorship *audit_run_find_forgotten(struct audit *audit)
 {
-    struct audit_deadlines *deadlines = &audit->rights.deadlines;
-    struct audit_deadline *first;
+    struct deadlines *deadlines = &audit->rights.deadlines;
+    struct deadline *first;
     /* A timer is due one millisecond after its deadline. */
-    while ((first = audit_deadlines_before(deadlines, audit->replay.next_due_ms - 1)) != NULL) {
+    while ((first = deadlines_before(deadlines, audit->replay.next_due_ms - 1)) != NULL) {
         struct audit_authorship *proposal = first->owner;
         const struct audit_workflow_run *run = &proposal->run;
         /* No event tells of a timer that finds an open concern, and reports are not followed. */
@@ -55,9 +55,9 @@ struct audit_authorship *audit_run_find_forgotten(struct audit *audit)
                           !audit->times.was_set;
         /* Under a constitution, a step whose timer is set aside becomes stuck. */
         if (audit->times.timers_lost && (run->file == NULL || run->stuck)) {
-            audit_deadlines_set(deadlines, first, AUDIT_NEVER);
+            deadlines_set(deadlines, first, DEADLINE_NEVER);
         } else if (!had_to_end && first->time_ms < end_of(run)) {
-            audit_deadlines_set(deadlines, first, end_of(run));
+            deadlines_set(deadlines, first, end_of(run));
         } else {
             return proposal;
         }

@@ -240,14 +240,14 @@ static enum conclave_code run_timer(struct audit *audit, struct audit_authorship
 /* Handles at most `most` deadlines, the earliest first. */
 static enum conclave_code run_timers(struct audit *audit, uint64_t most, uint32_t *timers)
 {
-    struct audit_deadlines *deadlines = &audit->rights.deadlines;
+    struct deadlines *deadlines = &audit->rights.deadlines;
     enum conclave_code code = CONCLAVE_OK;
     for (uint64_t i = 0; code == CONCLAVE_OK && i < most; i++) {
-        struct audit_deadline *due = audit_deadlines_before(deadlines, audit->times.now_ms);
+        struct deadline *due = deadlines_before(deadlines, audit->times.now_ms);
         if (due == NULL) {
             break;
         }
-        audit_deadlines_set(deadlines, due, AUDIT_NEVER);
+        deadlines_set(deadlines, due, DEADLINE_NEVER);
         if (!parts_is_aside(&audit->replay.parts, (struct part){PART_TIMER, (*timers)++})) {
             code = run_timer(audit, due->owner);
         }

@@ -203,8 +203,8 @@ enum conclave_code audit_compare_decision(struct audit *audit, const struct audi
  * still to run again. */
 static enum conclave_code check_terms(struct audit *audit)
 {
-    const struct audit_deadline *missed =
-        audit_deadlines_before(&audit->constitution.groups.changes, audit->replay.next_due_ms - 1);
+    const struct deadline *missed =
+        deadlines_before(&audit->constitution.groups.changes, audit->replay.next_due_ms - 1);
     return missed == NULL || audit->replay.next_due_ms - 1 <= audit->times.again_ms
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_SEATS,

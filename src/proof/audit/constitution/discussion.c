@@ -81,7 +81,7 @@ static bool keep_open(struct audit_rights *rights, struct audit_workflow_run *ru
     uint64_t until_ms = for_ms < deadline_ms - now_ms ? now_ms + for_ms : deadline_ms;
     if (until_ms > audit_step_least_ms(run)) {
         run->quiet_ms = until_ms;
-        audit_deadlines_set(&rights->deadlines, &run->timer, until_ms);
+        deadlines_set(&rights->deadlines, &run->timer, until_ms);
     }
     return true;
 }

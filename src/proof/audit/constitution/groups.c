@@ -8,7 +8,7 @@
 void audit_groups_close(struct audit_groups *groups)
 {
     audit_index_close(&groups->by_name, groups->heap);
-    audit_deadlines_close(&groups->changes, groups->heap);
+    deadlines_close(&groups->changes, groups->heap);
     while (groups->first != NULL) {
         struct audit_group *group = groups->first;
         groups->first = group->next;
@@ -34,8 +34,7 @@ enum conclave_code audit_groups_add(struct audit_groups *groups, struct slice na
     memcpy(made->name, name.data, name.size);
     groups->first = made;
     *group = made;
-    enum conclave_code code =
-        audit_deadlines_reserve(&groups->changes, groups->heap, ++groups->count);
+    enum conclave_code code = deadlines_reserve(&groups->changes, groups->heap, ++groups->count);
     return code == CONCLAVE_OK ? audit_index_put(&groups->by_name, groups->heap, made,
                                                  slice_of(made->name, name.size))
                                : code;
@@ -57,7 +56,7 @@ static enum conclave_code copy_group(struct audit_groups *groups, const struct a
     struct audit_group *next = made->next;
     *made = *group;
     made->next = next;
-    made->change = (struct audit_deadline){.owner = made};
+    made->change = (struct deadline){.owner = made};
     made->joined_capacity = group->joined_count + 1;
     made->seat_capacity = group->seat_count + 1;
     made->joined = paged_allocate(groups->heap, made->joined_capacity, sizeof *made->joined);
@@ -408,7 +407,7 @@ uint64_t audit_seat_due_ms(const struct audit_group *group, const struct audit_s
 {
     return seat->successor != NULL ? seat->until_ms
            : seat->holder != NULL  ? seat->until_ms + group->holdover_ms
-                                   : AUDIT_NEVER;
+                                   : DEADLINE_NEVER;
 }
 
 enum conclave_code audit_seat_add(struct audit_groups *groups, struct audit_group *group,
@@ -450,7 +449,7 @@ static int compare_seats(const void *left, const void *right)
 void audit_seats_settle(struct audit_groups *groups, struct audit_group *group)
 {
     uint64_t wanted = group->term_ms > 0 ? group->seat_limit : 0;
-    uint64_t first_ms = AUDIT_NEVER;
+    uint64_t first_ms = DEADLINE_NEVER;
     size_t count = group->seat_count;
     size_t kept = 0;
     if (count > 0) {
@@ -458,12 +457,12 @@ void audit_seats_settle(struct audit_groups *groups, struct audit_group *group)
     }
     for (size_t i = 0; i < count; i++) {
         uint64_t due_ms = audit_seat_due_ms(group, &group->seats[i]);
-        if (due_ms == AUDIT_NEVER && group->seat_count > wanted) {
+        if (due_ms == DEADLINE_NEVER && group->seat_count > wanted) {
             group->seat_count--;
         } else {
             group->seats[kept++] = group->seats[i];
             first_ms = due_ms < first_ms ? due_ms : first_ms;
         }
     }
-    audit_deadlines_set(&groups->changes, &group->change, first_ms);
+    deadlines_set(&groups->changes, &group->change, first_ms);
 }

@@ -5,7 +5,7 @@
 #ifndef AUDIT_GROUPS_H
 #define AUDIT_GROUPS_H
 
-#include "proof/audit/deadlines.h"
+#include "common/base/deadlines.h"
 #include "proof/audit/people.h"
 
 /* A seat with a term, which keeps running while the seat is vacant. */
@@ -51,7 +51,7 @@ struct audit_group {
     size_t joined_count, joined_capacity;
     struct audit_seat *seats; /* owned; only seats with a term */
     size_t seat_count, seat_capacity;
-    struct audit_deadline change; /* when the first seat must change hands; its owner is this */
+    struct deadline change; /* when the first seat must change hands; its owner is this */
     struct audit_group *next;
 };
 
@@ -62,7 +62,7 @@ struct audit_groups {
     struct audit_index by_name; /* with the removed groups */
     struct audit_group *first;
     size_t count;
-    struct audit_deadlines changes;
+    struct deadlines changes;
 };
 
 void audit_groups_close(struct audit_groups *groups);
@@ -139,7 +139,7 @@ struct audit_seat *audit_seat_promised(const struct audit_group *group,
 
 bool audit_seat_at_stake(const struct audit_seat *seat, const struct audit_stake *stake);
 
-/* Returns the time after which the seat must change hands, or AUDIT_NEVER. */
+/* Returns the time after which the seat must change hands, or DEADLINE_NEVER. */
 uint64_t audit_seat_due_ms(const struct audit_group *group, const struct audit_seat *seat);
 
 /* Appends a seat whose term begins now. `holder` may be NULL. Errors: NO_MEMORY. */

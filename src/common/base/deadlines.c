@@ -1,22 +1,21 @@
 /* See deadlines.h. */
-#include "proof/audit/deadlines.h"
+#include "common/base/deadlines.h"
 
 #include <stdbool.h>
 
-void audit_deadlines_close(struct audit_deadlines *deadlines, struct paged *heap)
+void deadlines_close(struct deadlines *deadlines, struct paged *heap)
 {
     paged_free(heap, deadlines->all);
-    *deadlines = (struct audit_deadlines){0};
+    *deadlines = (struct deadlines){0};
 }
 
-enum conclave_code audit_deadlines_reserve(struct audit_deadlines *deadlines, struct paged *heap,
-                                           size_t count)
+enum conclave_code deadlines_reserve(struct deadlines *deadlines, struct paged *heap, size_t count)
 {
     if (count < deadlines->capacity) {
         return CONCLAVE_OK;
     }
     size_t capacity = 2 * count + 1;
-    struct audit_deadline **all = paged_resize(heap, deadlines->all, capacity * sizeof *all);
+    struct deadline **all = paged_resize(heap, deadlines->all, capacity * sizeof *all);
     if (all == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -25,22 +24,22 @@ enum conclave_code audit_deadlines_reserve(struct audit_deadlines *deadlines, st
     return CONCLAVE_OK;
 }
 
-static bool precedes(const struct audit_deadline *one, const struct audit_deadline *other)
+static bool precedes(const struct deadline *one, const struct deadline *other)
 {
     return one->time_ms != other->time_ms ? one->time_ms < other->time_ms
                                           : one->order < other->order;
 }
 
-static void put(struct audit_deadlines *deadlines, struct audit_deadline *deadline, size_t place)
+static void put(struct deadlines *deadlines, struct deadline *deadline, size_t place)
 {
     deadlines->all[place] = deadline;
     deadline->place = place;
 }
 
 /* Moves a deadline up or down from the free place `place` to where it belongs. */
-static void sift(struct audit_deadlines *deadlines, struct audit_deadline *deadline, size_t place)
+static void sift(struct deadlines *deadlines, struct deadline *deadline, size_t place)
 {
-    struct audit_deadline **all = deadlines->all;
+    struct deadline **all = deadlines->all;
     for (; place > 1 && precedes(deadline, all[place / 2]); place /= 2) {
         put(deadlines, all[place / 2], place);
     }
@@ -55,17 +54,16 @@ static void sift(struct audit_deadlines *deadlines, struct audit_deadline *deadl
     put(deadlines, deadline, place);
 }
 
-void audit_deadlines_set(struct audit_deadlines *deadlines, struct audit_deadline *deadline,
-                         uint64_t time_ms)
+void deadlines_set(struct deadlines *deadlines, struct deadline *deadline, uint64_t time_ms)
 {
     size_t place = deadline->place;
     deadline->time_ms = time_ms;
-    if (time_ms != AUDIT_NEVER) {
+    if (time_ms != DEADLINE_NEVER) {
         place = place == 0 ? ++deadlines->count : place;
         ASSERT(deadlines->count < deadlines->capacity);
         sift(deadlines, deadline, place);
     } else if (place != 0) {
-        struct audit_deadline *last = deadlines->all[deadlines->count--];
+        struct deadline *last = deadlines->all[deadlines->count--];
         deadline->place = 0;
         if (last != deadline) {
             sift(deadlines, last, place);
@@ -73,8 +71,7 @@ void audit_deadlines_set(struct audit_deadlines *deadlines, struct audit_deadlin
     }
 }
 
-struct audit_deadline *audit_deadlines_before(const struct audit_deadlines *deadlines,
-                                              uint64_t time_ms)
+struct deadline *deadlines_before(const struct deadlines *deadlines, uint64_t time_ms)
 {
     return deadlines->count > 0 && deadlines->all[1]->time_ms < time_ms ? deadlines->all[1] : NULL;
 }
