@@ -30,6 +30,7 @@ static const struct {
     {"member.changed", NAMED},   /* EVERYBODY if the member is not active; see classify */
     {"member.disputed", NOBODY}, /* its notice has an event of its own */
     {"member.invited", NOBODY},
+    {"member.joined", NAMED}, /* EVERYBODY if the join waits; see classify */
     {"member.key-", NOBODY},
     {"member.signed-in", NOBODY},
     {"member.spare-", NOBODY},
@@ -53,6 +54,9 @@ static enum concerned classify(struct answer event)
     const char *type = answer_text(event, "type");
     if (strcmp(type, "member.changed") == 0 && !answer_is(event, "status", "active")) {
         return EVERYBODY; /* chairs deal with applicants, and with the tasks of those who left */
+    }
+    if (strcmp(type, "member.joined") == 0 && answer_has(event, "waits")) {
+        return EVERYBODY; /* officers confirm it */
     }
     for (size_t i = 0; i < sizeof events / sizeof events[0]; i++) {
         if (strncmp(type, events[i].prefix, strlen(events[i].prefix)) == 0) {

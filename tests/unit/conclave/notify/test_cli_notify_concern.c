@@ -44,6 +44,8 @@ static void events_concern_few_members(void **state)
     (void)state;
     expect(json_pack("{s:s, s:s}", "type", "ballot.in", "member", "ada"), "");
     expect(json_pack("{s:s}", "type", "node.changed"), "");
+    expect(json_pack("{s:s, s:s, s:b}", "type", "member.joined", "member", "ada", "waits", 0),
+           "ada");
     expect(json_pack("{s:s, s:s}", "type", "trustee.step", "poll", "lunch"), "");
     expect(json_pack("{s:s, s:s}", "type", "poll.closed", "poll", "lunch"), "");
     expect(json_pack("{s:s, s:s}", "type", "delegation.changed", "member", "ada"), "");
@@ -65,6 +67,8 @@ static void other_events_concern_everybody(void **state)
     expect(json_pack("{s:s, s:s}", "type", "proposal.step", "proposal", "P-1"), NULL);
     expect(json_pack("{s:s, s:s, s:s}", "type", "member.changed", "member", "ada", "status",
                      "suspended"),
+           NULL);
+    expect(json_pack("{s:s, s:s, s:b}", "type", "member.joined", "member", "ada", "waits", 1),
            NULL);
     expect(json_pack("{s:s}", "type", "event.of.a.later.release"), NULL);
 }
