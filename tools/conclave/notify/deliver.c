@@ -93,7 +93,7 @@ static void drop_message(struct served *member)
 static void delay_others(struct delivery *delivery, const struct served *member)
 {
     for (size_t i = 0; i < delivery->count; i++) {
-        struct served *other = &delivery->members[i];
+        struct served *other = delivery->members[i];
         if (send_same_server(other->recipient, member->recipient) &&
             other->stored.retry_ms < member->stored.retry_ms) {
             other->stored.retry_ms = member->stored.retry_ms;
@@ -164,7 +164,7 @@ int deliver_collect(struct delivery *delivery)
 {
     int status = 0;
     for (size_t i = 0; i < delivery->count && delivery->running > 0 && status == 0; i++) {
-        struct served *member = &delivery->members[i];
+        struct served *member = delivery->members[i];
         if (member->command.id != 0 && program_enforce_timeout(&member->command)) {
             struct scope scope = {.parent = &delivery->cli->scope};
             struct send_result result;

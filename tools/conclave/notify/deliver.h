@@ -3,6 +3,7 @@
 #ifndef NOTIFY_DELIVER_H
 #define NOTIFY_DELIVER_H
 
+#include "common/base/deadlines.h"
 #include "notify/program.h"
 #include "notify/state.h"
 
@@ -18,14 +19,15 @@ struct served {
     /* In monotonic time: when the to-do list was last read (0: never), and when the first event
      * arrived that may have changed the list since then (0: none). */
     uint64_t read_at_ms, concerned_at_ms;
+    struct deadline due, refresh; /* its places in the queues of service.c */
 };
 
 struct delivery {
     struct cli *cli;
     const struct state *state;
-    const char *cluster;    /* the cluster's id in hexadecimal digits */
-    int64_t clock_ahead_ms; /* the cluster's time minus this machine's clock */
-    struct served *members;
+    const char *cluster;     /* the cluster's id in hexadecimal digits */
+    int64_t clock_ahead_ms;  /* the cluster's time minus this machine's clock */
+    struct served **members; /* sorted by id */
     size_t count;
     size_t running;  /* number of members whose command runs */
     uint64_t failed; /* number of failed attempts to deliver */

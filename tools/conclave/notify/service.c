@@ -5,10 +5,7 @@
  * is marked. After a crash, the events since the stored place are handled again. This sends nothing
  * twice, because the state records what each member was told.
  *
- * Three rules limit the load on the cluster: events that follow each other closely are handled
- * together, a list is read at most once a second, and all lists together at most a hundred times a
- * second. Some items appear without an event, as time passes. So each list is also refreshed once a
- * minute, at a rate of at most two lists a second. */
+ * schedule.h decides whose list is read next. */
 #include "notify/service.h"
 
 #include <poll.h>
@@ -24,30 +21,26 @@
 #include "notify/concern.h"
 #include "notify/deliver.h"
 #include "notify/news.h"
+#include "notify/schedule.h"
 
-#define JOIN_MS        300u   /* pause after an event, to handle the following ones with it */
-#define LIST_GAP_MS    1000u  /* least time between two reads of the same to-do list */
-#define READ_GAP_MS    10u    /* least time between two reads of any to-do lists */
-#define REFRESH_MS     60000u /* a list is refreshed after this time, even without an event */
-#define REFRESH_GAP_MS 500u   /* least time between two such refreshes */
-#define RETRY_MS       1000u
-#define WAIT_MOST_MS   500u /* longest wait for an event, so that a signal is noticed soon */
-#define EVENTS_MS      100u /* the longest time for reading events before members are served */
-#define WORK_MS        100u /* the longest wait of the hook `work`, which an event cannot end */
-#define COMMANDS_MS    50u  /* the longest wait for an event while commands run */
-#define PLACE_GAP_MS   5000u
+#define READ_GAP_MS  10u /* least time between two reads of any to-do lists */
+#define RETRY_MS     1000u
+#define WAIT_MOST_MS 500u /* longest wait for an event, so that a signal is noticed soon */
+#define EVENTS_MS    100u /* the longest time for reading events before members are served */
+#define WORK_MS      100u /* the longest wait of the hook `work`, which an event cannot end */
+#define PLACE_GAP_MS 5000u
 
 struct service {
     struct delivery delivery;
     const struct service_hooks *hooks; /* all NULL for service_run */
+    struct schedule schedule;
     struct concern_memory concerns;
     struct conclave_place stored_place;
-    bool lost;                /* no node answers, and the user was told */
-    uint64_t read_next_ms;    /* no list is read before this monotonic time */
-    uint64_t refresh_next_ms; /* no list is refreshed before this time */
-    uint64_t events_next_ms;  /* no events are read before this time */
-    uint64_t events_gap_ms;   /* the last pause between two batches of events */
-    uint64_t place_next_ms;   /* the position in the event stream is not stored before this time */
+    bool lost;               /* no node answers, and the user was told */
+    uint64_t read_next_ms;   /* no list is read before this monotonic time */
+    uint64_t events_next_ms; /* no events are read before this time */
+    uint64_t events_gap_ms;  /* the last pause between two batches of events */
+    uint64_t place_next_ms;  /* the position in the event stream is not stored before this time */
 };
 
 static volatile sig_atomic_t stopping;
@@ -98,10 +91,11 @@ static void report_reachable(struct service *service)
 /* --- Events --- */
 
 /* Marks a member as concerned by an event. */
-static void mark(struct served *member)
+static void mark(struct service *service, struct served *member)
 {
     if (member->concerned_at_ms == 0) {
         member->concerned_at_ms = clock_ms();
+        schedule_update(&service->schedule, member);
     }
 }
 
@@ -109,8 +103,8 @@ static void mark(struct served *member)
 static void mark_each(struct service *service, bool chats)
 {
     for (size_t i = 0; i < service->delivery.count; i++) {
-        if (recipient_is_chat(service->delivery.members[i].recipient) == chats) {
-            mark(&service->delivery.members[i]);
+        if (recipient_is_chat(service->delivery.members[i]->recipient) == chats) {
+            mark(service, service->delivery.members[i]);
         }
     }
 }
@@ -123,14 +117,15 @@ static void mark_all(struct service *service)
 
 static int compare_id(const void *id, const void *member)
 {
-    return strcmp(id, ((const struct served *)member)->recipient->member);
+    return strcmp(id, (*(struct served *const *)member)->recipient->member);
 }
 
-static struct served *find(const struct delivery *delivery, const char *id)
+/* Returns the place of a member in the list, or NULL. */
+static struct served **find(const struct delivery *delivery, const char *id)
 {
     return delivery->count == 0 ? NULL
                                 : bsearch(id, delivery->members, delivery->count,
-                                          sizeof *delivery->members, compare_id);
+                                          sizeof(struct served *), compare_id);
 }
 
 /* Returns 0 or the exit status. */
@@ -149,9 +144,9 @@ static int handle_event(struct service *service, const struct conclave_event *ev
         mark_each(service, true);
     }
     answer_foreach (id, ids, "") {
-        struct served *member = find(delivery, answer_text(id, ""));
+        struct served **member = find(delivery, answer_text(id, ""));
         if (member != NULL) {
-            mark(member);
+            mark(service, *member);
         }
     }
     int status = 0;
@@ -189,7 +184,7 @@ static void pause_events(struct service *service)
     uint64_t now_ms = clock_ms();
     uint64_t most_ms = service->hooks->events_gap_ms;
     uint64_t gap_ms = now_ms < service->events_next_ms + most_ms ? 2 * service->events_gap_ms
-                                                                 : JOIN_MS;
+                                                                 : SCHEDULE_JOIN_MS;
     service->events_gap_ms = gap_ms < most_ms ? gap_ms : most_ms;
     service->events_next_ms = now_ms + service->events_gap_ms;
 }
@@ -239,11 +234,12 @@ static int store_place(struct service *service)
                                     place.position == service->stored_place.position)) {
         return 0;
     }
+    service->place_next_ms = clock_ms() + SCHEDULE_JOIN_MS; /* because the loop below is slow */
     if (service->hooks->is_stored != NULL && !service->hooks->is_stored(service->hooks->context)) {
         return 0;
     }
     for (size_t i = 0; i < delivery->count; i++) {
-        if (delivery->members[i].concerned_at_ms != 0) {
+        if (delivery->members[i]->concerned_at_ms != 0) {
             return 0;
         }
     }
@@ -253,47 +249,6 @@ static int store_place(struct service *service)
 }
 
 /* --- Members --- */
-
-/* Returns whether a member must be served now, because of an event or a scheduled time. The
- * periodic refresh does not count. */
-static bool is_due(const struct served *member, uint64_t now_ms, uint64_t cluster_ms)
-{
-    bool is_concerned = member->concerned_at_ms != 0 && now_ms >= member->concerned_at_ms + JOIN_MS;
-    return (is_concerned || deliver_next_ms(member) <= cluster_ms) &&
-           (member->read_at_ms == 0 || now_ms >= member->read_at_ms + LIST_GAP_MS);
-}
-
-/* Returns the member to serve now, or NULL. Of several, it is the one whose list was not read for
- * the longest time. */
-static struct served *choose(struct service *service)
-{
-    struct delivery *delivery = &service->delivery;
-    if (delivery->count == 0) {
-        return NULL;
-    }
-    uint64_t now_ms = clock_ms();
-    uint64_t cluster_ms = delivery_now_ms(delivery);
-    struct served *due = NULL;
-    struct served *oldest = NULL;
-    for (size_t i = 0; i < delivery->count; i++) {
-        struct served *member = &delivery->members[i];
-        if (!deliver_is_possible(delivery, member)) {
-            continue;
-        }
-        if ((due == NULL || member->read_at_ms < due->read_at_ms) &&
-            is_due(member, now_ms, cluster_ms)) {
-            due = member;
-        }
-        oldest = oldest == NULL || member->read_at_ms < oldest->read_at_ms ? member : oldest;
-    }
-    uint64_t refresh_ms = service->hooks->refresh_ms > 0 ? service->hooks->refresh_ms : REFRESH_MS;
-    if (due != NULL || oldest == NULL || now_ms < service->refresh_next_ms ||
-        now_ms < oldest->read_at_ms + refresh_ms) {
-        return due;
-    }
-    service->refresh_next_ms = now_ms + REFRESH_GAP_MS;
-    return oldest;
-}
 
 static void report_missing(const struct service *service, struct served *member)
 {
@@ -343,17 +298,20 @@ static int await_commands(struct delivery *delivery)
 static int follow(struct service *service)
 {
     int status = 0;
+    schedule_update_all(&service->schedule);
     while (status == 0 && !stopping) {
         uint64_t now_ms = clock_ms();
-        struct served *member = now_ms >= service->read_next_ms ? choose(service) : NULL;
+        struct served *member = now_ms >= service->read_next_ms ? schedule_next(&service->schedule)
+                                                                : NULL;
         if (member != NULL) {
             status = serve(service, member);
+            schedule_update(&service->schedule, member);
             now_ms = clock_ms();
         }
         uint64_t wait_ms = service->read_next_ms > now_ms ? service->read_next_ms - now_ms
-                                                          : JOIN_MS;
-        if (service->delivery.running > 0 && wait_ms > COMMANDS_MS) {
-            wait_ms = COMMANDS_MS;
+                                                          : SCHEDULE_JOIN_MS;
+        if (service->delivery.running > 0 && wait_ms > SCHEDULE_COMMANDS_MS) {
+            wait_ms = SCHEDULE_COMMANDS_MS;
         }
         if (status == 0 && service->hooks->work != NULL) {
             status = service->hooks->work(service->hooks->context,
@@ -438,7 +396,7 @@ static int serve_all(struct service *service)
     for (unsigned round = 0; is_left && status == 0 && !stopping; round++) {
         is_left = false;
         for (size_t i = 0; i < delivery->count && status == 0 && !stopping; i++) {
-            struct served *member = &delivery->members[i];
+            struct served *member = delivery->members[i];
             if (member->concerned_at_ms != 0 && deliver_is_possible(delivery, member)) {
                 status = serve_once(service, member);
                 status = status == 0 ? deliver_collect(delivery) : status;
@@ -484,7 +442,7 @@ static void forget_other_receiver(struct served *member)
 
 static int compare_members(const void *first, const void *second)
 {
-    return compare_id(((const struct served *)first)->recipient->member, second);
+    return compare_id((*(struct served *const *)first)->recipient->member, second);
 }
 
 /* Changes a recipient's id to its spelling in the cluster, unless another recipient has that id.
@@ -509,43 +467,74 @@ static int resolve_id(struct delivery *delivery, struct served *member, struct r
     return status;
 }
 
+/* Appends a member to the list, and reads what is stored. Returns 0 or the exit status. */
+static int append(struct service *service, const struct recipient *recipient)
+{
+    struct delivery *delivery = &service->delivery;
+    size_t count = delivery->count + 1;
+    struct served **members = memory_resize(delivery->members, count * sizeof(struct served *));
+    delivery->members = members == NULL ? delivery->members : members;
+    struct served *member = members == NULL || !schedule_reserve(&service->schedule, count)
+                                ? NULL
+                                : memory_allocate_zeroed(1, sizeof *member);
+    if (member == NULL) {
+        return cli_no_memory(delivery->cli);
+    }
+    member->recipient = recipient;
+    members[delivery->count++] = member;
+    return delivery->state == NULL ? 0
+                                   : state_read_member(delivery->cli, delivery->state,
+                                                       recipient->member, &member->stored);
+}
+
+static void free_member(struct served *member)
+{
+    state_member_close(&member->stored);
+    memory_free(member);
+}
+
+static void close_service(struct service *service)
+{
+    for (size_t i = 0; i < service->delivery.count; i++) {
+        free_member(service->delivery.members[i]);
+    }
+    memory_free(service->delivery.members);
+    schedule_close(&service->schedule);
+    concern_forget(&service->concerns);
+}
+
 int service_run(struct cli *cli, const struct state *state, const struct config *config, bool once)
 {
     ASSERT(cli != NULL && cli->client != NULL && config->count > 0);
     static const struct service_hooks no_hooks = {.context = NULL};
-    struct service service = {.delivery = {.cli = cli, .state = state, .count = config->count},
-                              .hooks = &no_hooks};
+    struct service service = {.delivery = {.cli = cli, .state = state},
+                              .hooks = &no_hooks,
+                              .schedule = {.delivery = &service.delivery}};
     struct delivery *delivery = &service.delivery;
     int status = 0;
-    delivery->members = scope_allocate(&cli->scope, config->count, sizeof *delivery->members);
-    if (delivery->members == NULL) {
-        return cli_no_memory(cli);
-    }
     handle_signals();
     for (size_t i = 0; i < config->count && status == 0; i++) {
-        struct served *member = &delivery->members[i];
-        member->recipient = &config->recipients[i];
-        status = state_read_member(cli, state, member->recipient->member, &member->stored);
-        forget_other_receiver(member);
+        status = append(&service, &config->recipients[i]);
+        if (status == 0) {
+            forget_other_receiver(delivery->members[i]);
+        }
     }
     if (status == 0) {
         status = begin(&service, once);
     }
     for (size_t i = 0; i < config->count && status == 0 && !stopping; i++) {
         if (recipient_is_chat(&config->recipients[i])) {
-            mark(&delivery->members[i]); /* its own place may be before that of the service */
+            /* Its own place may be before that of the service. */
+            mark(&service, delivery->members[i]);
         } else {
-            status = resolve_id(delivery, &delivery->members[i], &config->recipients[i]);
+            status = resolve_id(delivery, delivery->members[i], &config->recipients[i]);
         }
     }
     if (status == 0) {
-        qsort(delivery->members, delivery->count, sizeof *delivery->members, compare_members);
+        qsort(delivery->members, delivery->count, sizeof(struct served *), compare_members);
         status = once ? serve_all(&service) : follow(&service);
     }
-    for (size_t i = 0; i < config->count; i++) {
-        state_member_close(&delivery->members[i].stored);
-    }
-    concern_forget(&service.concerns);
+    close_service(&service);
     return status;
 }
 
@@ -555,31 +544,31 @@ int service_add(struct service *service, const struct recipient *recipient)
 {
     struct delivery *delivery = &service->delivery;
     ASSERT(service->hooks->begin != NULL && find(delivery, recipient->member) == NULL);
-    struct served *members =
-        memory_resize(delivery->members, (delivery->count + 1) * sizeof *members);
-    if (members == NULL) {
-        return cli_no_memory(delivery->cli);
+    int status = append(service, recipient);
+    if (status != 0) {
+        return status;
     }
-    delivery->members = members;
-    size_t at = delivery->count++;
+    struct served **members = delivery->members;
+    size_t at = delivery->count - 1;
+    struct served *added = members[at];
     for (; at > 0 && compare_id(recipient->member, &members[at - 1]) < 0; at--) {
         members[at] = members[at - 1];
     }
-    members[at] = (struct served){.recipient = recipient};
-    return delivery->state == NULL ? 0
-                                   : state_read_member(delivery->cli, delivery->state,
-                                                       recipient->member, &members[at].stored);
+    members[at] = added;
+    schedule_update(&service->schedule, added);
+    return 0;
 }
 
 int service_remove(struct service *service, const char *member)
 {
     struct delivery *delivery = &service->delivery;
-    struct served *served = find(delivery, member);
+    struct served **served = find(delivery, member);
     ASSERT(service->hooks->begin != NULL && served != NULL);
-    state_member_close(&served->stored);
+    schedule_remove(&service->schedule, *served);
+    free_member(*served);
     delivery->count--;
     memmove(served, served + 1,
-            (delivery->count - (size_t)(served - delivery->members)) * sizeof *served);
+            (delivery->count - (size_t)(served - delivery->members)) * sizeof(struct served *));
     return state_delete_member(delivery->cli, delivery->state, member);
 }
 
@@ -588,13 +577,15 @@ int service_run_hooked(struct cli *cli, const struct state *state,
 {
     ASSERT(cli != NULL && cli->client != NULL && hooks != NULL);
     ASSERT((state == NULL) == (hooks->take_list != NULL));
-    struct service service = {.delivery = {.cli = cli,
-                                           .state = state,
-                                           .hand_over = hooks->hand_over,
-                                           .take_list = hooks->take_list,
-                                           .context = hooks->context},
-                              .hooks = hooks,
-                              .concerns = {.gap_ms = hooks->events_gap_ms}};
+    struct service service = {
+        .delivery = {.cli = cli,
+                     .state = state,
+                     .hand_over = hooks->hand_over,
+                     .take_list = hooks->take_list,
+                     .context = hooks->context},
+        .hooks = hooks,
+        .schedule = {.delivery = &service.delivery, .refresh_ms = hooks->refresh_ms},
+        .concerns = {.gap_ms = hooks->events_gap_ms}};
     struct delivery *delivery = &service.delivery;
     handle_signals();
     int status = begin(&service, hooks->once);
@@ -605,10 +596,6 @@ int service_run_hooked(struct cli *cli, const struct state *state,
             status = hooks->once ? serve_all(&service) : follow(&service);
         }
     }
-    for (size_t i = 0; i < delivery->count; i++) {
-        state_member_close(&delivery->members[i].stored);
-    }
-    concern_forget(&service.concerns);
-    memory_free(delivery->members);
+    close_service(&service);
     return status;
 }
