@@ -1,7 +1,6 @@
 /* See mailbox.h. */
 #include "mailer/mailbox.h"
 
-#include <sodium.h>
 #include <string.h>
 #include <strings.h>
 
@@ -11,6 +10,7 @@
 #include "common/codec/envelope.h"
 #include "files/kept_file.h"
 #include "mailer/allowance.h"
+#include "mailer/index.h"
 #include "mailer/letters.h"
 
 #define FOLDER         "mailbox"
@@ -50,23 +50,30 @@ struct mailbox *mailbox_find(const struct mailer *mailer, const char *member)
                : NULL;
 }
 
-struct mailbox *mailbox_with_token(const struct mailer *mailer, struct scope *scope,
-                                   const char *path, const char *token)
-{
-    size_t size = strlen(token);
-    for (size_t i = 0; i < mailer->count && size > 0; i++) {
-        const char *own = answer_text(mailbox_fields(scope, mailer->mailboxes[i]), path);
-        if (strlen(own) == size && sodium_memcmp(own, token, size) == 0) {
-            return mailer->mailboxes[i];
-        }
-    }
-    return NULL;
-}
-
 static void free_box(struct mailbox *box)
 {
     json_decref(box->json);
+    json_decref(box->index_keys);
     memory_free(box);
+}
+
+static bool reserve_deadlines(struct mailer *mailer, size_t count)
+{
+    return deadlines_reserve(&mailer->due, NULL, count) == CONCLAVE_OK &&
+           deadlines_reserve(&mailer->due_urgent, NULL, count) == CONCLAVE_OK &&
+           deadlines_reserve(&mailer->unsaved, NULL, count) == CONCLAVE_OK;
+}
+
+static void set_due(struct mailer *mailer, struct mailbox *box, uint64_t next_ms,
+                    uint64_t urgent_ms)
+{
+    deadlines_set(&mailer->due, &box->due, next_ms);
+    deadlines_set(&mailer->due_urgent, &box->due_urgent, urgent_ms);
+}
+
+static void set_saved(struct mailer *mailer, struct mailbox *box, bool is_saved)
+{
+    deadlines_set(&mailer->unsaved, &box->unsaved, is_saved ? DEADLINE_NEVER : 0);
 }
 
 struct mailbox *mailbox_open(struct mailer *mailer, const char *member)
@@ -79,7 +86,9 @@ struct mailbox *mailbox_open(struct mailer *mailer, const char *member)
     struct mailbox **list =
         memory_resize(mailer->mailboxes, (mailer->count + 1) * sizeof(struct mailbox *));
     mailer->mailboxes = list == NULL ? mailer->mailboxes : list;
-    box = list == NULL ? NULL : memory_allocate_zeroed(1, sizeof *box);
+    box = list == NULL || !reserve_deadlines(mailer, mailer->count + 1)
+              ? NULL
+              : memory_allocate_zeroed(1, sizeof *box);
     if (box != NULL) {
         box->json = json_pack("{s:{}, s:{}, s:{}, s:[], s:[]}", "choices", "counts", "nonces",
                               "former", "letters");
@@ -91,7 +100,8 @@ struct mailbox *mailbox_open(struct mailer *mailer, const char *member)
     }
     recipient_init(&box->recipient);
     memcpy(box->recipient.member, member, strlen(member) + 1);
-    box->next_ms = box->next_urgent_ms = UINT64_MAX;
+    box->due = box->due_urgent = box->unsaved =
+        (struct deadline){.time_ms = DEADLINE_NEVER, .owner = box};
     size_t at = place_of(mailer, member);
     memmove(list + at + 1, list + at, (mailer->count++ - at) * sizeof(struct mailbox *));
     list[at] = box;
@@ -114,6 +124,9 @@ void mailbox_delete(struct mailer *mailer, struct mailbox *box)
     if (mailer->status == 0) {
         mailer->status = state_delete(mailer->cli, mailer->state, FOLDER, box->recipient.member);
     }
+    set_due(mailer, box, DEADLINE_NEVER, DEADLINE_NEVER);
+    set_saved(mailer, box, true);
+    index_remove(mailer, box);
     size_t at = place_of(mailer, box->recipient.member);
     memmove(mailer->mailboxes + at, mailer->mailboxes + at + 1,
             (--mailer->count - at) * sizeof(struct mailbox *));
@@ -126,23 +139,24 @@ void mailbox_changed(struct mailer *mailer, struct mailbox *box)
 {
     struct scope scope = {.parent = &mailer->cli->scope};
     struct answer fields = mailbox_fields(&scope, box);
-    box->is_changed = true;
-    box->next_ms = box->next_urgent_ms = UINT64_MAX;
+    uint64_t next_ms = DEADLINE_NEVER;
+    uint64_t urgent_ms = DEADLINE_NEVER;
     answer_foreach (letter, fields, "letters") {
         uint64_t at_ms = answer_u64(letter, "at");
-        box->next_ms = at_ms < box->next_ms ? at_ms : box->next_ms;
-        if (letter_is_urgent(letter) && at_ms < box->next_urgent_ms) {
-            box->next_urgent_ms = at_ms;
-        }
+        next_ms = at_ms < next_ms ? at_ms : next_ms;
+        urgent_ms = letter_is_urgent(letter) && at_ms < urgent_ms ? at_ms : urgent_ms;
     }
+    set_due(mailer, box, next_ms, urgent_ms);
+    set_saved(mailer, box, false);
+    index_update(mailer, &scope, box);
     serve(mailer, box, answer_has(fields, "address"));
     scope_clear(&scope);
 }
 
 void mailbox_save(struct mailer *mailer, struct mailbox *box)
 {
-    if (mailer->status == 0 && box->is_changed) {
-        box->is_changed = false;
+    if (mailer->status == 0 && box->unsaved.time_ms != DEADLINE_NEVER) {
+        set_saved(mailer, box, true);
         /* If memory has run out, the object may be incomplete. */
         mailer->status = mailer->cli->scope.failed
                              ? cli_no_memory(mailer->cli)
@@ -153,22 +167,15 @@ void mailbox_save(struct mailer *mailer, struct mailbox *box)
 
 bool mailbox_save_some(struct mailer *mailer)
 {
-    size_t saved = 0;
-    for (size_t i = 0; i < mailer->count && saved < SAVED_AT_ONCE; i++) {
-        saved += mailer->mailboxes[i]->is_changed;
-        mailbox_save(mailer, mailer->mailboxes[i]);
+    for (size_t i = 0; i < SAVED_AT_ONCE && !mailbox_all_saved(mailer); i++) {
+        mailbox_save(mailer, deadlines_before(&mailer->unsaved, DEADLINE_NEVER)->owner);
     }
-    return saved == SAVED_AT_ONCE;
+    return !mailbox_all_saved(mailer);
 }
 
 bool mailbox_all_saved(const struct mailer *mailer)
 {
-    for (size_t i = 0; i < mailer->count; i++) {
-        if (mailer->mailboxes[i]->is_changed) {
-            return false;
-        }
-    }
-    return true;
+    return mailer->unsaved.count == 0;
 }
 
 /* Returns whether an object has the fields that the code relies on. */
@@ -200,7 +207,7 @@ static bool read_box(const char *name, void *context)
         json_decref(box->json);
         box->json = json_incref(fields.json);
         mailbox_changed(mailer, box);
-        box->is_changed = false;
+        set_saved(mailer, box, true);
     }
     scope_clear(&scope);
     return mailer->status == 0;
@@ -226,8 +233,13 @@ void mailbox_close_all(struct mailer *mailer)
 {
     for (size_t i = 0; i < mailer->count; i++) {
         mailbox_save(mailer, mailer->mailboxes[i]);
+    }
+    for (size_t i = 0; i < mailer->count; i++) {
         free_box(mailer->mailboxes[i]);
     }
+    deadlines_close(&mailer->due, NULL);
+    deadlines_close(&mailer->due_urgent, NULL);
+    deadlines_close(&mailer->unsaved, NULL);
     memory_free(mailer->mailboxes);
     mailer->mailboxes = NULL;
     mailer->count = 0;

@@ -22,10 +22,11 @@
 struct mailbox {
     struct recipient recipient; /* has the member's id */
     json_t *json;
-    bool is_changed; /* and not saved yet */
-    bool is_served;  /* the service reads the member's to-do list */
-    /* When the first letter is due, and the first urgent one. UINT64_MAX: there is none. */
-    uint64_t next_ms, next_urgent_ms;
+    json_t *index_keys; /* under which index.h finds it */
+    bool is_served;     /* the service reads the member's to-do list */
+    /* When the first letter is due, and the first urgent one. DEADLINE_NEVER: there is none. */
+    struct deadline due, due_urgent;
+    struct deadline unsaved; /* 0 after a change, and DEADLINE_NEVER once it is saved */
 };
 
 /* The kinds of mail that members can choose, each with its values. The first is the default. */
@@ -49,10 +50,6 @@ struct mailbox *mailbox_find(const struct mailer *mailer, const char *member);
 
 /* Returns the member's mailbox, which may be a new one, or NULL after a failure. */
 struct mailbox *mailbox_open(struct mailer *mailer, const char *member) MUST_USE;
-
-/* Returns the mailbox that has this token at `path`, or NULL. */
-struct mailbox *mailbox_with_token(const struct mailer *mailer, struct scope *scope,
-                                   const char *path, const char *token);
 
 /* Deletes a mailbox with its file, and frees it. */
 void mailbox_delete(struct mailer *mailer, struct mailbox *box);

@@ -233,7 +233,8 @@ static int open_parts(struct running *running)
     mailer->base = event_base_new();
     running->timer = mailer->base == NULL ? NULL : evtimer_new(mailer->base, wake, NULL);
     mailer->straw = scope_json(&cli->scope, json_object());
-    if (running->timer == NULL || mailer->straw == NULL) {
+    mailer->index = scope_json(&cli->scope, json_object());
+    if (running->timer == NULL || mailer->straw == NULL || mailer->index == NULL) {
         return cli_no_memory(cli);
     }
     int status = post_open(mailer);

@@ -12,6 +12,7 @@
 #ifndef MAILER_MAILER_H
 #define MAILER_MAILER_H
 
+#include "common/base/deadlines.h"
 #include "frame/session.h"
 #include "notify/service.h"
 
@@ -37,6 +38,8 @@ struct mailer {
 
     struct mailbox **mailboxes; /* sorted by member */
     size_t count;
+    struct deadlines due, due_urgent, unsaved; /* of mailboxes: see struct mailbox */
+    json_t *index;                             /* see index.h */
     json_t *limits; /* what was sent to unconfirmed addresses: see allowance.h */
     json_t *straw;  /* a cache of mailer_is_straw, by the id of the poll */
 };

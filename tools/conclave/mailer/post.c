@@ -166,25 +166,17 @@ static void send_mail_done(evutil_socket_t none, short what, void *context)
  * first. */
 static struct mailbox *choose_box(const struct mailer *mailer, uint64_t now_ms)
 {
-    struct mailbox *first = NULL;
-    struct mailbox *urgent = NULL;
-    for (size_t i = 0; i < mailer->count; i++) {
-        struct mailbox *box = mailer->mailboxes[i];
-        if (box->next_urgent_ms <= (urgent == NULL ? now_ms : urgent->next_urgent_ms)) {
-            urgent = box;
-        }
-        if (box->next_ms <= (first == NULL ? now_ms : first->next_ms)) {
-            first = box;
-        }
-    }
-    return urgent != NULL ? urgent : first;
+    const struct deadline *first = deadlines_before(&mailer->due_urgent, now_ms + 1);
+    first = first != NULL ? first : deadlines_before(&mailer->due, now_ms + 1);
+    return first == NULL ? NULL : first->owner;
 }
 
 static struct answer choose_letter(struct scope *scope, const struct mailbox *box, uint64_t now_ms)
 {
-    bool wants_urgent = box->next_urgent_ms <= now_ms;
+    bool wants_urgent = box->due_urgent.time_ms <= now_ms;
     answer_foreach (letter, mailbox_fields(scope, box), "letters") {
-        if (answer_u64(letter, "at") == (wants_urgent ? box->next_urgent_ms : box->next_ms) &&
+        if (answer_u64(letter, "at") ==
+                (wants_urgent ? box->due_urgent.time_ms : box->due.time_ms) &&
             (!wants_urgent || letter_is_urgent(letter))) {
             return answer_keep(scope, letter);
         }

@@ -1,9 +1,9 @@
 /* The actions of "I lost access". They need no key, and grant nothing: the first mails a link to
  * the member, and the second passes the request for a new key on to the officers. */
 #include <string.h>
-#include <strings.h>
 
 #include "mailer/allowance.h"
+#include "mailer/index.h"
 #include "mailer/letters.h"
 #include "mailer/request.h"
 
@@ -22,11 +22,10 @@ void request_ticket(struct request *request)
     struct mailer *mailer = request->mailer;
     struct scope *scope = request->scope;
     const char *address = answer_text(request->body, "address");
-    for (size_t i = 0; i < mailer->count && address[0] != '\0'; i++) {
-        struct mailbox *box = mailer->mailboxes[i];
+    answer_foreach (id, index_find_address(mailer, scope, address), "") {
+        struct mailbox *box = mailbox_find(mailer, answer_text(id, ""));
         struct answer fields = mailbox_fields(scope, box);
-        if (strcasecmp(answer_text(fields, "address"), address) != 0 ||
-            !allowance_take(answer_at(fields, "counts"), "lost", 1, request->now_ms)) {
+        if (!allowance_take(answer_at(fields, "counts"), "lost", 1, request->now_ms)) {
             continue;
         }
         if (answer_has(fields, "inviter")) { /* has no access yet, and needs the invitation */
@@ -135,7 +134,7 @@ void request_recover(struct request *request)
     struct mailer *mailer = request->mailer;
     struct scope *scope = request->scope;
     request->box =
-        mailbox_with_token(mailer, scope, "ticket.token", answer_text(request->body, "ticket"));
+        index_find_token(mailer, scope, "ticket.token", answer_text(request->body, "ticket"));
     struct answer fields = answer_borrow(scope, request->box == NULL ? NULL : request->box->json);
     if (request->box == NULL || answer_u64(fields, "ticket.until") <= request->now_ms) {
         request_refuse(request, CONCLAVE_NOT_FOUND, "this link has expired");

@@ -4,6 +4,7 @@
 
 #include "client/answer/fields.h"
 #include "mailer/allowance.h"
+#include "mailer/index.h"
 #include "mailer/letters.h"
 #include "mailer/request.h"
 
@@ -138,8 +139,8 @@ void request_change(struct request *request)
 void request_confirm(struct request *request)
 {
     struct scope *scope = request->scope;
-    request->box = mailbox_with_token(request->mailer, scope, "pending.token",
-                                      answer_text(request->body, "token"));
+    request->box = index_find_token(request->mailer, scope, "pending.token",
+                                    answer_text(request->body, "token"));
     if (request->box == NULL ||
         answer_u64(mailbox_fields(scope, request->box), "pending.until") <= request->now_ms) {
         request_refuse(request, CONCLAVE_NOT_FOUND, "this link was used, or has expired");
@@ -155,8 +156,8 @@ void request_unsubscribe(struct request *request)
     struct mailer *mailer = request->mailer;
     struct scope *scope = request->scope;
     const char *token = answer_text(request->body, "token");
-    struct mailbox *asked = mailbox_with_token(mailer, scope, "pending.stop", token);
-    request->box = asked != NULL ? asked : mailbox_with_token(mailer, scope, "token", token);
+    struct mailbox *asked = index_find_token(mailer, scope, "pending.stop", token);
+    request->box = asked != NULL ? asked : index_find_token(mailer, scope, "token", token);
     if (request->box == NULL) {
         request_refuse(request, CONCLAVE_NOT_FOUND, "this link is no longer in use");
         return;
