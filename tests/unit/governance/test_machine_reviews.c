@@ -165,6 +165,23 @@ static void a_review_with_a_new_reviewer_cannot_be_repeated(void **state)
     tracks_expect(&fixture, "a", "submitted: check 1 active");
 }
 
+/* An invitation starts no sweep. If the review left the step marked as stuck, nobody would be told
+ * when it is stuck again. */
+static void a_review_notices_a_reviewer_who_was_invited(void **state)
+{
+    (void)state;
+    adopt("'wise':{}", CHECK("'by':'members','approvals':6"));
+    submit();
+    review("bob", "approve");
+    tracks_expect(&fixture, "a", "submitted: check 1 active no_reviewers");
+    machine_ok(&fixture, "chair", "member.invite",
+               "{'people':[{'id':'new','name':'New','link':'%s'}]}", machine_real_key("link"));
+    review("cy", "approve");
+    set_status("dee", "suspended");
+    tracks_pass(&fixture, 1);
+    machine_expect_at(fixture.events, "0.type", "'proposal.stuck'");
+}
+
 /* The second change comes when the sweep has passed the proposal `a`. */
 static void a_sweep_starts_again_after_another_change(void **state)
 {
@@ -440,6 +457,7 @@ int main(void)
         TEST(reviewers_who_leave_are_noticed),
         TEST(a_reviewer_who_is_admitted_counts_at_once),
         TEST(a_review_with_a_new_reviewer_cannot_be_repeated),
+        TEST(a_review_notices_a_reviewer_who_was_invited),
         TEST(a_sweep_starts_again_after_another_change),
         TEST(a_kept_objection_is_asked_again),
         TEST(a_late_review_is_on_the_objectors_list),

@@ -522,6 +522,39 @@ static void write_result(struct workflow *workflow, const struct workflow_run *c
     }
 }
 
+/* Sets `gained` if the step may have gained a reviewer since its last count. Only a new member can
+ * become one without a sweep. Under a constitution, an active member who is admitted or joins
+ * starts a sweep while a step is stuck, and that sweep also counts all earlier newcomers. */
+static enum conclave_code may_have_gained(const struct workflow *workflow, bool *gained)
+{
+    const struct machine_context *context = workflow->context;
+    struct member newest;
+    enum conclave_code code = member_load(context->transaction, context->head.members, &newest);
+    if (code == CONCLAVE_OK) {
+        bool was_swept = workflow->run.constitution != 0 && newest.status == MEMBER_ACTIVE &&
+                         member_has_joined(&newest);
+        *gained = !was_swept && newest.time_ms >= workflow->run.since_ms;
+    }
+    return code;
+}
+
+/* Sets `may_recover` if the step is stuck, and a new count may change that. */
+static enum conclave_code check_stuck(const struct workflow *workflow, bool *may_recover)
+{
+    const struct workflow_run *run = &workflow->run;
+    struct review_result result;
+    if (run->stuck == STUCK_NO_REVIEWERS) {
+        return may_have_gained(workflow, may_recover);
+    }
+    *may_recover = run->least_ms == LEAST_UNKNOWN;
+    if (*may_recover || run->stuck != STUCK_OBJECTIONS) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = test(workflow, &result);
+    *may_recover = code == CONCLAVE_OK && !result.objected;
+    return code;
+}
+
 /* Sets `outdated` if the run's counts may differ from a new count, which reads all its reviews.
  * Every loss of a reviewer starts a sweep, but the sweep may not have run yet, and a term ends
  * before its timer runs. An admission may start none. It matters only if the step lacks reviewers,
@@ -532,10 +565,10 @@ static enum conclave_code is_count_outdated(const struct workflow *workflow, boo
     const struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
     const struct track *track = &workflow->version.track;
-    *outdated = run->stuck == STUCK_NO_REVIEWERS || run->stuck == STUCK_OBJECTIONS ||
-                run->least_ms == LEAST_UNKNOWN;
-    enum conclave_code code = *outdated ? CONCLAVE_OK
-                                        : reviews_pending(context->transaction, outdated);
+    enum conclave_code code = check_stuck(workflow, outdated);
+    if (code == CONCLAVE_OK && !*outdated) {
+        code = reviews_pending(context->transaction, outdated);
+    }
     if (code == CONCLAVE_OK && !*outdated && run->constitution != 0 && track->amends) {
         struct reviewers reviewers;
         code = find_reviewers(workflow, &reviewers);
