@@ -16,11 +16,18 @@ if(BENCH_SOURCES)
     endif()
 endif()
 
-# conclave-budget, conclave-budget-web: the loads whose instructions bench/budget/run counts with callgrind and holds against bench/budget/budgets.
+# conclave-budget, -hive and -web: the loads whose instructions bench/budget/run counts with callgrind and holds against bench/budget/budgets.
 if(BUILD_TESTING)
     set(BUDGET_DIR "${PROJECT_SOURCE_DIR}/tests/budget")
     add_executable(conclave-budget "${BUDGET_DIR}/operations.c" "${BUDGET_DIR}/nodes.c" "${BUDGET_DIR}/count.c")
     target_link_libraries(conclave-budget PRIVATE conclave_test_support)
+    file(GLOB HIVE_SOURCES CONFIGURE_DEPENDS "${BUDGET_DIR}/hive/*.c")
+    set(HIVE_WRAPPED conclave_close conclave_cluster_id conclave_follow conclave_follow_next conclave_follow_place conclave_query conclave_time
+        event_base_loop kept_file_write pthread_create pthread_join server_open session_connect smtp_open smtp_send) # see hive/mail.c
+    list(TRANSFORM HIVE_WRAPPED PREPEND "LINKER:--wrap=")
+    add_executable(conclave-budget-hive ${HIVE_SOURCES} "${BUDGET_DIR}/nodes.c" "${BUDGET_DIR}/count.c")
+    target_link_libraries(conclave-budget-hive PRIVATE conclave_cli conclave_test_support)
+    target_link_options(conclave-budget-hive PRIVATE ${HIVE_WRAPPED})
     if(TARGET conclave_web)
         add_executable(conclave-budget-web "${BUDGET_DIR}/pages.c" "${BUDGET_DIR}/gateway.c" "${BUDGET_DIR}/count.c")
         target_link_libraries(conclave-budget-web PRIVATE conclave_web conclave_test_support)

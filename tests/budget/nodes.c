@@ -10,6 +10,7 @@
 #include "budget/count.h"
 #include "common/codec/writer.h"
 #include "common/kv/kv_lmdb.h"
+#include "sim/sim_unpack.h"
 #include "support/log_memory.h"
 #include "unit/support/machine_json.h"
 
@@ -19,6 +20,9 @@
 #define CONNECTION 1u
 #define SETTLE_MAX 10000u
 #define WAIT_MS    1000u
+#define REST_MS    60u   /* longer than a heartbeat, which lets the follower apply the last entry */
+#define PERIOD_MS  1000u /* of the nodes' regular work */
+#define LEARN_MS   120u  /* two heartbeats, from which the leader learns the follower's clock */
 
 struct parcel {
     struct parcel *next;
@@ -45,6 +49,9 @@ static struct rpc *rpc; /* the leader's api */
 static struct node *leader, *follower;
 static struct auth_verification *verifications;
 static uint64_t now_ms = 1000;
+static uint64_t leapt_ms; /* how far the wall clock is ahead of the monotonic one */
+static void (*watcher)(struct slice event);
+static uint64_t written_ms; /* when a node last wrote to its log */
 static uint32_t requests, answers;
 static uint8_t cluster_id[16];
 
@@ -170,6 +177,9 @@ static void host_event(void *context, struct slice event)
     if (context == leader && rpc != NULL) {
         rpc_event(rpc, event);
     }
+    if (context == leader && watcher != NULL) {
+        watcher(event);
+    }
 }
 
 static void host_roles_changed(void *context, const struct replica_node_role *roles, unsigned count)
@@ -189,12 +199,13 @@ static void host_failed(void *context, enum conclave_code code, const char *what
 /* Checks an answer. callgrind stops counting within this function. */
 __attribute__((noinline)) static void off_leader(struct slice bytes)
 {
-    /* A response is [1, msgid, error, result]. An error other than nil is a refusal. */
+    /* A response is [1, msgid, error, result]. A refused command has a result with a code. */
     struct codec_tree tree;
     must(codec_parse(&tree, bytes) == CONCLAVE_OK, "an answer that is none");
     const msgpack_object *error = &tree.root.via.array.ptr[2];
-    if (error->type != MSGPACK_OBJECT_NIL) {
-        msgpack_object_print(stderr, *error);
+    const msgpack_object *code = unpack_get(&tree.root.via.array.ptr[3], "code");
+    if (error->type != MSGPACK_OBJECT_NIL || (code != NULL && !unpack_is(code, "ok"))) {
+        msgpack_object_print(stderr, tree.root);
         must(false, "a request was refused");
     }
     answers++;
@@ -229,6 +240,14 @@ static void api_verify(void *context, struct auth_verification *verification)
     verifications = verification;
 }
 
+/* The daemon does this on another thread. It is counted, because it is our own code. */
+static void api_check_proofs(void *context, struct proof_check *check)
+{
+    (void)context;
+    proof_check_run(check);
+    rpc_proofs_checked(rpc, check);
+}
+
 static unsigned api_peers(void *context, struct rpc_peer *peers)
 {
     (void)context;
@@ -245,7 +264,7 @@ static uint64_t clock_ms(void *context)
 static uint64_t clock_day_ms(void *context)
 {
     (void)context;
-    return BEGIN_MS + now_ms;
+    return nodes_now_ms();
 }
 
 static const struct clock clock_of_runs = {.monotonic_ms = clock_ms, .wall_ms = clock_day_ms};
@@ -281,6 +300,7 @@ static bool write_one(void)
         const struct replica_write *write = node->write;
         if (write != NULL) {
             node->write = NULL;
+            written_ms = now_ms;
             must(log_append(node->log, write->first_index, write->entries, write->entry_count) ==
                      CONCLAVE_OK,
                  "a write failed");
@@ -388,8 +408,11 @@ static void find_leader(void)
 
 static void open_api(void)
 {
-    static const struct rpc_host host = {
-        .send = api_send, .close = api_hang_up, .verify = api_verify, .peers = api_peers};
+    static const struct rpc_host host = {.send = api_send,
+                                         .close = api_hang_up,
+                                         .verify = api_verify,
+                                         .check_proofs = api_check_proofs,
+                                         .peers = api_peers};
     const struct rpc_config config = {.replica = leader->replica,
                                       .clock = &clock_of_runs,
                                       .host = &host,
@@ -405,6 +428,9 @@ static void open_api(void)
 static void send_request(const char *method, struct slice params)
 {
     struct buffer request;
+    if (requests - answers == LIMIT_CONNECTION_QUEUE) {
+        nodes_wait();
+    }
     buffer_init(&request, LIMIT_FRAME_BYTES);
     codec_write_array(&request, 4);
     codec_write_u64(&request, 0);
@@ -429,15 +455,11 @@ static void pack(struct buffer *packed, const char *format, va_list arguments)
     json_decref(json);
 }
 
-void nodes_submit(struct actor *author, const char *kind, const char *format, ...)
+void nodes_submit_packed(struct actor *author, const char *kind, struct slice body)
 {
-    struct buffer body, command, params;
-    va_list arguments;
-    va_start(arguments, format);
-    pack(&body, format, arguments);
-    va_end(arguments);
+    struct buffer command, params;
     buffer_init(&command, LIMIT_FRAME_BYTES);
-    actor_command(author, &command, cluster_id, BEGIN_MS + VALID_MS, kind, buffer_slice(&body));
+    actor_command(author, &command, cluster_id, BEGIN_MS + leapt_ms + VALID_MS, kind, body);
     buffer_init(&params, LIMIT_FRAME_BYTES);
     codec_write_map(&params, 1);
     codec_write_text(&params, "command");
@@ -445,6 +467,16 @@ void nodes_submit(struct actor *author, const char *kind, const char *format, ..
     send_request("submit", buffer_slice(&params));
     buffer_close(&params);
     buffer_close(&command);
+}
+
+void nodes_submit(struct actor *author, const char *kind, const char *format, ...)
+{
+    struct buffer body;
+    va_list arguments;
+    va_start(arguments, format);
+    pack(&body, format, arguments);
+    va_end(arguments);
+    nodes_submit_packed(author, kind, buffer_slice(&body));
     buffer_close(&body);
 }
 
@@ -469,11 +501,88 @@ void nodes_wait(void)
     }
 }
 
-void nodes_open(const char *directory, struct actor *chair)
+void nodes_rest(void)
+{
+    nodes_wait();
+    while (now_ms < written_ms + REST_MS) {
+        pass_ms(1);
+    }
+}
+
+void nodes_align(void)
+{
+    nodes_rest();
+    pass_ms(PERIOD_MS - now_ms % PERIOD_MS);
+}
+
+/* --- Queries that bypass the api --- */
+
+struct query {
+    const char *method;
+    struct slice params;
+    struct buffer *answer;
+    enum conclave_code *code;
+};
+
+static void do_query(struct node *node, const void *argument)
+{
+    const struct query *query = argument;
+    struct codec_tree params;
+    struct codec_error error;
+    must(codec_parse(&params, query->params) == CONCLAVE_OK, "params that are none");
+    *query->code = replica_query(node->replica, slice_of_text(query->method), &params.root,
+                                 query->answer, &error);
+    codec_tree_close(&params);
+}
+
+enum conclave_code nodes_query(const char *method, struct slice params, struct buffer *answer)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    on_node(leader, do_query, &(struct query){method, params, answer, &code});
+    return code;
+}
+
+enum conclave_code nodes_peek(const char *method, struct slice params, struct buffer *answer)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    do_query(leader, &(struct query){method, params, answer, &code});
+    return code;
+}
+
+/* --- The cluster and its time --- */
+
+const uint8_t *nodes_cluster_id(void)
+{
+    return cluster_id;
+}
+
+void nodes_watch(void (*handle)(struct slice event))
+{
+    watcher = handle;
+}
+
+uint64_t nodes_now_ms(void)
+{
+    return BEGIN_MS + leapt_ms + now_ms;
+}
+
+void nodes_set_clocks_ahead(uint64_t ms)
+{
+    leapt_ms += ms;
+}
+
+void nodes_leap(uint64_t ms)
+{
+    nodes_set_clocks_ahead(ms);
+    pass_ms(LEARN_MS);
+    nodes_rest();
+}
+
+void nodes_open(const char *directory, struct actor *chair, unsigned count)
 {
     struct buffer genesis;
     buffer_init(&genesis, LIMIT_FRAME_BYTES);
-    actor_genesis_of(chair, &genesis, 3, BEGIN_MS, CONCLAVE_STATE_VERSION_MAX);
+    actor_genesis_of(chair, &genesis, count, BEGIN_MS, CONCLAVE_STATE_VERSION_MAX);
     for (unsigned id = 1; id <= NODES; id++) {
         open_node(id, directory, buffer_slice(&genesis));
     }

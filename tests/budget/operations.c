@@ -183,7 +183,7 @@ static void measure(const struct operation *operation)
         }
         nodes_wait();
     }
-    count_end(operation->name, operation->turns * TURN);
+    count_end_constant(operation->name, operation->turns * TURN);
 }
 
 int main(int argc, char **argv)
@@ -195,7 +195,7 @@ int main(int argc, char **argv)
     }
     json_object_seed(1); /* by default, jansson draws a seed for its hash tables */
     actor_init(&chair, "chair");
-    nodes_open(argv[1], &chair);
+    nodes_open(argv[1], &chair, 3);
     admit_members();
     open_polls();
     submit_proposals();

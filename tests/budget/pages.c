@@ -90,7 +90,7 @@ int main(int argc, char **argv)
         for (unsigned j = 0; j < REPETITIONS; j++) {
             operations[i].send();
         }
-        count_end(operations[i].name, REPETITIONS);
+        count_end_constant(operations[i].name, REPETITIONS);
     }
     return 0;
 }
