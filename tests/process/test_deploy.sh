@@ -48,8 +48,10 @@ for program in conclave conclaved conclave-web; do
 done
 # conclave loads some libraries only when it needs them (src/common/base/library.h). The package must recommend the packages of these libraries.
 while read -r library; do
-    owner=$(dpkg-query -S "*/$multiarch/$library" 2>/dev/null | sed -n '1s/:.*//p')
-    [[ $library != lib25519.so.1 ]] || owner=lib25519-1 # Debian 12 has no such package
+    case $library in
+    lib25519.so.1) owner=lib25519-1 ;; # dpkg cannot tell, because Debian 12 has no such package
+    *) owner=$(dpkg-query -S "*/$multiarch/$library" 2>/dev/null | sed -n '1s/:.*//p') ;;
+    esac
     if [[ -z $owner ]] || ! dpkg-deb -f "$package" Recommends | grep -qwF -- "$owner"; then
         fail "conclave loads $library of $owner, which is not recommended"
     fi
