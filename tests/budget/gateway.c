@@ -10,15 +10,23 @@
 
 #include "budget/count.h"
 #include "server/api/api.h"
+#include "server/forks.h"
+#include "server/limits.h"
+#include "server/pipeline.h"
 
 #define NOW_S        1700000000
 #define ANSWER_BYTES (1024u * 1024u)
 #define TURNS_MAX    1000u
+#define HEADERS                          \
+    "Host: localhost\r\nAccept: */*\r\n" \
+    "User-Agent: Mozilla/5.0 (X11; Linux x86_64; rv:128.0) Firefox/128.0\r\n"
 
 static struct machine_fixture *model;
 static struct gateway gateway;
 static struct upstream_job *waiting_job; /* there is one request at a time, so one job at most */
-static int browser = -1;                 /* the client's socket */
+static struct pipeline_ballot *waiting_ballot;
+static struct slice ballot_reply;
+static int browser = -1; /* the client's socket */
 
 /* --- Replacements for the C library, the gateway's threads, and libconclave --- */
 
@@ -44,6 +52,29 @@ bool upstream_start(struct upstream *upstream, enum upstream_lane lane, struct u
     must(waiting_job == NULL, "two jobs at once");
     waiting_job = job;
     return true;
+}
+
+bool pipeline_send(struct pipeline *pipeline, struct pipeline_ballot *ballot)
+{
+    (void)pipeline;
+    waiting_ballot = ballot;
+    return true;
+}
+
+void pipeline_pause(struct pipeline *pipeline)
+{
+    (void)pipeline;
+    must(false, "the gateway has checked a ballot's signature");
+}
+
+void forks_refresh_soon(struct forks *forks)
+{
+    (void)forks;
+}
+
+void forks_report(struct conclave_failure *failure)
+{
+    must(false, failure->message);
 }
 
 /* callgrind stops counting within this function. */
@@ -87,6 +118,10 @@ enum conclave_code __wrap_conclave_query(struct conclave_client *client, const c
 static void run(void)
 {
     must(event_base_loop(gateway.base, EVLOOP_NONBLOCK) >= 0, "the event loop failed");
+    if (waiting_ballot != NULL) {
+        waiting_ballot->decided(waiting_ballot, CONCLAVE_OK, ballot_reply);
+        waiting_ballot = NULL;
+    }
     while (waiting_job != NULL) {
         struct upstream_job *job = waiting_job;
         waiting_job = NULL;
@@ -131,11 +166,13 @@ void gateway_open(struct machine_fixture *cluster)
                                                 .limits = {.connections = 16, .streams = 16},
                                                 .handler = handle,
                                                 .context = &gateway};
+    static const struct conclave_options nodes = {.timeout_ms = LIMIT_WEB_CLUSTER_MS};
     struct scope scope = {0};
     struct builder problem = builder_begin(&scope);
     struct sockaddr_in address = find_free_port();
     (void)snprintf(text, sizeof text, "127.0.0.1:%u", ntohs(address.sin_port));
     model = cluster;
+    gateway.cluster = &nodes;
     gateway.base = event_base_new();
     must(gateway.base != NULL && api_open(&gateway) == CONCLAVE_OK, "no memory");
     enum conclave_code code = http_open(gateway.base, &options, &gateway.http, &problem);
@@ -162,15 +199,10 @@ static bool is_complete(const char *answer, size_t size)
            size == (size_t)(body + 4 - answer) + strtoul(length + strlen(header), NULL, 10);
 }
 
-void gateway_get(const char *target)
+static void read_answer(void)
 {
     static char answer[ANSWER_BYTES];
     size_t size = 0;
-    must(dprintf(browser,
-                 "GET /api/v1/%s HTTP/1.1\r\nHost: localhost\r\nAccept: */*\r\n"
-                 "User-Agent: Mozilla/5.0 (X11; Linux x86_64; rv:128.0) Firefox/128.0\r\n\r\n",
-                 target) > 0,
-         "the request was not sent");
     answer[0] = '\0';
     for (unsigned turn = 0; !is_complete(answer, size); turn++) {
         must(turn < TURNS_MAX, "no answer");
@@ -184,4 +216,24 @@ void gateway_get(const char *target)
         answer[size] = '\0';
     }
     must(strncmp(answer, "HTTP/1.1 200 ", 13) == 0, answer);
+}
+
+void gateway_get(const char *target)
+{
+    must(dprintf(browser, "GET /api/v1/%s HTTP/1.1\r\n" HEADERS "\r\n", target) > 0,
+         "the request was not sent");
+    read_answer();
+}
+
+void gateway_cast(struct slice ballot, struct slice reply)
+{
+    char head[256];
+    int size = snprintf(head, sizeof head,
+                        "POST /api/v1/commands HTTP/1.1\r\n" HEADERS "Content-Length: %zu\r\n\r\n",
+                        ballot.size);
+    ballot_reply = reply;
+    must(send(browser, head, (size_t)size, MSG_MORE) == size &&
+             send(browser, ballot.data, ballot.size, 0) == (ssize_t)ballot.size,
+         "the ballot was not sent");
+    read_answer();
 }

@@ -69,10 +69,28 @@ static void get_page_uncached(void)
     get_page();
 }
 
+static void cast_ballot(void)
+{
+    static struct buffer ballot, reply;
+    if (ballot.size == 0) {
+        json_t *accepted =
+            machine_json("{'code': 'ok', 'message': '', 'index': 812, 'position': 3, "
+                         "'time': 1790000060000, 'result': {}}");
+        buffer_init(&ballot, LIMIT_COMMAND_BYTES);
+        buffer_init(&reply, LIMIT_FRAME_BYTES);
+        machine_command(&cluster, &ballot, "member-1", NULL, 0, "ballot.cast",
+                        machine_json("{'poll': 'lunch', 'answers': [{'q': 'q', 'a': 'yes'}]}"));
+        machine_pack(&reply, accepted);
+        json_decref(accepted);
+    }
+    gateway_cast(buffer_slice(&ballot), buffer_slice(&reply));
+}
+
 static const struct operation {
     const char *name;
     void (*send)(void);
-} operations[] = {{"page", get_page_uncached}, {"cached-page", get_page}};
+} operations[] = {
+    {"page", get_page_uncached}, {"cached-page", get_page}, {"gateway-ballot", cast_ballot}};
 
 int main(int argc, char **argv)
 {
