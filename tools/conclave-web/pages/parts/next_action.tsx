@@ -3,6 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import type { ClusterEvent } from '../lib/live.ts';
 import { isManager, type Reader } from '../lib/reader.ts';
 import { Time } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
@@ -16,14 +17,17 @@ import { ReviewForm } from './reviews.tsx';
 const STEP = 10;
 
 /** Returns the reader's to-do items about the proposal and its comments. */
-function useTodo({ id }: Api.Proposal, member: string) {
-  const todo = useAnswer(
-    member ? 'todo' : null,
-    { member, limit: 1000 },
-    (event) =>
-      event.proposal === id || event.on === `proposal/${id}` || event.type.startsWith('poll.'),
-  );
-  return (todo.value?.items ?? []).filter((item) => item.on === `proposal/${id}`);
+function useTodo({ id, step }: Api.Proposal, member: string) {
+  const on = `proposal/${id}`;
+  const concerns = (event: ClusterEvent) =>
+    event.proposal === id || event.on === on || event.type.startsWith('poll.');
+  const ownOf = (todo?: Api.Paths['todo']) => todo?.items.filter((item) => item.on === on) ?? [];
+  // The frame has this answer already. The whole list is needed only if it can add a review, or if
+  // the page would show too little.
+  const first = useAnswer(member ? 'todo' : null, { member }, concerns).value;
+  const needsAll = first?.more && (step?.kind === 'review' || ownOf(first).length < STEP);
+  const all = useAnswer(needsAll ? 'todo' : null, { member, limit: 1000 }, concerns).value;
+  return ownOf(all ?? first);
 }
 
 /**
