@@ -41,23 +41,22 @@ static uint64_t contributions_of(struct answer person)
 void brief_report(struct answer report)
 {
     struct scope *scope = report.scope;
-    json_t *people = answer_at(report, "people").json;
-    size_t count = json_array_size(people);
+    struct answer people = answer_at(report, "people");
+    size_t count = long_list_count(people, "");
     size_t kept = count < PEOPLE_MOST ? count : PEOPLE_MOST;
     struct rank *ranks = scope_allocate(scope, count + 1, sizeof *ranks);
     if (ranks == NULL) {
         return;
     }
-    for (size_t i = 0; i < count; i++) {
-        struct answer person = answer_borrow(scope, json_array_get(people, i));
+    long_list_foreach (person, people, "") {
+        size_t i = person_walk.count - 1;
         ranks[i] = (struct rank){contributions_of(person), i};
     }
     qsort(ranks, count, sizeof *ranks, most_active_first);
     qsort(ranks, kept, sizeof *ranks, by_place);
     struct answer active = compose_array(scope);
     for (size_t i = 0; i < kept; i++) {
-        json_t *person = json_array_get(people, ranks[i].place);
-        compose_add_value(active, answer_borrow(scope, person));
+        compose_add_value(active, long_list_item(people, ranks[i].place, scope));
     }
     compose_set(report,
                 PARAMS(compose_value("people", active), param_number("more_people", count - kept)));
