@@ -1,7 +1,7 @@
 /* Tests that the memory of reports and insights does not grow with the ballots. Everybody in a
  * sealed poll has another ranking, and has changed it in the second round. Every second voter
  * copies the reason of the voter before. The cache of the spills is small, so that a few thousand
- * voters exceed it many times. */
+ * voters exceed it many times. Also tests that a full disk never changes a document unnoticed. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,8 +10,10 @@
 #include <cmocka.h>
 
 #include <malloc.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/resource.h>
 
 #include "client/answer/long_list.h"
 #include "client/report/insight/insight.h"
@@ -155,8 +157,8 @@ static int discard(const char *bytes, size_t size, void *context)
     return 0;
 }
 
-/* Makes a document and writes it as JSON. Returns the most bytes that this had allocated. */
-static size_t measure(struct answer (*make)(struct source *source), unsigned count)
+/* Returns the other answers of a cluster with this many voters. */
+static json_t *make_cluster(unsigned count)
 {
     json_t *answers = machine_json(
         "{'cluster.get': {'index': 9000, 'time': '@100', 'created': '@0', 'rules': 4}, "
@@ -166,11 +168,18 @@ static size_t measure(struct answer (*make)(struct source *source), unsigned cou
         "'decision.list': [{'id': 'big/q', 'poll': 'big', 'outcome': 'passed', 'time': '@9', "
         "'tally': " TALLY "}]}",
         count);
+    report_put_times(answers);
+    voters = count;
+    return answers;
+}
+
+/* Makes a document and writes it as JSON. Returns the most bytes that this had allocated. */
+static size_t measure(struct answer (*make)(struct source *source), unsigned count)
+{
+    json_t *answers = make_cluster(count);
     struct json_source fake;
     struct source *source = json_source_open(&fake, ask, answers);
     size_t before = allocated_bytes();
-    report_put_times(answers);
-    voters = count;
     peak_bytes = before;
     assert_int_equal(long_list_dump(make(source).json, discard, NULL, JSON_COMPACT), 0);
     assert_false(fake.scope.failed);
@@ -183,16 +192,89 @@ static void memory_does_not_grow(void **state)
 {
     (void)state;
     struct answer (*const makers[])(struct source *) = {make_report, make_insight, make_answers};
+    spill_set_cache_bytes(CACHE_BYTES);
+    json_set_alloc_funcs(allocate_and_sample, free);
     for (size_t i = 0; i < sizeof makers / sizeof makers[0]; i++) {
         size_t few = measure(makers[i], FEW_VOTERS);
         assert_in_range(measure(makers[i], MANY_VOTERS), CACHE_BYTES, few + GROWTH_BYTES);
     }
 }
 
+/* --- A disk that fills up --- */
+
+#define FULL_VOTERS      300u /* more than LONG_LIST_IN_MEMORY */
+#define FULL_CACHE_BYTES (16u * 1024u)
+#define FULL_MOMENTS     12u
+
+static struct rlimit usual_limit;
+static size_t allocations;
+static size_t full_from; /* the allocation from which on no file can be written; 0: never */
+
+static void *allocate_and_fill_disk(size_t size)
+{
+    if (++allocations == full_from) {
+        assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){0, usual_limit.rlim_max}), 0);
+    }
+    return malloc(size);
+}
+
+static int append(const char *bytes, size_t size, void *buffer)
+{
+    buffer_append(buffer, bytes, size);
+    return 0;
+}
+
+/* Writes a report as text and as JSON, or else an insight. Returns false if its scope failed. */
+static bool write_document(json_t *answers, bool is_report, struct buffer *out)
+{
+    const struct report_period week = {"week", REPORT_START_MS, REPORT_START_MS + REPORT_WEEK_MS,
+                                       NULL};
+    struct json_source fake;
+    struct source *source = json_source_open(&fake, ask, answers);
+    allocations = 0;
+    struct answer made = is_report ? report_make(source, &week) : insight_make(source, "big", 0);
+    if (is_report && made.json != NULL) {
+        report_write_text(made, out);
+    }
+    bool is_whole = made.json != NULL && long_list_dump(made.json, append, out, JSON_COMPACT) == 0;
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &usual_limit), 0);
+    assert_null(json_source_close(&fake, answer_borrow(&fake.scope, NULL)));
+    assert_true(is_whole || fake.scope.failed);
+    return !fake.scope.failed;
+}
+
+static void a_full_disk_is_noticed_at_any_moment(void **state)
+{
+    (void)state;
+    spill_set_cache_bytes(FULL_CACHE_BYTES);
+    json_set_alloc_funcs(allocate_and_fill_disk, free);
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &usual_limit), 0);
+    assert_true(signal(SIGXFSZ, SIG_IGN) != SIG_ERR);
+    json_t *answers = make_cluster(FULL_VOTERS);
+    for (int is_report = 0; is_report <= 1; is_report++) {
+        struct scope scope = {0};
+        struct buffer *expected = scope_buffer(&scope, SIZE_MAX);
+        size_t failures = 0;
+        full_from = 0;
+        assert_true(write_document(answers, is_report, expected));
+        size_t all = allocations;
+        for (full_from = 1; full_from < all; full_from += all / FULL_MOMENTS) {
+            struct buffer *got = scope_buffer(&scope, SIZE_MAX);
+            if (write_document(answers, is_report, got)) {
+                assert_true(slice_equal(buffer_slice(got), buffer_slice(expected)));
+            } else {
+                failures++;
+            }
+        }
+        assert_true(failures > FULL_MOMENTS / 2);
+        scope_clear(&scope);
+    }
+    json_decref(answers);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(memory_does_not_grow)};
-    spill_set_cache_bytes(CACHE_BYTES);
-    json_set_alloc_funcs(allocate_and_sample, free);
+    const struct CMUnitTest tests[] = {cmocka_unit_test(memory_does_not_grow),
+                                       cmocka_unit_test(a_full_disk_is_noticed_at_any_moment)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
