@@ -228,7 +228,8 @@ static int put_report(struct cli *cli, const struct form *form, struct answer re
     buffer_init(&text, REPORT_BYTES);
     form->write(report, &text);
     if (text.status != CONCLAVE_OK) {
-        status = cli_error(cli, text.status, NULL, "cannot write the report");
+        status = cli_error(cli, text.status, report.scope->failed ? REPORT_SPACE_HINT : NULL,
+                           "cannot write the report");
     } else if (path != NULL) {
         status = say_written(cli, path, out_file_write(cli, path, buffer_slice(&text), NULL));
     } else if (form->write == report_write_text) {
