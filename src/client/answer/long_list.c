@@ -5,10 +5,12 @@
 
 #include "client/answer/spill.h"
 
-/* The items of a list that has moved. */
+/* The items of a list that were moved to spills. */
 struct moved {
-    /* The only item of the list. Jansson has a single null value, so a null at another address is a
-     * placeholder, and no input can forge one. Like that value, it is never freed by Jansson. */
+    /* The only item that stays in the JSON list. All nulls that Jansson makes have one address, so
+     * a null at another address is a placeholder, and no input can forge one. It must be the first
+     * field, because moved_of casts it. Jansson never frees a value whose `refcount` is SIZE_MAX.
+     */
     json_t placeholder;
     json_t *list;
     struct spill *entries; /* a struct spill_entry for each item; `text` is the key of a field */

@@ -19,7 +19,7 @@
 #define EXTENTS      32u  /* enough for a terabyte */
 
 struct page {
-    struct page *next; /* another page of the same slot; only if there can be no file */
+    struct page *next; /* without a file no page is evicted, so a slot has a list of them */
     uint64_t number;
     bool is_dirty;
     uint8_t bytes[PAGE_BYTES];
@@ -28,7 +28,8 @@ struct page {
 struct pool {
     size_t arrays; /* the pool is freed with its last array */
     uint64_t size;
-    /* The first free extent of each size, or 0. A free extent begins with the next one. */
+    /* The address of the first free extent of each size, or 0. The first bytes of a free extent
+     * hold the address of the next one. */
     uint64_t free_extents[EXTENTS];
     FILE *file;
     bool has_tried_file;
@@ -128,7 +129,7 @@ static struct page *find_page(struct pool *pool, uint64_t number)
     return load_page(pool, *slot, number) ? *slot : NULL;
 }
 
-/* Copies bytes of the pool to `out`. If that is NULL, writes the bytes of `in`, or else zeros. */
+/* Reads bytes of the pool into `out`, or writes those of `in`. If both are NULL, writes zeros. */
 static void access_pool(struct pool *pool, uint64_t address, size_t size, uint8_t *out,
                         const uint8_t *in)
 {
@@ -377,7 +378,7 @@ static bool is_before(const struct spill_entry *a, const struct spill_entry *b,
     return order < 0;
 }
 
-/* Merges each two neighbouring runs of `length` entries. */
+/* Merges each pair of adjacent sorted runs of `length` entries into one run of `to`. */
 static void merge_runs(const struct spill *from, struct spill *to, uint64_t length,
                        const struct spill *texts)
 {
