@@ -95,7 +95,8 @@ static void tell(struct passing *passing, const char *officer)
 
 static enum conclave_code tell_chairs(struct passing *passing, struct source *source)
 {
-    struct pager members = pager_open(source, "id", "member.list", NULL,
+    struct pager members = pager_open(source, "id", "member.list",
+                                      PARAMS(param_text("group", "chair")),
                                       .scope = passing->request->scope, .is_quiet = true);
     pager_foreach (member, &members) {
         if (answer_contains(member, "roles", "chair") && answer_is(member, "status", "active")) {
