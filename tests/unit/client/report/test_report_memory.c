@@ -106,7 +106,7 @@ static json_t *ask(void *answers, const char *method, json_t *params)
     }
     json_t *page = make_page(params);
     if (is_events) {
-        json_int_t next = (json_int_t)(convert_u64(params, "from") + PAGE_ITEMS);
+        json_int_t next = (json_int_t)convert_u64(params, "from") + PAGE_ITEMS;
         assert_int_equal(json_object_set_new(page, "next", json_pack("[I, i]", next, 0)), 0);
     }
     return page;
