@@ -99,7 +99,7 @@ static struct actor open_link(unsigned n)
 {
     struct actor link = link_of(hive.chair->id, "open", n);
     nodes_submit(hive.chair, "link.open", "{'key': '%s', 'most': %u, 'until': %llu}", key_of(&link),
-                 LIMIT_LINK_ASKS, (unsigned long long)(nodes_now_ms() + WEEK_MS));
+                 LIMIT_LINK_ASKS, (unsigned long long)nodes_now_ms() + WEEK_MS);
     nodes_rest();
     return link;
 }
