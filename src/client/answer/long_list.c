@@ -215,8 +215,10 @@ static bool has_moved_list(json_t *json)
 static bool dump_value(struct dump *dump, struct answer value)
 {
     if (!has_moved_list(value.json)) {
-        return json_dump_callback(value.json, write_indented, dump,
-                                  dump->flags | JSON_ENCODE_ANY) == 0;
+        size_t flags = dump->flags | JSON_ENCODE_ANY;
+        return dump->depth == 0
+                   ? json_dump_callback(value.json, dump->write, dump->context, flags) == 0
+                   : json_dump_callback(value.json, write_indented, dump, flags) == 0;
     }
     bool is_object = json_is_object(value.json);
     dump->depth++;
