@@ -167,19 +167,33 @@ static void a_review_with_a_new_reviewer_cannot_be_repeated(void **state)
 
 /* An invitation starts no sweep. If the review left the step marked as stuck, nobody would be told
  * when it is stuck again. */
-static void a_review_notices_a_reviewer_who_was_invited(void **state)
+static void expect_invited_reviewer_noticed(uint64_t set_back_ms)
 {
-    (void)state;
     adopt("'wise':{}", CHECK("'by':'members','approvals':6"));
     submit();
     review("bob", "approve");
     tracks_expect(&fixture, "a", "submitted: check 1 active no_reviewers");
+    if (set_back_ms > 0) {
+        machine_set_back(&fixture, set_back_ms);
+    }
     machine_ok(&fixture, "chair", "member.invite",
                "{'people':[{'id':'new','name':'New','link':'%s'}]}", machine_real_key("link"));
     review("cy", "approve");
     set_status("dee", "suspended");
     tracks_pass(&fixture, 1);
     machine_expect_at(fixture.events, "0.type", "'proposal.stuck'");
+}
+
+static void a_review_notices_a_reviewer_who_was_invited(void **state)
+{
+    (void)state;
+    expect_invited_reviewer_noticed(0);
+}
+
+static void a_review_notices_a_reviewer_after_time_was_set_back(void **state)
+{
+    (void)state;
+    expect_invited_reviewer_noticed(60000);
 }
 
 /* The second change comes when the sweep has passed the proposal `a`. */
@@ -458,6 +472,7 @@ int main(void)
         TEST(a_reviewer_who_is_admitted_counts_at_once),
         TEST(a_review_with_a_new_reviewer_cannot_be_repeated),
         TEST(a_review_notices_a_reviewer_who_was_invited),
+        TEST(a_review_notices_a_reviewer_after_time_was_set_back),
         TEST(a_sweep_starts_again_after_another_change),
         TEST(a_kept_objection_is_asked_again),
         TEST(a_late_review_is_on_the_objectors_list),

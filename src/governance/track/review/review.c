@@ -533,7 +533,10 @@ static enum conclave_code may_have_gained(const struct workflow *workflow, bool 
     if (code == CONCLAVE_OK) {
         bool was_swept = workflow->run.constitution != 0 && newest.status == MEMBER_ACTIVE &&
                          member_has_joined(&newest);
-        *gained = !was_swept && newest.time_ms >= workflow->run.since_ms;
+        /* If log time was set back, the two times do not tell which event came first. */
+        bool may_be_newer = newest.time_ms >= workflow->run.since_ms ||
+                            workflow->run.since_ms <= context->head.epoch_until_ms;
+        *gained = !was_swept && may_be_newer;
     }
     return code;
 }
