@@ -140,7 +140,7 @@
 #define MEMBER_QUERIES(Q) \
     Q(member_count, MEMBER_COUNT, "member.count", .path = "member-counts", \
       .details = "Totals of the members whom `member.list` selects with these params. A page " \
-                 "covers 4,096 members, so add up all pages.", \
+                 "covers at most 4,096 members, so add up all pages.", \
       .example = "{'status': 'active'}") \
     Q(member_get, MEMBER_GET, "member.get", .path = "members/{id}", .example = "{'id': 'bob'}") \
     Q(member_list, MEMBER_LIST, "member.list", .path = "members", \

@@ -2,7 +2,8 @@
 #include "governance/member/member_filter.h"
 #include "governance/member/query_member.h"
 
-/* The most members that one call reads, so that it never delays the node for long. */
+/* The most members that one call reads, so that it never delays the node for long. With several
+ * names, it is the most comparisons of a member with a name. */
 #define PAGE_MEMBERS 4096u
 
 #define STATUSES (MEMBER_TRUSTEE + 1)
@@ -31,13 +32,14 @@ static enum conclave_code count_page(struct member_filter *filter, uint32_t afte
     struct scan scan;
     struct slice record;
     struct member member = {0};
+    uint32_t most = PAGE_MEMBERS / (filter->name_count > 1 ? filter->name_count : 1);
     query_members_scan(&scan, KEY_MEMBER, after);
     for (uint32_t read = 0;; read++) {
         enum conclave_code code = scan_next(filter->query->transaction, &scan, NULL, &record);
         if (code != CONCLAVE_OK) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
         }
-        if (read == PAGE_MEMBERS) {
+        if (read == most) {
             page->more = true;
             page->next = member.id;
             return CONCLAVE_OK;
