@@ -50,6 +50,9 @@ void schedule_update(struct schedule *schedule, struct served *member)
 {
     member->due.owner = member;
     member->refresh.owner = member;
+    if (member->read_at_ms != 0) { /* of members who are due together, the last served goes last */
+        member->due.order = (uint32_t)(schedule->delivery->count + member->read_at_ms / 1000);
+    }
     deadlines_set(&schedule->due, &member->due, due_ms(schedule, member, clock_ms()));
     deadlines_set(&schedule->read, &member->refresh, member->read_at_ms);
 }
