@@ -23,7 +23,8 @@ static void adopt(const char *groups, const char *review)
     tracks_admit(&fixture, "ann bob cy dee eve");
     constitution_put(&fixture, "chair",
                      constitution_file("{'groups':{'root':{'initial':['chair']},%s},"
-                                       "'powers':{'rules':['root'],'membership':['root']},"
+                                       "'powers':{'rules':['root'],'membership':['root'],"
+                                       "'nodes':['root']},"
                                        "'tracks':{'motion':{'managers':['root'],"
                                        "'steps':[%s," CONSTITUTION_VOTE "]}}}",
                                        groups, review));
