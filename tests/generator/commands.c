@@ -57,7 +57,7 @@ static void learn_listed(struct history *history, const char *method)
     struct query_answer answer;
     const msgpack_object *items = value_get(queries_get(history, method, NULL, &answer), "items");
     for (uint32_t i = 0; i < value_count(items); i++) {
-        names_add(&history->names, method, value_bytes(value_get(value_item(items, i), "id")), 0);
+        names_note(&history->names, method, value_bytes(value_get(value_item(items, i), "id")), 0);
     }
     queries_close(&answer);
 }
@@ -67,7 +67,7 @@ static void add_numbered(struct history *history, const char *topic, uint64_t nu
 {
     char id[24];
     (void)snprintf(id, sizeof id, "%" PRIu64, number);
-    names_add(&history->names, topic, slice_of_text(id), author);
+    names_note(&history->names, topic, slice_of_text(id), author);
 }
 
 /* Returns whether the history prefers the topic of this kind. A history gets deeper in a few topics
@@ -437,7 +437,7 @@ static void learn_trustee(struct history *history, struct slice key)
     if (key.size == AUTH_PUBLIC_KEY_BYTES) {
         trustee_id_of_key(key.data, id);
         people_refresh(history, slice_of_text(id));
-        names_add(&history->names, "trustee", slice_of_text(id), 0);
+        names_note(&history->names, "trustee", slice_of_text(id), 0);
     }
 }
 
@@ -466,7 +466,7 @@ static void learn_object(struct history *history, const struct schema_command *s
         if (value != NULL && same(topic, "member") && same(field->name, "id")) {
             people_refresh(history, value_bytes(value));
         } else if (value != NULL && field->type == SCHEMA_NEW_ID) {
-            names_add(&history->names, topic, value_bytes(value), author);
+            names_note(&history->names, topic, value_bytes(value), author);
         } else if (value != NULL && field->type == SCHEMA_NODE) {
             add_numbered(history, "node", value_u64(value, 0), author);
         }

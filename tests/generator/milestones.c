@@ -46,7 +46,7 @@ static void note_election(struct history *history, struct slice id)
 {
     static const char prefix[] = "election.";
     if (id.size >= sizeof prefix && memcmp(id.data, prefix, sizeof prefix - 1) == 0) {
-        names_add(&history->names, "proposal", id, 0);
+        names_note(&history->names, "proposal", id, 0);
     }
 }
 
@@ -58,9 +58,9 @@ void milestones_note_event(struct history *history, const struct batch_parts *pa
     const msgpack_object *kind = value_get(event, "kind");
     const msgpack_object *end = value_get(event, "end");
     if (value_is(type, "poll.opened")) {
-        names_add(&history->names, "poll", value_bytes(value_get(event, "poll")), 0);
+        names_note(&history->names, "poll", value_bytes(value_get(event, "poll")), 0);
     } else if (value_is(type, "trustee.step")) {
-        names_add(&history->names, "hidden", value_bytes(value_get(event, "poll")), 0);
+        names_note(&history->names, "hidden", value_bytes(value_get(event, "poll")), 0);
     } else if (value_is(type, "poll.revealed")) {
         milestones[MILESTONE_SECOND_ROUND]++;
     } else if (value_is(type, "constitution.adopted")) {

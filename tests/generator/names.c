@@ -14,7 +14,7 @@ static uint32_t place_of(const struct names *names, const char *topic)
     return place;
 }
 
-void names_add(struct names *names, const char *topic, struct slice id, uint32_t author)
+void names_note(struct names *names, const char *topic, struct slice id, uint32_t author)
 {
     uint32_t place = place_of(names, topic);
     ASSERT(place < NAMES_TOPICS);

@@ -28,7 +28,7 @@ struct names {
 };
 
 /* Adds an id unless it is known. Here and below, `topic` may also be a whole kind. */
-void names_add(struct names *names, const char *topic, struct slice id, uint32_t author);
+void names_note(struct names *names, const char *topic, struct slice id, uint32_t author);
 
 /* Returns the ids of a topic, or NULL if it has none. */
 const struct names_topic *names_of(const struct names *names, const char *topic);

@@ -78,7 +78,7 @@ void people_refresh(struct history *history, struct slice id)
         person->keys[1 + i] = secret_of(history, author.more_keys[i]);
     }
     person->ended_key = author.old_key_count == 0 ? NULL : secret_of(history, author.old_keys[0]);
-    names_add(&history->names, "member", id, place);
+    names_note(&history->names, "member", id, place);
 }
 
 const struct person *people_pick(const struct people *people, role_set roles,

@@ -152,7 +152,7 @@ void queries_play(struct history *history)
     ++*(object != NULL ? &pair->accepted : &pair->refused);
     struct slice place = value_bytes(value_get(value_item(value_get(object, "items"), 0), "place"));
     if (place.size > 0 && place.size <= LIMIT_ID_BYTES) {
-        names_add(&history->names, "place", place, 0);
+        names_note(&history->names, "place", place, 0);
     }
     queries_close(&answer);
     buffer_close(&params);
