@@ -48,10 +48,19 @@ See [the list](https://example.org/threads). <img src=x onerror=alert(1)> stays 
 // Sends signed commands of several members over one connection. Fails if one is refused.
 export class Team {
   sent = []; // the bodies of all commands
+  #connection = null;
 
   constructor(directory, port) {
     this.directory = directory;
-    this.connection = new Connection(net.connect({ host: '127.0.0.1', port, noDelay: true }));
+    this.port = port;
+  }
+
+  // Connects again if the node has closed the connection, as it does after ten idle minutes.
+  get connection() {
+    if (this.#connection?.closed ?? true) {
+      this.#connection = new Connection(net.connect({ host: '127.0.0.1', port: this.port, noDelay: true }));
+    }
+    return this.#connection;
   }
 
   keyFile(member) {
@@ -80,7 +89,7 @@ export class Team {
   }
 
   close() {
-    this.connection.close();
+    this.#connection?.close();
   }
 }
 
