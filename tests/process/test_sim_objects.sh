@@ -1,8 +1,8 @@
 #!/bin/bash
 # Tests that conclave-sim runs the same code as conclaved: every object of the product in the
 # simulator is also in the daemon, with the same hash. The exceptions are the auditor with its
-# allocator, which only checks the log, and the code of trustees, which must be that of `conclave`.
-# The objects are read from the linker's maps of the programs.
+# allocator and its heap of deadlines, which only checks the log, and the code of trustees, which
+# must be that of `conclave`. The objects are read from the linker's maps of the programs.
 set -euo pipefail
 
 # shellcheck source=tests/process/support/check.sh
@@ -16,7 +16,7 @@ trap 'rm -rf "$directory"' EXIT
 # Prints `hash archive member` for each object of src/ in a program, from the program's linker map.
 objects() {
     local archive member
-    grep -oE 'libconclave_[a-z]+\.a\([^)]+\)' "$1" | sort -u | grep -vE '^libconclave_(sim|audit)\.a|\((paged|resident)\.c\.o' |
+    grep -oE 'libconclave_[a-z]+\.a\([^)]+\)' "$1" | sort -u | grep -vE '^libconclave_(sim|audit)\.a|\((paged|resident|deadlines)\.c\.o' |
         while IFS='()' read -r archive member; do
             printf '%s %s %s\n' "$(ar p "$archive" "$member" | sha256sum | cut -d ' ' -f 1)" "$archive" "$member"
         done
