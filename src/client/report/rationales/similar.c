@@ -128,10 +128,12 @@ static uint32_t make_keys(const struct sketch *sketch, uint64_t keys[KEYS_MAX])
 }
 
 /* The index has `count` in the upper half of a value, and `head` in the lower half. */
+#define COUNT_UNIT (UINT64_C(1) << 32)
+
 static struct postings find_postings(struct quality_texts *texts, uint64_t key)
 {
     uint64_t value = hashes_get(&texts->index, key);
-    return (struct postings){(uint32_t)(value >> 32), (uint32_t)value};
+    return (struct postings){(uint32_t)(value / COUNT_UNIT), (uint32_t)value};
 }
 
 static void add_posting(struct quality_texts *texts, uint64_t key, uint32_t text)
@@ -142,10 +144,10 @@ static void add_posting(struct quality_texts *texts, uint64_t key, uint32_t text
         return;
     }
     postings.head =
-        postings.count++ == 0
+        postings.count == 0
             ? text
             : (uint32_t)(spill_append(texts->postings, &posting, sizeof posting) / sizeof posting);
-    hashes_set(&texts->index, key, (uint64_t)postings.count << 32 | postings.head);
+    hashes_set(&texts->index, key, (postings.count + UINT64_C(1)) * COUNT_UNIT + postings.head);
 }
 
 struct quality_texts *quality_texts_new(void)
