@@ -3,6 +3,7 @@
 
 #include "common/auth/node_author.h"
 #include "common/auth/statement.h"
+#include "common/base/state_version.h"
 #include "proof/audit/core.h"
 #include "proof/audit/trustees.h"
 
@@ -201,8 +202,9 @@ enum conclave_code audit_nodes_apply(struct audit_case *command)
     } else if (named != NULL) {
         set_peer(named, field(command, "peer"));
     }
+    bool keeps_author = command->audit->links.rules >= STATE_VERSION_5;
     struct audit_node node = {.id = value_u64(field(command, "id"), 0),
-                              .admitted_by = command->author};
+                              .admitted_by = keeps_author ? command->author : NULL};
     set_peer(&node, field(command, "peer"));
     return adds ? add(command->audit, &node) : CONCLAVE_OK;
 }

@@ -19,7 +19,8 @@ struct audit_node {
     uint8_t trustees_added;
     uint8_t key[AUDIT_KEY_BYTES], joined_by[AUDIT_KEY_BYTES], trustee[AUDIT_KEY_BYTES];
     char peer[LIMIT_ADDRESS_BYTES + 1];
-    const struct audit_person *admitted_by; /* NULL for a node of genesis and its successors */
+    /* NULL for a node of genesis, for one added before version 5, and for their successors */
+    const struct audit_person *admitted_by;
 };
 
 struct audit_token {
