@@ -41,8 +41,8 @@ struct answer hive_get(const char *method, const char *format, ...)
 /* Ends the program unless the answer has this text at `path`. */
 void hive_expect(struct answer answer, const char *path, const char *text);
 
-/* Answers a query of the counted client, at the expense of the leader. The answer is valid until
- * the next call. */
+/* Answers a query of the measured client. Its instructions count for the leader, not for the
+ * client. The answer is valid until the next call. */
 enum conclave_code hive_answer_client(void *context, const char *method, struct slice params,
                                       struct slice *answer);
 

@@ -118,7 +118,7 @@ static void connect_run(struct upstream_job *job, struct conclave_client *unused
     (void)unused;
     known_nodes_give(pipeline->gateway->nodes, pipeline->client);
     if (connect_to_any(pipeline, true) || connect_to_any(pipeline, false)) {
-        /* A full socket counts as a failure, so it needs room for all that is sent at once. */
+        /* A send that would block is an error, so the send buffer must hold a whole batch. */
         int bytes = OUTPUT_BYTES;
         (void)setsockopt(pipeline->connection.fd, SOL_SOCKET, SO_SNDBUF, &bytes, sizeof bytes);
     }

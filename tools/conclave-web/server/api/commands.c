@@ -226,8 +226,8 @@ static void charge(const struct command *command)
     }
 }
 
-/* A ballot that the pipeline gave back may still be at a node, and may take effect there. So this
- * replaces a thread's refusal by "unknown outcome", unless the refusal holds for every copy. */
+/* If a thread has retried a ballot that the pipeline had sent, the first attempt may still be
+ * committed. So a refusal of the retry becomes "unknown outcome", unless it is final. */
 static void allow_for_copy(struct command *command)
 {
     struct api_job *job = &command->job;
