@@ -151,8 +151,7 @@ test('the mailer', async (t) => {
 
   await t.test('the invited address is warned of the join, and the link is forgotten', async () => {
     const { seed, key, proof } = newKey('mira');
-    const asLink = Object.assign(Object.create(team), { key: () => linkKey(secret) });
-    await asLink.submit('mira', 'member.join', { by: linkKey(secret).publicKey, key, proof });
+    await team.submitByLink(linkKey(secret), 'mira', 'member.join', { key, proof });
     fs.writeFileSync(team.keyFile('mira'), `conclave-secret-key-v1 mira\n${seed.toString('base64url')}\n`);
     const mail = await relay.next('mira@example.org', /You have joined local/);
     assert.equal(mail.header('List-Unsubscribe'), undefined);

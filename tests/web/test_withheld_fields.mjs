@@ -21,18 +21,17 @@ async function plant(team) {
   const text = () => `Text ${++count} has ${SECRET} in it`;
   const proven = (member, { publicKey: key, privateKey } = newKey()) => (
     { key, proof: sign(null, Buffer.concat([Buffer.from('conclave member.add-key v1\n'), team.cluster, key, Buffer.from(member)]), privateKey) });
-  const submitBy = (key, author, kind, body) => Object.assign(Object.create(team), { key: () => key }).submit(author, kind, { by: key.publicKey, ...body });
   const [invitation, used, poster, laptop] = [newKey(), newKey(), newKey(), newKey()];
   await team.submit('chair', 'cluster.describe', { name: text(), logo: Buffer.from(`\x89PNG\r\n\x1a\n${text()}`, 'latin1') });
   await team.admit('mia', { name: text(), kind: 'model', model: text() });
   await team.admit('leo');
   await team.submit('chair', 'member.invite', { people: [{ id: 'ida', name: text(), link: invitation.publicKey }, { id: 'joe', name: text(), link: used.publicKey }] });
-  await submitBy(used, 'joe', 'member.join', { ...proven('joe'), name: text(), device: text() });
+  await team.submitByLink(used, 'joe', 'member.join', { ...proven('joe'), name: text(), device: text() });
   await team.submit('mia', 'member.add-key', { ...proven('mia', laptop), name: text() });
   await team.submit('mia', 'member.add-key', { ...proven('mia'), name: text(), spare: 'passkey' });
   await team.submit('mia', 'member.remove-key', { key: laptop.publicKey, reason: text() });
   await team.submit('chair', 'link.open', { key: poster.publicKey, until: Date.now() + DAY_MS, most: 5, name: text() });
-  await submitBy(poster, 'chair', 'member.ask', { id: 'm-0123456789ab', name: text(), ...proven('m-0123456789ab') });
+  await team.submitByLink(poster, 'chair', 'member.ask', { id: 'm-0123456789ab', name: text(), ...proven('m-0123456789ab') });
   const options = ['mia', 'leo', 'joe'].map((id) => ({ id, member: id, title: text(), description: text() }));
   await team.submit('chair', 'policy.put', { id: 'pick', policy: { title: text(), method: 'approval', pass: [1, 2, '>'] } });
   await team.submit('chair', 'poll.open', { id: 'e', title: text(), open_for_ms: DAY_MS, questions: [{ id: 'q', title: text(), policy: 'pick', none: text(), options }] });

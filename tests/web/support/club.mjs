@@ -106,8 +106,7 @@ async function invite(team, site, relay) {
   const open = newLink();
   await team.submit(ada, 'link.open', { key: open.key.publicKey, until: Date.now() + 60 * DAY_MS, most: 20, name: 'Poster at the gate' });
   const id = idOf('Tuuli Esimerkki');
-  const holderOfLink = Object.assign(Object.create(team), { key: () => open.key });
-  await holderOfLink.submit(ada, 'member.ask', { by: open.key.publicKey, id, name: 'Tuuli Esimerkki', ...newKey(team, id) });
+  await team.submitByLink(open.key, ada, 'member.ask', { id, name: 'Tuuli Esimerkki', ...newKey(team, id) });
   return { invitation: links[0].secret, open: open.secret };
 }
 

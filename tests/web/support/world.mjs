@@ -72,13 +72,18 @@ export class Team {
     return keyOf(Buffer.from(secret, 'base64url'));
   }
 
-  async submit(author, kind, body) {
+  async submit(author, kind, body, key = this.key(author)) {
     this.cluster ??= (await this.connection.call('hello', {}, TIMEOUT_MS)).cluster;
-    const { command } = makeCommand({ cluster: this.cluster, author, key: this.key(author), kind, body, lifetimeMs: HOUR_MS });
+    const { command } = makeCommand({ cluster: this.cluster, author, key, kind, body, lifetimeMs: HOUR_MS });
     const reply = await callPatiently(this.connection, 'submit', { command });
     if (reply.code !== 'ok') throw new Error(`${kind} of ${author}: ${reply.code}: ${reply.message}`);
     this.sent.push(body);
     return reply.result;
+  }
+
+  // Signs with the key of a link, which the body names.
+  submitByLink(key, author, kind, body) {
+    return this.submit(author, kind, { by: key.publicKey, ...body }, key);
   }
 
   // Makes a key file, and admits the member with it.
