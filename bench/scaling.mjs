@@ -3,8 +3,8 @@
 // give the same results.
 //
 // A group has a leader and two followers on different machines. Groups share the cores and the single disk of each machine. Ballots arrive
-// at random, at a constant mean rate. A group works like conclaved. Any free core checks signatures, in chunks. The event loop does the
-// rest, one batch at a time. Only one write of the log is in progress at a time, and ballots that arrive meanwhile go into the next batch.
+// at random, at a constant mean rate. A group works like conclaved. Every node checks signatures, in chunks on any free core. The event loop
+// does the rest, one batch at a time. Only one write of the log is in progress at a time, and ballots that arrive meanwhile go into the next batch.
 // The leader writes and sends at the same time. A batch is decided when the leader and one follower have stored it. The rate is raised
 // until the 99th percentile of the latency exceeds --p99.
 
@@ -14,7 +14,7 @@ const help = `usage: bench/scaling.mjs [--OPTION N...]
   --machines N  machines (default 3)         --groups N    groups, leaders spread evenly (default 1)
   --cores N     of each machine (default 2)  --p99 MS      the latency that ends the search (default 100)
   --verify US   check a signature (45)       --leader US   the rest of a ballot on the leader (20)
-  --follower US a ballot on a follower (9)   --batch US    a batch on each node, besides its ballots (120)
+  --follower US the same on a follower (9)   --batch US    a batch on each node, besides its ballots (120)
   --disk US     a write of the journal (150) --rtt US      round trip between machines (200)
   --seconds N   simulated for each rate (2)  --seed N
 
@@ -113,6 +113,23 @@ function arrivals(random, mean) {
 const TURN_US = 500; // duration of an iteration of the event loop; its ballots are passed to the verifier together
 const CHUNK = 32;
 
+// Checks signatures on any free cores, and reports the size of each chunk that is done.
+function check(machine, count, done) {
+    for (let left = count; left > 0; left -= CHUNK) {
+        const chunk = Math.min(left, CHUNK);
+        machine.cores.submit(chunk * options.verify, () => done(chunk));
+    }
+}
+
+// A follower checks a batch, and then stores it.
+function follow(machine, count, stored) {
+    let unchecked = count;
+    check(machine, count, (chunk) => {
+        unchecked -= chunk;
+        if (unchecked === 0) machine.cores.submit(options.batch + count * options.follower, () => machine.disk.submit(options.disk, stored));
+    });
+}
+
 class Group {
     waiting = []; // arrival times of the ballots with checked signatures
     writing = false;
@@ -122,13 +139,10 @@ class Group {
     }
     come(count) {
         const came = this.world.agenda.now;
-        for (let left = count; left > 0; left -= CHUNK) {
-            const chunk = Math.min(left, CHUNK);
-            this.leader.cores.submit(chunk * options.verify, () => {
-                for (let i = 0; i < chunk; i++) this.waiting.push(came);
-                this.propose();
-            });
-        }
+        check(this.leader, count, (chunk) => {
+            for (let i = 0; i < chunk; i++) this.waiting.push(came);
+            this.propose();
+        });
     }
     propose() {
         if (this.writing || this.waiting.length === 0) return;
@@ -143,9 +157,7 @@ class Group {
         this.leader.cores.submit(options.batch + batch.length * options.leader, () => {
             this.leader.disk.submit(options.disk, () => { this.writing = false; store(); this.propose(); });
             for (const follower of this.followers) {
-                agenda.at(agenda.now + options.rtt / 2, () =>
-                    follower.cores.submit(options.batch + batch.length * options.follower, () =>
-                        follower.disk.submit(options.disk, () => agenda.at(agenda.now + options.rtt / 2, store))));
+                agenda.at(agenda.now + options.rtt / 2, () => follow(follower, batch.length, () => agenda.at(agenda.now + options.rtt / 2, store)));
             }
         });
     }
