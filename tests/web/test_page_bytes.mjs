@@ -78,7 +78,8 @@ test('the pages of a large association', { timeout: 600_000 }, async (t) => {
 
   await t.test('lists select ballots by time, and events by entry', async () => {
     const [{ time, index }] = (await get('polls/fee/ballots?limit=1')).items;
-    const none = await get(`polls/fee/ballots?until=${time}`);
+    // The chair's ballot is listed first, but others may have been accepted before it.
+    const none = await get(`polls/fee/ballots?until=${(await get('polls/fee')).opened_at}`);
     assert.deepEqual([none.items, none.more], [[], true]);
     assert.deepEqual((await get(`polls/fee/ballots?since=${time}&until=${Number(time) + 1}&limit=1`)).items.map(({ member }) => member), ['chair']);
     const { items, more } = await get(`log/events?from=${index}&to=${index}&limit=1000`);
