@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { byTier } from '../process/support/tier.mjs';
-import { fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { Crowd, idOf, nameOf } from './support/crowd.mjs';
 import { faultsOf } from './support/looks.mjs';
 import { PAGE_BYTES, Traffic } from './support/traffic.mjs';
@@ -75,6 +75,13 @@ test('the pages of a large association', { timeout: 600_000 }, async (t) => {
 
   await check('a report counts those whom it leaves out', '/reports', () => sees(page, 'and 1,079 more, in the CSV file'));
   await check('the history has the latest events', '/history', () => sees(page, nameOf(1220)));
+
+  await t.test('minutes count all who took part, each once', async () => {
+    await crowd.submitAll('comment.add', [idOf(1), idOf(MEMBERS - 1)].map((id) => [id, { on: 'meeting/plain', body: 'I am here.' }]));
+    await traffic.visit(`${crowd.site}/meetings/plain`);
+    await press(page, 'Write the minutes');
+    assert.match(await (await fieldOf(page, 'Minutes')).evaluate((field) => field.value), /\n1,100 members took part\./);
+  });
 
   await t.test('lists select ballots by time, and events by entry', async () => {
     const [{ time, index }] = (await get('polls/fee/ballots?limit=1')).items;

@@ -66,16 +66,11 @@ export function heldSpan({ at, next, previous, status, for_ms: length }: Api.Mee
 /** Returns those who took part: all of them, or at least `most` if there are `more`. */
 async function loadPresent(on: string, polls: string[], { since, until }: Span, most: number) {
   const isDuring = ({ time }: { time: string }) => Number(time) >= since && Number(time) < until;
-  let notes = await readList('comments', { on, since }, 'comment', PEOPLE_STEP);
+  const step = most / 4; // notes are much larger than ballots
+  let notes = await readList('comments', { on, since }, 'comment', step);
   const authors = () => new Set(notes.items.filter(isDuring).map(({ author }) => author));
   while (notes.more && notes.items.every(isDuring) && authors().size <= most)
-    notes = await readList(
-      'comments',
-      { on, since },
-      'comment',
-      notes.items.length + PEOPLE_STEP,
-      notes,
-    );
+    notes = await readList('comments', { on, since }, 'comment', notes.items.length + step, notes);
   const ids = authors();
   for (const poll of polls) {
     if (ids.size > most) break;
@@ -133,21 +128,27 @@ function Minutes({
   span,
   topics,
   present,
+  countAll,
 }: {
   on: string;
   span: Span;
   topics: Topic[];
   present: string[];
+  /** Loads the exact number, because `present` can be the beginning of a long list. */
+  countAll: () => Promise<number>;
 }) {
   const [text, setText] = useKept<string | null>(`minutes ${useReader().id} ${on}`, null);
   const named = present.length > NAMED_MOST ? [] : present;
   const nameOf = useNames(named);
-  const draft = () =>
+  const draft = async () =>
     setText(
       [
         `## ${t('Minutes of {time}', { time: fullTime(span.since) })}`,
         present.length > NAMED_MOST
-          ? t('More than {count} members took part.', { count: NAMED_MOST })
+          ? t(
+              { one: '{count} member took part.', other: '{count} members took part.' },
+              { count: await countAll() },
+            )
           : t('Took part: {names}', {
               names: new Intl.ListFormat(locale).format(named.map(nameOf)),
             }),
@@ -159,12 +160,10 @@ function Minutes({
     );
   if (text === null)
     return (
-      <div>
-        <button type="button" onClick={draft}>
-          <Icon name="pencil" />
-          {t('Write the minutes')}
-        </button>
-      </div>
+      <Action run={draft}>
+        <Icon name="pencil" />
+        {t('Write the minutes')}
+      </Action>
     );
   const publish = async () => {
     await submitOnce('comment.add', { on, body: text });
@@ -239,7 +238,13 @@ export function Attendance({ meeting, span }: { meeting: Api.Meeting; span: Span
               </Action>
             )}
             {may(reader, 'meetings', meeting.group) && (
-              <Minutes on={on} span={span} topics={topics ?? []} present={ids} />
+              <Minutes
+                on={on}
+                span={span}
+                topics={topics ?? []}
+                present={ids}
+                countAll={async () => (await loadPresent(on, polls, span, Infinity)).ids.length}
+              />
             )}
           </>
         )}
