@@ -6,10 +6,25 @@ import { byTier } from '../process/support/tier.mjs';
 import { fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { Crowd, idOf, nameOf } from './support/crowd.mjs';
 import { faultsOf } from './support/looks.mjs';
+import { pageModule } from './support/page_module.mjs';
 import { PAGE_BYTES, Traffic } from './support/traffic.mjs';
 
 const MEMBERS = 1100; // more than a query skips for one page
 const PEOPLE = '1,221'; // with 110 invited members and 11 applicants
+
+test('while a crowd votes, every poll and meeting that the tab has loaded is reloaded', async () => {
+  const { isOfCrowd, noteEvents, noteHeartbeat, noteRequest, standIns } = await pageModule('lib/crowd.ts');
+  const subjects = () => standIns().filter(isOfCrowd).map(({ type, poll, meeting }) => `${type} ${poll ?? meeting}`);
+  for (const path of ['polls/fee?words=true', 'polls/a%3Ab/ballots', 'meetings/general/sitting', 'members/ada']) noteRequest(path);
+  assert.deepEqual(subjects(), []);
+  assert.ok(noteEvents(Array(301).fill({ type: 'ballot.in', poll: 'other', ballots: '5000' })));
+  for (const index of [1000, 2000]) {
+    assert.ok(!noteHeartbeat(index));
+    assert.deepEqual(subjects(), ['ballot.in ', 'ballot.in fee', 'ballot.in a:b', 'meeting.attendance general']);
+  }
+  assert.ok(noteHeartbeat(2001));
+  assert.deepEqual(subjects(), []);
+});
 
 test('the pages of a large association', { timeout: 600_000 }, async (t) => {
   const crowd = await new Crowd(t, MEMBERS).start();

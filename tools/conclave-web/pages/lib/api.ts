@@ -1,6 +1,7 @@
 // Requests to the gateway's HTTP API.
 import type * as Api from 'conclave-client/answers.ts';
 import { Gateway, type Params, type Route } from 'conclave-client/gateway.ts';
+import { noteRequest } from './crowd.ts';
 import { language } from './language.tsx';
 import { ROOT, urlOf } from './root.ts';
 
@@ -31,6 +32,7 @@ const hasPassword = /^\w+:\/\/[^/]*@/.test(globalThis.document?.baseURI ?? '');
 /** The gateway that has served the page. */
 export const gateway = new Gateway(async (path, options) => {
   const address = hasPassword ? urlOf(`/api/v1/${path}`) : `${ROOT}/api/v1/${path}`;
+  noteRequest(path);
   const response = await fetch(address, options);
   const index = response.headers.get('Conclave-Index');
   if (index && !path.startsWith('events') && !options.method) noteIndex(Number(index));

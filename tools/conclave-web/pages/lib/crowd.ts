@@ -1,9 +1,8 @@
 // Keeps a page from loading megabytes while thousands vote, or arrive at a meeting.
 //
 // Each ballot is an event. If these come too fast, the tab asks for a stream without them. At each
-// heartbeat it then makes up one event for each poll that has new ballots, and for each busy
-// meeting. When the log grows slowly again, the tab returns to the whole stream.
-import { get } from './api.ts';
+// heartbeat it then makes up one event for each poll and meeting that it has loaded. When the log
+// grows slowly again, the tab returns to the whole stream.
 import type { ClusterEvent } from './live.ts';
 
 /** A poll or a meeting with more members than this has a crowd. */
@@ -20,9 +19,15 @@ export const isOfCrowd = (event: ClusterEvent) =>
 
 let counted = { since: 0, events: 0 };
 /** Null while the stream is whole. `beat` is the log index of the last heartbeat. */
-let thinned: { beat: number | null; ballots: Map<string, string> } | null = null;
-/** The latest arrival at each meeting that has a crowd. */
-const arrivals = new Map<string, ClusterEvent>();
+let thinned: { beat: number | null } | null = null;
+/** The ids that the tab has asked about. The empty one reloads the lists of polls. */
+const asked = { polls: new Set(['']), meetings: new Set<string>() };
+
+/** Notes the poll or the meeting that a request asks about. */
+export function noteRequest(path: string) {
+  const [, list, id] = /^(\w+)\/([^/?]+)/.exec(path) ?? [];
+  if (list === 'polls' || list === 'meetings') asked[list].add(decodeURIComponent(id));
+}
 
 /** Returns whether reloading is slowed down for a crowd. */
 export const isCrowded = () => thinned !== null || Date.now() - counted.since < MINUTE_MS;
@@ -35,8 +40,7 @@ export function noteEvents(events: ClusterEvent[]) {
   if (thinned || many.length === 0) return false;
   if (!isCrowded()) counted = { since: Date.now(), events: 0 };
   counted.events += many.length;
-  for (const event of many) if (event.meeting) arrivals.set(event.meeting, event);
-  if (counted.events > EVENTS_MOST) thinned = { beat: null, ballots: new Map() };
+  if (counted.events > EVENTS_MOST) thinned = { beat: null };
   return thinned !== null;
 }
 
@@ -49,25 +53,21 @@ export function noteHeartbeat(index: number) {
   }
   thinned = null;
   counted = { since: 0, events: 0 };
-  arrivals.clear();
   return true;
 }
 
-/** Returns events that stand for those that the stream has left out since the last call. */
-export async function standIns(): Promise<ClusterEvent[]> {
+/**
+ * Returns events that stand for those that the stream may have left out. The number of a poll's
+ * ballots would not tell whether there were any, because members can change their ballots.
+ */
+export function standIns(): ClusterEvent[] {
   if (!thinned) return [];
-  const known = thinned.ballots;
-  const { index, items } = await get('polls', { state: 'open', words: undefined });
-  const changed = items.filter(({ id, ballots }) => known.get(id) !== ballots);
-  for (const { id, ballots } of changed) known.set(id, ballots);
-  const common = { index, time: String(Date.now()), position: '0', member: '', ballot: '1' };
+  const many = String(CROWD + 1);
+  const common = { index: '0', time: String(Date.now()), position: '0', member: '' };
+  const ballot = { ...common, type: 'ballot.in', ballot: '1', ballots: many } as const;
+  const arrival = { ...common, type: 'meeting.attendance', at: '0', left: false } as const;
   return [
-    ...changed.map(({ id: poll, ballots }) => ({
-      ...common,
-      type: 'ballot.in' as const,
-      poll,
-      ballots,
-    })),
-    ...arrivals.values(),
+    ...[...asked.polls].map((poll) => ({ ...ballot, poll })),
+    ...[...asked.meetings].map((meeting) => ({ ...arrival, meeting, present: many })),
   ];
 }

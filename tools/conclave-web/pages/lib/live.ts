@@ -119,7 +119,7 @@ function handle(message: Message) {
     publish(null);
     return true;
   }
-  standIns().then(collect, () => publish(null)); // the page shows the error of its own requests
+  collect(standIns());
   return false;
 }
 
