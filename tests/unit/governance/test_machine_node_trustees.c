@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "proof/audit/core.h"
 #include "support/constitution.h"
 #include "unit/support/key_steps.h"
 #include "unit/support/node_steps.h"
@@ -123,6 +124,40 @@ static void named_trustees_end_the_following(void **state)
     expect_named("234");
 }
 
+/* Lets ann add a node under version `rules`. The operator is among the terms of hidden polls, so an
+ * auditor that expects another one disputes a valid poll. */
+static void expect_operator_of_added_node(unsigned rules, const char *expected)
+{
+    char text[32];
+    machine_audit_open(&audited, NULL, rules);
+    machine_audit_admit(&audited, "ann");
+    EXPECT("ok", "chair", "member.update", "{'id':'ann','add_roles':['chair']}");
+    EXPECT("ok", "ann", "node.add",
+           "{'id':4,'peer':'a:7101','client':'a:7201','role':'voter','token':'%s'}",
+           machine_key("ticket"));
+    node_step_start(&audited, 4, "a");
+    if (rules < 5) {
+        EXPECT("ok", "chair", "cluster.upgrade", "{'rules':5}");
+    }
+    announce("a", "ta");
+    (void)snprintf(text, sizeof text, "'%s'", expected);
+    keys_expect("trustee.list", "{}", "trustees.0.operator", text);
+    (void)snprintf(text, sizeof text, "trustee-%.8s", machine_real_key("ta") + strlen("hex:"));
+    const struct audit_person *trustee =
+        audit_people_find(&audited.auditor->people, slice_of_text(text));
+    assert_non_null(trustee);
+    assert_string_equal(trustee->run_by->id, expected);
+    machine_audit_finish(&audited);
+    machine_close(&audited);
+}
+
+static void the_first_chair_operates_a_node_added_under_version_4(void **state)
+{
+    (void)state;
+    expect_operator_of_added_node(4, "chair");
+    expect_operator_of_added_node(5, "ann");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -130,6 +165,7 @@ int main(void)
         KEYS_TEST(the_list_stays_while_a_node_is_replaced),
         KEYS_TEST(a_node_gets_no_second_seat_and_few_trustees),
         KEYS_TEST(named_trustees_end_the_following),
+        cmocka_unit_test(the_first_chair_operates_a_node_added_under_version_4),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
