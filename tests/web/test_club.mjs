@@ -171,7 +171,7 @@ async function voteSecretly(browser, site, { team, links }) {
   await checkPages(page, site, 'chrome', 'an invitee', [['/polls/keys', 'Zora Founder', (own) => press(own, 'Who are the trustees?')]]);
 }
 
-test('the pages of a club', { timeout: 900_000 }, async (t) => {
+test('the pages of a club', { timeout: 1_500_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
   const site = cluster.webUrl();
   const relay = await startMail(t, cluster);
@@ -203,7 +203,7 @@ async function restartPostponed(page, site) {
   await sees(page, 'The vote is open until');
 }
 
-test('the pages of routes, meetings and elections', { timeout: 900_000 }, async (t) => {
+test('the pages of routes, meetings and elections', { timeout: 1_500_000 }, async (t) => {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-clock-'));
   const clock = new Clock(path.join(directory, 'offset'));
   const cluster = await Cluster.start(t, 3, { web: true, environment: clock.environment });

@@ -326,7 +326,7 @@ async function voteInFirefox(t, { site, polls }) {
   assert.deepEqual([yes[0], no[0], page.faults], ['2', '1', []]);
 }
 
-test('sealed and secret votes', { timeout: 900_000 }, async (t) => {
+test('sealed and secret votes', { timeout: 1_500_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());

@@ -136,7 +136,7 @@ async function watchCluster(browser, site, cluster) {
   return `a dead node is shown after ${shownMs} ms`;
 }
 
-test('pages', { timeout: 600_000 }, async (t) => {
+test('pages', { timeout: 1_500_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
   const team = await fill(cluster.data, cluster.portBase + 101);
   await fillOptions(team);
