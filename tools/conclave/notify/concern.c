@@ -88,6 +88,30 @@ static void remember(struct concern_memory *memory, const char *key, const char 
     (void)json_object_set_new(memory->authors, key, json_string(author));
 }
 
+/* Sends a query. Returns a missing answer on failure, or if no query is allowed yet. */
+static struct answer query(struct cli *cli, struct concern_memory *memory, struct scope *scope,
+                           const char *method, struct param param)
+{
+    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    if (now_ms < memory->next_ms) {
+        return answer_borrow(scope, NULL);
+    }
+    memory->next_ms = now_ms + memory->gap_ms;
+    return cli_ask(cli, method, PARAMS(param), .scope = scope, .is_fresh = true, .is_quiet = true);
+}
+
+/* Returns whether the event is a new request to join that waits behind an older one. Such a request
+ * changes no list, because the officers have one item for all requests, made from the oldest.
+ * Strangers can send a thousand requests with one link, so these must not concern everybody. */
+static bool is_later_ask(struct cli *cli, struct concern_memory *memory, struct answer event)
+{
+    if (!answer_is(event, "type", "ask.changed") || !answer_is(event, "state", "waiting")) {
+        return false;
+    }
+    struct answer oldest = query(cli, memory, event.scope, "ask.list", param_number("limit", 1));
+    return oldest.json != NULL && !answer_is(oldest, "items.0.id", answer_text(event, "ask"));
+}
+
 /* Appends the author of `key` to `ids`. Sends the query if the author is not known. Returns false
  * on failure, or if no query is allowed yet. */
 static bool add_author(struct cli *cli, struct concern_memory *memory, const char *key,
@@ -97,13 +121,7 @@ static bool add_author(struct cli *cli, struct concern_memory *memory, const cha
     if (known != NULL) {
         return add_id(ids, known);
     }
-    uint64_t now_ms = clock_monotonic_ms(&clock_system);
-    if (now_ms < memory->next_ms) {
-        return false;
-    }
-    memory->next_ms = now_ms + memory->gap_ms;
-    struct answer answer =
-        cli_ask(cli, method, PARAMS(param), .scope = ids.scope, .is_fresh = true, .is_quiet = true);
+    struct answer answer = query(cli, memory, ids.scope, method, param);
     if (answer.json == NULL) {
         return false;
     }
@@ -137,7 +155,7 @@ struct answer concern_members(struct cli *cli, struct concern_memory *memory, st
 {
     static const char *const named[] = {"member", "owner", "author", "to"};
     const struct answer everybody = answer_borrow(event.scope, NULL);
-    enum concerned concerned = classify(event);
+    enum concerned concerned = is_later_ask(cli, memory, event) ? NOBODY : classify(event);
     struct answer ids = concerned == EVERYBODY ? everybody : answer_own(event.scope, json_array());
     if (answer_is(event, "type", "comment.added")) {
         remember(memory, answer_format(event, "comment/{comment}"), answer_text(event, "author"));

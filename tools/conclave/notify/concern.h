@@ -10,8 +10,8 @@
  * zeros is empty. */
 struct concern_memory {
     json_t *authors; /* by the subject, or by "comment/NUMBER" */
-    /* The least time between two queries for authors. In between, a comment that would need one
-     * concerns everybody. This bounds the queries that a flood of comments causes. */
+    /* The least time between two queries. In between, an event that would need one concerns
+     * everybody. This bounds the queries that a flood of events causes. */
     uint64_t gap_ms;
     uint64_t next_ms; /* the monotonic time from which a query is allowed */
 };
@@ -22,7 +22,7 @@ void concern_forget(struct concern_memory *memory);
 /* Returns an array with the ids of these members, in the event's scope. It may contain an id twice.
  * The result is missing if the event may concern everybody. For a comment, needs the author of the
  * thread's subject and of the comment that it replies to, and asks the cluster for those that
- * `memory` lacks. */
+ * `memory` lacks. For a request to join, asks the cluster for the oldest one. */
 struct answer concern_members(struct cli *cli, struct concern_memory *memory, struct answer event)
     MUST_USE;
 

@@ -161,6 +161,36 @@ static void a_flood_of_replies_costs_one_query_in_each_gap(void **state)
     fake_node_stop(node);
 }
 
+static json_t *ask(const char *id, const char *state)
+{
+    return json_pack("{s:s, s:s, s:s}", "type", "ask.changed", "ask", id, "state", state);
+}
+
+/* The officers' item has the id of the oldest request, which is m-1 here. */
+static void a_request_to_join_behind_another_concerns_nobody(void **state)
+{
+    (void)state;
+    static const uint8_t oldest[] = {0x81, 0xa5, 'i', 't', 'e',  'm', 's', 0x91,
+                                     0x81, 0xa2, 'i', 'd', 0xa3, 'm', '-', '1'};
+    static const struct fake_script script[] = {{.step = FAKE_ANSWER, .result = PACKED(oldest)}};
+    struct fake_node *node = fake_node_start(SCRIPT(script));
+    struct cli cli = {.client = client_of_one(node, ENOUGH_MS)};
+    struct concern_memory memory = {NULL};
+    struct answer first = answer_own(&cli.scope, ask("m-1", "waiting"));
+    struct answer second = answer_own(&cli.scope, ask("m-2", "waiting"));
+    assert_null(concern_members(&cli, &memory, first).json);
+    json_t *ids = concern_members(&cli, &memory, second).json;
+    assert_true(json_is_array(ids) && json_array_size(ids) == 0);
+    assert_true(slice_equal(fake_node_method(node, 1), slice_of_text("ask.list")));
+    /* After an answer, the next request is the oldest. */
+    assert_null(concern_members(&cli, &memory, answer_own(&cli.scope, ask("m-0", "refused"))).json);
+    memory.next_ms = UINT64_MAX; /* without a query, any request may be the oldest */
+    assert_null(concern_members(&cli, &memory, second).json);
+    cli_release(&cli);
+    conclave_close(cli.client);
+    fake_node_stop(node);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -169,6 +199,7 @@ int main(void)
         cmocka_unit_test(comments_concern_the_owner_of_the_thread),
         cmocka_unit_test(a_discussion_costs_one_query_until_a_transfer),
         cmocka_unit_test(a_flood_of_replies_costs_one_query_in_each_gap),
+        cmocka_unit_test(a_request_to_join_behind_another_concerns_nobody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
