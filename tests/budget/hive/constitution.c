@@ -8,6 +8,7 @@
 #define COUNCIL    5u
 #define CANDIDATES 8u
 #define COUNTED    4u
+#define GUEST      9998u
 
 /* Days after the adoption. */
 #define PANEL_ENDS    30u
@@ -40,7 +41,8 @@ static const char *file(const char *title)
     const unsigned seats = hive.size * (PANEL + 1);
     /* clang-format off */
     return scope_format(&hive.scope,
-        "{'title': '%s', 'groups': {'general': {}, 'staff': {}, 'panel': %s, 'council': %s}, "
+        "{'title': '%s', 'groups': {'general': {}, 'staff': {}, 'panel': %s, 'council': %s, "
+        "'chair': {}}, 'powers': {'membership': ['chair'], 'rules': ['chair']}, "
         "'policies': {'usual': {'method': 'yesno', 'pass': [1, 2, '>']}, "
         "'election': {'method': 'approval', 'pass': [0, 1, '>=']}}, "
         "'tracks': {'audit': {'categories': ['audit'], "
@@ -141,6 +143,19 @@ static void count_stuck_review(void)
     count_end_constant("stuck-review", COUNTED);
 }
 
+/* An invitee may be the missing reviewer. So each review counts its step again, and the join counts
+ * all open reviews again. */
+static void count_stuck_invitee(void)
+{
+    guests_invite(GUEST, 1);
+    hive_begin();
+    review("books", 0, 1);
+    count_end_linear("stuck-invited");
+    hive_begin();
+    guests_join(GUEST, 1);
+    count_end_linear("stuck-join");
+}
+
 static void count_enactment(void)
 {
     hive_begin_at_close("hire-vote");
@@ -198,6 +213,7 @@ void count_constitution(void)
     count_plan();
     count_motion();
     count_stuck_review();
+    count_stuck_invitee();
     count_enactment();
     count_amendment();
     count_terms();

@@ -58,6 +58,10 @@ void hive_begin_at_close(const char *poll);
 void guests_invite(unsigned first, unsigned count);
 void guests_join(unsigned first, unsigned count);
 
+/* Open the link with this number, and let the strangers with these numbers ask to join with it. */
+struct actor strangers_open_link(unsigned n);
+void strangers_ask(struct actor *link, unsigned first, unsigned count);
+
 /* --- The areas. They can follow each other in this order --- */
 
 void count_mail(void); /* before hive_add_present */

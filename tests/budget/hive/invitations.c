@@ -95,7 +95,7 @@ static const char *stranger_id(unsigned n)
     return scope_format(&hive.scope, "m-%012u", n);
 }
 
-static struct actor open_link(unsigned n)
+struct actor strangers_open_link(unsigned n)
 {
     struct actor link = link_of(hive.chair->id, "open", n);
     nodes_submit(hive.chair, "link.open", "{'key': '%s', 'most': %u, 'until': %llu}", key_of(&link),
@@ -104,7 +104,7 @@ static struct actor open_link(unsigned n)
     return link;
 }
 
-static void ask(struct actor *link, unsigned first, unsigned count)
+void strangers_ask(struct actor *link, unsigned first, unsigned count)
 {
     for (unsigned n = first; n < first + count; n++) {
         nodes_submit(link, "member.ask", "{'id': '%s', 'name': 'Mira', %s}", stranger_id(n),
@@ -115,13 +115,13 @@ static void ask(struct actor *link, unsigned first, unsigned count)
 
 static void count_open_links(void)
 {
-    struct actor poster = open_link(0);
-    ask(&poster, COUNTED, hive.size * ASKS - COUNTED);
+    struct actor poster = strangers_open_link(0);
+    strangers_ask(&poster, COUNTED, hive.size * ASKS - COUNTED);
     hive_begin();
-    (void)open_link(1);
+    (void)strangers_open_link(1);
     count_end_constant("link-open", 1);
     hive_begin();
-    ask(&poster, 0, COUNTED);
+    strangers_ask(&poster, 0, COUNTED);
     count_end_constant("ask", COUNTED);
     count_list("ask-list", "ask.list", "");
     count_list("link-list", "link.list", "");

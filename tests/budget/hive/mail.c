@@ -22,9 +22,11 @@
 #define REFRESH_MS  60000u
 #define EVENTS_MOST 16u
 #define GUEST       9999u /* has no mailbox */
+#define STRANGER    9998u
 
 static struct mailer *mailer;
 static unsigned mails;
+static struct actor poster;
 
 static struct slice events[EVENTS_MOST];
 static unsigned events_logged, events_read;
@@ -123,6 +125,24 @@ static void begin_join(void)
     count_begin();
 }
 
+static void open_link(void)
+{
+    poster = strangers_open_link(STRANGER);
+}
+
+/* The mailer does not know who the officers are, so the first request makes it read all lists. */
+static void begin_first_ask(void)
+{
+    strangers_ask(&poster, STRANGER, 1);
+    count_begin();
+}
+
+static void begin_next_ask(void)
+{
+    strangers_ask(&poster, STRANGER + 1, 1);
+    count_begin();
+}
+
 static void begin_poll(void)
 {
     nodes_submit(hive.chair, "poll.open",
@@ -137,11 +157,12 @@ static const struct operation {
     const char *name; /* NULL: not counted */
     void (*begin)(void);
     unsigned mails;
-    bool is_for_all; /* it concerns every member, and takes a round for each */
+    bool is_for_all; /* every member gets a mail */
+    bool is_long;    /* it reads all to-do lists, and takes a round for each */
     bool is_linear;  /* it reads all members, although it concerns one */
     bool is_idle;    /* the result is for one round */
 } script[] = {
-    {NULL, add_mailboxes, .is_for_all = true},
+    {NULL, add_mailboxes, .is_long = true},
     {"mail-idle", begin_idle, .is_idle = true},
     {"mail-question", begin_question, .mails = 1},
     {"mail-lost", begin_lost, .mails = 1},
@@ -149,7 +170,10 @@ static const struct operation {
     {"mail-stop", begin_unsubscribe},
     {NULL, invite_guest},
     {"mail-join", begin_join},
-    {"mail-all", begin_poll, .is_for_all = true},
+    {NULL, open_link, .is_long = true},
+    {"mail-ask", begin_first_ask, .mails = 1, .is_long = true},
+    {"mail-next-ask", begin_next_ask},
+    {"mail-all", begin_poll, .is_for_all = true, .is_long = true},
 };
 
 static void end(const struct operation *operation)
@@ -157,7 +181,7 @@ static void end(const struct operation *operation)
     if (operation->name == NULL) {
         return;
     }
-    if (operation->is_for_all || operation->is_linear) {
+    if (operation->is_long || operation->is_linear) {
         count_end_linear(operation->name);
     } else {
         count_end_constant(operation->name, operation->is_idle ? IDLE_ROUNDS : 1);
@@ -184,7 +208,7 @@ static bool run_script(void)
     }
     const struct operation *operation = &script[next++];
     rounds_left = operation->is_idle ? IDLE_ROUNDS : REST_ROUNDS;
-    rounds_left += operation->is_for_all ? hive.member_count : 0;
+    rounds_left += operation->is_long ? hive.member_count : 0;
     mails = 0;
     operation->begin();
     return true;
