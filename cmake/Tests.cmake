@@ -12,7 +12,7 @@
 # Helpers are tests/support/*.c and tests/unit/support/*.c.
 #
 # tests/run gives ctest three slots for each processor. A unit test takes two slots, because it computes all the time. A process test takes one,
-# because it often waits for its cluster.
+# because it often waits for its cluster. The slow browser tests take two, or they would all start together and starve each other.
 if(NOT BUILD_TESTING)
     return()
 endif()
@@ -36,6 +36,9 @@ function(schedule_test NAME)
     endif()
     if(NAME IN_LIST SLOW_TESTS)
         set_tests_properties(${NAME} PROPERTIES COST 1000)
+        if(NAME MATCHES "^web/")
+            set_tests_properties(${NAME} PROPERTIES PROCESSORS 2)
+        endif()
     elseif(NAME IN_LIST WAITING_TESTS)
         set_tests_properties(${NAME} PROPERTIES COST 100 PROCESSORS 1)
     elseif(NAME MATCHES "${LONE_TESTS}")
