@@ -137,7 +137,7 @@ services:
     entrypoint: [conclave-web, --config, /data/web/web.ini]
     environment: *endpoints
     ports: ['${PUBLISH:-8443}:8443']
-    volumes: ['web:/data/web']
+    volumes: ['web:/data/web', 'tmp:/var/tmp']
     depends_on: *after-setup1
     healthcheck:
       <<: *health
@@ -147,7 +147,7 @@ services:
     <<: *container
     entrypoint: [conclave-container, backups]
     environment: *endpoints
-    volumes: ['backup:/data/backup:ro', 'backups:/backups']
+    volumes: ['backup:/data/backup:ro', 'backups:/backups', 'tmp:/var/tmp']
     depends_on: *after-setup1
 
   prometheus:
@@ -181,4 +181,5 @@ volumes:
   web:
   backup:  # the backup's settings and key
   backups:
+  tmp:  # temporary files of large reports, and for verifying backups
   prometheus:

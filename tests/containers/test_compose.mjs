@@ -22,11 +22,12 @@ class Compose {
     return path.join(this.machine.directory, `volume-${name}`);
   }
 
-  // A named volume is made at its first use, with the owner that its directory has in the image.
+  // A named volume is made at its first use, with the owner and mode that its directory has in the image.
   #mountOf({ type, source, target, read_only: readOnly = false }) {
     const from = type === 'bind' ? source : this.volume(source);
     const isNew = type === 'volume' && fs.mkdirSync(from, { recursive: true });
     if (isNew && [...OWN_DIRECTORIES, '/prometheus'].includes(target)) fs.chownSync(from, IMAGE_USER, IMAGE_USER);
+    if (isNew && target === '/var/tmp') fs.chmodSync(from, 0o1777);
     return { from, to: target, readOnly };
   }
 
@@ -108,6 +109,7 @@ test('the life of a Compose project', async (t) => {
       await compose.up();
       assert.deepEqual(await voters(3), [1, 2, 3]);
       await healthy();
+      for (const name of ['web', 'backup']) assert.equal((await compose.container(name).exec(['test', '-w', '/var/tmp'])).status, 0, name);
       const printing = compose.start('setup1', ['invitation']);
       assert.equal(await printing.ended, 0, printing.log);
       await assembly.begin(/https:\/\/localhost:8443\/\S+/.exec(printing.log)[0], fs.readFileSync(path.join(compose.volume('backup'), 'ca.pem')));

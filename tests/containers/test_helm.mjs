@@ -120,6 +120,7 @@ test('the life of a release', async (t) => {
       await until('healthy from outside', async () => /: healthy\n[^]*not asked directly/.test((await assembly.attempt(['status'])).out));
       for (const secret of [await token(), invitation.split('#')[1]]) assert.ok(!machine.logs().includes(secret), 'a log has a secret');
       assert.equal((await pod(1).containers.get('web').exec(['ls', '/data'])).out, 'web\n');
+      for (const name of ['web', 'backup']) assert.equal((await pod(1).containers.get(name).exec(['test', '-w', '/var/tmp'])).status, 0, name);
     },
 
     'an update gives each pod a new address, and the trustees keep their poll': async () => {

@@ -44,7 +44,7 @@ class Pod {
     const id = claim ? (await this.kubernetes.call('GET', `persistentvolumeclaims/${claim.claimName}`)).metadata.uid : `${this.object.metadata.uid}-${name}`;
     const directory = path.join(this.machine.directory, id);
     fs.mkdirSync(directory, { recursive: true });
-    for (const source of claim ? [] : projected.sources) await this.#project(directory, source);
+    for (const source of projected?.sources ?? []) await this.#project(directory, source);
     execFileSync('bash', ['-ec', 'chgrp -R "$0" "$1"; chmod -R ug+rwX "$1"; find "$1" -type d -exec chmod g+s {} +',
       String(this.object.spec.securityContext.fsGroup), directory]);
     this.volumes.set(name, directory);

@@ -112,6 +112,7 @@ spec:
           readinessProbe: {httpGet: {path: /readyz, port: web-metrics}, periodSeconds: 2, timeoutSeconds: 2}
           volumeMounts:
             - {name: data, mountPath: /data/web, subPath: web}
+            - {name: tmp, mountPath: /var/tmp}
         - {{- include "conclave.container" (list . "trustee") | nindent 10 }}
           command: [conclave, trustee, run, /data/trustee]
           volumeMounts:
@@ -125,7 +126,10 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data/backup, subPath: backup, readOnly: true}
             - {name: backups, mountPath: /backups}
+            - {name: tmp, mountPath: /var/tmp}
       volumes:
+        # Large reports and the verification of backups write temporary files, which must not fill the node's volume.
+        - {name: tmp, emptyDir: {}}
         - name: account
           projected:
             sources:
