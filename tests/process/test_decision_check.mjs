@@ -169,6 +169,17 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
     assert.match(await fails(4, 'proof_needed', ['c/q'], { key: path.join(cluster.directory, 'none.key') }), /withheld/);
   });
 
+  await t.test('an applicant is told that only active members can export or search the log', async () => {
+    const key = await cluster.admit('newcomer', '--kind', 'person', '--status', 'applicant');
+    for (const endpoints of [cluster.endpoint(1), cluster.webUrl()]) {
+      for (const words of [['export'], ['text', 'find', 'Mira']]) {
+        const { status, error } = await cluster.conclave(words, { key, endpoints });
+        assert.equal(status, 4, error);
+        assert.match(error, /^conclave: .*only an active member can .*\nhint: use an active member's key/);
+      }
+    }
+  });
+
   await t.test('signers whom the first chair has appointed need that chair\'s key', async () => {
     const relay = await Relay.start(t, cluster.endpoint(1));
     const { result: { nodes } } = await ask(cluster.portBase + 101, 'cluster.get', {});

@@ -15,6 +15,7 @@
 #include "frame/commands.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
+#include "proof/original.h"
 #include "terminal/prompt.h"
 
 #define TEXTS_MOST    1000u /* more than anybody checks before saying yes */
@@ -136,7 +137,8 @@ static int search_log(struct finding *finding, uint64_t entry)
 {
     struct cli *cli = finding->cli;
     struct source_packed entries = {.count = 0};
-    struct pager log = pager_open(cli_source(cli), NULL, "log.original", .packed = &entries);
+    struct pager log =
+        pager_open(cli_source(cli), NULL, "log.original", .packed = &entries, .is_quiet = true);
     enum conclave_code code = CONCLAVE_OK;
     finding->index = entry > 0 ? entry : 1;
     pager_seek(&log, finding->index);
@@ -155,7 +157,10 @@ static int search_log(struct finding *finding, uint64_t entry)
         return cli_error(cli, code, "give more words, or --entry",
                          "more than %u different texts have these words", TEXTS_MOST);
     }
-    return code != CONCLAVE_OK ? cli_no_memory(cli) : log.code == CONCLAVE_OK ? 0 : cli->status;
+    if (log.code != CONCLAVE_OK) {
+        return original_failure(cli, log.code, "only an active member can search the signed log");
+    }
+    return code == CONCLAVE_OK ? 0 : cli_no_memory(cli);
 }
 
 static int read_words(struct cli *cli, struct slice *words)

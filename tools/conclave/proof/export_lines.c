@@ -13,6 +13,7 @@
 #include "terminal/progress.h"
 #include "common/json/convert.h"
 #include "proof/export_decisions.h"
+#include "proof/original.h"
 #include "proof/record/leaf.h"
 
 #define COVER_WAIT_MS 5000u
@@ -166,6 +167,7 @@ int export_entries(struct export *export)
         if (has_masked(&entries) && strcmp(log.query.method, "log.read") == 0) {
             /* Proofs need the signed bytes, which only members get. */
             log.query.method = "log.original";
+            log.query.is_quiet = true;
             pager_seek(&log, export->from);
             log.wanted = export->to - export->from + 1;
             continue;
@@ -175,6 +177,11 @@ int export_entries(struct export *export)
         log.page_items = export->pace.page_entries;
     }
     progress_end(&progress);
+    if (log.code != CONCLAVE_OK && log.query.is_quiet) {
+        return original_failure(
+            export->cli, log.code,
+            "the log has withheld texts, so only an active member can export it");
+    }
     return log.code == CONCLAVE_OK ? status : export->cli->status;
 }
 
