@@ -468,7 +468,7 @@ static void print_next(struct cli *cli, const struct init *init, bool made)
     output_field(output, "cluster", init->name);
     output_field(output, "id", hex);
     output_field(output, "nodes", peers);
-    output_field(output, "chair", init->chair);
+    output_field(output, init->former == NULL ? "chair" : "restored by", init->chair);
     output_field(output, made ? "new key" : "key", cli->key_path);
     output_field(output, "directory", init->directory);
     output_field(output, "certificates", init->tls ? init->certs : "");
