@@ -97,7 +97,7 @@ static uint64_t votes_of(struct answer decision)
 static void write_imported(struct layout *layout, uint64_t imported, uint64_t passed)
 {
     layout_paragraph(
-        layout, "%s imported from minutes: %s passed. The report as JSON has %s.",
+        layout, "%s imported: %s passed. The report as JSON has %s.",
         phrase_count(layout->scope, imported, "earlier decision was", "earlier decisions were"),
         phrase_number(layout->scope, passed), imported == 1 ? "it" : "them");
 }

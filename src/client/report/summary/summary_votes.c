@@ -75,7 +75,7 @@ const char *summary_decided(const struct facts *facts, struct answer report)
     }
     if (counts->imported > 0) {
         builder_format(
-            &text, "; %s imported from minutes",
+            &text, "; %s imported",
             phrase_count(facts->scope, counts->imported, "decision was", "decisions were"));
     }
     builder_add(&text, ".");

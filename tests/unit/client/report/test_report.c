@@ -204,7 +204,7 @@ static void summary_and_alerts(void **state)
     json_t *report = make(read_week());
     expect_text(report, "summary.0",
                 "2 votes ended: 1 passed, and 1 did not; 1 poll was cancelled; 1 decision was "
-                "imported from minutes.");
+                "imported.");
     expect_text(report, "summary.1", "\"Budget 2026\" replaced \"Old rule\".");
     expect_text(report, "summary.2",
                 "1 poll may miss its quorum, 1 proposal is late and 1 task is overdue.");

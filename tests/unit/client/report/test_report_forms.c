@@ -397,7 +397,7 @@ static void imported_decisions_are_counted(void **state)
     set(report, "decided", decided);
     const char *text = written(report, report_write_text, &buffer);
     assert_non_null(strstr(text, "Decided\n  no quorum: Tea [p/q]\n"));
-    assert_non_null(strstr(text, "  30 earlier decisions were imported from minutes: 26 passed. "));
+    assert_non_null(strstr(text, "  30 earlier decisions were imported: 26 passed. "));
     assert_null(strstr(text, "Old"));
     buffer_close(&buffer);
 }

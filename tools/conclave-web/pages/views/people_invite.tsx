@@ -230,7 +230,7 @@ function Form({ begin }: { begin: () => void }) {
   const invite = async () => {
     if (guests.length === 0)
       throw new Error(t('There is nobody to invite. Enter some names first.'));
-    if (!complete) throw new Error(t('We are still looking for who is a member. Try again.'));
+    if (!complete) throw new Error(t('We are still checking who is already a member. Try again.'));
     addToRound(reader.id, guests, terms);
     begin();
   };

@@ -82,7 +82,7 @@ function OwnBallot({ poll, member }: OwnProps) {
 function YourVote({ poll }: Props) {
   const who = useIdentity();
   if (poll.imported)
-    return <p class="note">{t('These are imported minutes, so nobody votes here.')}</p>;
+    return <p class="note">{t('This poll was imported, so nobody votes here.')}</p>;
   if (isOpening(poll))
     return (
       who && (

@@ -99,7 +99,7 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
                 outcome !== 'cancelled' &&
                 !tally.uncounted && <Votes tally={tally} />}
               <p class="small">
-                {imported ? t('From minutes of an earlier time') : arithmetic.join('; ')}
+                {imported ? t('Decided elsewhere, and imported') : arithmetic.join('; ')}
               </p>
               <Binding decision={decision} />
             </li>
