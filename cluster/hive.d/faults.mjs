@@ -33,7 +33,9 @@ async function leads(node) {
  * @param {number} node
  */
 function requireRunning(node) {
-  if (!fs.existsSync(`/proc/${readNumber(`node${node}.pid`)}/exe`)) throw new Error(`node ${node} has ended by itself`);
+  // A zombie has an empty command line. The link `exe` would tell too, but a node lets only root read it.
+  const file = `/proc/${readNumber(`node${node}.pid`)}/cmdline`;
+  if (!fs.existsSync(file) || fs.readFileSync(file).length === 0) throw new Error(`node ${node} has ended by itself`);
 }
 
 export class Faults {

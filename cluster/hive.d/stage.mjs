@@ -177,8 +177,8 @@ class Stage {
   // Returns the last lines that the agents of the first members and of the commands have printed.
   logs() {
     const shown = [...employable.slice(0, this.options.commands.length), 'eva', 'dan'];
-    return shown.map((member) => `${member}.log ends with:\n${
-      fs.readFileSync(path.join(this.options.directory, `${member}.log`), 'utf8').trim().split('\n').slice(-6).join('\n')}`).join('\n');
+    return shown.map((member) => path.join(this.options.directory, `${member}.log`)).filter((file) => fs.existsSync(file))
+      .map((file) => `${path.basename(file)} ends with:\n${fs.readFileSync(file, 'utf8').trim().split('\n').slice(-6).join('\n')}`).join('\n');
   }
 }
 
