@@ -182,8 +182,12 @@ check 'which SIGTERM ends' ended_with "$pid" 0
 pid=$!
 pids+=("$pid")
 check 'starts with closed standard files' wait_for 120 started closed
-check 'whose numbers no other file gets' \
-    test "$(readlink "/proc/$pid/fd/0" "/proc/$pid/fd/1" "/proc/$pid/fd/2" | sort -u)" = /dev/null
+if [[ -r /proc/$pid/fd ]]; then
+    check 'whose numbers no other file gets' \
+        test "$(readlink "/proc/$pid/fd/0" "/proc/$pid/fd/1" "/proc/$pid/fd/2" | sort -u)" = /dev/null
+else
+    printf 'skipped: the numbers of the standard files: only root may list the open files of a node\n'
+fi
 kill -TERM "$pid"
 check 'and stops' ended_with "$pid" 0
 

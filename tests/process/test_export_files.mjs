@@ -77,10 +77,11 @@ test('exports and backups', { timeout: 900_000 }, async (t) => {
   };
   const silent = await listen(t, (socket) => socket.resume());
   const withoutUnnamed = { LD_PRELOAD: path.join(binaryDirectory, 'test-cut-off.so'), NO_UNNAMED_FILES: '1' };
+  const skip = process.getuid() !== 0 && 'only root may list the open files of conclave';
 
   for (const args of [['export', '--out', file], ['backup', 'save', '--force', file]]) {
     for (const environment of [{}, withoutUnnamed]) {
-      await t.test(`${args[0]} leaves no unfinished file${environment === withoutUnnamed ? ' without O_TMPFILE' : ''}`, async () => {
+      await t.test(`${args[0]} leaves no unfinished file${environment === withoutUnnamed ? ' without O_TMPFILE' : ''}`, { skip }, async () => {
         fs.writeFileSync(file, 'old');
         const lost = await cluster.conclave([...args, '--timeout', '100ms'], { endpoints: silent, environment });
         assert.equal(lost.status, 5, lost.error);

@@ -40,7 +40,7 @@ test('idle connections leave a node enough descriptors', { timeout: 600_000 }, a
   t.after(() => sockets.forEach((socket) => socket.destroy()));
   await until('all connections taken', async () => (await metric('conclave_connections')) >= limit);
 
-  await t.test('probes are answered, and descriptors are left', async () => {
+  await t.test('probes are answered, and descriptors are left', { skip: process.getuid() !== 0 && 'only root may list the open files of a node' }, async () => {
     assert.equal((await cluster.http(3, '/livez'))?.status, 200);
     const open = fs.readdirSync(`/proc/${cluster.pid(3)}/fd`).length;
     assert.ok(open < files - 50, `${open} of ${files} are open`);
