@@ -66,6 +66,9 @@ static enum conclave_code load_overdue_seats(struct kv_transaction *transaction,
 {
     bool overdue;
     seats->count = 0;
+    if (now_ms == GROUPS_BEFORE_TERMS_MS) {
+        return CONCLAVE_OK;
+    }
     enum conclave_code code = seats_overdue(transaction, group, now_ms, &overdue);
     return code == CONCLAVE_OK && overdue ? seats_load(transaction, group, seats) : code;
 }

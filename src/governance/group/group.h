@@ -39,6 +39,10 @@ enum conclave_code group_is_office(struct kv_transaction *transaction, struct sl
 enum conclave_code groups_await(struct kv_transaction *transaction, uint32_t member, bool *elected)
     MUST_USE;
 
+/* A time at which no term is over, so no seats need to be read. If groups_lapsed finds nothing,
+ * groups_include gives the same result for this time as for the real one. */
+#define GROUPS_BEFORE_TERMS_MS 0u
+
 /* Sets `included` to whether the member belongs to one of the groups at log time `now_ms`. */
 enum conclave_code groups_include(struct kv_transaction *transaction, const struct labels *groups,
                                   const struct member *member, uint64_t now_ms, bool *included)

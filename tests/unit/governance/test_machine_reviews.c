@@ -332,6 +332,20 @@ static void a_lapsed_holder_does_not_review(void **state)
     review("cy", "approve");
 }
 
+/* Two holders are left. Together with the approval of bob, they can still give all three. */
+static void the_approval_of_a_lapsed_holder_is_final(void **state)
+{
+    (void)state;
+    adopt("'board':{'seats':3,'term':2592000000,"
+          "'initial':[{'id':'bob','until':1060000},'cy','dee']}",
+          CHECK("'by':['board'],'approvals':3"));
+    submit();
+    review("bob", "approve");
+    fixture.time_ms = 1060001; /* no timer has run */
+    review("cy", "approve");
+    tracks_expect(&fixture, "a", "submitted: check 1 active");
+}
+
 static void sponsors_ignore_objections(void **state)
 {
     (void)state;
@@ -482,6 +496,7 @@ int main(void)
         TEST(several_groups_review),
         TEST(half_of_the_seats_do_not_review),
         TEST(a_lapsed_holder_does_not_review),
+        TEST(the_approval_of_a_lapsed_holder_is_final),
         TEST(sponsors_ignore_objections),
         TEST(the_recused_member_does_not_review),
         TEST(fixed_effects_are_not_transferred),

@@ -360,7 +360,15 @@ static enum conclave_code count_round(const struct reviewers *reviewers, uint32_
     struct scan scan;
     struct slice rest;
     struct slice value;
-    enum conclave_code code;
+    /* The terms are checked once, because the record of a group's seats grows with the group. */
+    struct reviewers checked = *reviewers;
+    bool lapsed = false;
+    enum conclave_code code =
+        groups_lapsed(reviewers->transaction, &reviewers->groups, reviewers->now_ms, &lapsed);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    checked.now_ms = lapsed ? reviewers->now_ms : GROUPS_BEFORE_TERMS_MS;
     key_of_u32_u32(&prefix, KEY_REVIEW, run->number, run->round);
     scan_begin(&scan, &prefix);
     while ((code = scan_next(reviewers->transaction, &scan, &rest, &value)) == CONCLAVE_OK) {
@@ -368,7 +376,7 @@ static enum conclave_code count_round(const struct reviewers *reviewers, uint32_
         code = rest.size == sizeof(uint32_t) ? review_read(value, &review) : CONCLAVE_CORRUPT;
         if (code == CONCLAVE_OK && load_be32(rest.data) != run->recused &&
             (review.verdict == REVIEW_APPROVE || !reviewers->sponsors)) {
-            code = add_review(reviewers, state_version, load_be32(rest.data), review.verdict, all,
+            code = add_review(&checked, state_version, load_be32(rest.data), review.verdict, all,
                               final);
         }
         if (code != CONCLAVE_OK) {
