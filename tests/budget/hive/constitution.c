@@ -139,7 +139,10 @@ static void count_stuck_review(void)
     nodes_rest();
     review("books", COUNTED, hive.size * PANEL);
     hive_begin();
-    review("books", 0, COUNTED);
+    /* Each review gets its own log entry, because more of them would share one in a small hive. */
+    for (unsigned n = 0; n < COUNTED; n++) {
+        review("books", n, n + 1);
+    }
     count_end_constant("stuck-review", COUNTED);
 }
 

@@ -1,6 +1,8 @@
 /* See hive.h. */
 #include "budget/hive/hive.h"
 
+#include <malloc.h>
+
 #include "common/json/convert.h"
 #include "unit/support/machine_json.h"
 
@@ -70,6 +72,8 @@ enum conclave_code hive_answer_client(void *context, const char *method, struct 
 void hive_begin(void)
 {
     nodes_align();
+    /* malloc merges freed blocks lazily. Those of an earlier operation must not count here. */
+    (void)malloc_trim(0);
     count_begin();
 }
 

@@ -139,6 +139,7 @@ static void begin_first_ask(void)
 
 static void begin_next_ask(void)
 {
+    nodes_leap(REFRESH_MS); /* as in begin_idle */
     strangers_ask(&poster, STRANGER + 1, 1);
     count_begin();
 }
