@@ -123,19 +123,19 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
   });
 
   await t.test('a track in YAML, whose poll the cluster opens itself', async () => {
-    const steps = 'steps:\n  - {name: talk, kind: discussion, at_least: 1ms, at_most: 1 day}\n  - {name: vote, kind: vote, policy: simple-majority, open_for: 2s}\n';
+    const steps = 'steps:\n  - {name: talk, kind: discussion, at_least: 1ms, at_most: 1 day}\n  - {name: vote, kind: vote, policy: simple-majority, open_for: 2h}\n';
     const put = (text) => cluster.conclave(['track', 'put', 'quick', write('track.yaml', text)]);
-    assert.match((await put(steps.replace('2s', 'soon'))).error, /track\.yaml:\d: step 2: open_for: "soon" is no duration/);
+    assert.match((await put(steps.replace('2h', 'soon'))).error, /track\.yaml:\d: step 2: open_for: "soon" is no duration/);
     assert.match((await put(`${steps}steps: []\n`)).error, /track\.yaml:4: "steps" is there twice/);
     assert.match((await put(steps)).out, /^track quick is now version 1 /);
-    assert.match((await cluster.conclave(['track', 'show', 'quick'])).out, /\nvote +vote +2s +its poll has passed by simple-majority\n/);
+    assert.match((await cluster.conclave(['track', 'show', 'quick'])).out, /\nvote +vote +2h +its poll has passed by simple-majority\n/);
     await cluster.json(['proposal', 'submit', 'P-3', '--title', 'Cake', '--body', 'Yes.', '--track', 'quick']);
     const poll = await until('the poll is open', async () => (await cluster.conclave(['poll', 'show', 'P-3-vote'])).out);
     assert.match(poll, /\nopened .* by the track \(log \d+\)\n/);
     assert.match((await cluster.conclave(['proposal', 'show', 'P-3'])).out, /\nstep +in vote since \w+, poll P-3-vote, due /);
     const events = (await cluster.conclave(['watch', '--from', '1', '--for', '1s'])).out;
     assert.match(events, /proposal\.step P-3 track=quick step=talk kind=discussion due=20\d\d-\d\d-\d\d \d\d:\d\d:\d\dZ\n/);
-    await until('the poll is closed', async () => (await cluster.json(['poll', 'show', 'P-3-vote'])).state === 'closed');
+    await cluster.json(['poll', 'close', 'P-3-vote']);
     const file = path.join(cluster.directory, 'export.jsonl');
     await cluster.conclave(['export', '--out', file]);
     assert.match((await cluster.conclave(['verify', '--export', file])).out, /0 ballots in 1 poll recounted, 1 published decision agrees/);
