@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
 import { until } from '../process/support/cluster.mjs';
-import { confirm, fillIn, inspect, press, sees, signIn } from './support/browser.mjs';
+import { confirm, fillIn, inspect, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { lettersIn, linkIn, startGroup, textOf } from './support/people.mjs';
 
 // Lets a new browser ask for the seat of a member, and the only chair confirm it. Returns the page that waits.
@@ -189,7 +189,7 @@ async function takeDownName({ chair, site, team, member }) {
   assert.deepEqual(await inspect(chair), []);
   await press(chair, 'Take it down for everybody');
   await sees(chair, 'Why was this taken down?');
-  assert.doesNotMatch(await textOf(chair), /Kim Doe|Take down the name/);
+  await waitFor(chair, 'no part with the name', () => !/Kim Doe|Take down the name/.test(document.body.innerText));
   assert.deepEqual([(await member('kim')).name, (await member('namesake')).name], ['[withheld #1]', 'Kim Doe']);
 }
 
