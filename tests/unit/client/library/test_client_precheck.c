@@ -268,7 +268,8 @@ static json_t *compare_poll(const char *id, const char *twin, size_t question_co
     json_t *kept = json_object();
     struct peek known = {.tree.zone = NULL};
     parse(&known, facts);
-    for (uint64_t seed = 0; seed < tier_seeds(2, 40); seed++) {
+    /* The ballots of 20 seeds in both polls nearly fill the fixture's log. */
+    for (uint64_t seed = 0; seed < tier_seeds(2, 20); seed++) {
         random_state = tier_first_seed() + seed;
         for (unsigned i = 0; i < BALLOTS; i++) {
             const char *member = PICK(members)[0];
