@@ -81,13 +81,14 @@ conclave certs list certs || true
     done
     for key in certs/*.key; do # a line of each, and the numbers in it
         sed -n 2p "$key"
-        openssl pkey -in "$key" -noout -text | sed -n '/^priv:/,/^pub:/p' | grep -v ':$' | tr -d ' :\n' | sed 's/^0*//'
+        openssl pkey -in "$key" -noout -text | sed -n '/^priv:/,/^pub:/p' | grep '^ ' | tr -d ' :\n' | sed 's/^0*//'
         printf '\n'
     done
 } | grep . >secrets
 secrets=$(grep -c . secrets)
 printf '%s secrets\n' "$secrets"
 check 'there are as many as there should be' test "$secrets" -ge 14
+check 'and none is so short that it occurs by chance' test "$(grep -cE '^.{0,19}$' secrets)" = 0
 clean() { # FILE...
     ! grep -lFf secrets "$@"
 }
