@@ -163,6 +163,7 @@ test('the messages that the runbook explains are the current ones', { timeout: 6
   const said = (await Promise.all([
     ask(cluster.endpoint(7), ''),
     ask(`127.0.0.1:${cluster.portBase + 1}`, ''),
+    ask(`127.0.0.1:${secret.portBase + 1}`, file('ca.pem')),
     ask(secret.endpoint(1), ''),
     ask(secret.endpoint(1), here('other/ca.pem')),
     start('1', '--data-dir', here('empty')),
