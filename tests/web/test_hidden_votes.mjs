@@ -250,6 +250,13 @@ async function refuseFalseKeys({ polls, pageOf, site }) {
   assert.equal((await polls.get('polls/coffee')).ballots, '0');
 }
 
+// The page moves the focus when it has checked the key again. Until then, it could take the focus from the next button.
+async function acceptTrustees(page) {
+  await press(page, 'Accept these trustees');
+  await waitFor(page, 'the end of the question, and the focus on the ballot',
+    () => !document.body.innerText.includes('Accept these trustees') && document.activeElement.matches('.ballot'));
+}
+
 async function askAboutOtherTrustees({ page, site, polls }) {
   await polls.team.submit('ada', 'trustee.add', { id: 'trustee-ada', key: keyOf(randomBytes(32)).publicKey });
   await page.goto(`${site}/rules`);
@@ -263,8 +270,7 @@ async function askAboutOtherTrustees({ page, site, polls }) {
   await press(page, 'Cast my vote: Yes');
   await looks(page, 'other trustees', 'Your vote was not sent.', 'This vote has other trustees', 'trustee-ada, run by Ada Example (new)');
   assert.equal((await polls.get('polls/fence')).ballots, '0');
-  await press(page, 'Accept these trustees');
-  await waitFor(page, 'the end of the question', () => !document.body.innerText.includes('other trustees'));
+  await acceptTrustees(page);
   await press(page, 'Cast my vote: Yes');
   await sees(page, 'Your vote is in.');
 }
@@ -308,7 +314,7 @@ async function voteAfterRestore(t, { cluster, browser, polls }) {
   await signIn(page, site, polls.team.keyFile('ada'));
   await page.goto(`${site}/polls/fence`);
   await sees(page, 'This browser cannot prove who the trustees of this vote are.');
-  await press(page, 'Accept these trustees');
+  await acceptTrustees(page);
   await pick(page, 'No');
   await press(page, 'Cast my vote: No');
   await sees(page, 'Your vote is in.');
