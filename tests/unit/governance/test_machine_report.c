@@ -151,8 +151,7 @@ static void other_events_of_a_week(void **state)
     machine_ok(&fixture, "bob", "comment.add", "{'on': 'proposal/P-1', 'body': 'Soon'}");
     json_t *report = make_week();
     assert_string_equal(json_string_value(machine_at(report, "summary.0")),
-                        "Nothing was decided; 1 poll was cancelled; 1 decision was imported from "
-                        "minutes.");
+                        "Nothing was decided; 1 poll was cancelled; 1 decision was imported.");
     assert_string_equal(json_string_value(machine_at(report, "summary.2")), "1 task is overdue.");
     machine_expect_at(report, "tasks.items.0.title", "'Paint'");
     machine_expect_at(report, "decided.0.imported", "true");
