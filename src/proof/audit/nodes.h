@@ -19,7 +19,8 @@ struct audit_node {
     uint8_t trustees_added;
     uint8_t key[AUDIT_KEY_BYTES], joined_by[AUDIT_KEY_BYTES], trustee[AUDIT_KEY_BYTES];
     char peer[LIMIT_ADDRESS_BYTES + 1];
-    /* NULL for a node of genesis, for one added before version 5, and for their successors */
+    /* The member who added the node. NULL if none is recorded: for the founding nodes, for nodes
+     * added before version 5, and for nodes that replace either. */
     const struct audit_person *admitted_by;
 };
 

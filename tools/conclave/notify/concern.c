@@ -88,7 +88,8 @@ static void remember(struct concern_memory *memory, const char *key, const char 
     (void)json_object_set_new(memory->authors, key, json_string(author));
 }
 
-/* Sends a query. Returns a missing answer on failure, or if no query is allowed yet. */
+/* Sends a query, at most one every `gap_ms`. The answer's `json` is NULL if the query failed or was
+ * rate-limited. */
 static struct answer query(struct cli *cli, struct concern_memory *memory, struct scope *scope,
                            const char *method, struct param param)
 {

@@ -8,7 +8,7 @@ int original_failure(struct cli *cli, enum conclave_code code, const char *refus
     if (cli->client == NULL) {
         return cli->status; /* session_connect has reported why */
     }
-    /* A gateway refuses with the first code, and a node with the second. */
+    /* To anybody but active members, a gateway answers `not_active` and a node `proof_needed`. */
     bool is_refused = code == CONCLAVE_NOT_ACTIVE || code == CONCLAVE_PROOF_NEEDED;
     if (!is_refused || cli->identify_status != 0) {
         return cli_query_failure(cli, code);

@@ -4,8 +4,9 @@
 
 #include "frame/cli.h"
 
-/* Reports the failure of a quiet `log.original`. Prints `refusal` if the caller is not an active
- * member. Returns the exit status. */
+/* Prints the error of a failed `log.original` query. Send the query with `is_quiet`, so that the
+ * error is not printed twice. `refusal` is the message for a user who is not an active member.
+ * Returns the exit status. */
 int original_failure(struct cli *cli, enum conclave_code code, const char *refusal);
 
 #endif

@@ -226,8 +226,9 @@ static void charge(const struct command *command)
     }
 }
 
-/* If a thread has retried a ballot that the pipeline had sent, the first attempt may still be
- * committed. So a refusal of the retry becomes "unknown outcome", unless it is final. */
+/* A worker thread may resend a ballot that the pipeline has already sent, and the first copy may
+ * still be committed. So if the second copy is refused, the voter is told "unknown outcome", unless
+ * that refusal is final. */
 static void allow_for_copy(struct command *command)
 {
     struct api_job *job = &command->job;
