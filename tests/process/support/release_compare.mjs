@@ -4,9 +4,10 @@
 const PROSE = new Set(['message', 'hint', 'text', 'why', 'reason']);
 
 // Numbers, hashes and keys differ between two clusters, so only their form counts. Words must be the same.
+// Eight hexadecimal digits, as in a witness's name, can all be letters.
 function form(value) {
   if (typeof value === 'number') return 9;
-  return typeof value === 'string' ? value.replace(/^-(?=\d+$)/, '').replace(/[\w-]{40,}/g, '#').replace(/[0-9a-f]*\d[0-9a-f]*/g, '9') : value;
+  return typeof value === 'string' ? value.replace(/^-(?=\d+$)/, '').replace(/[\w-]{40,}/g, '#').replace(/[0-9a-f]{8,}|[0-9a-f]*\d[0-9a-f]*/g, '9') : value;
 }
 const isObject = (value) => value !== null && typeof value === 'object';
 const isTuple = (value) => value.length > 0 && !value.some(isObject);
