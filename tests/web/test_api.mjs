@@ -40,7 +40,8 @@ const problems = [
   ['polls?limit=0', 400, 'bad_request'], ['polls?limit=1001', 400, 'bad_request'], ['polls?limit=1&limit=2', 400, 'bad_request'], ['polls?colour=red', 400, 'bad_request'],
   ['comments', 400, 'bad_request'], ['decisions?in_force=perhaps', 400, 'bad_request'], ['commands/ada/xyz', 400, 'bad_request'], ['polls/none', 404, 'unknown_poll'],
   ['members/none', 404, 'unknown_member'], ['nothing', 404, 'not_found'], ['events?types=%ff', 400, 'bad_request'], ['events?except=ballot', 400, 'bad_request'],
-  ['reports?brief=true&format=html', 400, 'bad_request'],
+  ['polls?fields=id,colour', 400, 'bad_request'], ['polls?fields=id,', 400, 'bad_request'], ['polls?fields=%ff', 400, 'bad_request'], ['polls?fields=id&fields=title', 400, 'bad_request'],
+  ['polls/lunch?fields=id', 400, 'bad_request'], ['log/events?from=1&fields=type', 400, 'bad_request'], ['reports?brief=true&format=html', 400, 'bad_request'],
   ['reports?format=pdf', 400, 'bad_request'], ['reports?period=sometimes', 400, 'bad_request'], ['calendar?who=ada', 400, 'bad_request'], ['insights', 400, 'bad_request'], ['insights?poll=none', 404, 'unknown_poll'], ['calendar?format=pdf', 400, 'bad_request'],
   ['minutes', 400, 'bad_request'], ['minutes?meeting=weekly&format=pdf', 400, 'bad_request'], ['minutes?meeting=none', 404, 'not_found'], ['meetings/weekly/sitting?at=1', 404, 'not_found'],
   ['constitution', 404, 'not_found'], ['packed?of=members', 400, 'bad_request'], ['log/original?from=1', 401, 'proof_needed'],
@@ -146,8 +147,33 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
     }
   });
 
+  await t.test('each list can be cut to any field of its items', async () => {
+    const { paths } = JSON.parse(description);
+    const lists = [];
+    for (const [address] of routes) {
+      const route = check.answer(address, await (await get(address)).json());
+      if (!paths[route].get.parameters.some(({ name }) => name === 'fields')) continue;
+      lists.push(route);
+      const itemsWith = async (more) => (await (await get(`${address}${address.includes('?') ? '&' : '?'}words=true${more}`)).json()).items;
+      const whole = await itemsWith('');
+      for (const name of new Set(whole.flatMap(Object.keys))) {
+        assert.deepEqual(await itemsWith(`&fields=${name}`), whole.map((item) => (name in item ? { [name]: item[name] } : {})), `${address}: ${name}`);
+      }
+    }
+    for (const route of ['/polls', '/proposals', '/todo', '/members', '/tasks']) assert.ok(lists.includes(route), route);
+    assert.deepEqual((await (await get('members?ids=ada&fields=status%2Cid,id')).json()).items, [{ status: 'active', id: 'ada' }]);
+  });
+
+  await t.test('the list of polls can leave out open ones', async () => {
+    for (const order of ['', '&newest', '&recent']) {
+      const [all, ended] = await Promise.all(['', '&ended'].map(async (more) => (await (await get(`polls?fields=id,state${order}${more}`)).json()).items));
+      assert.deepEqual(ended, all.filter(({ state }) => state !== 'open'));
+      assert.ok(ended.length > 0 && ended.length < all.length);
+    }
+  });
+
   await t.test('lists link to their next page', async () => {
-    for (const [address, size] of [['members?limit=4', 12], ['polls?since=0&limit=1', 11], ['polls/blind/box?limit=1', 2], ['trustees/trustee1/work?limit=1', 3],
+    for (const [address, size] of [['members?limit=4', 12], ['members?fields=name&limit=5', 12], ['polls?since=0&limit=1', 11], ['polls/blind/box?limit=1', 2], ['trustees/trustee1/work?limit=1', 3],
       ['polls/ranking/steps?limit=2', null], ['polls/ranking/rankings?limit=4', null], ['log/events?from=1&limit=25', null], ['comments?limit=1&on=proposal%2FH-001', 2]]) {
       const items = [];
       let next = `/api/v1/${address}`;

@@ -87,7 +87,8 @@
     F(newest, FLAG, OPTIONAL, 0, 0, \
       "The polls that opened last first, instead of the order of ids") \
     F(recent, FLAG, OPTIONAL, 0, 0, "Open polls first, then those that ended last") \
-    F(binding, FLAG, OPTIONAL, 0, 0, "Leave out straw polls")
+    F(binding, FLAG, OPTIONAL, 0, 0, "Leave out straw polls") \
+    F(ended, FLAG, OPTIONAL, 0, 0, "Leave out open polls")
 
 #define POLL_ROLL(F) \
     F(id, ID, REQUIRED, 0, 0, "The poll") \

@@ -209,6 +209,7 @@ struct poll_items {
     uint32_t roll;      /* number of the roll for which `on_roll` was looked up; 0: none yet */
     bool on_roll;
     bool binding; /* leave out straw polls */
+    bool ended;   /* leave out open polls */
 };
 
 /* Sets `on_roll` to whether the member is on the roll of the poll. Keeps the result for the next
@@ -235,6 +236,7 @@ static enum conclave_code write_matching(const struct query *query, struct poll_
                   (poll->closed_at_ms >= items->since_ms && poll->closed_at_ms < items->until_ms);
     wanted = wanted && (items->state == 0 || (int)poll->state == items->state);
     wanted = wanted && !(items->binding && poll_is_straw(poll));
+    wanted = wanted && !(items->ended && poll->state == POLL_STATE_OPEN);
     if (code == CONCLAVE_OK && wanted && items->member != 0) {
         code = find_on_roll(query->transaction, items);
         wanted = items->on_roll;
@@ -365,6 +367,7 @@ enum conclave_code query_poll_list(const struct query *query)
     items.since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since;
     items.until_ms = params.until;
     items.binding = params.binding;
+    items.ended = params.ended;
     items.poll = poll_new();
     if (items.poll == NULL) {
         return CONCLAVE_NO_MEMORY;

@@ -27,7 +27,11 @@ const struct shape shapes_of_reports[] = {
           "Decisions that lost their force"),
         F("open", OBJECT(
             F("polls", LIST(NAMED("report_poll")), ""),
-            F("proposals", LIST(NAMED("report_proposal")), "")), "The soonest deadline first"),
+            F("proposals", LIST(NAMED("report_proposal")), ""),
+            MAY("more", JSON_NUMBER,
+                "With `brief`: how many are left out. Each list keeps 100. Proposals under vote "
+                "are neither kept nor counted")),
+          "The soonest deadline first"),
         F("tasks", OBJECT(
             N("added", "In the period"),
             N("finished", "In the period"),

@@ -407,6 +407,8 @@ export interface Queries {
     recent?: boolean;
     /** Leave out straw polls */
     binding?: boolean;
+    /** Leave out open polls */
+    ended?: boolean;
   };
   'polls/{id}/roll': {
     /** The poll */
@@ -684,7 +686,7 @@ export interface Queries {
     format?: string;
     /** The time zone of days and times, such as Europe/Berlin or -03:30; by default UTC */
     zone?: string;
-    /** true: JSON without `process.acts`, `rationales.copies` and most `people` */
+    /** true: JSON without `process.acts` and `rationales.copies`, and with shorter `people` and `open` */
     brief?: string;
   };
   'insights': {
@@ -2293,6 +2295,8 @@ export type Report = {
   open: {
     polls: Array<ReportPoll>;
     proposals: Array<ReportProposal>;
+    /** With `brief`: how many are left out. Each list keeps 100. Proposals under vote are neither kept nor counted */
+    more?: number;
   };
   tasks: {
     /** In the period */

@@ -6,6 +6,7 @@
 #include "client/report/compose.h"
 
 #define PEOPLE_MOST 100u
+#define OPEN_MOST   100u /* polls, and as many proposals */
 
 struct rank {
     uint64_t contributions;
@@ -38,7 +39,7 @@ static uint64_t contributions_of(struct answer person)
     return sum;
 }
 
-void brief_report(struct answer report)
+static void keep_most_active(struct answer report)
 {
     struct scope *scope = report.scope;
     struct answer people = answer_at(report, "people");
@@ -60,6 +61,36 @@ void brief_report(struct answer report)
     }
     compose_set(report,
                 PARAMS(compose_value("people", active), param_number("more_people", count - kept)));
+}
+
+/* Returns whether a poll stands for this item of `open`. */
+static bool is_under_vote(struct answer item)
+{
+    return answer_is(item, "stage", "voting") && !answer_has(item, "passed") &&
+           !answer_has(item, "stuck");
+}
+
+/* Shortens a list of `open`, which has the soonest deadline first. Returns how many it has cut. */
+static size_t keep_soonest(struct answer open, const char *name)
+{
+    struct answer kept = compose_array(open.scope);
+    size_t count = 0;
+    long_list_foreach (item, open, name) {
+        if (!is_under_vote(item) && ++count <= OPEN_MOST) {
+            compose_add_value(kept, item);
+        }
+    }
+    compose_set(open, PARAMS(compose_value(name, kept)));
+    return count > OPEN_MOST ? count - OPEN_MOST : 0;
+}
+
+void brief_report(struct answer report)
+{
+    struct scope *scope = report.scope;
+    struct answer open = answer_at(report, "open");
+    size_t more = keep_soonest(open, "polls") + keep_soonest(open, "proposals");
+    compose_set(open, PARAMS(param_number("more", more)));
+    keep_most_active(report);
     compose_set(answer_at(report, "process"), PARAMS(compose_value("acts", compose_array(scope))));
     compose_set(answer_at(report, "rationales"),
                 PARAMS(compose_value("copies", compose_array(scope))));

@@ -7,6 +7,7 @@
 
 #include "common/json/field_schema.h"
 #include "common/json/shape_schema.h"
+#include "server/api/fields.h"
 #include "server/api/routes.h"
 #include "server/api/rpc_caller.h"
 #include "server/api/words.h"
@@ -34,7 +35,8 @@ const struct openapi_route openapi_own_routes[] = {
                      "UTC",
                      false},
                     {"brief",
-                     "true: JSON without `process.acts`, `rationales.copies` and most `people`",
+                     "true: JSON without `process.acts` and `rationales.copies`, and with shorter "
+                     "`people` and `open`",
                      false}},
      .shape = "report",
      .types = {"text/html", "text/markdown"}},
@@ -87,6 +89,14 @@ const struct openapi_route openapi_own_routes[] = {
 
 /* --- Parameters --- */
 
+static void add_parameter(json_t *parameters, const char *name, const char *type, bool is_required,
+                          const char *help)
+{
+    (void)json_array_append_new(parameters, json_pack("{s:s, s:s, s:b, s:s, s:{s:s}}", "name", name,
+                                                      "in", "query", "required", is_required,
+                                                      "description", help, "schema", "type", type));
+}
+
 static json_t *parameters_of(const struct route *route)
 {
     json_t *parameters = json_array();
@@ -99,16 +109,14 @@ static json_t *parameters_of(const struct route *route)
                                   field->help, "schema", field_schema(field)));
     }
     if (api_has_words(route->query->rule.name)) {
-        (void)json_array_append_new(
-            parameters, json_pack("{s:s, s:s, s:b, s:s, s:{s:s}}", "name", WORDS_PARAMETER, "in",
-                                  "query", "required", false, "description",
-                                  "Add sentences for people, in the fields `words`", "schema",
-                                  "type", "boolean"));
-        (void)json_array_append_new(
-            parameters, json_pack("{s:s, s:s, s:b, s:s, s:{s:s}}", "name", LANGUAGE_PARAMETER, "in",
-                                  "query", "required", false, "description",
-                                  "The language of the sentences, which then have names for ids",
-                                  "schema", "type", "string"));
+        add_parameter(parameters, WORDS_PARAMETER, "boolean", false,
+                      "Add sentences for people, in the fields `words`");
+        add_parameter(parameters, LANGUAGE_PARAMETER, "string", false,
+                      "The language of the sentences, which then have names for ids");
+    }
+    if (fields_apply_to(route->query->rule.name)) {
+        add_parameter(parameters, FIELDS_PARAMETER, "string", false,
+                      "Only these fields of each item, separated by commas");
     }
     return parameters;
 }
@@ -117,10 +125,7 @@ static json_t *own_parameters_of(const struct openapi_route *route)
 {
     json_t *parameters = json_array();
     for (const struct openapi_parameter *each = route->parameters; each->name != NULL; each++) {
-        (void)json_array_append_new(parameters, json_pack("{s:s, s:s, s:b, s:s, s:{s:s}}", "name",
-                                                          each->name, "in", "query", "required",
-                                                          each->required, "description", each->help,
-                                                          "schema", "type", "string"));
+        add_parameter(parameters, each->name, "string", each->required, each->help);
     }
     return parameters;
 }

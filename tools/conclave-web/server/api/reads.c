@@ -10,6 +10,7 @@
 #include "common/base/sha256.h"
 #include "server/api/api.h"
 #include "server/api/documents.h"
+#include "server/api/fields.h"
 #include "server/api/job.h"
 #include "server/api/paging.h"
 #include "server/api/routes.h"
@@ -43,9 +44,10 @@ struct read {
     struct read_target source;
     /* Number of the query's params, whose keys and values are in job.params. */
     uint32_t param_count;
-    uint64_t known;    /* the latest log index that the gateway knew when it sent the query */
-    uint64_t since_ms; /* monotonic time at which the query was sent */
-    bool wants_words;  /* the request has the parameter `words` (words.h) */
+    uint64_t known;     /* the latest log index that the gateway knew when it sent the query */
+    uint64_t since_ms;  /* monotonic time at which the query was sent */
+    bool wants_words;   /* the request has the parameter `words` (words.h) */
+    const char *fields; /* the parameter `fields` (fields.h), or ""; stored after `target` */
     struct waiter *waiters;
     struct read *next;
     /* At first a stored document that may be outdated, or NULL. Later the new answer. */
@@ -92,6 +94,9 @@ static const char *ask_query(struct read *read, struct conclave_client *client, 
     }
     if (read->wants_words) {
         api_add_words(query->rule.name, answer);
+    }
+    if (read->fields[0] != '\0') {
+        fields_keep(answer, read->fields);
     }
     job_answer_json(job, answer);
     return has_index ? name : NULL;
@@ -342,7 +347,10 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
         return;
     }
     struct waiter *waiter = memory_allocate(sizeof *waiter);
-    struct read *read = memory_allocate_zeroed(1, sizeof *read + strlen(target) + 1);
+    const char *fields = routes_fields(request);
+    size_t target_bytes = strlen(target) + 1;
+    size_t fields_bytes = strlen(fields) + 1;
+    struct read *read = memory_allocate_zeroed(1, sizeof *read + target_bytes + fields_bytes);
     if (waiter == NULL || read == NULL || params.pairs.status != CONCLAVE_OK ||
         http_scope(request)->failed) {
         problem_answer(request, CONCLAVE_NO_MEMORY, NULL);
@@ -367,7 +375,8 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
     read->wants_words = routes_wants_words(request);
     read->answer = document == NULL || shows_nodes ? NULL
                                                    : cache_detach(gateway->api->cache, target);
-    memcpy(read->target, target, strlen(target) + 1);
+    memcpy(read->target, target, target_bytes);
+    read->fields = memcpy(read->target + target_bytes, fields, fields_bytes);
     start(read);
 }
 

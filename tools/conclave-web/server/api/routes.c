@@ -10,6 +10,7 @@
 #include "common/base/decimal.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
+#include "server/api/fields.h"
 
 /* Sets `part` to the text up to the next slash, and advances `path` past it. Returns false at the
  * end. */
@@ -164,6 +165,12 @@ bool routes_wants_words(const struct http_request *request)
     return value != NULL && is_true(value);
 }
 
+const char *routes_fields(const struct http_request *request)
+{
+    const char *names = http_parameter(request, FIELDS_PARAMETER);
+    return names == NULL ? "" : names;
+}
+
 const char *routes_language(const struct http_request *request)
 {
     const char *tag = http_parameter(request, LANGUAGE_PARAMETER);
@@ -220,6 +227,8 @@ static const char *write_value(struct scope *scope, const struct schema_field *f
 /* The state of the callbacks of http_parameters. Each returns false after setting `problem`. */
 struct given {
     struct scope *scope;
+    const char *method;
+    bool has_selected; /* the parameter `fields` was seen */
     const struct schema_field *fields;
     const struct schema_field *field; /* the field that count_given and write_given look for */
     uint32_t count;
@@ -234,6 +243,15 @@ static bool is_known(void *context, const char *name, const char *value)
         if (!is_true(value) && strcmp(value, "false") != 0) {
             given->problem = WORDS_PARAMETER " is neither true nor false";
         }
+        return given->problem == NULL;
+    }
+    if (strcmp(name, FIELDS_PARAMETER) == 0) {
+        if (given->has_selected) {
+            given->problem = "the parameter \"" FIELDS_PARAMETER "\" is given twice";
+        } else if (value[0] != '\0') {
+            given->problem = fields_check(given->scope, given->method, value);
+        }
+        given->has_selected = true;
         return given->problem == NULL;
     }
     for (const struct schema_field *field = given->fields; field->name != NULL; field++) {
@@ -295,8 +313,10 @@ static const char *write_field(struct given *given, const struct http_request *r
 const char *routes_params(const struct route *route, const char *path, struct http_request *request,
                           struct body *params)
 {
-    struct given given = {
-        .scope = http_scope(request), .fields = route->query->fields(), .params = params};
+    struct given given = {.scope = http_scope(request),
+                          .method = route->query->rule.name,
+                          .fields = route->query->fields(),
+                          .params = params};
     const char *problem = http_parameters(request, &given, is_known) ? NULL : given.problem;
     for (given.field = given.fields; given.field->name != NULL && problem == NULL; given.field++) {
         problem = write_field(&given, request,

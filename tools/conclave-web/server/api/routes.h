@@ -12,6 +12,9 @@
 /* The parameter that chooses the language of sentences. Every route and document accepts it. */
 #define LANGUAGE_PARAMETER "language"
 
+/* The parameter that selects fields of a list's items (fields.h). */
+#define FIELDS_PARAMETER "fields"
+
 struct route {
     const char *path; /* "polls/{poll}/tally", below /api/v1/ */
     const struct schema_query *query;
@@ -24,6 +27,9 @@ bool routes_next(size_t *cursor, struct route *route);
 bool routes_in_path(const struct route *route, const struct schema_field *field);
 
 bool routes_wants_words(const struct http_request *request);
+
+/* Returns the names of the fields that the request selects, or "" for all. */
+const char *routes_fields(const struct http_request *request);
 
 /* Returns the built-in language that the request asks for, "en" for any other, or NULL. */
 const char *routes_language(const struct http_request *request);

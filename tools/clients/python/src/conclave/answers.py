@@ -1165,7 +1165,7 @@ ReportProposal = TypedDict("ReportProposal", {"id": str, "title": str, "author":
     "track": str, "step": str, "state": str, "since": int, "due": int, "late": bool, "stuck": bool,
     "passed": NotRequired[bool]})
 Report_Open = TypedDict("Report_Open", {"polls": list[ReportPoll],
-    "proposals": list[ReportProposal]})
+    "proposals": list[ReportProposal], "more": NotRequired[int]})
 Report_Tasks_Items = TypedDict("Report_Tasks_Items", {"id": int, "title": str, "on": str,
     "owner": str, "due": int, "status": str})
 Report_Tasks = TypedDict("Report_Tasks", {"added": int, "finished": int, "open": int,
