@@ -120,6 +120,7 @@ export const READS = [
   ['pages', 'a member', page('/members/member-7')],
   ['pages', 'for chairs †', page('/chair')],
   ['pages', 'open a poll †', page('/chair/open-poll')],
+  ['pages', 'make a proposal', page('/submit')],
   ['pages', 'calendar †', page('/calendar')],
   ['pages', 'report of the week †', page('/reports')],
 ];

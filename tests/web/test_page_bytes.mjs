@@ -2,6 +2,7 @@
 // ballots, are more than a page may load. bench/pages.mjs --members measures every page.
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { times } from '../process/support/prose.mjs';
 import { byTier } from '../process/support/tier.mjs';
 import { fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { Crowd, idOf, nameOf } from './support/crowd.mjs';
@@ -140,6 +141,22 @@ test('the pages of a large association', { timeout: 600_000 }, async (t) => {
     await whole;
     await crowd.vote('slow', crowd.voters.slice(700, 701));
     await sees(page, '509 members have not voted yet');
+  });
+
+  await t.test('with 500 open polls and 1,000 proposals', async (busy) => {
+    for (const { id } of (await get('polls?state=open')).items) await crowd.submit('chair', 'poll.close', { id });
+    for (let n = 0; n < 500; n++) await crowd.openPoll(`poll-${n}`, 'A question of usual length');
+    await crowd.submitAll('proposal.submit', times(1000, (n) => [idOf(n + 1), { id: `idea-${n}`, title: `Idea number ${n}`, body: 'Let us try.' }]));
+    const texts = { '/': '500 things need you', '/polls': 'Raise the fee?', '/proposals': 'Idea number 0', '/chair/open-poll?proposal=idea-999': 'Idea number 999',
+      '/reports': 'and 1,480 more' };
+    for (const [address, text] of Object.entries(texts)) {
+      await busy.test(address, async () => {
+        await traffic.visit(crowd.site + address);
+        await sees(page, text);
+        const { api, urls } = traffic.take();
+        assert.ok(api <= PAGE_BYTES, `${api} bytes from:\n${urls.join('\n')}`);
+      });
+    }
   });
   assert.deepEqual(page.faults, []);
 });

@@ -1,6 +1,6 @@
 // Reads lists that the API returns page by page.
 import type { Item, ListRoute } from 'conclave-client/gateway.ts';
-import { useLoaded } from './answer.ts';
+import { useAnswer, useLoaded, type Loading } from './answer.ts';
 import { get, type ParamsOf } from './api.ts';
 import type { ClusterEvent } from './live.ts';
 
@@ -55,6 +55,33 @@ export const readList = <R extends ListRoute>(
 /** Returns the items of a whole list, at most 10,000. */
 export const list = async <R extends ListRoute>(route: R, params: ParamsOf<R>, cursor: Cursor<R>) =>
   (await readList(route, params, cursor, 10_000)).items;
+
+/** The name of a field of a list's items. */
+type Field<R extends ListRoute> = keyof Item<R> & string;
+
+const selecting = (fields: readonly string[]) => ({ fields: fields.join(','), words: undefined });
+
+/** Like `list`, but the items have only these fields. The first one is the cursor. */
+export const listFields = <R extends ListRoute, F extends Field<R>>(
+  route: R,
+  params: ParamsOf<R>,
+  fields: readonly [F, ...F[]],
+): Promise<Pick<Item<R>, F>[]> => list(route, { ...params, ...selecting(fields) }, fields[0]);
+
+/** Like `useAnswer` for one page of a list, but the items have only these fields. */
+export function useFields<R extends ListRoute, F extends Field<R>>(
+  route: R | null,
+  params: ParamsOf<R>,
+  fields: readonly F[],
+  concerns?: (event: ClusterEvent) => boolean,
+): Loading<{ items: Pick<Item<R>, F>[]; more: boolean }> {
+  const page: Loading<Omit<Beginning<R>, 'next'>> = useAnswer(
+    route,
+    { ...params, ...selecting(fields) },
+    concerns,
+  );
+  return page;
+}
 
 /**
  * Reads the first `pages` pages of a list, each with at most `limit` items. The cluster limits its

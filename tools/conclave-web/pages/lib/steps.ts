@@ -46,8 +46,8 @@ export function stageOf({ stage, step, attachment }: Api.Proposal): { tone: Tone
 }
 
 /** Returns true if a chair opens the poll of a proposal. On a track, the cluster opens it. */
-export const awaitsPoll = ({ stage, step }: Api.Proposal) =>
-  step === null && (stage === 'submitted' || stage === 'revision');
+export const awaitsPoll = ({ stage, track }: Pick<Api.Proposal, 'stage' | 'track'>) =>
+  track === 'direct' && (stage === 'submitted' || stage === 'revision');
 
 const plainWords = (name: string) => capital(name.replaceAll(/[-_]+/g, ' '));
 

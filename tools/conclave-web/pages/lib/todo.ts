@@ -12,7 +12,7 @@ export function pageOf(subject: string) {
 const NEWS = ['discuss', 'answered', 'meeting', 'moved', 'cancelled', 'nominated', 'postponed'];
 
 /** Returns true if an item asks `member` to do something, and false if it only informs them. */
-export const needsAction = ({ kind, id }: Api.TodoItem, member: string) =>
+export const needsAction = ({ kind, id }: Pick<Api.TodoItem, 'kind' | 'id'>, member: string) =>
   kind === 'recovery' ? id === member : !NEWS.includes(kind);
 
 /** Returns the page on which the member can settle a to-do item. */

@@ -2,13 +2,12 @@
 // their list, and the link from an attached proposal to its main proposal.
 import type * as Api from 'conclave-client/answers.ts';
 import { useState } from 'preact/hooks';
-import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { useNames } from '../lib/names.ts';
 import { newId } from '../lib/new_id.ts';
-import { usePages } from '../lib/pages.ts';
+import { useFields, usePages } from '../lib/pages.ts';
 import { isAmong, type Reader } from '../lib/reader.ts';
 import { isCandidacy, nameWords, phaseOf, stageOf } from '../lib/steps.ts';
 import { Act } from './act.tsx';
@@ -180,9 +179,10 @@ const changesProposals = (event: ClusterEvent) => event.type.startsWith('proposa
 
 function Items({ main, reader }: { main: Api.Proposal; reader: Reader }) {
   const { loaded, showMore } = usePages('proposals', { main: main.id }, 'id', changesProposals);
-  const todo = useAnswer(
+  const todo = useFields(
     reader.id ? 'todo' : null,
     { member: reader.id, limit: 1000 },
+    ['kind', 'id'],
     changesProposals,
   );
   const isAsked = ({ id }: Api.Proposal) =>

@@ -2,11 +2,12 @@
 // member who is signed in.
 import { Component, type ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { reloadAll, useAnswer } from '../lib/answer.ts';
+import { reloadAll } from '../lib/answer.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { watchState, type State } from '../lib/live.ts';
 import { reloadNames } from '../lib/names.ts';
+import { useFields } from '../lib/pages.ts';
 import { standingWords } from '../lib/people.ts';
 import { useReader, type Reader } from '../lib/reader.ts';
 import { needsAction } from '../lib/todo.ts';
@@ -191,9 +192,10 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
     reloadNames();
   }, [member]);
   const hello = useHello();
-  const todo = useAnswer(
+  const todo = useFields(
     member ? 'todo' : null,
     { member },
+    ['kind', 'id'],
     (event) => event.type !== 'ballot.in' || event.member === member,
   ).value;
   const waiting = todo?.items.filter((item) => needsAction(item, member)) ?? [];

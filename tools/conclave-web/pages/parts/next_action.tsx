@@ -22,8 +22,7 @@ function useTodo({ id, step }: Api.Proposal, member: string) {
   const concerns = (event: ClusterEvent) =>
     event.proposal === id || event.on === on || event.type.startsWith('poll.');
   const ownOf = (todo?: Api.Paths['todo']) => todo?.items.filter((item) => item.on === on) ?? [];
-  // The frame has this answer already. The whole list is needed only if it can add a review, or if
-  // the page would show too little.
+  // The whole list is needed only if it can add a review, or if the page would show too little.
   const first = useAnswer(member ? 'todo' : null, { member }, concerns).value;
   const needsAll = first?.more && (step?.kind === 'review' || ownOf(first).length < STEP);
   const all = useAnswer(needsAll ? 'todo' : null, { member, limit: 1000 }, concerns).value;

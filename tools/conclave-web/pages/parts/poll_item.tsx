@@ -8,12 +8,26 @@ import { outcomeTone } from '../lib/tone.ts';
 import { Glyph } from './icon.tsx';
 import { Badge, Item } from './parts.tsx';
 
+/** The fields of a poll that a list shows. */
+export const LISTED = [
+  'id',
+  'title',
+  'state',
+  'closes_at',
+  'closed_at',
+  'voted',
+  'roll',
+  'straw',
+  'hidden',
+] as const;
+export type ListedPoll = Pick<Api.PollSummary, (typeof LISTED)[number]>;
+
 function Own({ state }: { state: string }) {
   if (state === 'missing') return <Badge tone="warn">{t('Needs your vote')}</Badge>;
   return state === 'voted' ? <Badge tone="good">{t('You voted')}</Badge> : null;
 }
 
-const kindOf = (poll: Api.PollSummary) =>
+const kindOf = (poll: ListedPoll) =>
   poll.hidden?.mode === 'secret'
     ? t('Secret##a vote')
     : poll.state === 'open' && isSecondRound(poll)
@@ -42,7 +56,7 @@ export const PollItem = ({
   own = 'none',
   decisions = [],
 }: {
-  poll: Api.PollSummary;
+  poll: ListedPoll;
   own?: string;
   decisions?: Api.Decision[];
 }) => (

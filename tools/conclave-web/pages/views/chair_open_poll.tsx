@@ -11,7 +11,7 @@ import { useKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useNames } from '../lib/names.ts';
 import { newId } from '../lib/new_id.ts';
-import { list, readList } from '../lib/pages.ts';
+import { listFields, readList } from '../lib/pages.ts';
 import { isRole, wrongId } from '../lib/people.ts';
 import { useConsequences, useRoll, type Roll } from '../lib/poll_preview.ts';
 import { groupsUnder, may, useReader } from '../lib/reader.ts';
@@ -437,7 +437,10 @@ export function OpenPoll({ search }: { search: URLSearchParams }) {
   const { bound } = useReader();
   const proposals = useLoaded(
     'proposals for polls',
-    async () => (await list('proposals', { underway: true }, 'id')).filter(awaitsPoll),
+    async () =>
+      (await listFields('proposals', { underway: true }, ['id', 'title', 'stage', 'track'])).filter(
+        awaitsPoll,
+      ),
     (event) => event.type.startsWith('proposal.'),
   );
   const proposal = search.get('proposal') ?? '';

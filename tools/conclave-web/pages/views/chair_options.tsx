@@ -32,7 +32,10 @@ export const NO_OPTIONS: Options = {
 };
 
 /** What gives proposals and members their titles. */
-export type Known = { proposals: Api.Proposal[]; nameOf: (member: string) => string };
+export type Known = {
+  proposals: Pick<Api.Proposal, 'id' | 'title'>[];
+  nameOf: (member: string) => string;
+};
 type Option = { key: string; title: string; member?: string; proposal?: string };
 
 /** Returns true if a question with this policy needs options. With scores, it may have some. */

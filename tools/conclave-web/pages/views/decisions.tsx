@@ -7,7 +7,7 @@ import { useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';
-import { list } from '../lib/pages.ts';
+import { listFields } from '../lib/pages.ts';
 import { navigate } from '../lib/router.ts';
 import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { longDate } from '../lib/time.tsx';
@@ -84,7 +84,7 @@ function useUnvoted(words: string[]) {
   const { value } = useLoaded(
     'unvoted proposals',
     // Earlier releases have no such proposals, and refuse the parameter.
-    () => list('proposals', { unvoted: true, words: undefined }, 'id').catch(() => []),
+    () => listFields('proposals', { unvoted: true }, ['id', 'title', 'standing']).catch(() => []),
     (event) => event.type === 'proposal.enacted',
   );
   return (value ?? [])
@@ -92,7 +92,7 @@ function useUnvoted(words: string[]) {
     .toSorted((one, other) => Number(other.standing?.enacted) - Number(one.standing?.enacted));
 }
 
-const Unvoted = ({ proposals }: { proposals: Api.Proposal[] }) => (
+const Unvoted = ({ proposals }: { proposals: ReturnType<typeof useUnvoted> }) => (
   <Section title={t('In force without a vote')}>
     <ul class="list tagged">
       {proposals.map(({ id, title, standing }) => (

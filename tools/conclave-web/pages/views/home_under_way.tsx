@@ -1,8 +1,8 @@
 // The open votes and the proposals on Home, as far as the to-do list does not have them.
 import type * as Api from 'conclave-client/answers.ts';
-import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { useFields } from '../lib/pages.ts';
 import { isOpening } from '../lib/phase.ts';
 import type { Reader } from '../lib/reader.ts';
 import { awaitsPoll } from '../lib/steps.ts';
@@ -14,11 +14,16 @@ import { Faces } from '../parts/person.tsx';
 const POLLS_SHOWN = 6;
 const PROPOSALS_SHOWN = 6;
 
+const POLL_FIELDS = ['id', 'title', 'closes_at', 'voted', 'roll', 'straw', 'hidden'] as const;
+const PROPOSAL_FIELDS = ['id', 'title', 'author', 'stage', 'track', 'step'] as const;
+type OpenPoll = Pick<Api.PollSummary, (typeof POLL_FIELDS)[number]>;
+type OpenProposal = Pick<Api.Proposal, (typeof PROPOSAL_FIELDS)[number]>;
+
 /** Orders polls by deadline, but straw polls last, so that they cannot displace a binding vote. */
-const byUrgency = (a: Api.PollSummary, b: Api.PollSummary) =>
+const byUrgency = (a: OpenPoll, b: OpenPoll) =>
   Number(a.straw ?? false) - Number(b.straw ?? false) || Number(a.closes_at) - Number(b.closes_at);
 
-const OpenVote = ({ poll }: { poll: Api.PollSummary }) => (
+const OpenVote = ({ poll }: { poll: OpenPoll }) => (
   <Item
     lead={<Glyph name="vote" />}
     href={`/${pathOf('polls', poll.id)}`}
@@ -35,7 +40,7 @@ const OpenVote = ({ poll }: { poll: Api.PollSummary }) => (
   </Item>
 );
 
-function stateOf(proposal: Api.Proposal): [IconName, string] {
+function stateOf(proposal: OpenProposal): [IconName, string] {
   const { step, stage } = proposal;
   if (stage === 'revision' || step?.state === 'returned')
     return ['pencil', t('With its author for revision')];
@@ -58,7 +63,7 @@ function stateOf(proposal: Api.Proposal): [IconName, string] {
   }
 }
 
-function Proposal({ proposal, mayStart }: { proposal: Api.Proposal; mayStart: boolean }) {
+function Proposal({ proposal, mayStart }: { proposal: OpenProposal; mayStart: boolean }) {
   const { id, title, author, step } = proposal;
   const [icon, state] = stateOf(proposal);
   const count = Number(step?.concerns ?? 0);
@@ -82,14 +87,16 @@ function Proposal({ proposal, mayStart }: { proposal: Api.Proposal; mayStart: bo
 }
 
 export function UnderWay({ reader, todo }: { reader: Reader; todo: Api.TodoItem[] }) {
-  const polls = useAnswer(
+  const polls = useFields(
     'polls',
-    { state: 'open', limit: 1000, words: undefined },
+    { state: 'open', limit: 1000 },
+    POLL_FIELDS,
     ({ type }) => type.startsWith('poll.') || type === 'ballot.in',
   );
-  const proposals = useAnswer(
+  const proposals = useFields(
     'proposals',
-    { underway: true, recent: true, limit: 100, words: undefined },
+    { underway: true, recent: true, limit: 100 },
+    PROPOSAL_FIELDS,
     ({ type }) => type.startsWith('proposal.') || type.startsWith('comment.'),
   );
   const listed = (...kinds: string[]) =>

@@ -7,10 +7,10 @@ import { get } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
-import { list } from '../lib/pages.ts';
+import { listFields } from '../lib/pages.ts';
 import { isOpening, isSecondRound } from '../lib/phase.ts';
 import { Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
-import { PollItem } from '../parts/poll_item.tsx';
+import { LISTED, PollItem } from '../parts/poll_item.tsx';
 
 const PAGE = 25;
 const ORDER = ['missing', undefined, 'voted', 'none'];
@@ -18,12 +18,12 @@ const ORDER = ['missing', undefined, 'voted', 'none'];
 /** Loads the open polls, each with the member's state: "missing", "voted" or "none". */
 async function loadOpen(member: string | undefined) {
   const [polls, waiting, own] = await Promise.all([
-    list('polls', { state: 'open' }, 'id'),
-    member ? list('polls/waiting', { member }, 'id') : [],
-    member ? list('polls', { state: 'open', member }, 'id') : [],
+    listFields('polls', { state: 'open' }, [...LISTED, 'imported']),
+    member ? listFields('polls/waiting', { member }, ['id']) : [],
+    member ? listFields('polls', { state: 'open', member }, ['id']) : [],
   ]);
   const [waits, mine] = [waiting, own].map((items) => new Set(items.map(({ id }) => id)));
-  const ownOf = (poll: Api.PollSummary) => {
+  const ownOf = (poll: (typeof polls)[number]) => {
     if (!member || poll.imported) return undefined;
     if (waits.has(poll.id)) return 'missing';
     // After its first close, a hidden poll no longer waits for those who have not voted.
@@ -75,7 +75,8 @@ export function OpenPolls({ isQuiet = false }: { isQuiet?: boolean }) {
 async function loadEnded(after?: string) {
   const items: Api.PollSummary[] = [];
   for (let cursor = after; ;) {
-    const page = await get('polls', { newest: true, after: cursor, limit: PAGE });
+    const page = await get('polls', { newest: true, ended: true, after: cursor, limit: PAGE });
+    // Nodes of earlier releases ignore `ended`.
     items.push(...page.items.filter(({ state }) => state !== 'open'));
     cursor = page.next ?? page.items.at(-1)?.id;
     if (!page.more || items.length >= PAGE) {

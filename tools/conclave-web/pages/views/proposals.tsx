@@ -2,10 +2,9 @@
 import type * as Api from 'conclave-client/answers.ts';
 import type { Params } from 'conclave-client/gateway.ts';
 import { useEffect, useState } from 'preact/hooks';
-import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
-import { readList, usePages } from '../lib/pages.ts';
+import { readList, useFields, usePages } from '../lib/pages.ts';
 import { useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { saveTable } from '../lib/save.ts';
@@ -121,7 +120,7 @@ function Row({
 
 /** Returns the ids of the proposals and polls that wait for the member. */
 function useMine(member: string) {
-  const todo = useAnswer(member ? 'todo' : null, { member, limit: 1000 }, (event) =>
+  const todo = useFields(member ? 'todo' : null, { member, limit: 1000 }, ['id', 'on'], (event) =>
     /^(proposal|poll|ballot|comment|task)\./.test(event.type),
   );
   const items = todo.value?.items ?? [];

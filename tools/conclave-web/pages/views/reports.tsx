@@ -220,14 +220,12 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
       due: poll.closes,
       text: turnoutWords(poll),
     })),
-    ...open.proposals
-      .filter(({ stage, passed, stuck }) => stage !== 'voting' || passed || stuck)
-      .map((proposal) => ({
-        href: `/${pathOf('proposals', proposal.id)}`,
-        title: proposal.title,
-        due: proposal.due,
-        text: proposal.state,
-      })),
+    ...open.proposals.map((proposal) => ({
+      href: `/${pathOf('proposals', proposal.id)}`,
+      title: proposal.title,
+      due: proposal.due,
+      text: proposal.state,
+    })),
     ...late.map((task) => ({
       href: '/tasks',
       title: task.title,
@@ -236,6 +234,7 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
     })),
   ];
   items.sort((a, b) => (a.due || Infinity) - (b.due || Infinity));
+  const more = items.length + (open.more ?? 0) - SHOWN_MOST;
   return (
     <Section title={t('On its way now')}>
       {items.length === 0 && <Empty>{t('Nothing is open.')}</Empty>}
@@ -247,9 +246,7 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
           </Item>
         ))}
       </ul>
-      {items.length > SHOWN_MOST && (
-        <p class="soft">{t('and {count} more', { count: items.length - SHOWN_MOST })}</p>
-      )}
+      {more > 0 && <p class="soft">{t('and {count} more', { count: more })}</p>}
     </Section>
   );
 }

@@ -9,6 +9,7 @@ import { pathOf } from '../lib/api.ts';
 import { useKept } from '../lib/kept.ts';
 import { t } from '../lib/language.tsx';
 import { nextId } from '../lib/next_id.ts';
+import { useFields } from '../lib/pages.ts';
 import { labelsOf, wrongId } from '../lib/people.ts';
 import { preview, type ProposalCommand } from '../lib/preview.ts';
 import { useProblem } from '../lib/problem.ts';
@@ -123,12 +124,11 @@ function Replaced({
   wrong?: string;
 }) {
   const chosen = labelsOf(value);
-  const adopted = useAnswer('proposals', {
-    stage: 'accepted',
-    recent: true,
-    limit: 1000,
-    words: undefined,
-  }).value?.items;
+  const adopted = useFields('proposals', { stage: 'accepted', recent: true, limit: 1000 }, [
+    'id',
+    'title',
+    'standing',
+  ]).value?.items;
   const others = (adopted ?? []).filter(
     ({ id, standing }) => !chosen.includes(id) && !standing?.superseded_by,
   );
