@@ -41,7 +41,7 @@ const problems = [
   ['comments', 400, 'bad_request'], ['decisions?in_force=perhaps', 400, 'bad_request'], ['commands/ada/xyz', 400, 'bad_request'], ['polls/none', 404, 'unknown_poll'],
   ['members/none', 404, 'unknown_member'], ['nothing', 404, 'not_found'], ['events?types=%ff', 400, 'bad_request'], ['events?except=ballot', 400, 'bad_request'],
   ['polls?fields=id,colour', 400, 'bad_request'], ['polls?fields=id,', 400, 'bad_request'], ['polls?fields=%ff', 400, 'bad_request'], ['polls?fields=id&fields=title', 400, 'bad_request'],
-  ['polls/lunch?fields=id', 400, 'bad_request'], ['log/events?from=1&fields=type', 400, 'bad_request'], ['reports?brief=true&format=html', 400, 'bad_request'],
+  ['polls?fields=id,title,id', 400, 'bad_request'], ['polls/lunch?fields=id', 400, 'bad_request'], ['log/events?from=1&fields=type', 400, 'bad_request'], ['reports?brief=true&format=html', 400, 'bad_request'],
   ['reports?format=pdf', 400, 'bad_request'], ['reports?period=sometimes', 400, 'bad_request'], ['calendar?who=ada', 400, 'bad_request'], ['insights', 400, 'bad_request'], ['insights?poll=none', 404, 'unknown_poll'], ['calendar?format=pdf', 400, 'bad_request'],
   ['minutes', 400, 'bad_request'], ['minutes?meeting=weekly&format=pdf', 400, 'bad_request'], ['minutes?meeting=none', 404, 'not_found'], ['meetings/weekly/sitting?at=1', 404, 'not_found'],
   ['constitution', 404, 'not_found'], ['packed?of=members', 400, 'bad_request'], ['log/original?from=1', 401, 'proof_needed'],
@@ -161,7 +161,7 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
       }
     }
     for (const route of ['/polls', '/proposals', '/todo', '/members', '/tasks']) assert.ok(lists.includes(route), route);
-    assert.deepEqual((await (await get('members?ids=ada&fields=status%2Cid,id')).json()).items, [{ status: 'active', id: 'ada' }]);
+    assert.deepEqual((await (await get('members?ids=ada&fields=status%2Cid')).json()).items, [{ status: 'active', id: 'ada' }]);
   });
 
   await t.test('the list of polls can leave out open ones', async () => {

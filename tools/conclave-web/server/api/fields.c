@@ -12,6 +12,16 @@ static struct slice take_name(const char **names)
     return name;
 }
 
+static bool has_name(const char *names, struct slice name)
+{
+    while (names != NULL) {
+        if (slice_equal(take_name(&names), name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const struct shape_type *resolve(const struct shape_type *type)
 {
     return type->form == SHAPE_NAMED ? shape_named(type->text)->type : type;
@@ -66,6 +76,9 @@ const char *fields_check(struct scope *scope, const char *method, const char *na
             return scope_format(
                 scope, "the items of %s have no field \"%.64s\"; openapi.json lists their fields",
                 method, scope_copy(scope, name));
+        }
+        if (has_name(names, name)) { /* thousands of copies would multiply the work */
+            return scope_format(scope, "the field \"%s\" is named twice", scope_copy(scope, name));
         }
     }
     return NULL;

@@ -7,7 +7,7 @@
 /* Returns whether the answer of a query is a list of objects, and therefore takes the parameter. */
 bool fields_apply_to(const char *method);
 
-/* Returns NULL, or a sentence about the first of `names` that the query's items do not have. */
+/* Returns NULL, or a sentence if one of `names` is repeated, or is no field of the items. */
 const char *fields_check(struct scope *scope, const char *method, const char *names) MUST_USE;
 
 /* Removes all other fields from the items of an answer. */
