@@ -23,11 +23,23 @@ void fuzz_open(void)
     ASSERT(auth_init() == CONCLAVE_OK);
 }
 
+/* libyaml also counts U+0085, U+2028 and U+2029 as line ends. */
+static bool is_line_end(const uint8_t *at, size_t size)
+{
+    static const char *const ends[] = {"\n", "\r", "\xc2\x85", "\u2028", "\u2029"};
+    for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
+        if (size >= strlen(ends[i]) && memcmp(at, ends[i], strlen(ends[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void look_at_problems(struct problems *problems, struct slice input)
 {
     uint64_t lines = 1;
     for (size_t i = 0; i < input.size; i++) {
-        lines += input.data[i] == '\n' || input.data[i] == '\r';
+        lines += is_line_end(input.data + i, input.size - i);
     }
     size_t i;
     const json_t *item;
@@ -66,7 +78,7 @@ static void read_members(const char *name, struct slice input)
     for (size_t i = 0; i < people_count(&people); i++) {
         look_at_person(&people, people_at(&people, i));
     }
-    look_at_problems(&problems, input);
+    look_at_problems(&problems, buffer_slice(&contents)); /* list_read has converted UTF-16 */
     member_list_close(&people);
     list_close(&list);
     buffer_close(&contents);
@@ -104,6 +116,7 @@ void fuzz_seeds(void)
     fuzz_seed_text("yaml", "\1members:\n  - id: bob\n    classes: [a, b]\n  - {id: ann, key: ~}\n");
     fuzz_seed_text("aliases", "\1[&a {id: !!str bob, weight: 0x2}, {<<: [*a], id: ann}]");
     fuzz_seed_text("named", "\1bob:\n  roles: expert:law, Chair\n  weight: '3'\n");
+    fuzz_seed_text("separator", "\1[{i\u2028d: a, b");
     fuzz_seed_text("json", "\2[{\"id\":\"bob\",\"roles\":[\"chair\"],\"weight\":3,\"x\":null}]");
     fuzz_seed_text("markdown", "\4---\nid: P-1\ntitle: \"A: b\"\n---\n# A\n\n**Category**: c\n");
 }
