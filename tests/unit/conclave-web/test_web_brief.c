@@ -1,4 +1,4 @@
-/* Tests the brief form of a report whose lists are long lists. */
+/* Tests the brief form of a report, also with lists that are too long to stay in memory. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -39,7 +39,7 @@ static const struct shape_type *item_type(const char *method)
     return item->form == SHAPE_OBJECT || item->form == SHAPE_PLAIN_ITEM ? item : NULL;
 }
 
-/* NOLINTNEXTLINE(misc-no-recursion): as deep as shapes include each other */
+/* Returns whether an object's type has this field, itself or through a type that it includes. */
 static bool has_field(const struct shape_type *object, struct slice name)
 {
     if (object->form == SHAPE_PLAIN_ITEM) {
