@@ -23,23 +23,11 @@ void fuzz_open(void)
     ASSERT(auth_init() == CONCLAVE_OK);
 }
 
-/* libyaml also counts U+0085, U+2028 and U+2029 as line ends. */
-static bool is_line_end(const uint8_t *at, size_t size)
-{
-    static const char *const ends[] = {"\n", "\r", "\xc2\x85", "\u2028", "\u2029"};
-    for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
-        if (size >= strlen(ends[i]) && memcmp(at, ends[i], strlen(ends[i])) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void look_at_problems(struct problems *problems, struct slice input)
 {
     uint64_t lines = 1;
     for (size_t i = 0; i < input.size; i++) {
-        lines += is_line_end(input.data + i, input.size - i);
+        lines += input.data[i] == '\n' || input.data[i] == '\r';
     }
     size_t i;
     const json_t *item;

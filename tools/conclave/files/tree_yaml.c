@@ -63,7 +63,7 @@ static bool add_scalar(struct reading *reading, const yaml_event_t *event, uint3
 {
     struct tree *tree = reading->tree;
     struct yaml_scalar scalar;
-    if (!yaml_scalar_resolve(&scalar, event, reading->problems)) {
+    if (!yaml_scalar_resolve(&scalar, event, line, reading->problems)) {
         return false;
     }
     const struct anchor anchor = {.node = {.kind = (uint8_t)scalar.kind,
@@ -155,7 +155,7 @@ static bool add_alias(struct reading *reading, const char *name, uint32_t line)
 
 static bool handle_event(struct reading *reading, const yaml_event_t *event)
 {
-    uint32_t line = (uint32_t)event->start_mark.line + 1;
+    uint32_t line = yaml_lines_of(&reading->events.lines, event->start_mark);
     switch (event->type) {
     case YAML_SCALAR_EVENT:
         return add_scalar(reading, event, line);
@@ -235,9 +235,9 @@ bool tree_read_yaml(struct tree *tree, struct slice text, const struct tree_limi
     if (!has_memory(&reading)) {
         problems_add(problems, 0, "out of memory");
     } else if (!has_problem && reading.events.parser.error != YAML_NO_ERROR) {
-        yaml_syntax_report(&reading.events.parser, text, problems);
+        yaml_syntax_report(&reading.events.parser, text, &reading.events.lines, problems);
     } else if (!has_problem) {
-        yaml_syntax_check_question_marks(text, problems);
+        yaml_syntax_check_question_marks(text, &reading.events.lines, problems);
     }
     buffer_close(&reading.anchors);
     yaml_events_close(&reading.events);

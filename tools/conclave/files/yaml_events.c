@@ -29,6 +29,7 @@ static int read_piece(void *context, unsigned char *piece, size_t size, size_t *
     }
     *got = events->source(events->context, piece, size);
     events->bytes += *got;
+    yaml_lines_add(&events->lines, slice_of(piece, *got));
     return !has_too_many_directives(&events->parser);
 }
 
@@ -47,6 +48,7 @@ bool yaml_events_open(struct yaml_events *events, const struct tree_limits *limi
     }
     yaml_parser_set_encoding(&events->parser, YAML_UTF8_ENCODING);
     yaml_parser_set_input(&events->parser, read_piece, events);
+    yaml_lines_init(&events->lines);
     bounds_init(&events->bounds, &limits->bounds);
     buffer_init(&events->extents, ANCHORS_MAX * sizeof(struct yaml_extent));
     events->names = json_object();
@@ -57,6 +59,7 @@ void yaml_events_close(struct yaml_events *events)
 {
     json_decref(events->names);
     buffer_close(&events->extents);
+    yaml_lines_close(&events->lines);
     yaml_parser_delete(&events->parser);
 }
 
@@ -229,8 +232,8 @@ bool yaml_events_next(struct yaml_events *events, yaml_event_t *event)
     bool good = yaml_parser_parse(&events->parser, event) != 0;
     if (good) {
         events->bytes = 0;
-        events->line = (uint32_t)event->end_mark.line + 1;
-        events->bounds.line = (uint32_t)event->start_mark.line + 1;
+        events->line = yaml_lines_of(&events->lines, event->end_mark);
+        events->bounds.line = yaml_lines_of(&events->lines, event->start_mark);
         good = count_event(events, event) && event->type != YAML_STREAM_END_EVENT;
     }
     if (events->bounds.fault != BOUNDS_KEPT) {
@@ -239,7 +242,8 @@ bool yaml_events_next(struct yaml_events *events, yaml_event_t *event)
     } else if (has_too_many_directives(&events->parser)) {
         problems_add(events->problems, events->line,
                      "there are more %%TAG directives than the limit of %d", TAG_DIRECTIVES_MAX);
-    } else if (events->parser.error == YAML_MEMORY_ERROR) {
+    } else if (events->parser.error == YAML_MEMORY_ERROR ||
+               events->lines.separators.status != CONCLAVE_OK) {
         problems_add(events->problems, 0, "out of memory");
     } else if (good) {
         return true;

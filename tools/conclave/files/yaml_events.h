@@ -2,13 +2,15 @@
  *
  * libyaml has no limits: its time grows with the square of the depth. So each event is counted
  * before the next one is asked for, and the input stops if an event takes too many bytes. An alias
- * counts with the full size and depth of its anchor. Only the anchors need memory. */
+ * counts with the full size and depth of its anchor. Only the anchors and the line separators
+ * (yaml_lines.h) need memory. */
 #ifndef CONCLAVE_YAML_EVENTS_H
 #define CONCLAVE_YAML_EVENTS_H
 
 #include <yaml.h>
 
 #include "files/tree.h"
+#include "files/yaml_lines.h"
 
 /* Puts at most `size` more bytes of a text into `piece`. Returns their number, or 0 at the end. */
 typedef size_t yaml_events_source(void *context, uint8_t *piece, size_t size);
@@ -20,6 +22,7 @@ struct yaml_extent {
 
 struct yaml_events {
     yaml_parser_t parser;
+    struct yaml_lines lines;
     /* The anchor that the last event names, or whose list or map it ends; or TREE_NONE. Anchors are
      * numbered from 0 in the order of the text. */
     uint32_t anchor;

@@ -125,12 +125,11 @@ static bool touches_anchor(const yaml_event_t *event)
     return event->end_mark.column - event->start_mark.column == columns;
 }
 
-bool yaml_scalar_resolve(struct yaml_scalar *scalar, const yaml_event_t *event,
+bool yaml_scalar_resolve(struct yaml_scalar *scalar, const yaml_event_t *event, uint32_t line,
                          struct problems *problems)
 {
     ASSERT(scalar != NULL && event->type == YAML_SCALAR_EVENT);
     const char *text = (const char *)event->data.scalar.value;
-    unsigned line = (unsigned)event->start_mark.line + 1;
     if (strlen(text) != event->data.scalar.length) {
         problems_add(problems, line,
                      "a text has the character \\0, which is not allowed: remove it");

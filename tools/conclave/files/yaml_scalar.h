@@ -13,8 +13,8 @@ struct yaml_scalar {
     bool merges;       /* the scalar is the merge key (<<), if it is used as a key */
 };
 
-/* Returns false after a problem: for example a text that does not fit its tag. */
-bool yaml_scalar_resolve(struct yaml_scalar *scalar, const yaml_event_t *event,
+/* Returns false after a problem on `line`: for example a text that does not fit its tag. */
+bool yaml_scalar_resolve(struct yaml_scalar *scalar, const yaml_event_t *event, uint32_t line,
                          struct problems *problems) MUST_USE;
 
 #endif

@@ -93,26 +93,28 @@ static const char *explain_syntax(const yaml_parser_t *parser, struct slice text
                : "";
 }
 
-void yaml_syntax_report(const yaml_parser_t *parser, struct slice text, struct problems *problems)
+void yaml_syntax_report(const yaml_parser_t *parser, struct slice text,
+                        const struct yaml_lines *lines, struct problems *problems)
 {
+    uint32_t context_line = yaml_lines_of(lines, parser->context_mark);
     /* libyaml notices a missing colon only at the next token, which may be many lines later. So
      * report the line of the key. */
-    size_t line = problem_begins(parser, NO_COLON) ? parser->context_mark.line
-                                                   : parser->problem_mark.line;
+    uint32_t line = problem_begins(parser, NO_COLON) ? context_line
+                                                     : yaml_lines_of(lines, parser->problem_mark);
     if (parser->error == YAML_READER_ERROR) { /* such an error has a byte offset, but no line */
-        line = 0;
+        line = 1;
         for (size_t i = 0; i < parser->problem_offset && i < text.size; i++) {
             line += text.data[i] == '\n';
         }
     }
     struct scope scope = {.newest = NULL};
-    const char *context = parser->context == NULL ? ""
-                          : parser->context_mark.line == line
-                              ? scope_format(&scope, " %s", parser->context)
-                              : scope_format(&scope, " %s that begins on line %zu", parser->context,
-                                             parser->context_mark.line + 1);
-    problems_add(problems, (unsigned)line + 1, "not valid YAML: %s%s%s", parser->problem, context,
-                 explain_syntax(parser, text, line));
+    const char *context =
+        parser->context == NULL ? ""
+        : context_line == line
+            ? scope_format(&scope, " %s", parser->context)
+            : scope_format(&scope, " %s that begins on line %u", parser->context, context_line);
+    problems_add(problems, line, "not valid YAML: %s%s%s", parser->problem, context,
+                 explain_syntax(parser, text, line - 1));
     scope_clear(&scope);
 }
 
@@ -139,7 +141,8 @@ bool yaml_syntax_check_comments(struct slice text, struct problems *problems)
     return true;
 }
 
-void yaml_syntax_check_question_marks(struct slice text, struct problems *problems)
+void yaml_syntax_check_question_marks(struct slice text, const struct yaml_lines *lines,
+                                      struct problems *problems)
 {
     yaml_parser_t parser;
     yaml_token_t token;
@@ -158,7 +161,7 @@ void yaml_syntax_check_question_marks(struct slice text, struct problems *proble
          * of some blocks. */
         bool is_empty = token.end_mark.index == token.start_mark.index;
         if (token.start_mark.index == mark_end && !is_empty) {
-            problems_add(problems, (unsigned)token.start_mark.line + 1,
+            problems_add(problems, yaml_lines_of(lines, token.start_mark),
                          "put quotes around a text in { } or [ ] that begins with ?");
         }
         if (token.type == YAML_KEY_TOKEN && !is_empty) {

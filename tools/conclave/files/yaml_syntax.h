@@ -6,9 +6,11 @@
 #include <yaml.h>
 
 #include "files/problems.h"
+#include "files/yaml_lines.h"
 
 /* Adds the error at which `parser` has stopped in `text`, with its line and a hint. */
-void yaml_syntax_report(const yaml_parser_t *parser, struct slice text, struct problems *problems);
+void yaml_syntax_report(const yaml_parser_t *parser, struct slice text,
+                        const struct yaml_lines *lines, struct problems *problems);
 
 /* libyaml follows YAML 1.1, in which U+0085, U+2028 and U+2029 end a line. So it would read the
  * rest of a comment as data. Returns false after a problem if one of them may be in a comment. */
@@ -17,6 +19,7 @@ bool yaml_syntax_check_comments(struct slice text, struct problems *problems) MU
 /* libyaml reads `[?x]` as `[? x]`, a map with the key "x", where YAML 1.2 has the text "?x". Only
  * its tokens show the difference. Adds a problem for each such text. `text` must be valid and
  * within the limits. */
-void yaml_syntax_check_question_marks(struct slice text, struct problems *problems);
+void yaml_syntax_check_question_marks(struct slice text, const struct yaml_lines *lines,
+                                      struct problems *problems);
 
 #endif

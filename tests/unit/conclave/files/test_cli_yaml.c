@@ -12,6 +12,7 @@
 #include "common/json/convert.h"
 #include "tools/conclave/files/list.h"
 #include "tools/conclave/files/tree.h"
+#include "tools/conclave/files/yaml_lines.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -137,6 +138,33 @@ static void errors_have_their_line(void **state)
                                   "scanning a quoted scalar that begins on line 2");
 }
 
+static void separators_do_not_count_as_lines(void **state)
+{
+    (void)state;
+    expect("a: 'b\u2028c\u2029d\xc2\x85'\r\nx: *y\r\n", "2: *y: there is no anchor");
+    expect("a: 'b\u2028c'\nd: !!int e\nf: 'g\u2028h'\n", "2: \"e\" does not fit its tag");
+    expect("a: 'b\u2028c'\nd: [?e]\n", "2: put quotes around a text");
+    expect("a: 'b\u2028c'\nd: 'e\u2028\nf: g\n",
+           "4: not valid YAML: found unexpected end of stream while scanning a quoted scalar that "
+           "begins on line 2");
+}
+
+static void line_ends_may_be_split_between_pieces(void **state)
+{
+    (void)state;
+    static const char text[] = "a\u2028b\r\nc\rd\u2029e\nf";
+    static const uint32_t editor_lines[] = {1, 1, 2, 3, 3, 4}; /* of the letters */
+    struct yaml_lines lines;
+    yaml_lines_init(&lines);
+    for (size_t i = 0; i < strlen(text); i++) {
+        yaml_lines_add(&lines, slice_of(text + i, 1));
+    }
+    for (size_t i = 0; i < COUNT(editor_lines); i++) {
+        assert_int_equal(yaml_lines_of(&lines, (yaml_mark_t){.line = i}), editor_lines[i]);
+    }
+    yaml_lines_close(&lines);
+}
+
 static void syntax_errors_say_what_to_do(void **state)
 {
     (void)state;
@@ -221,6 +249,8 @@ int main(void)
         cmocka_unit_test(aliases_repeat_their_anchor),
         cmocka_unit_test(merge_keys_add_missing_pairs),
         cmocka_unit_test(errors_have_their_line),
+        cmocka_unit_test(separators_do_not_count_as_lines),
+        cmocka_unit_test(line_ends_may_be_split_between_pieces),
         cmocka_unit_test(syntax_errors_say_what_to_do),
         cmocka_unit_test(rare_forms_are_not_misread),
         cmocka_unit_test(limits_count_what_aliases_repeat),
