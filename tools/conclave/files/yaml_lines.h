@@ -20,10 +20,10 @@ struct yaml_lines {
 void yaml_lines_init(struct yaml_lines *lines);
 void yaml_lines_close(struct yaml_lines *lines);
 
-/* Takes the next piece of the text that libyaml gets. */
+/* Counts the line ends in `piece`. Call it with all of libyaml's input, in order. */
 void yaml_lines_add(struct yaml_lines *lines, struct slice piece);
 
-/* Returns the line of a mark, counted from 1. */
+/* Returns the editor's line number, from 1, of a position that libyaml reports. */
 uint32_t yaml_lines_of(const struct yaml_lines *lines, yaml_mark_t mark);
 
 #endif

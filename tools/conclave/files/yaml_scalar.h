@@ -13,7 +13,7 @@ struct yaml_scalar {
     bool merges;       /* the scalar is the merge key (<<), if it is used as a key */
 };
 
-/* Returns false after a problem on `line`: for example a text that does not fit its tag. */
+/* If the scalar is invalid, as in `!!int abc`, adds a problem for `line` and returns false. */
 bool yaml_scalar_resolve(struct yaml_scalar *scalar, const yaml_event_t *event, uint32_t line,
                          struct problems *problems) MUST_USE;
 

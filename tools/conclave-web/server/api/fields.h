@@ -7,7 +7,8 @@
 /* Returns whether the answer of a query is a list of objects, and therefore takes the parameter. */
 bool fields_apply_to(const char *method);
 
-/* Returns NULL, or a sentence if one of `names` is repeated, or is no field of the items. */
+/* Returns an error message if the comma-separated `names` contain an unknown or repeated field.
+ * Otherwise returns NULL. */
 const char *fields_check(struct scope *scope, const char *method, const char *names) MUST_USE;
 
 /* Removes all other fields from the items of an answer. */
