@@ -56,8 +56,6 @@ export class Site {
 
   async follower() { return (await this.leader()) % 3 + 1; }
 
-  leads(id) { return until(`node ${id} leads`, async () => await this.leader() === id, patientMs); }
-
   ready(node) { return until(`node ${node} is ready`, async () => (await this.cluster.http(node, '/readyz'))?.status === 200, patientMs); }
 
   async metric(node, name) {
@@ -162,9 +160,9 @@ export const operations = {
   } },
 
   transfer: { title: 'transfer leadership', async run(site) {
-    const heir = await site.follower();
-    await site.drill.ok('cluster', 'transfer', String(heir));
-    await site.leads(heir);
+    const target = await site.follower();
+    await site.drill.ok('cluster', 'transfer', String(target));
+    await site.drill.lead(target); // asks again if another node has won the election
   } },
 
   auto_replace: { title: 'auto-replace after 10 s: the leader dies, and a standby replaces it', async prepare(site) {

@@ -30,12 +30,6 @@ async function loseLog(directory) {
   assert.equal(given.status, 0, given.error);
 }
 
-const lead = (drill, id) => until(`node ${id} leads`, async () => {
-  if ((await drill.seats()).includes(`${id}:voter*`)) return true;
-  await drill.command('cluster', 'transfer', String(id), '--timeout', '5s');
-  return false;
-});
-
 // Waits until a node is up and has applied as much as the others, one of which leads.
 const follows = (drill, id) => until(`node ${id} follows`, async () => {
   const { nodes } = JSON.parse((await drill.command('status', '--json', '--timeout', '5s')).out);
@@ -52,7 +46,7 @@ const gone = (drill, id) => until(`node ${id} is gone`, async () => {
 
 test('a node returns, and the leader is a node that it does not know', { timeout: 600_000 }, async (t) => {
   const { cluster, drill } = await start(t, [4]);
-  await lead(drill, 4);
+  await drill.lead(4);
   cluster.waitSeconds = 1;
   await cluster.local('restart', '3').catch(() => {});
   await follows(drill, 3);
@@ -61,7 +55,7 @@ test('a node returns, and the leader is a node that it does not know', { timeout
 
 test('a node returns without its log, and the leader is a node that it does not know', { timeout: 600_000 }, async (t) => {
   const { cluster, drill } = await start(t, [4]);
-  await lead(drill, 4);
+  await drill.lead(4);
   cluster.waitSeconds = 1;
   await loseLog(path.join(cluster.data, 'node3'));
   await cluster.local('restart', '3').catch(() => {});

@@ -93,11 +93,7 @@ test('disks that were restored', { timeout: 900_000 }, async (t) => {
     const cast = await vote(cluster, 'snapshot');
     await snapshot(cluster, 2, copy);
     await cast();
-    const leader = await cluster.leader();
-    if (leader === 2) { // let another node lead, because a leader learns of each acknowledgement at once
-      await cluster.json(['cluster', 'transfer', '1']);
-      await until('node 1 leads', async () => (await cluster.leader()) === 1);
-    }
+    if (await cluster.leader() === 2) await cluster.lead(1); // because a leader learns of each acknowledgement at once
     await cluster.json(['member', 'update', 'chair', '--name', 'Somebody']);
     await cluster.local('kill', '2');
     putBack(copy, disk(cluster, 2));

@@ -15,14 +15,6 @@ async function metric(cluster, node, name) {
   return lines.reduce((sum, line) => sum + Number(line.split(' ')[1]), 0);
 }
 
-async function lead(cluster, node) {
-  await until(`node ${node} leads`, async () => {
-    if (await cluster.leader() === node) return true;
-    await cluster.conclave(['cluster', 'transfer', String(node)]);
-    return false;
-  });
-}
-
 // Starts three nodes, of which node 3 lies. Returns the cluster, and a function that sends the forgery to node 3.
 async function start(t) {
   const cluster = await Cluster.start(t, 3);
@@ -69,7 +61,7 @@ const logs = (cluster) => honest.map((node) => fs.readFileSync(path.join(cluster
 
 test('a follower forwards a forgery', { timeout: 600_000 }, async (t) => {
   const { cluster, forge } = await start(t);
-  await lead(cluster, 1);
+  await cluster.lead(1);
   const answer = await forge();
   assert.notEqual(answer.status, 0);
   await expectUnharmed(cluster);
@@ -79,7 +71,7 @@ test('a follower forwards a forgery', { timeout: 600_000 }, async (t) => {
 test('the leader proposes and accepts a forgery', { timeout: 600_000 }, async (t) => {
   const { cluster, forge } = await start(t);
   await until('the leader has proposed the forgery', async () => {
-    await lead(cluster, 3);
+    await cluster.lead(3);
     return (await forge()).status === 0;
   });
   assert.match(await expectUnharmed(cluster), /"bad_signature"/);

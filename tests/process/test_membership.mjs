@@ -25,14 +25,6 @@ test('from 3 nodes to 5 and back to 3 while 100 members vote', { timeout: 1_500_
     drill.endpoints.push(node.client);
   };
 
-  // After an election, the new leader does not know of a transfer that the former one was asked
-  // for. Then the request is repeated.
-  const lead = (id) => until(`node ${id} leads`, async () => {
-    if ((await drill.seats()).includes(`${id}:voter*`)) return true;
-    await drill.command('cluster', 'transfer', String(id), '--timeout', '5s');
-    return false;
-  });
-
   await drill.during('quiet', async () => {});
   await drill.during('add-two', async () => {
     await add(4, 'add');
@@ -40,10 +32,10 @@ test('from 3 nodes to 5 and back to 3 while 100 members vote', { timeout: 1_500_
     await drill.seated('1:voter 2:voter 3:voter 4:voter 5:voter');
   });
   await drill.during('transfer', async () => {
-    await lead(4);
+    await drill.lead(4);
   });
   await drill.during('remove-the-leader', async () => {
-    await lead(1);
+    await drill.lead(1);
     await drill.ok('cluster', 'remove', '1');
     await drill.seated('2:voter 3:voter 4:voter 5:voter');
   });

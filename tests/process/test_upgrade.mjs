@@ -116,11 +116,7 @@ test('one version replaces another and is replaced again, under load', { timeout
     await voters.more(100);
   };
   const lead = async (node) => {
-    await until(`node ${node} leads`, async () => {
-      if (await cluster.leader() === node) return true;
-      await cluster.conclave(['cluster', 'transfer', String(node), '--timeout', '5s']);
-      return false;
-    });
+    await cluster.lead(node);
     await voters.more(200);
   };
   const refused = async (pattern, through = nodes) => {

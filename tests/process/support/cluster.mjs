@@ -235,6 +235,15 @@ export class Cluster {
     });
   }
 
+  // Makes a node the leader. Repeats the request, because another node may win the election, and a new leader ignores earlier requests.
+  lead(node) {
+    return until(`node ${node} leads`, async () => {
+      if (await this.leader() === node) return true;
+      await this.conclave(['cluster', 'transfer', String(node), '--timeout', '5s']);
+      return false;
+    });
+  }
+
   // Waits until all nodes have applied the same index. Returns their digests at this index.
   digests() {
     return until('all nodes at one applied index', async () => {

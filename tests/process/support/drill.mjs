@@ -76,6 +76,15 @@ export class Drill {
     }).catch((error) => { throw new Error(`${error.message}; they are ${last}\n${this.cluster.logTails()}`); });
   }
 
+  // Like Cluster.lead, also for a node that has joined later.
+  lead(id) {
+    return until(`node ${id} leads`, async () => {
+      if ((await this.seats()).includes(`${id}:voter*`)) return true;
+      await this.command('cluster', 'transfer', String(id), '--timeout', '5s');
+      return false;
+    });
+  }
+
   // Commits a write, and so all earlier entries. The leader shows a change of the nodes before others have it. If it fails then, the earlier
   // nodes are still the voters, and may have no majority.
   commitAll() { return this.ok('member', 'update', 'chair', '--name', 'chair', '--timeout', '60s'); }
