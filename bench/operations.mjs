@@ -68,8 +68,9 @@ const wait = (seconds) => new Promise((resolve) => { setTimeout(resolve, seconds
 
 async function measure({ programs, prepare, run, finish }, options) {
   const scope = new Scope();
+  let cluster = null;
   try {
-    const cluster = await Cluster.start(scope, 3, programs ? { programs: programs(scope) } : {});
+    cluster = await Cluster.start(scope, 3, programs ? { programs: programs(scope) } : {});
     const load = new Load({ scope, cluster, endpoints: [1, 2, 3].map((node) => cluster.endpoint(node)), voters: options.voters, rate: options.rate });
     const site = new Site(scope, cluster, load);
     const prepared = await prepare?.(site);
@@ -88,6 +89,9 @@ async function measure({ programs, prepare, run, finish }, options) {
     await finish?.(site, prepared);
     const verdict = await load.verify(await site.drill.ok('export'));
     return { seconds: (toMs - fromMs) / 1000, before, during, after, loadAverage, retries: load.retries, ...verdict };
+  } catch (error) {
+    if (cluster) process.stderr.write(`${cluster.logTails()}\n`); // the logs are deleted with the cluster
+    throw error;
   } finally {
     await scope.end();
   }
