@@ -301,6 +301,8 @@ static const struct command cluster_commands[] = {
     {.verb = "transfer",
      .summary = "Transfer leadership to a voter (chair, or power nodes)",
      .usage = "ID",
+     .details = "The command ends before the election does. If `conclave cluster status` then "
+                "shows that another node has won, repeat the command.",
      .examples = "conclave cluster transfer 2\n",
      .words_min = 1,
      .words_max = 1,
