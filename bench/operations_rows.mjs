@@ -162,7 +162,7 @@ export const operations = {
   transfer: { title: 'transfer leadership', async run(site) {
     const target = await site.follower();
     await site.drill.ok('cluster', 'transfer', String(target));
-    await site.drill.lead(target); // asks again if another node has won the election
+    await site.drill.transferLeadership(target, patientMs); // repeats the request until the target leads
   } },
 
   auto_replace: { title: 'auto-replace after 10 s: the leader dies, and a standby replaces it', async prepare(site) {

@@ -46,7 +46,7 @@ const gone = (drill, id) => until(`node ${id} is gone`, async () => {
 
 test('a node returns, and the leader is a node that it does not know', { timeout: 600_000 }, async (t) => {
   const { cluster, drill } = await start(t, [4]);
-  await drill.lead(4);
+  await drill.transferLeadership(4);
   cluster.waitSeconds = 1;
   await cluster.local('restart', '3').catch(() => {});
   await follows(drill, 3);
@@ -55,7 +55,7 @@ test('a node returns, and the leader is a node that it does not know', { timeout
 
 test('a node returns without its log, and the leader is a node that it does not know', { timeout: 600_000 }, async (t) => {
   const { cluster, drill } = await start(t, [4]);
-  await drill.lead(4);
+  await drill.transferLeadership(4);
   cluster.waitSeconds = 1;
   await loseLog(path.join(cluster.data, 'node3'));
   await cluster.local('restart', '3').catch(() => {});

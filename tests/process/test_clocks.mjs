@@ -36,7 +36,7 @@ test('clocks that are wrong by hours', { timeout: 1_500_000 }, async (t) => {
   });
 
   await t.test('the clock of the leader jumps two hours ahead: it is reported, another node leads, and no poll closes', async () => {
-    await cluster.lead(wrong);
+    await cluster.transferLeadership(wrong);
     await cluster.json(['poll', 'open', 'tea', '--title', 'Tea', '--for', '1h', '--question', 'q,title=Tea?']);
     clock.set(2 * hourMs);
     const status = await until('status to name the clock', async () => {

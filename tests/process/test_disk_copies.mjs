@@ -93,7 +93,8 @@ test('disks that were restored', { timeout: 900_000 }, async (t) => {
     const cast = await vote(cluster, 'snapshot');
     await snapshot(cluster, 2, copy);
     await cast();
-    if (await cluster.leader() === 2) await cluster.lead(1); // because a leader learns of each acknowledgement at once
+    // Let another node lead, because a leader learns of each acknowledgement at once.
+    if (await cluster.leader() === 2) await cluster.transferLeadership(1);
     await cluster.json(['member', 'update', 'chair', '--name', 'Somebody']);
     await cluster.local('kill', '2');
     putBack(copy, disk(cluster, 2));

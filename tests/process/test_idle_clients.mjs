@@ -22,7 +22,7 @@ async function startNode(cluster, node) {
 test('idle connections leave a node enough descriptors', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3);
   await startNode(cluster, 3);
-  await cluster.lead(3);
+  await cluster.transferLeadership(3);
   const metric = async (name) => Number((await cluster.http(3, '/metrics'))?.text.match(new RegExp(`^${name} (.*)$`, 'm'))?.[1]);
   const limit = await metric('conclave_connections_limit');
   assert.ok(limit > files / 2 && limit < files, `${limit} of ${files}`);

@@ -61,7 +61,7 @@ const logs = (cluster) => honest.map((node) => fs.readFileSync(path.join(cluster
 
 test('a follower forwards a forgery', { timeout: 600_000 }, async (t) => {
   const { cluster, forge } = await start(t);
-  await cluster.lead(1);
+  await cluster.transferLeadership(1);
   const answer = await forge();
   assert.notEqual(answer.status, 0);
   await expectUnharmed(cluster);
@@ -71,7 +71,7 @@ test('a follower forwards a forgery', { timeout: 600_000 }, async (t) => {
 test('the leader proposes and accepts a forgery', { timeout: 600_000 }, async (t) => {
   const { cluster, forge } = await start(t);
   await until('the leader has proposed the forgery', async () => {
-    await cluster.lead(3);
+    await cluster.transferLeadership(3);
     return (await forge()).status === 0;
   });
   assert.match(await expectUnharmed(cluster), /"bad_signature"/);

@@ -32,10 +32,10 @@ test('from 3 nodes to 5 and back to 3 while 100 members vote', { timeout: 1_500_
     await drill.seated('1:voter 2:voter 3:voter 4:voter 5:voter');
   });
   await drill.during('transfer', async () => {
-    await drill.lead(4);
+    await drill.transferLeadership(4);
   });
   await drill.during('remove-the-leader', async () => {
-    await drill.lead(1);
+    await drill.transferLeadership(1);
     await drill.ok('cluster', 'remove', '1');
     await drill.seated('2:voter 3:voter 4:voter 5:voter');
   });

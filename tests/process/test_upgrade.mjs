@@ -116,7 +116,7 @@ test('one version replaces another and is replaced again, under load', { timeout
     await voters.more(100);
   };
   const lead = async (node) => {
-    await cluster.lead(node);
+    await cluster.transferLeadership(node);
     await voters.more(200);
   };
   const refused = async (pattern, through = nodes) => {

@@ -236,7 +236,7 @@ export class Cluster {
   }
 
   // Makes a node the leader. Repeats the request, because another node may win the election, and a new leader ignores earlier requests.
-  lead(node) {
+  transferLeadership(node) {
     return until(`node ${node} leads`, async () => {
       if (await this.leader() === node) return true;
       await this.conclave(['cluster', 'transfer', String(node), '--timeout', '5s']);

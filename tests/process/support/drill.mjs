@@ -76,13 +76,13 @@ export class Drill {
     }).catch((error) => { throw new Error(`${error.message}; they are ${last}\n${this.cluster.logTails()}`); });
   }
 
-  // Like Cluster.lead, also for a node that has joined later.
-  lead(id) {
+  // Like Cluster.transferLeadership, but also works for nodes that were added later.
+  transferLeadership(id, timeoutMs) {
     return until(`node ${id} leads`, async () => {
       if ((await this.seats()).includes(`${id}:voter*`)) return true;
       await this.command('cluster', 'transfer', String(id), '--timeout', '5s');
       return false;
-    });
+    }, timeoutMs);
   }
 
   // Commits a write, and so all earlier entries. The leader shows a change of the nodes before others have it. If it fails then, the earlier
