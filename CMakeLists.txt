@@ -2,8 +2,9 @@
 # tools/dev/lint checks the includes, and this file links by the same table. How to build: docs/internals/HACKING.md.
 cmake_minimum_required(VERSION 3.25)
 
+include(cmake/Version.cmake)
 project(conclave
-    VERSION 0.1.0
+    VERSION ${CONCLAVE_VERSION}
     DESCRIPTION "A replicated voting cluster"
     LANGUAGES C)
 
@@ -29,6 +30,8 @@ if(NOT IS_LINUX)
     set(ONLY_FOR_NODES file_cache.c)
 endif()
 conclave_layer(common/base EXCEPT ${ONLY_FOR_NODES} DEPENDS PkgConfig::CRYPTO PkgConfig::SODIUM)
+set_source_files_properties(src/common/base/version.c PROPERTIES
+    COMPILE_DEFINITIONS "CONCLAVE_VERSION=\"${CONCLAVE_VERSION}\";CONCLAVE_COMMIT=\"${CONCLAVE_COMMIT}\"")
 if(CONCLAVE_POSIX)
     set_source_files_properties(src/common/base/portable.c PROPERTIES COMPILE_DEFINITIONS CONCLAVE_POSIX)
 endif()

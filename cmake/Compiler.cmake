@@ -33,7 +33,7 @@ set(WERROR "")
 if(PROJECT_IS_TOP_LEVEL) # a project that includes Conclave may have a newer compiler, with new warnings
     set(WERROR -Werror)
 endif()
-add_compile_definitions(_GNU_SOURCE CONCLAVE_VERSION="${PROJECT_VERSION}")
+add_compile_definitions(_GNU_SOURCE)
 # Rows of tables leave out the members that are zero.
 add_compile_options(
     -Wall -Wextra -Wno-missing-field-initializers -Wconversion -Wshadow ${WERROR} -Wformat=2 -Wvla -Wstrict-prototypes

@@ -28,7 +28,7 @@ if(TARGET libconclave)
     configure_package_config_file(cmake/conclaveConfig.cmake.in conclaveConfig.cmake
         INSTALL_DESTINATION "${CONFIG_DIR}"
         PATH_VARS CMAKE_INSTALL_INCLUDEDIR CMAKE_INSTALL_LIBDIR)
-    write_basic_package_version_file(conclaveConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+    write_basic_package_version_file(conclaveConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
     install(FILES "${PROJECT_BINARY_DIR}/conclaveConfig.cmake" "${PROJECT_BINARY_DIR}/conclaveConfigVersion.cmake"
         DESTINATION "${CONFIG_DIR}" COMPONENT development)
 endif()

@@ -2,6 +2,7 @@
 #include "client/fetch/fetch.h"
 
 #include "client/library/libcurl.h"
+#include "common/base/version.h"
 
 const char *fetch_encode(struct scope *scope, const char *text)
 {
@@ -75,7 +76,7 @@ static CURLcode set_options(CURL *handle, const struct fetch_request *request,
     code = code == CURLE_OK ? libcurl.curl_easy_setopt(handle, (option_), (value_)) : code
     SET(CURLOPT_URL, request->url);
     SET(CURLOPT_PROTOCOLS_STR, "http,https");
-    SET(CURLOPT_USERAGENT, "conclave/" CONCLAVE_VERSION);
+    SET(CURLOPT_USERAGENT, version_user_agent);
     SET(CURLOPT_HTTPHEADER, headers);
     SET(CURLOPT_TIMEOUT_MS, (long)request->timeout_ms);
     SET(CURLOPT_NOSIGNAL, 1L);

@@ -13,6 +13,7 @@
 #include <strings.h>
 
 #include "common/base/decimal.h"
+#include "common/base/version.h"
 
 #define PATH_BYTES          64u
 #define RETRY_AFTER_MOST_MS (600u * 1000u)
@@ -238,7 +239,7 @@ static CURLcode set_options(struct client_transfer *transfer,
     }
     /* With HTTP/2, a timeout would end only the request, and leave a dead connection in use. */
     SET(CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
-    SET(CURLOPT_USERAGENT, "conclave/" CONCLAVE_VERSION);
+    SET(CURLOPT_USERAGENT, version_user_agent);
     SET(CURLOPT_HTTPHEADER, transfer->headers);
     SET(CURLOPT_NOSIGNAL, 1L);
     SET(CURLOPT_QUICK_EXIT, 1L); /* a timeout does not wait for the thread that resolves a name */

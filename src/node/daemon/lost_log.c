@@ -8,6 +8,7 @@
 #include "common/auth/auth.h"
 #include "common/base/log_repeat.h"
 #include "common/base/state_version.h"
+#include "common/base/version.h"
 #include "node/consensus/raft/message.h"
 #include "node/consensus/replica.h"
 #include "node/daemon/certificates.h"
@@ -332,7 +333,7 @@ static enum conclave_code open_peers(struct lost *lost)
     struct peers_config config = {
         .net = lost->net,
         .node_id = node_file->ticket.node_id,
-        .program_version = CONCLAVE_VERSION,
+        .program_version = version_number,
         .rules = STATE_VERSION_MAX,
         .nodes = nodes,
         .node_count = node_file->ticket.node_count,

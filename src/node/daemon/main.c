@@ -10,6 +10,7 @@
 #include "common/auth/auth.h"
 #include "common/auth/process.h"
 #include "common/base/file_owner.h"
+#include "common/base/version.h"
 #include "node/daemon/archive.h"
 #include "node/daemon/copy_check.h"
 #include "node/daemon/node.h"
@@ -110,7 +111,7 @@ int main(int argc, char **argv)
         return 0;
     }
     if (code == CONCLAVE_OK && config.action == SETTINGS_VERSION) {
-        (void)puts("conclaved " CONCLAVE_VERSION);
+        (void)printf("conclaved %s (commit %s)\n", version_number, version_commit);
         return 0;
     }
     if (code == CONCLAVE_OK) {

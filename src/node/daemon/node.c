@@ -20,6 +20,7 @@
 
 #include "common/auth/fast_verify.h"
 #include "common/base/state_version.h"
+#include "common/base/version.h"
 #include "node/daemon/port_holder.h"
 #include "common/service/notify.h"
 
@@ -421,7 +422,7 @@ static enum conclave_code open_replica(struct node *node)
             .replica = node->replica,
             .clock = &clock_system,
             .host = &node->rpc_host,
-            .version = CONCLAVE_VERSION,
+            .version = version_number,
             .data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR),
             .limits = limits,
         };
@@ -560,7 +561,7 @@ static void log_start(const struct node *node)
 {
     char cluster[33];
     sodium_bin2hex(cluster, sizeof cluster, node->storage.identity.cluster_id, 16);
-    LOG_INFO("started", FIELD_TEXT("version", CONCLAVE_VERSION), FIELD_TEXT("cluster", cluster),
+    LOG_INFO("started", FIELD_TEXT("version", version_number), FIELD_TEXT("cluster", cluster),
              FIELD_TEXT("data_dir", settings_text(&node->config->settings, SETTING_DATA_DIR)),
              FIELD_U64("nodes", node->storage.genesis.node_count),
              FIELD_U64("last", log_last_index(node->storage.log)),

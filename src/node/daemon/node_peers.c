@@ -11,6 +11,7 @@
 
 #include "common/base/log_repeat.h"
 #include "common/base/state_version.h"
+#include "common/base/version.h"
 
 /* --- Certificates --- */
 
@@ -328,7 +329,7 @@ enum conclave_code node_open_peers(struct node *node)
     struct peers_config config = {
         .net = node->net,
         .node_id = node->config->node_id,
-        .program_version = CONCLAVE_VERSION,
+        .program_version = version_number,
         .rules = STATE_VERSION_MAX,
         .nodes = nodes,
         .node_count = first_nodes(storage, nodes),

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "common/base/logger.h"
+#include "common/base/version.h"
 #include "node/daemon/data_dir.h"
 #include "node/daemon/port_holder.h"
 #include "common/net/address.h"
@@ -60,7 +61,7 @@ enum conclave_code probes_open(const struct config *config, struct probes *probe
     const struct monitoring_config monitoring_config = {
         .address = &address.any,
         .address_bytes = address.any.sa_family == AF_INET ? sizeof address.v4 : sizeof address.v6,
-        .version = CONCLAVE_VERSION,
+        .version = version_number,
         .data_dir = settings_text(&config->settings, SETTING_DATA_DIR),
         .node_id = config->node_id,
         .clock = &clock_system,

@@ -18,6 +18,7 @@
 #include "proof/backup/backup_write.h"
 #include "common/base/clock.h"
 #include "common/base/memory.h"
+#include "common/base/version.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "node/consensus/checkpoint/signer_set.h"
@@ -360,7 +361,7 @@ static enum conclave_code write_head(struct writing *writing)
     pair_u64(line, "taken", clock_wall_ms(&clock_system));
     pair_text(line, "node", node);
     pair_text(line, "from_state", "recovered");
-    pair_text(line, "version", CONCLAVE_VERSION);
+    pair_text(line, "version", version_number);
     codec_write_text(line, "recovery");
     codec_write_map(line, 3);
     pair_u64(line, "node", identity->node_id);

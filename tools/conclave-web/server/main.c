@@ -11,6 +11,7 @@
 #include "common/auth/process.h"
 #include "common/base/file_owner.h"
 #include "common/base/logger.h"
+#include "common/base/version.h"
 #include "client/report/timezone.h"
 #include "server/api/mail.h"
 #include "server/api/openapi.h"
@@ -250,7 +251,7 @@ int main(int argc, char **argv)
         return EXIT_STOPPED;
     }
     if (code == CONCLAVE_OK && config.action == SETTINGS_VERSION) {
-        (void)puts("conclave-web " CONCLAVE_VERSION);
+        (void)printf("conclave-web %s (commit %s)\n", version_number, version_commit);
         return EXIT_STOPPED;
     }
     if (code == CONCLAVE_OK) {

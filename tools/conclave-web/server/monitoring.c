@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/memory.h"
+#include "common/base/version.h"
 #include "server/client_source.h"
 #include "server/limits.h"
 #include "server/pipeline.h"
@@ -140,7 +141,7 @@ static void write_metrics(const struct monitoring *monitoring, struct exposition
     uint64_t ends_ms = http_certificate_ends_ms(gateway->http);
     struct process_usage usage;
     exposition_family(to, "conclave_web", EXPOSITION_INFO, "Version of the program.");
-    exposition_info(to, "version=\"" CONCLAVE_VERSION "\"");
+    exposition_info(to, version_metric_label);
     gauge(to, "conclave_web_ready", "1 if a node has answered lately and events can be read.",
           is_ready(monitoring));
     write_requests(to, http_metrics(gateway->http));

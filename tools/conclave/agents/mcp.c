@@ -10,6 +10,7 @@
 #include "agents/contributing.h"
 #include "agents/todo_wait.h"
 #include "common/base/memory.h"
+#include "common/base/version.h"
 #include "frame/commands.h"
 #include "client/answer/format.h"
 #include "frame/member_id.h"
@@ -206,7 +207,7 @@ static int run_mcp(struct cli *cli)
     count = add_tools(&agent, agent_governing, agent_governing_count, tools, count);
     const struct mcp_service service = {.name = "conclave",
                                         .title = "Conclave",
-                                        .version = CONCLAVE_VERSION,
+                                        .version = version_number,
                                         .instructions = instructions,
                                         .tools = tools,
                                         .tool_count = count,

@@ -3,6 +3,7 @@
 
 #include "frame/cli.h"
 #include "terminal/text.h"
+#include "common/base/version.h"
 
 #define OPTION_COLUMN 26u
 #define OVERVIEW_EXAMPLES                                                               \
@@ -226,10 +227,12 @@ static int run_version(struct cli *cli)
 {
     if (cli->output.json) {
         output_json(&cli->output, "version",
-                    json_pack("{s:s, s:s}", "version", CONCLAVE_VERSION, "protocol", "1"));
+                    json_pack("{s:s, s:s, s:s}", "version", version_number, "protocol", "1",
+                              "commit", version_commit));
         return 0;
     }
-    output_print(&cli->output, OUTPUT_PLAIN, "conclave %s (protocol 1)\n", CONCLAVE_VERSION);
+    output_print(&cli->output, OUTPUT_PLAIN, "conclave %s (protocol 1) (commit %s)\n",
+                 version_number, version_commit);
     return 0;
 }
 

@@ -15,6 +15,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/plural.h"
+#include "common/base/version.h"
 #include "client/library/connection.h"
 #include "cluster/backup.h"
 #include "cluster/backup_next.h"
@@ -122,7 +123,7 @@ static json_t *make_head(const struct save *save, struct answer cluster)
                      json_sprintf("%" PRIu64, save->time_ms), "digest",
                      answer_text(cluster, "digest"), "taken",
                      json_sprintf("%" PRIu64, clock_wall_ms(&clock_system)), "node", save->node,
-                     "from_state", state, "version", CONCLAVE_VERSION);
+                     "from_state", state, "version", version_number);
 }
 
 /* Writes the first line with the cluster's id, the last index and the digest of the node that is

@@ -11,6 +11,7 @@
 #include "server/api/routes.h"
 #include "server/api/rpc_caller.h"
 #include "server/api/words.h"
+#include "common/base/version.h"
 
 const struct openapi_route openapi_own_routes[] = {
     {.path = "events",
@@ -331,7 +332,7 @@ static json_t *make(const char *root)
     return json_pack(
         "{s:s, s:{s:s, s:s, s:s}, s:[{s:s+}], s:[{}, {s:[]}], s:o, s:o, s:{s:o, "
         "s:{s:{s:s, s:{s:{s:o}}}}, s:{s:{s:s, s:s, s:s}}}}",
-        "openapi", "3.1.0", "info", "title", "Conclave", "version", CONCLAVE_VERSION, "description",
+        "openapi", "3.1.0", "info", "title", "Conclave", "version", version_number, "description",
         "The HTTP API of a Conclave cluster. Integers in answers are strings of decimal digits, "
         "and times are milliseconds since 1970.",
         "servers", "url", root, "/api/v1", "security", "token", "tags", tags_of(paths), "paths",
