@@ -41,7 +41,8 @@ enum conclave_code machine_query(struct kv_transaction *transaction, const struc
                           .applied_index = applied_index,
                           .digest = digest,
                           .answer = answer,
-                          .error = error};
+                          .error = error,
+                          .wording = CONTEST_WORDING_LATEST};
     size_t place = find_query(method);
     if (place == QUERY_COUNT) {
         return query_refuse(&query, CONCLAVE_UNKNOWN_METHOD, "there is no query \"%.*s\"",

@@ -109,7 +109,9 @@
 
 #define DECISION_GET(F) \
     F(poll, ID, REQUIRED, 0, 0, "The poll") \
-    F(question, ID, REQUIRED, 0, 0, "Its question")
+    F(question, ID, REQUIRED, 0, 0, "Its question") \
+    F(wording, NUMBER, OPTIONAL, 1, UINT32_MAX, \
+      "The latest wording of `text` to use, to check an old export; default: the node's latest")
 
 #define DECISION_LIST(F) \
     F(after, TEXT, OPTIONAL, 0, 0, "Start after this decision: poll/question") \

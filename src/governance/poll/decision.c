@@ -91,7 +91,7 @@ enum conclave_code decision_result(const struct decision *decision, const struct
 }
 
 enum conclave_code decision_write_text(struct buffer *buffer, const struct decision *decision,
-                                       const struct poll *poll)
+                                       const struct poll *poll, enum contest_wording wording)
 {
     if (decision->question >= poll->question_count) {
         return CONCLAVE_CORRUPT;
@@ -104,7 +104,7 @@ enum conclave_code decision_write_text(struct buffer *buffer, const struct decis
     char text[CONTEST_TEXT_BYTES];
     enum conclave_code code = decision_result(decision, poll, &result);
     if (code == CONCLAVE_OK) {
-        poll_explain(poll, decision->question, &result.verdict, &result, POLL_TEXT_SHOWN, text);
+        poll_explain(poll, decision->question, &result.verdict, &result, wording, text);
         pair_text(buffer, "text", text);
     }
     return code;
@@ -120,7 +120,7 @@ static enum conclave_code write_decision(struct machine_context *context, const 
     const struct contest_result *result = closing->result;
     bool has_options = question->option_count > 0;
     char text[CONTEST_TEXT_BYTES];
-    poll_explain(poll, i, verdict, result, POLL_TEXT_STORED, text);
+    poll_explain(poll, i, verdict, result, CONTEST_WORDING_STORED, text);
     struct buffer *record = record_begin(context, has_options ? DECISION_VERSION : 1);
     encode_u32(record, poll->number);
     encode_u8(record, (uint8_t)i);

@@ -49,7 +49,8 @@ enum conclave_code decision_result(const struct decision *decision, const struct
 /* Writes the pair `text` of an answer: the arithmetic that led to the outcome. With options, it is
  * made from the stored figures, because the stored text says nothing about resolved ties. */
 enum conclave_code decision_write_text(struct buffer *buffer, const struct decision *decision,
-                                       const struct poll *poll) MUST_USE;
+                                       const struct poll *poll, enum contest_wording wording)
+    MUST_USE;
 
 /* Closes the loaded poll, decides every question and sends the event. Writes a packed array of
  * [question id, outcome] to `decisions`. */

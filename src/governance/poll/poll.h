@@ -318,15 +318,10 @@ void poll_verdict_now(const struct poll *poll, uint32_t question, struct tally_v
 void poll_verdict_if(const struct poll *poll, uint32_t question, uint32_t absent_halvings,
                      struct tally_verdict *verdict, struct contest_result *result);
 
-/* Writes the calculation behind a verdict. Only a question with options needs `result`. Its text
- * has two forms: one for the stored decision (contest_explain), and one for answers
- * (contest_summarize). */
-enum poll_text {
-    POLL_TEXT_STORED,
-    POLL_TEXT_SHOWN
-};
+/* Writes the calculation behind a verdict. Only a question with options needs `result`, and has
+ * several wordings. */
 void poll_explain(const struct poll *poll, uint32_t question, const struct tally_verdict *verdict,
-                  const struct contest_result *result, enum poll_text kind,
+                  const struct contest_result *result, enum contest_wording wording,
                   char text[CONTEST_TEXT_BYTES]);
 
 /* Returns the rule, the number of options and the seats of a question with options, as the counting

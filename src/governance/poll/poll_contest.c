@@ -68,7 +68,7 @@ void poll_verdict_if(const struct poll *poll, uint32_t question, uint32_t absent
 }
 
 void poll_explain(const struct poll *poll, uint32_t question, const struct tally_verdict *verdict,
-                  const struct contest_result *result, enum poll_text kind,
+                  const struct contest_result *result, enum contest_wording wording,
                   char text[CONTEST_TEXT_BYTES])
 {
     const struct poll_question *asked = &poll->questions[question];
@@ -87,11 +87,7 @@ void poll_explain(const struct poll *poll, uint32_t question, const struct tally
     for (uint32_t i = 0; i < asked->option_count; i++) {
         ids[i] = poll_options(poll, asked)[i].id;
     }
-    if (kind == POLL_TEXT_STORED) {
-        contest_explain(result, &contest, &sums, ids, text);
-    } else {
-        contest_summarize(result, &contest, &sums, ids, text);
-    }
+    contest_explain(result, &contest, &sums, ids, wording, text);
 }
 
 /* --- The record POLL --- */

@@ -138,7 +138,7 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     memcpy(id + poll->id.size + 1, question->id.data, question->id.size);
     pair_string(buffer, "id", slice_of(id, size));
     pair_text(buffer, "outcome", tally_outcome_name(decision->verdict.outcome));
-    enum conclave_code code = decision_write_text(buffer, decision, poll);
+    enum conclave_code code = decision_write_text(buffer, decision, poll, query->wording);
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -240,7 +240,11 @@ enum conclave_code query_decision_get(const struct query *query)
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    code = get_decision(query, &params, poll);
+    struct query worded = *query;
+    if (params.wording != 0 && params.wording < CONTEST_WORDING_LATEST) {
+        worded.wording = (enum contest_wording)params.wording;
+    }
+    code = get_decision(&worded, &params, poll);
     poll_free(poll);
     return code;
 }

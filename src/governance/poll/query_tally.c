@@ -65,7 +65,7 @@ static enum conclave_code write_result(const struct query *query, struct buffer 
     if (result->verdict.outcome == 0) {
         shown = slice_of_text("hidden until the trustees open the poll");
     } else if (asked->option_count > 0 || stored.size == 0) {
-        poll_explain(poll, question, &result->verdict, result, POLL_TEXT_SHOWN, text);
+        poll_explain(poll, question, &result->verdict, result, query->wording, text);
         shown = slice_of_text(text);
     }
     write_verdict(buffer, &result->verdict, shown);

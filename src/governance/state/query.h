@@ -8,6 +8,7 @@
 
 #include "common/codec/writer.h"
 #include "governance/state/context.h"
+#include "governance/tally/contest.h"
 
 struct query {
     const struct schema_query *schema; /* the schema of the query's parameters and items */
@@ -18,7 +19,8 @@ struct query {
     struct slice digest;
     struct buffer *answer;
     struct codec_error *error;
-    bool withholds; /* the answer will be filtered (text/withheld.h) */
+    bool withholds;               /* the answer will be filtered (text/withheld.h) */
+    enum contest_wording wording; /* of the texts that explain a count */
 };
 
 /* Reads the parameters into the struct of the query's description, such as `struct

@@ -135,20 +135,24 @@ void contest_decide(const struct contest_parts *parts, const struct contest *con
 bool contest_settled(const struct contest_parts *parts, const struct contest *contest,
                      const struct tally_roll *roll, const struct tally_outstanding *outstanding);
 
+/* The wordings of contest_explain. Exports and backups have these texts, and `conclave verify`
+ * derives them again. So a released wording never changes: to say something in other words, add a
+ * wording, and make it the latest. */
+enum contest_wording {
+    /* The text that decisions store. Releases up to state machine version 4 also show it. */
+    CONTEST_WORDING_STORED = 1,
+    /* Also names the options that were elected without the quota, and any tie that a rule resolved:
+     * "quota 2 of 2 not reached: a; the listed order broke a tie of a, b". */
+    CONTEST_WORDING_TIES = 2,
+    CONTEST_WORDING_LATEST = CONTEST_WORDING_TIES
+};
+
 /* Writes the calculation for people, such as "a 5, b 4, c 3 of 8, pass > 1/2: a". `ids` are the
- * options' ids. Leaves out options that do not fit. NUL-terminated. Decisions store this text, so
- * it must never change. People are shown contest_summarize. */
+ * options' ids. Leaves out options that do not fit. NUL-terminated. */
 #define CONTEST_TEXT_BYTES 1024u
 void contest_explain(const struct contest_result *result, const struct contest *contest,
                      const struct contest_sums *sums, const struct slice *ids,
-                     char text[CONTEST_TEXT_BYTES]);
-
-/* Writes the text of contest_explain, but also names the options that were elected without the
- * quota, and any tie that a rule resolved: "quota 2 of 2 not reached: a; the listed order broke a
- * tie of a, b". */
-void contest_summarize(const struct contest_result *result, const struct contest *contest,
-                       const struct contest_sums *sums, const struct slice *ids,
-                       char text[CONTEST_TEXT_BYTES]);
+                     enum contest_wording wording, char text[CONTEST_TEXT_BYTES]);
 
 /* Returns whether a rule resolved the tie, and another choice might have changed the winners. For
  * stv, returns false only if the stages prove that it could not. */

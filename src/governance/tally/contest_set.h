@@ -40,7 +40,6 @@ typedef struct {
 #define contest_result      contest_wide_result
 #define contest_stage       contest_wide_stage
 #define contest_sum         contest_wide_sum
-#define contest_summarize   contest_wide_summarize
 #define contest_sums        contest_wide_sums
 #define contest_tie         contest_wide_tie
 #define contest_tie_matters contest_wide_tie_matters

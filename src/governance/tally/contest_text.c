@@ -1,4 +1,5 @@
-/* Writes the calculation behind the outcome of a question with several options. */
+/* Writes the calculation behind the outcome of a question with several options. Released
+ * texts must not change: see enum contest_wording. */
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -15,7 +16,7 @@ struct text {
     char *bytes;
     size_t size;
     size_t lists_end; /* at this size of the text, lists are truncated */
-    bool is_summary;  /* for contest_summarize; false: for contest_explain */
+    enum contest_wording wording;
 };
 
 static void add(struct text *text, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -172,15 +173,15 @@ static void add_tie(struct text *text, const struct contest_result *result, cons
     add(text, " tied for %u seat%s", tie->seats, tie->seats == 1 ? "" : "s");
 }
 
-/* Writes the leaders. A summary lists the options that were elected without the quota separately.
- * These are always the last leaders. */
+/* Writes the leaders. Later wordings list the options that were elected without the quota
+ * separately. These are always the last leaders. */
 static void add_winners(struct text *text, const struct contest_result *result,
                         const struct contest *contest, const struct slice *ids)
 {
     uint32_t count = result->leader_count;
     uint32_t reached = count;
-    while (text->is_summary && contest->rule->method == TALLY_STV && reached > 0 &&
-           !contest_has_quota(result, result->leaders[reached - 1])) {
+    while (text->wording >= CONTEST_WORDING_TIES && contest->rule->method == TALLY_STV &&
+           reached > 0 && !contest_has_quota(result, result->leaders[reached - 1])) {
         reached--;
     }
     if (reached == 0 && count > 0) {
@@ -287,24 +288,18 @@ static void add_all(struct text *text, const struct contest_result *result,
         tally_explain(&result->verdict, contest->rule, gate);
         add(text, ", but %s", gate);
     }
-    if (text->is_summary && outcome != TALLY_TIED && !add_broken_ties(text, result, contest, ids)) {
+    if (text->wording >= CONTEST_WORDING_TIES && outcome != TALLY_TIED &&
+        !add_broken_ties(text, result, contest, ids)) {
         add_even_votes(text, result, contest, sums, ids);
     }
 }
 
 void contest_explain(const struct contest_result *result, const struct contest *contest,
                      const struct contest_sums *sums, const struct slice *ids,
-                     char bytes[CONTEST_TEXT_BYTES])
+                     enum contest_wording wording, char bytes[CONTEST_TEXT_BYTES])
 {
+    ASSERT(wording >= CONTEST_WORDING_STORED && wording <= CONTEST_WORDING_LATEST);
+    struct text text = {.bytes = bytes, .lists_end = LISTS_BYTES, .wording = wording};
     bytes[0] = '\0';
-    add_all(&(struct text){.bytes = bytes, .lists_end = LISTS_BYTES}, result, contest, sums, ids);
-}
-
-void contest_summarize(const struct contest_result *result, const struct contest *contest,
-                       const struct contest_sums *sums, const struct slice *ids,
-                       char bytes[CONTEST_TEXT_BYTES])
-{
-    bytes[0] = '\0';
-    add_all(&(struct text){.bytes = bytes, .lists_end = LISTS_BYTES, .is_summary = true}, result,
-            contest, sums, ids);
+    add_all(&text, result, contest, sums, ids);
 }

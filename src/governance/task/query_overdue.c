@@ -36,7 +36,7 @@ static enum conclave_code write_decision(const struct query *query, struct buffe
     pair_string(item, "question", question_id);
     pair_string(item, "title", poll->questions[decision.question].title);
     pair_text(item, "outcome", tally_outcome_name(decision.verdict.outcome));
-    code = decision_write_text(item, &decision, poll);
+    code = decision_write_text(item, &decision, poll, query->wording);
     pair_u64(item, "time", decision.time_ms);
     return code;
 }

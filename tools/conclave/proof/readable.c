@@ -226,18 +226,21 @@ static int set_early(json_t *decision, const struct audit_poll *poll)
     return json_object_set_new(decision, "closed_early", early);
 }
 
-json_t *readable_decision(const struct audit *audit, const char *poll, const char *question)
+json_t *readable_decision(const struct audit *audit, const char *poll, const char *question,
+                          enum contest_wording wording)
 {
     ASSERT(audit != NULL && poll != NULL && question != NULL);
     struct buffer params;
     const struct audit_matter *matter =
         audit_matter(audit, slice_of_text(poll), slice_of_text(question));
     buffer_init(&params, LIMIT_FRAME_BYTES);
-    codec_write_map(&params, 2);
+    codec_write_map(&params, 3);
     codec_write_text(&params, "poll");
     codec_write_text(&params, poll);
     codec_write_text(&params, "question");
     codec_write_text(&params, question);
+    codec_write_text(&params, "wording");
+    codec_write_u64(&params, wording);
     json_t *decision = ask(audit, "decision.get", &params);
     const struct audit_poll *of = audit_poll(audit, slice_of_text(poll));
     if (decision == NULL) {
@@ -248,6 +251,9 @@ json_t *readable_decision(const struct audit *audit, const char *poll, const cha
     (void)json_object_del(decision, "roll_groups");
     (void)json_object_del(decision, "enacted_index");
     (void)json_object_del(decision, "earlier_statements");
+    if (wording < CONTEST_WORDING_TIES) { /* the releases with that wording lack this list */
+        (void)json_object_del(json_object_get(decision, "tally"), "tiebreaks");
+    }
     int failed = json_object_set_new(decision, "schema", json_string("conclave.decision.v1"));
     if (matter != NULL && of != NULL) {
         failed |= set_links(decision, matter) | set_early(decision, of);

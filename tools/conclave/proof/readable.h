@@ -8,6 +8,7 @@
 
 #include <jansson.h>
 
+#include "governance/tally/contest.h"
 #include "proof/audit/audit.h"
 
 #define READABLE_WHERE_BYTES 96u
@@ -35,7 +36,8 @@ json_t *readable_entry(const struct audit_entry *entry, const struct audit_summa
 /* Returns the line of a decision. If the auditor gives a second opinion (proof/audit/audit.h), the
  * links to other decisions are those that the auditor has computed. Returns NULL if memory runs out
  * or the log has no such decision. */
-json_t *readable_decision(const struct audit *audit, const char *poll, const char *question);
+json_t *readable_decision(const struct audit *audit, const char *poll, const char *question,
+                          enum contest_wording wording);
 
 /* Returns what a node with this log would answer to cluster.get, or NULL if memory runs out. */
 json_t *readable_cluster(const struct audit *audit);

@@ -208,7 +208,7 @@ static json_t *linked_decision(struct scope *scope, const struct verify *verify,
         return NULL;
     }
     const char *poll = scope_copy(scope, slice_of(link, (size_t)(slash - link)));
-    json_t *decision = readable_decision(verify->audit, poll, slash + 1);
+    json_t *decision = readable_decision(verify->audit, poll, slash + 1, CONTEST_WORDING_LATEST);
     return decision == NULL ? NULL : scope_json(scope, decision);
 }
 
@@ -296,12 +296,39 @@ static void adopt_marks(const json_t *shown, json_t *derived)
     }
 }
 
+/* Returns whether two lines of a decision agree in the fields that depend on the wording. */
+static bool is_worded_alike(const json_t *shown, const json_t *derived)
+{
+    struct readable_difference unused = {.where = ""};
+    return json_equal(json_object_get(shown, "text"), json_object_get(derived, "text")) &&
+           !readable_differs(json_object_get(json_object_get(shown, "tally"), "tiebreaks"),
+                             json_object_get(json_object_get(derived, "tally"), "tiebreaks"),
+                             &unused);
+}
+
+/* Derives a decision in the wording that its line has. The file's head cannot tell which that is,
+ * because different releases may have written the parts of one backup. If no wording fits,
+ * uses the latest one, so that the caller's comparison reports the difference. */
+static json_t *derive_as_worded(const struct verify *verify, const json_t *json)
+{
+    const char *poll = convert_text(json, "poll");
+    const char *question = convert_text(json, "question");
+    for (enum contest_wording wording = CONTEST_WORDING_LATEST; wording >= CONTEST_WORDING_STORED;
+         wording--) {
+        json_t *derived = readable_decision(verify->audit, poll, question, wording);
+        if (derived == NULL || is_worded_alike(json, derived)) {
+            return derived;
+        }
+        json_decref(derived);
+    }
+    return readable_decision(verify->audit, poll, question, CONTEST_WORDING_LATEST);
+}
+
 static int compare_decision(struct verify *verify, const json_t *json)
 {
     struct scope scope = {.parent = &verify->cli->scope};
     json_t *shown = without_later_links(verify, &scope, json);
-    json_t *derived = readable_decision(verify->audit, convert_text(json, "poll"),
-                                        convert_text(json, "question"));
+    json_t *derived = derive_as_worded(verify, json);
     /* Later entries can change these fields, so only a recovered backup has them. */
     if (json_object_get(json, "in_force") == NULL) {
         (void)json_object_del(derived, "in_force");

@@ -24,7 +24,7 @@ static void expect(const struct tally_rule *rule, uint32_t seats, const struct c
     struct contest_result result = {0};
     char text[CONTEST_TEXT_BYTES];
     contest_decide(&parts, &contest, &roll, &result);
-    contest_explain(&result, &contest, sums, ids, text);
+    contest_explain(&result, &contest, sums, ids, CONTEST_WORDING_STORED, text);
     assert_string_equal(text, expected);
 }
 
@@ -81,9 +81,9 @@ static void expect_both(const struct contest *contest, const struct contest_sums
     const struct contest_parts parts = {.tally = {.cast = &tally}, .cast = sums};
     char text[CONTEST_TEXT_BYTES];
     contest_decide(&parts, contest, &roll, result);
-    contest_explain(result, contest, sums, letters, text);
+    contest_explain(result, contest, sums, letters, CONTEST_WORDING_STORED, text);
     assert_string_equal(text, stored);
-    contest_summarize(result, contest, sums, letters, text);
+    contest_explain(result, contest, sums, letters, CONTEST_WORDING_TIES, text);
     assert_string_equal(text, summary);
 }
 
@@ -187,7 +187,7 @@ static void the_longest_text(void **state)
             sums.votes[i] = weight * LIMIT_SCORE - i;
         }
         contest_decide(&parts, &contest, &all, &result);
-        contest_explain(&result, &contest, &sums, ids, text);
+        contest_explain(&result, &contest, &sums, ids, CONTEST_WORDING_STORED, text);
         (void)snprintf(end, sizeof end,
                        ": %.*s, but experts: 999999 of 1000000 approvals, 0 objections of at most "
                        "1000000: no",
@@ -199,7 +199,7 @@ static void the_longest_text(void **state)
         }
         result = (struct contest_result){0};
         contest_decide(&parts, &contest, &all, &result);
-        contest_summarize(&result, &contest, &sums, ids, text);
+        contest_explain(&result, &contest, &sums, ids, CONTEST_WORDING_TIES, text);
         assert_non_null(strstr(text, ": no; the listed order broke a tie of A"));
     }
 }

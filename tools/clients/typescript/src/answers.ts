@@ -368,6 +368,8 @@ export interface Queries {
     poll: string;
     /** Its question */
     question: string;
+    /** The latest wording of `text` to use, to check an old export; default: the node's latest */
+    wording?: number | Integer;
   };
   'decisions': {
     /** Start after this decision: poll/question */

@@ -218,8 +218,8 @@ static json_t *verdict_of(const struct writing *writing)
     for (uint32_t i = 0; i < CONTEST_PLACES; i++) {
         ids[i] = slice_of_text(recount->options[i].id);
     }
-    contest_summarize(&writing->counted->result, &recount->contest, &writing->counted->sums, ids,
-                      text);
+    contest_explain(&writing->counted->result, &recount->contest, &writing->counted->sums, ids,
+                    CONTEST_WORDING_LATEST, text);
     return json_pack("{s:s, s:s, s:o, s:b, s:o, s:b, s:o, s:b, s:b, s:o, s:o, s:b}", "outcome",
                      tally_outcome_name(verdict->outcome), "text", text, "support",
                      two(verdict->support, verdict->support_of), "passes", verdict->support_passes,
