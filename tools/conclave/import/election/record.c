@@ -77,7 +77,7 @@ static int check_sizes(const struct recording *recording)
 /* Returns whether the poll has the same question: method, seats and candidates. */
 static bool is_same_question(const struct recording *recording, struct answer poll)
 {
-    static const char *const paths[] = {"title", "method", "options", "seats", "none"};
+    static const char *const paths[] = {"title", "method", "options", "seats"};
     struct answer theirs = answer_at(poll, "questions.0");
     struct answer ours = recording->import->question;
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
@@ -85,16 +85,44 @@ static bool is_same_question(const struct recording *recording, struct answer po
             return false;
         }
     }
-    return answer_is(theirs, "rule.unranked", answer_text(ours, "rule.unranked"));
+    /* With approval the cluster names `none` by itself, and --none is only for rankings. */
+    return !answer_is(ours, "method", "ranked") ||
+           (json_equal(answer_at(theirs, "none").json, answer_at(ours, "none").json) &&
+            answer_is(theirs, "rule.unranked", answer_text(ours, "rule.unranked")));
+}
+
+/* Gives the candidates the names that they have in an existing poll, and counts again. The release
+ * with state machine version 4 named a candidate of a grid by the whole header: "Chair [Ann]"
+ * instead of "Ann". So only a name that contains ours is taken. Returns 0, or the exit status. */
+static int adopt_names(struct election_import *import, struct answer question)
+{
+    struct recount *recount = &import->recount;
+    bool is_renamed = false;
+    for (uint32_t i = 0; i < recount->contest.options; i++) {
+        struct recount_option *ours = &recount->options[i];
+        struct answer theirs = answer_item(answer_at(question, "options"), i);
+        const char *title = answer_text(theirs, "title");
+        if (strcmp(title, ours->title) != 0 && strstr(title, ours->title) != NULL) {
+            snprintf(ours->title, sizeof ours->title, "%s", title);
+            snprintf(ours->id, sizeof ours->id, "%s", answer_text(theirs, "id"));
+            is_renamed = true;
+        }
+    }
+    if (is_renamed) {
+        import->question = answer_own(&import->cli->scope, recount_count(recount));
+    }
+    return import->question.json == NULL ? cli_no_memory(import->cli) : 0;
 }
 
 /* Checks that an existing poll is from the same files and options. */
 static int check_poll(const struct recording *recording, struct answer poll)
 {
     if (import_poll_has_hash(poll, recording->import->sha256) &&
-        answer_is(poll, "imported.source", recording->import->source) &&
-        is_same_question(recording, poll)) {
-        return 0;
+        answer_is(poll, "imported.source", recording->import->source)) {
+        int status = adopt_names(recording->import, answer_at(poll, "questions.0"));
+        if (status != 0 || is_same_question(recording, poll)) {
+            return status;
+        }
     }
     return cli_error(recording->cli, CONCLAVE_DUPLICATE_ID, "import this one with another --id",
                      "the poll %s is there already, from other files, with other options or "
