@@ -139,17 +139,28 @@ members:
     assert.deepEqual(answers.map((answer) => answer.a), ['no', ['tea']]);
   });
 
+  await t.test('a list in YAML and a pipe may be as large as other files', async () => {
+    const entry = (i) => `- {id: m${i}, unused: [${'twenty-letters-of-text,'.repeat(110_000)}]}\n`;
+    const list = write('large.yaml', Array.from({ length: 20 }, (_, i) => entry(i + 1)).join('')); // 48 MiB, 2,200,000 values
+    const read = await cluster.conclave(['member', 'admit', '--check', '--make-keys', cluster.directory, '--file', list]);
+    assert.equal(read.status, 0, read.error);
+    assert.match(read.out, /\bm20\b/);
+    const input = `2 1\n${`1 2 1 0 # ${'x'.repeat(1000)}\n`.repeat(70_000)}0\n"a"\n"b"\n"Seat"\n`; // 67 MiB
+    assert.equal((await cluster.json(['import', 'election', '--check', '-'], { input })).ballots, '70000');
+  });
+
   await t.test('a file past a limit is refused with that limit', async () => {
     const huge = 'x'.repeat(9 << 20);
     const bomb = Array.from({ length: 12 }, (_, i) => `a${i + 1}: &a${i + 1} [${`*a${i},`.repeat(9)}]\n`).join('');
     await refused(putTrack, write('a.yaml', `title: ${'['.repeat(200_000)}`), /a\.yaml:1: .* limit of 64 levels/);
     await refused(putTrack, write('a.yaml', `a0: &a0 x\n${bomb}`), /a\.yaml:\d+: .* limit of 1 MiB/);
     await refused(putTrack, write('a.json', `{"a": [${'1,'.repeat(100_000)}1]}`), /a\.json:1: .* limit of 100000/);
-    await refused(admit, write('a.yaml', `a0: &a0 x\n${bomb}`), /a\.yaml:8: .* aliases .* limit of 2000000/);
+    await refused(admit, write('a.yaml', `a0: &a0 x\n${bomb}`), /a\.yaml:8: .* aliases .* limit of 32 MiB/);
     // The second document would end the loading: only the check before it can see the aliases.
-    await refused(admit, write('a.yaml', `- id: a\n---\na0: &a0 x\n${bomb}`), /a\.yaml:10: .* aliases .* limit of 2000000/);
+    await refused(admit, write('a.yaml', `- id: a\n---\na0: &a0 x\n${bomb}`), /a\.yaml:10: .* aliases .* limit of 32 MiB/);
     await refused(admit, write('a.yaml', '- &a x\n'.repeat(100_001)), /a\.yaml:100001: .* anchors than the limit of 100000/);
-    await refused(admit, write('a.yaml', `- a: b: c\n${huge.repeat(5)}`), /a\.yaml: .* limit of 40 MiB for YAML/);
+    fs.truncateSync(write('large.yaml', '- id: a\n'), (256 << 20) + 1);
+    await refused(admit, path.join(cluster.directory, 'large.yaml'), /large\.yaml.* 256 MiB/);
     const secret = write('secret', 'x'.repeat(256));
     fs.chmodSync(secret, 0o600);
     await refused(['notify', '--once', '--command', 'true', '--secret'], secret, /limit of 255 bytes/);

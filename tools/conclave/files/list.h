@@ -12,19 +12,16 @@
 #include "files/problems.h"
 #include "files/tree.h"
 
-#define LIST_FILE_BYTES  (256u * 1024u * 1024u)
-#define LIST_VALUE_BYTES (8u * 1024u * 1024u) /* limit of one value; in CSV, of one row */
-#define LIST_ENTRIES_MAX LIMIT_MEMBERS
-#define LIST_VALUES_MAX  (20u * LIST_ENTRIES_MAX) /* most values in a JSON file */
-/* YAML has lower limits, so that libyaml reaches any of them within a second. */
-#define LIST_YAML_BYTES      (40u * 1024u * 1024u)
-#define LIST_YAML_VALUES_MAX 2000000u
-#define LIST_ALIAS_BYTES     (32u * 1024u * 1024u)
-#define LIST_COLUMNS_MAX     256u
-#define LIST_FIELDS_MAX      16u
-#define LIST_NAME_BYTES      64u /* size of a normalised column name */
-#define LIST_NO_FIELD        LIST_FIELDS_MAX
-#define LIST_UNUSED_BYTES    512u
+#define LIST_FILE_BYTES   (256u * 1024u * 1024u)
+#define LIST_VALUE_BYTES  (8u * 1024u * 1024u) /* limit of one value; in CSV, of one row */
+#define LIST_ENTRIES_MAX  LIMIT_MEMBERS
+#define LIST_VALUES_MAX   (20u * LIST_ENTRIES_MAX) /* most values in JSON or YAML */
+#define LIST_ALIAS_BYTES  (32u * 1024u * 1024u)
+#define LIST_COLUMNS_MAX  256u
+#define LIST_FIELDS_MAX   16u
+#define LIST_NAME_BYTES   64u /* size of a normalised column name */
+#define LIST_NO_FIELD     LIST_FIELDS_MAX
+#define LIST_UNUSED_BYTES 512u
 
 /* A field and the names of its column, separated by spaces, in lower case with letters and digits
  * only. The first name is the main one, the others are synonyms. The first field of a table is the

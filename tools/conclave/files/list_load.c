@@ -18,7 +18,7 @@ const struct bounds_limits list_limits = {
 
 const struct tree_limits list_yaml_limits = {.bounds = {.value_bytes = LIST_VALUE_BYTES,
                                                         .items = LIST_ENTRIES_MAX,
-                                                        .values = LIST_YAML_VALUES_MAX},
+                                                        .values = LIST_VALUES_MAX},
                                              .alias_bytes = LIST_ALIAS_BYTES};
 
 struct outline {
@@ -68,7 +68,7 @@ static struct slice unread(const struct outline *outline)
 static size_t read_yaml(void *context, uint8_t *piece, size_t size)
 {
     struct outline *outline = context;
-    if (outline->input->size > LIST_YAML_BYTES || !fill(outline)) {
+    if (!fill(outline)) {
         return 0;
     }
     size = unread(outline).size < size ? unread(outline).size : size;
@@ -116,29 +116,6 @@ static void count_csv(struct table *table, struct slice piece, struct bounds *bo
     }
 }
 
-static void check_yaml(struct outline *outline)
-{
-    char size[BOUNDED_FILE_SIZE_BYTES];
-    uint8_t piece[PIECE_BYTES];
-    struct stat info;
-    bool is_large = outline->input->is_regular && fstat(fileno(outline->input->file), &info) == 0 &&
-                    info.st_size > (off_t)LIST_YAML_BYTES;
-    if (!is_large) {
-        yaml_events_check(&list_yaml_limits, read_yaml, outline, &outline->problems);
-        /* The check stops at a syntax error. Read the rest of the input, because the size of a pipe
-         * is only known at its end. */
-        while (problems_count(&outline->problems) == 0 &&
-               read_yaml(outline, piece, sizeof piece) > 0) {
-        }
-    }
-    if (is_large || outline->input->size > LIST_YAML_BYTES) {
-        problems_add(&outline->problems, 0,
-                     "the file is larger than the limit of %s for YAML: split it, or save it as "
-                     "CSV or JSON",
-                     bounded_file_size_text(LIST_YAML_BYTES, size));
-    }
-}
-
 static void check_csv_or_json(struct outline *outline, bool is_csv)
 {
     char text[BOUNDS_PROBLEM_BYTES];
@@ -170,7 +147,7 @@ static bool check(struct bounded_file *input, void *context)
     }
     enum list_format format = list_format_of(outline->problems.file, unread(outline));
     if (format == LIST_YAML || format == LIST_JSON_OR_YAML) {
-        check_yaml(outline);
+        yaml_events_check(&list_yaml_limits, read_yaml, outline, &outline->problems);
     } else {
         check_csv_or_json(outline, format == LIST_CSV);
     }

@@ -500,10 +500,9 @@ static void endless_input_is_refused(void **state)
     election_init(&election);
     election.problems.file = "-";
     bounded_file_begin(&input, file, FILE_LIMITS_BYTES, &contents);
-    input.size = FILE_LIMITS_PIPE_BYTES; /* as if so much had come before */
-    assert_false(election_check(&election, &input));
-    assert_non_null(strstr(convert_text(json_array_get(election.problems.items, 0), "text"),
-                           "64 MiB for pipes"));
+    input.size = (size_t)2048 * 1024 * 1024 - strlen(text) + 1; /* as if so much had come before */
+    assert_true(election_check(&election, &input));
+    assert_int_equal(bounded_file_finish(&input), CONCLAVE_TOO_LARGE);
     bounded_file_close(&input);
     assert_int_equal(fclose(file), 0);
     election_close(&election);

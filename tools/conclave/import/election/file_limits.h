@@ -12,7 +12,6 @@
 
 #define FILE_LIMITS_MIB          ((size_t)1024 * 1024)
 #define FILE_LIMITS_BYTES        (2048 * FILE_LIMITS_MIB)
-#define FILE_LIMITS_PIPE_BYTES   (64 * FILE_LIMITS_MIB) /* for input of unknown size */
 #define FILE_LIMITS_LINE_BYTES   FILE_LIMITS_MIB
 #define FILE_LIMITS_RECORD_BYTES (16 * FILE_LIMITS_MIB)
 /* Most values in a record; in XML, elements and attributes. */

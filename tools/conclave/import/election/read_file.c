@@ -137,14 +137,6 @@ static bool check_pieces(struct election *election, struct bounded_file *input, 
         if (!file_limits_check(&limits, text)) {
             return false;
         }
-        if (!input->is_regular && input->size > FILE_LIMITS_PIPE_BYTES) {
-            problems_add(&election->problems, 0,
-                         "the input is past the limit of %zu MiB for pipes: save it as a file, "
-                         "which may have %zu MiB",
-                         FILE_LIMITS_PIPE_BYTES / FILE_LIMITS_MIB,
-                         FILE_LIMITS_BYTES / FILE_LIMITS_MIB);
-            return false;
-        }
         size = bounded_file_next(input, piece, PIECE_BYTES);
         text = narrowed(piece, size, utf16);
     }
