@@ -118,6 +118,7 @@ conclave_layer(node/daemon EXCEPT main.c
             PkgConfig::RAFT PkgConfig::LMDB PkgConfig::SODIUM)
 
 include(Programs) # conclaved, conclave
+include(QuickBuild)
 include(Bench) # conclave-bench
 include(Tests)
 include(Install)

@@ -23,7 +23,7 @@ show() { # prints the command and its output
 }
 shown() { # runs the command, with its output indented
     # Coloured output ends with the line "\e[0m", which is not indented.
-    CLICOLOR_FORCE=$terminal COLUMNS=$((columns - 3)) "$@" 2>&1 | sed '/^\x1b\[0m$/!s/^./   &/'
+    CLICOLOR_FORCE=$terminal COLUMNS=$((columns - 3)) "$@" 2>&1 | sed -u '/^\x1b\[0m$/!s/^./   &/'
 }
 quoted() { # WORD: quotes it for the shell if necessary
     if [[ "$1" =~ ^[A-Za-z0-9_./:=,@%+-]+$ ]]; then printf '%s' "$1"; else printf "'%s'" "${1//\'/\'\\\'\'}"; fi
@@ -107,19 +107,8 @@ build() {
     heading "Build"
     cd "$here" || exit
     show "$here/tools/setup" --build
-    if [ ! -f build/release/build.ninja ]; then # an existing build keeps its tests
-        show cmake --preset release -DBUILD_TESTING=OFF >"$directory/configure.out" || { cat "$directory/configure.out"; exit 1; }
-        head -n 1 "$directory/configure.out"
-    fi
-    local command=(cmake --build --preset release --target conclave conclaved conclave-web libconclave) # all that `cmake --install` needs
-    printf '%s$ %s%s\n' "$blue" "${command[*]}" "$plain"
-    "${command[@]}" 2>&1 | while IFS= read -r line; do
-        if [[ "$line" =~ ^\[([0-9]+)/([0-9]+)\] ]]; then
-            progress "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}" "steps"
-        elif [ "$line" != "ninja: no work to do." ]; then
-            printf '   %s\n' "$line"
-        fi
-    done
+    printf '%s$ tools/build%s\n' "$blue" "$plain"
+    tools/build # not through `show`, because its progress needs the terminal
     export CONCLAVE_BIN_DIR=$here/build/release
 }
 

@@ -20,8 +20,9 @@ if(NOT CMAKE_BUILD_TYPE AND PROJECT_IS_TOP_LEVEL)
     set(CMAKE_BUILD_TYPE Release CACHE STRING "Release or Debug" FORCE)
 endif()
 
-# NDEBUG is never defined: assertions are part of what we ship.
-set(CMAKE_C_FLAGS_RELEASE "-O2 -g")
+# NDEBUG is never defined: assertions are part of what we ship. -g1 is enough for stack traces and profiles, and compiles faster.
+# Packages are built as RelWithDebInfo.
+set(CMAKE_C_FLAGS_RELEASE "-O2 -g1")
 set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -g")
 if(CONCLAVE_SANITIZE)
     set(CMAKE_C_FLAGS_DEBUG "-O1 -g") # instrumented code is too slow without

@@ -2,7 +2,6 @@
 file(GLOB GENERATOR_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tests/generator/*.c")
 add_library(conclave_generator OBJECT ${GENERATOR_SOURCES} "${PROJECT_SOURCE_DIR}/tests/sim/sim_sign.c"
     "${PROJECT_SOURCE_DIR}/tests/sim/sim_curve.c")
-target_compile_options(conclave_generator PRIVATE "$<$<CONFIG:Release>:-g1>")
 target_link_libraries(conclave_generator PUBLIC conclave_test_support conclave_cli PkgConfig::XXHASH)
 target_link_options(conclave_generator INTERFACE ${TEST_LINKER})
 wrap_sodium(conclave_generator)

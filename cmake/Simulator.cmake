@@ -4,7 +4,6 @@ list(FILTER SIM_SOURCES EXCLUDE REGEX "/test_[^/]*\\.c$")
 add_library(conclave_sim STATIC ${SIM_SOURCES} "${PROJECT_SOURCE_DIR}/tests/support/actors.c"
     "${PROJECT_SOURCE_DIR}/tests/support/log_memory.c" "${PROJECT_SOURCE_DIR}/tests/support/replica_change.c"
     "${PROJECT_SOURCE_DIR}/tests/support/hidden_play.c" "${PROJECT_SOURCE_DIR}/tests/unit/support/machine_json.c")
-target_compile_options(conclave_sim PRIVATE "$<$<CONFIG:Release>:-g1>")
 target_include_directories(conclave_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 target_link_libraries(conclave_sim PUBLIC
     conclave_trustee conclave_audit conclave_rpc conclave_net conclave_consensus conclave_log conclave_kv conclave_governance
