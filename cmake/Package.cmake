@@ -1,4 +1,4 @@
-# `cpack --config build/release/CPackConfig.cmake -B DIR` builds two Debian packages. The package conclave contains the programs, manuals,
+# cpack builds two Debian packages, when tools/packages runs it. The package conclave contains the programs, manuals,
 # completions, systemd units and their users, configuration templates, alert rules and a dashboard. The package libconclave-dev contains what C
 # programs need to use libconclave.
 #
@@ -11,6 +11,7 @@ set(PACKAGE_CONTACT "${CONCLAVE_PACKAGE_CONTACT}")
 if(NOT PACKAGE_CONTACT)
     conclave_package_contact(PACKAGE_CONTACT)
 endif()
+string(TIMESTAMP PACKAGE_DATE "%a, %d %b %Y %H:%M:%S +0000" UTC) # SOURCE_DATE_EPOCH can fix it
 configure_file("${PACKAGE_DIR}/changelog" "${PROJECT_BINARY_DIR}/changelog.Debian" @ONLY)
 
 install(FILES "${PACKAGE_DIR}/conclaved.ini" "${PACKAGE_DIR}/web.ini" DESTINATION /etc/conclave

@@ -2,7 +2,7 @@
 # A sample: one assembly on three hosts, and a Prometheus that watches them.
 all:
   vars:
-    conclave_package: conclave_0.1.0_amd64.deb
+    conclave_package: conclave_VERSION_amd64.deb  # from tools/packages
     conclave_assemblies:
       - name: hive
         officer: alice

@@ -1,15 +1,13 @@
 # Builds the image of Conclave in two stages. The first builds the Debian package. The second contains the package, its dependencies, and
 # conclave-container with the programs that it calls. compose.yml and the Helm chart use this image for all their parts.
 #
-#   docker build -t conclave:0.1.0 -f cluster/container/Dockerfile .
+#   docker build -t conclave:VERSION -f cluster/container/Dockerfile .
 FROM debian:trixie-slim AS build
 WORKDIR /src
 COPY . .
-RUN tools/setup --build \
-    && apt-get install -y --no-install-recommends dpkg-dev file \
-    && cmake --preset release -DBUILD_TESTING=OFF \
-    && cmake --build --preset release \
-    && cpack --config build/release/CPackConfig.cmake -B /packages
+# This step installs git, which gives the version of a clone.
+RUN tools/setup --packages
+RUN tools/packages --out /packages debian
 
 FROM debian:trixie-slim
 COPY --from=build /packages/conclave_*.deb /tmp/

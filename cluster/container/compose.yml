@@ -8,7 +8,7 @@
 name: conclave
 
 x-container: &container
-  image: conclave:0.1.0
+  image: conclave:local
   pull_policy: never  # the service setup1 builds it
   restart: unless-stopped
   stop_grace_period: 30s

@@ -43,12 +43,13 @@ test('the Python package', async (t) => {
   // The repository is a copy of the working tree's folder, so that changes are tested before they are committed.
   const repository = path.join(directory, 'repository');
   fs.cpSync(path.join(sourceDirectory, FOLDER), path.join(repository, FOLDER), { recursive: true });
+  fs.cpSync(path.join(sourceDirectory, 'tools/version'), path.join(repository, 'tools/version'));
   const git = (...args) => must('git', ['-C', repository, '-c', 'user.name=Test', '-c', 'user.email=test@example.org', ...args]);
   await git('init');
   await git('add', '.');
   await git('commit', '--no-gpg-sign', '-m', 'The package');
   await must(PYTHON, ['-m', 'build', '--no-isolation', '--outdir', 'dist', path.join(repository, FOLDER)]); // makes the wheel from the sdist
-  const [, version] = /VERSION ([\d.]+)\n\s+DESCRIPTION/.exec(read(sourceDirectory, 'CMakeLists.txt'));
+  const [version] = (await run(path.join(repository, 'tools/version'), [])).out.split(' ');
   const wheel = `conclave_client-${version}-py3-none-any.whl`;
   assert.deepEqual(fs.readdirSync(path.join(directory, 'dist')).map((name) => name.replace('-', '_').replace('client_', 'client-')).sort(),
     [wheel, `conclave_client-${version}.tar.gz`]);

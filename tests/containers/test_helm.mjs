@@ -1,6 +1,7 @@
 // Installs the Helm chart with the real Helm into a real API server, and runs the pods that the real StatefulSet controller makes.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
 import { run, sourceDirectory, until } from '../process/support/cluster.mjs';
@@ -25,6 +26,16 @@ test('the chart passes lint, and refuses wrong values', async () => {
     assert.equal(status, 1, values);
     assert.match(error, says);
   }
+});
+
+test('the packaged chart names the image of its version', async (t) => {
+  const out = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-chart-'));
+  t.after(() => fs.rmSync(out, { recursive: true }));
+  const [version] = (await run(path.join(sourceDirectory, 'tools/version'), [])).out.split(' ');
+  await must(path.join(sourceDirectory, 'tools/packages'), ['--out', out, 'chart']);
+  const options = [path.join(out, `conclave-${version}.tgz`), '--set', 'founding.officer=alice'];
+  await must('helm', ['lint', '--strict', ...options]);
+  assert.ok((await run('helm', ['template', 'hive', ...options])).out.includes(`conclave:${version}"`));
 });
 
 // Defines a resource type of the Prometheus operator, without its schema.

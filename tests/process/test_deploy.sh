@@ -22,13 +22,14 @@ fail() {
 # --- The packages ---
 
 somebody='Jo Doe <jo@example.org>'
-cpack --config "$build/CPackConfig.cmake" -B "$work/packages" -D CPACK_PACKAGE_CONTACT="$somebody" >"$work/cpack.log" 2>&1 || {
+cpack --config "$build/CPackConfig.cmake" -B "$work/packages" -D CPACK_PACKAGE_CONTACT="$somebody" \
+    -D CPACK_DEBIAN_COMPRESSION_TYPE=none >"$work/cpack.log" 2>&1 || {
     cat "$work/cpack.log"
     exit 1
 }
 package=$(echo "$work"/packages/conclave_*.deb)
 development=$(echo "$work"/packages/libconclave-dev_*.deb)
-version=$(sed -n 's/^ *VERSION \([0-9.]*\)$/\1/p' "$source_dir/CMakeLists.txt")
+read -r version _ < <("$source_dir/tools/version")
 [[ $(dpkg-deb -f "$package" Version) = "$version" ]] || fail "the package's version is not $version"
 
 dpkg-deb -x "$package" "$work/unpacked"

@@ -25,10 +25,11 @@ fail() {
     failed=1
 }
 
+read -r version commit < <("$source_dir/tools/version")
 for program in conclave conclaved conclave-web; do
     "$prefix/bin/$program" --help >/dev/null </dev/null || fail "$program --help ends with status $?"
-    "$prefix/bin/$program" --version </dev/null | grep -qF "$(sed -n 's/^ *VERSION \([0-9.]*\)$/\1/p' "$source_dir/CMakeLists.txt")" ||
-        fail "$program --version does not say the version of CMakeLists.txt"
+    "$prefix/bin/$program" --version </dev/null | grep -qE "^$program $version .*\(commit $commit\)$" ||
+        fail "$program --version does not say the version and the commit of tools/version"
 done
 
 for page in "$source_dir"/docs/man/*.[1-8]; do
@@ -98,7 +99,7 @@ by_cmake find_package -D CMAKE_PREFIX_PATH="$prefix"
 
 # Make a repository of the working tree, for FetchContent to clone.
 git init -q -b main "$work/repository"
-git -C "$source_dir" ls-files -z --cached --others --exclude-standard CMakeLists.txt cmake include src |
+git -C "$source_dir" ls-files -z --cached --others --exclude-standard CMakeLists.txt cmake include src tools/version |
     (cd "$source_dir" && xargs -0 cp --parents -t "$work/repository")
 git -C "$work/repository" add --all
 git -C "$work/repository" -c user.name=test -c user.email=test@localhost commit -q -m all

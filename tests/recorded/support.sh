@@ -171,6 +171,14 @@ measured() {
         -e '/leader/s/ +([0-9]+(ms|s|m) ?)+(\x1b\[0m)? *$/ UPTIME/'
 }
 
+# Hides what changes with the version in a backup's first line: the size of the file, if the input
+# states it correctly, and the id of a cluster that is restored from it.
+unversioned() { # BACKUP
+    local text
+    text=$(cat)
+    sed -E "s/\b$(stat -c %s "$1")\b/SIZE/; s/^(id +)[0-9a-f]{32}$/\1ID/" <<<"$text"
+}
+
 fold_json() { # breaks compact JSON into lines
     sed -E 's/(\},|\],|\[)(\{|"[a-z_]+":)/\1\n\2/g; s/\\n/&\n/g'
 }

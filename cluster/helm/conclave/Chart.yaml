@@ -2,6 +2,7 @@ apiVersion: v2
 name: conclave
 description: A replicated voting cluster, with its web gateway, trustees and backups
 type: application
-version: 0.1.0
-appVersion: 0.1.0
+# tools/packages replaces both with the commit's version.
+version: 0.2.0
+appVersion: 0.2.0
 kubeVersion: '>=1.25.0-0'

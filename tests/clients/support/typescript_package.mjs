@@ -1,4 +1,4 @@
-// Makes the TypeScript package as its README says, and installs it outside the checkout.
+// Makes the TypeScript package from its sources, and installs it outside the checkout.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import os from 'node:os';
