@@ -12,3 +12,5 @@ target_link_libraries(chaos-judge PRIVATE PkgConfig::JANSSON)
 add_library(chaos-clock MODULE "${CHAOS_DIR}/clock/clock.c")
 set_target_properties(chaos-clock PROPERTIES PREFIX "")
 target_link_libraries(chaos-clock PRIVATE ${CMAKE_DL_LIBS})
+
+add_custom_target(chaos DEPENDS conclave conclaved chaos-disk chaos-lan chaos-judge chaos-clock)

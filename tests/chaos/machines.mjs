@@ -8,7 +8,7 @@ import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
 import { Helper, run } from './lib/process.mjs';
-import { World } from './lib/world.mjs';
+import { HostWorld } from './lib/host_world.mjs';
 
 const programs = process.env.CONCLAVE_BIN_DIR;
 const pageBytes = 4096;
@@ -180,7 +180,7 @@ test('mapped memory and writes see the same content', { timeout: 900_000 }, asyn
 
 async function openHosts(t, hosts) {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-lan-'));
-  const world = await World.open({ nodes: hosts, seed: 1, directory, programs });
+  const world = await HostWorld.open({ nodes: hosts, seed: 1, directory, programs });
   t.after(async () => {
     await world.close();
     fs.rmSync(directory, { recursive: true });

@@ -1,6 +1,6 @@
 // A chaos run: creates the machines and the cluster, lets members vote, injects faults by a
-// schedule, ends them, and runs both checkers. tests/chaos/run starts this program in its own
-// namespaces, which end with it.
+// schedule, ends them, and runs both checkers. Except with --loopback, tests/chaos/run starts this
+// program in its own namespaces, which end with it.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -9,7 +9,9 @@ import { People } from './lib/clients.mjs';
 import { killDuringEffects } from './lib/effects.mjs';
 import { checkExactly } from './lib/exact.mjs';
 import { readFinals, readLog, settle, unlessDamaged } from './lib/finals.mjs';
-import { readOptions } from './lib/options.mjs';
+import { HostWorld } from './lib/host_world.mjs';
+import { unprivileged } from './lib/nemeses.mjs';
+import { names, readOptions } from './lib/options.mjs';
 import { writePicture } from './lib/picture.mjs';
 import { Replay } from './lib/replay.mjs';
 import { ask } from './lib/rpc.mjs';
@@ -20,6 +22,12 @@ import { World } from './lib/world.mjs';
 const killGapMs = [500, 2500];
 
 const options = readOptions();
+const leftOut = options.loopback && !options.kills ? (options.only ?? names).filter((name) => !unprivileged.includes(name)) : [];
+if (options.loopback) options.only = (options.only ?? names).filter((name) => unprivileged.includes(name));
+if (options.loopback && (options.effects || options.only.length === 0)) {
+  console.error(`tests/chaos: skipped: these faults need root: ${options.effects ? 'the power cuts of --effects' : leftOut.join(' ')}`);
+  process.exit(77);
+}
 const recoveryMs = options.recovery * 1000;
 const programs = process.env.CONCLAVE_BIN_DIR;
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-chaos-'));
@@ -166,13 +174,15 @@ function report(world, people, done, result) {
   const { counts, problems, second } = result;
   const all = [...world.violations, ...people.errors, ...problems, ...(second.ok ? [] : [`the second checker: ${second.text}`])];
   for (const { id, out: why } of world.nodes) if (why) say(`node ${id} was out at the end: ${why}`);
-  say(`${counts.acknowledged} ballots acknowledged, ${counts.refused} refused by a rule, ${counts.unknown} with unknown outcome, ${counts.reads} reads; `
-    + `${done.length} faults; ${result.polls} polls and ${result.entries} log entries, the same on ${result.nodes} nodes`);
-  say(`${counts.lost} lost, ${counts.doubled} doubled, ${counts.stale} stale, ${counts.wrong} wrong; the second checker: ${second.text.split('\n').at(-1)}`);
+  if (leftOut.length > 0) say(`faults left out, because they need root: ${leftOut.join(' ')}`);
+  say(`${done.length} faults; ${result.polls} polls and ${result.entries} log entries, the same on ${result.nodes} nodes; `
+    + `${counts.refused} ballots refused by a rule, ${counts.unknown} with unknown outcome; ${counts.reads} reads`);
+  say(`the second checker: ${second.text.split('\n').at(-1)}`);
+  say(`${counts.acknowledged} ballots acknowledged, ${counts.lost} lost, ${counts.doubled} doubled; ${counts.stale} stale and ${counts.wrong} wrong answers`);
   for (const problem of all.slice(0, 50)) say(`PROBLEM: ${problem}`);
-  say(all.length === 0 ? 'verdict: nothing was lost, doubled, stale or wrong' : `verdict: FAILED, ${all.length} problems; tests/chaos/run --nodes ${options.nodes} --minutes ${options.minutes} --seed ${options.seed} has the same schedule`);
+  say(all.length === 0 ? 'verdict: nothing was lost, doubled, stale or wrong' : `verdict: FAILED, ${all.length} problems; tests/chaos/run --nodes ${options.nodes} --minutes ${options.minutes} --seed ${options.seed}${options.loopback ? ' --loopback' : ''} has the same schedule`);
   fs.writeFileSync(path.join(out, 'report.txt'), `${lines.join('\n')}\n`);
-  fs.writeFileSync(path.join(out, 'report.json'), JSON.stringify({ options, counts, problems: all, faults: done, second: second.text }, null, 1));
+  fs.writeFileSync(path.join(out, 'report.json'), JSON.stringify({ options, leftOut, counts, problems: all, faults: done, second: second.text }, null, 1));
   writePicture(path.join(out, 'availability.svg'), { acknowledged: people.acknowledged, faults: done, options });
   return all.length === 0;
 }
@@ -188,7 +198,7 @@ function keepLogs(world, good) {
 
 // Lets members vote during the faults. Returns whether all was well.
 async function runVotes(world) {
-  say(`chaos: ${options.nodes} nodes, ${options.voters} voters, ${options.kills ? `${options.kills} kills of the leader` : `${options.minutes} minutes`}, seed ${options.seed}`);
+  say(`chaos: ${options.nodes} nodes, ${options.voters} voters, ${options.kills ? `${options.kills} kills of the leader` : `${options.minutes} min`}, seed ${options.seed}`);
   const historyFile = path.join(out, 'history.jsonl');
   const people = new People({ ...options, ...await openCluster(world), endpoints: world.nodes.map(({ id }) => world.endpoint(id)), ratePerSecond: options.rate, historyFile });
   await people.admitAll();
@@ -213,7 +223,7 @@ async function runEffects(world) {
 
 async function main() {
   fs.mkdirSync(out, { recursive: true });
-  const world = await World.open({ ...options, directory, programs });
+  const world = await (options.loopback ? World : HostWorld).open({ ...options, directory, programs });
   let good = false;
   try {
     good = await (options.effects ? runEffects : runVotes)(world);

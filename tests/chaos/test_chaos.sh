@@ -7,6 +7,7 @@ set -euo pipefail
 minutes=(1 1)
 [[ ${CONCLAVE_LONG_TESTS:-0} != 1 ]] || minutes=(2 5)
 directory=$(dirname "${BASH_SOURCE[0]}")
+"$directory/inside" true # without root, `run` would leave most faults out
 output=$(mktemp)
 trap 'rm -f "$output"' EXIT
 "$directory/run" --nodes 3 --minutes "${minutes[0]}" --seed "${CONCLAVE_CHAOS_SEED:-7}" --recovery 60 >"$output" 2>&1 &

@@ -359,3 +359,6 @@ export const passing = [
   [2, fullDisk], [2, failedSync], [2, slowDisk], [2, stateRot], [2, clockJump], [1, clockStrobe], [6, storm],
 ];
 export const lasting = [lyingDisk, bitRot];
+
+// The names of the faults that need no root, because they touch neither network nor disk.
+export const unprivileged = [kill, pause, killAll, rolling, clockJump, clockStrobe].map(({ name }) => name);

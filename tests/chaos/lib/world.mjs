@@ -1,17 +1,14 @@
-// The machines of a run: namespaces with a network, disks and clocks, and the nodes on them.
+// The nodes of a run, as processes on loopback with clocks of their own. host_world.mjs puts them on separate hosts.
 import { spawn } from 'node:child_process';
-import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { Helper, run } from './process.mjs';
+import { takePortBase } from '../../process/support/cluster.mjs';
+import { run } from './process.mjs';
 import { ask, trust } from './rpc.mjs';
 import { nowUs, until } from './time.mjs';
 
-const peerPort = 7000;
-const clientPort = 7001;
 const readyTimeoutMs = 180_000; // the machine may be busy
 const statusMs = 2000;
-const bootIdFile = '/proc/sys/kernel/random/boot_id';
 
 class Node {
   constructor(id, directory) {
@@ -37,18 +34,18 @@ class Node {
 export class World {
   // options: nodes, seed, directory, programs (the build directory)
   static async open({ nodes, seed, directory, programs }) {
-    const world = new World();
+    const world = new this();
     world.directory = directory;
     world.programs = programs;
     world.violations = [];
-    world.nodes = [];
-    world.prefix = '10.77.0'; // any private network, because the run has its own namespaces
+    world.nodes = Array.from({ length: nodes }, (_, i) => new Node(i + 1, path.join(directory, `node${i + 1}`)));
     world.terms = new Map(); // term -> leader of the term
-    world.lan = await Helper.start(path.join(programs, 'chaos-lan'), String(nodes), String(seed));
+    for (const node of world.nodes) {
+      fs.mkdirSync(node.mountPoint, { recursive: true });
+      world.setClock(node, 0);
+    }
     try {
-      for (let id = 1; id <= nodes; id++) world.nodes.push(await world.openNode(id));
-      await world.openHost(await world.namespaceOf(0), 100);
-      for (const node of world.nodes) await world.openHost(node.namespace, node.id);
+      await world.openMachines(seed);
       return world;
     } catch (error) {
       await world.close();
@@ -56,34 +53,21 @@ export class World {
     }
   }
 
-  async namespaceOf(host) {
-    return this.lan.tell(`namespace ${host}`);
+  async openMachines() {
+    this.portBase = await takePortBase();
   }
 
-  async openNode(id) {
-    const node = new Node(id, path.join(this.directory, `node${id}`));
-    fs.mkdirSync(node.mountPoint, { recursive: true });
-    fs.mkdirSync(path.join(node.directory, 'backing'));
-    node.namespace = await this.namespaceOf(id);
-    node.disk = await Helper.start(path.join(this.programs, 'chaos-disk'), node.mountPoint, path.join(node.directory, 'backing'));
-    this.newBoot(node);
-    this.setClock(node, 0);
-    return node;
+  addressOf() {
+    return '127.0.0.1';
   }
 
-  async openHost(namespace, number) {
-    const inside = (...command) => run('nsenter', `--net=${namespace}`, ...command);
-    await inside('ip', 'link', 'set', 'lo', 'up');
-    await inside('ip', 'link', 'set', 'lan0', 'mtu', '1500', 'up');
-    await inside('ip', 'addr', 'replace', `${this.prefix}.${number}/24`, 'dev', 'lan0');
-  }
-
-  addressOf(id) {
-    return `${this.prefix}.${id}`;
+  // Returns the words that run a command on a node's machine. The node ends with this process, however that ends.
+  launcher() {
+    return ['setpriv', '--pdeathsig', 'KILL'];
   }
 
   endpoint(id) {
-    return { host: this.addressOf(id), port: clientPort, secureContext: this.secureContext };
+    return { host: this.addressOf(id), port: this.portBase + 100 + id, secureContext: this.secureContext };
   }
 
   // Returns the nodes that still belong to the cluster.
@@ -92,8 +76,8 @@ export class World {
   }
 
   async makeCluster() {
-    const args = ['init', '--name', 'chaos', '--chair', 'chair', '--key', path.join(this.directory, 'chair.key'), '--out', this.directory];
-    for (const { id } of this.nodes) args.push('--node', `${id}=${this.addressOf(id)}:${peerPort},${this.addressOf(id)}:${clientPort}`);
+    const args = ['init', '--tls', '--name', 'chaos', '--chair', 'chair', '--key', path.join(this.directory, 'chair.key'), '--out', this.directory];
+    for (const { id } of this.nodes) args.push('--node', `${id}=${this.addressOf(id)}:${this.portBase + id},${this.addressOf(id)}:${this.endpoint(id).port}`);
     await run(path.join(this.programs, 'conclave'), ...args);
     this.secureContext = trust(fs.readFileSync(path.join(this.directory, 'certs/ca.pem')));
     const [, secret] = fs.readFileSync(path.join(this.directory, 'chair.key'), 'utf8').split('\n');
@@ -113,8 +97,8 @@ export class World {
       '--workers', '1', '--tls-ca', path.join(certificates, 'ca.pem'), '--tls-certificate', path.join(certificates, `node${node.id}.pem`),
       '--tls-key', path.join(certificates, `node${node.id}.key`), ...bootstrap];
     const log = fs.openSync(node.logFile, 'a');
-    const child = spawn('nsenter', [`--net=${node.namespace}`, 'unshare', '--mount', 'sh', '-c',
-      `mount --bind "$1" ${bootIdFile} && shift && exec env "$@"`, 'sh', node.bootFile,
+    const [launcher, ...words] = this.launcher(node);
+    const child = spawn(launcher, [...words, 'env',
       `LD_PRELOAD=${path.join(this.programs, 'chaos-clock.so')}`, `CHAOS_CLOCK_FILE=${node.clockFile}`, ...conclaved],
     { stdio: ['ignore', log, log], detached: true });
     fs.closeSync(log);
@@ -201,12 +185,6 @@ export class World {
 
   // --- faults ---
 
-  // Gives the machine a new boot id, as after a restart. A state that was not synced is then not
-  // trusted.
-  newBoot(node) {
-    fs.writeFileSync(node.bootFile, `${randomUUID()}\n`);
-  }
-
   // Writes into the existing file, because the node has mapped it.
   setClock(node, offsetMs) {
     const bytes = Buffer.alloc(8);
@@ -216,34 +194,12 @@ export class World {
     fs.closeSync(file);
   }
 
-  // Simulates a power cut and the restart of a machine. Kills the node's process if it still runs.
-  async cutPower(node, keepPercent, seed) {
-    await this.kill(node);
-    this.newBoot(node);
-    return node.disk.tell(`cut ${keepPercent} ${seed}`);
-  }
-
-  // Blocks everything that `from` sends to `to`.
-  async block(from, to) {
-    await run('nsenter', `--net=${to.namespace}`, 'iptables', '-w', '-A', 'INPUT', '-s', `${this.addressOf(from.id)}/32`, '-j', 'DROP');
-  }
-
-  async unblockAll() {
-    await Promise.all(this.nodes.map((node) => run('nsenter', `--net=${node.namespace}`, 'iptables', '-w', '-F', 'INPUT')));
-  }
-
-  async setLinks({ from = '*', to = '*', loss = 0, delayMs = 0, jitterMs = 0 }) {
-    await this.lan.tell(`link ${from} ${to} ${loss} ${Math.round(delayMs * 1000)} ${Math.round(jitterMs * 1000)}`);
-  }
-
   // --- the end ---
 
   async close() {
     for (const node of this.nodes) {
       if (node.up) await this.kill(node);
     }
-    await Promise.all(this.nodes.map((node) => node.disk.end()));
-    await this.lan.end();
   }
 }
 
