@@ -30,8 +30,7 @@ test('three hosts vote, and survive lost disks and the loss of the first host', 
   const founded = await hosts.found(1);
   const { token, cluster } = founded;
   const tally = async (poll) => (await hosts.json(['tally', poll])).questions[0];
-  const backUp = (n) => hosts.json(['backup', 'save', '--incremental', hosts.of(n, 'backup/parts')], {
-    environment: Object.fromEntries([...fs.readFileSync(hosts.of(n, 'backup/backup.env'), 'utf8').matchAll(/^(\w+)=(.*)$/gm)].map((line) => line.slice(1))) });
+  const backUp = (n) => hosts.json(['backup', 'save', '--incremental', hosts.of(n, 'backup/parts')], { environment: hosts.backupVariables(n) });
   let invitation;
 
   await t.test('found can be repeated, and makes a new invitation', async () => {

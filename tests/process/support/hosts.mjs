@@ -9,10 +9,14 @@ import path from 'node:path';
 import { binaryDirectory, run, takePortBase, until } from './cluster.mjs';
 
 export class Hosts {
+  // `binaries` is the directory of the programs, and `environment` has further variables for all of them.
+  constructor({ base, directory, binaries = binaryDirectory, environment = {} }) {
+    Object.assign(this, { base, directory, binaries, environment, programs: new Map() });
+  }
+
   // `t` is the context of node:test, which stops all programs at the end.
   static async open(t) {
-    const hosts = new Hosts();
-    Object.assign(hosts, { base: await takePortBase(), directory: fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-test-')), programs: new Map() });
+    const hosts = new Hosts({ base: await takePortBase(), directory: fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-test-')) });
     t.after(async () => {
       await Promise.all([1, 2, 3, 4, 5, 6, 7].map((n) => hosts.stop(n)));
       fs.rmSync(hosts.directory, { recursive: true, force: true });
@@ -37,7 +41,7 @@ export class Hosts {
   conclave(args, { as = 'alice', ...options } = {}) {
     const running = [1, 2, 3, 4, 5, 6, 7].filter((n) => this.programs.has(`${n} node`));
     const [first = 1] = running;
-    return run(path.join(binaryDirectory, 'conclave'), args, { ...options, environment: {
+    return run(path.join(this.binaries, 'conclave'), args, { ...options, environment: { ...this.environment,
       CONCLAVE_ENDPOINTS: (running.length > 0 ? running : [first]).map((n) => this.endpoint(n)).join(','), CONCLAVE_CA: this.of(first, 'web/ca.pem'),
       CONCLAVE_KEY: this.file(`${as}.key`), CONCLAVE_RECEIPTS: 'off', CONCLAVE_JOIN_TOKEN: '', ...options.environment } });
   }
@@ -64,13 +68,19 @@ export class Hosts {
   start(n, parts = ['node']) {
     const commands = { node: ['conclaved', '--config', this.of(n, 'node/conclaved.ini')], web: ['conclave-web', '--config', this.of(n, 'web/web.ini')],
       trustee: ['conclave', 'trustee', 'run', this.of(n, 'trustee')] };
-    for (const part of parts) {
-      const [program, ...args] = commands[part];
-      const log = fs.openSync(this.file(`${part}${n}.log`), 'a');
-      const child = spawn(path.join(binaryDirectory, program), args, { stdio: ['ignore', log, log], env: { PATH: process.env.PATH } });
-      fs.closeSync(log);
-      this.programs.set(`${n} ${part}`, { child, ended: once(child, 'exit') });
-    }
+    for (const part of parts) this.launch(n, part, commands[part]);
+  }
+
+  launch(n, part, [program, ...args]) {
+    const log = fs.openSync(this.file(`${part}${n}.log`), 'a');
+    const child = spawn(path.join(this.binaries, program), args, { stdio: ['ignore', log, log], env: { PATH: process.env.PATH, ...this.environment } });
+    fs.closeSync(log);
+    this.programs.set(`${n} ${part}`, { child, ended: once(child, 'exit') });
+  }
+
+  // Returns the variables of a host's nightly backup.
+  backupVariables(n) {
+    return Object.fromEntries([...fs.readFileSync(this.of(n, 'backup/backup.env'), 'utf8').matchAll(/^(\w+)=(.*)$/gm)].map((line) => line.slice(1)));
   }
 
   // Kills parts of a host, as a power failure would.

@@ -1,0 +1,164 @@
+// Lets a release write a rich history into a directory, and opens all of it with today's programs.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import * as secondClient from '../../process/second-client/client.mjs';
+import { Cluster, sourceDirectory, until } from '../../process/support/cluster.mjs';
+import { runAssembly } from '../../process/support/release_assembly.mjs';
+import { refuseAll } from '../../process/support/release_refusals.mjs';
+import { Scenario } from '../../process/support/release_scenario.mjs';
+import { Team } from '../../web/support/world.mjs';
+import { assertContinues, isDecision, linesOf, offline, scratch } from './files.mjs';
+import { holdPolls, methodsOf, outcomesOf } from './polls.mjs';
+import { restoreAndExport } from './restore.mjs';
+
+// Tables that the release imports, each with its options.
+const GRID = 'Chair [Ann],Chair [Bob],Chair [Cem]\n1,2,3\n2,1,3\n1,3,2\n3,2,1\n1,2,\n';
+const RANKED = ['--method', 'ranked', '--unranked', 'last'];
+const TABLES = [
+  ['grid.csv', GRID],
+  ['without.csv', GRID.replace(/\d.*\n/g, '1,2,3\n'), '--without', 'Chair [Cem]'],
+  ['none.csv', GRID, ...RANKED, '--none', 'Chair [Cem]'],
+  ['colons.csv', 'Chair: Ann,Chair: Bob\nYes,No\nYes,Yes\nNo,No\n', '--method', 'approval'],
+  ['bare.csv', 'Ann,Bob\n1,2\n1,2\n2,1\n', ...RANKED],
+  ['ranks.csv', 'Chair [1st],Chair [2nd]\nAnn,Bob\nBob,Ann\nAnn,Cem\n'],
+];
+
+const clusterIn = (directory, fields) =>
+  Object.assign(new Cluster(), {
+    nodes: 3,
+    directory,
+    data: path.join(directory, 'cluster'),
+    ...fields,
+  });
+
+async function fill(cluster, { version, seed, polls }) {
+  const { directory, programs } = cluster;
+  const conclave = (...words) => cluster.json(words, { programs, directory });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  await holdPolls(team, { version, seed, count: polls }).finally(() => team.close());
+  await refuseAll(cluster, 'refused', secondClient);
+  await conclave(
+    'import',
+    'minutes',
+    path.join(sourceDirectory, 'cluster/minutes/0101'),
+    '--keys',
+    scratch(),
+  );
+  if (version >= 4) {
+    await conclave('backup', 'save', '--incremental', 'parts');
+    await runAssembly(new Scenario({ cluster, programs, tag: 'a', name: 'the assembly' }));
+    for (const [name, text, ...options] of TABLES) {
+      fs.writeFileSync(path.join(directory, name), text);
+      await conclave('import', 'election', name, ...options);
+    }
+  }
+  for (const voter of ['ada', 'eve'])
+    await conclave('receipt', 'poll-6', voter, '--out', `${voter}.tlog-proof`);
+  await until('a checkpoint covers the log', async () =>
+    (await cluster.status()).nodes.every(
+      ({ status }) => status?.record.final === status?.record.size,
+    ),
+  );
+  await conclave('witness', 'witness', '--once');
+  await conclave('export', '--out', 'export');
+  await conclave('backup', 'save', 'backup');
+}
+
+// `version` is the latest state machine version of `programs`. One node is killed at the end.
+export async function writeHistory(directory, { programs, portBase, ...options }) {
+  const cluster = clusterIn(directory, { programs, portBase });
+  try {
+    await cluster.local('up');
+    await fill(cluster, options);
+    await cluster.local('kill', '1');
+  } finally {
+    await cluster.local('down');
+  }
+}
+
+// Changes one summary of an export in several ways. Each changed file must be refused.
+async function refuseLies(file) {
+  const lines = linesOf(file);
+  const passed = lines.filter((line) => isDecision(line) && line.outcome === 'passed');
+  const decision =
+    passed.find(({ tally }) => tally.result?.ties.some(({ by }) => by === 'listed')) ?? passed[0];
+  const truth = decision.text;
+  const otherWinner = truth.replace(/: (\w+)/, (_, word) => (word === 'fox' ? ': owl' : ': fox'));
+  for (const [text, inner] of [
+    [otherWinner, otherWinner],
+    [otherWinner, truth],
+    [truth, otherWinner],
+    [`${truth}; void`, `${truth}; void`],
+    [null, null],
+  ]) {
+    [decision.text, decision.tally.verdict.text] = [text, inner];
+    fs.writeFileSync(`${file}.lie`, lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+    const { error } = await offline(['verify', '--export', `${file}.lie`], 1);
+    assert.match(error, /"(tally\.verdict\.)?text" shows .* but the signed bytes give/);
+  }
+}
+
+async function importAgain(cluster) {
+  const { directory } = cluster;
+  for (const [name, , ...options] of TABLES) {
+    const { recorded } = await cluster.json(['import', 'election', name, ...options], {
+      directory,
+    });
+    assert.equal(recorded, false, name);
+  }
+  const { error } = await cluster.conclave(
+    ['import', 'election', 'grid.csv', '--seats', '2', '--timeout', '60s'],
+    { directory },
+  );
+  assert.match(error, /election-grid is there already/);
+}
+
+export async function checkHistory(t, directory, version) {
+  const file = (name) => path.join(directory, name);
+  const receipts = ['ada', 'eve'].map((voter) => file(`${voter}.tlog-proof`));
+  const cluster = clusterIn(directory, {
+    portBase: Number(fs.readFileSync(file('cluster/port'), 'utf8')),
+  });
+  const expectWhole = async (exported) => {
+    await offline(['verify', '--export', exported, ...receipts]);
+    assertContinues(file('export'), exported);
+  };
+  const restores = async (name) => {
+    await offline(['backup', 'verify', file(name), ...receipts]);
+    await expectWhole(await restoreAndExport(file(name), file('cluster/chair.key')));
+  };
+  t.after(() => cluster.stop());
+
+  await t.test('it has every method and outcome', () => {
+    const decisions = linesOf(file('export')).filter(isDecision);
+    assert.deepEqual(
+      new Set(decisions.map(({ tally }) => tally.method)),
+      new Set(methodsOf(version)),
+    );
+    assert.deepEqual(
+      new Set(decisions.map(({ outcome }) => outcome)),
+      new Set(outcomesOf(version)),
+    );
+    t.diagnostic(`${decisions.length} decisions`);
+  });
+  await t.test('the receipts and the export verify', async () => {
+    for (const receipt of receipts) await offline(['verify', receipt]);
+    await offline(['verify', '--export', file('export'), ...receipts]);
+  });
+  await t.test('a false summary is refused', () => refuseLies(file('export')));
+  await t.test('the backup restores', () => restores('backup'));
+  await t.test('the data directories open, and the witness goes on', async () => {
+    await cluster.local('up');
+    await cluster.json(['export', '--out', file('continued')]);
+    await expectWhole(file('continued'));
+    assert.equal(new Set(await cluster.digests()).size, 1);
+    await cluster.json(['witness', file('witness'), '--once']);
+  });
+  if (version < 4) return;
+  await t.test('a repeated import finds its poll', () => importAgain(cluster));
+  await t.test('an incremental backup is continued, and restores', async () => {
+    await cluster.json(['backup', 'save', '--incremental', file('parts')]);
+    await restores('parts');
+  });
+}
