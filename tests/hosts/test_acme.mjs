@@ -7,13 +7,7 @@ import path from 'node:path';
 import test, { after } from 'node:test';
 import tls from 'node:tls';
 import { run, until } from '../process/support/cluster.mjs';
-import { byTier } from '../process/support/tier.mjs';
 import { Host, lab } from './support/hosts.mjs';
-
-if (byTier(true, false)) {
-  console.log('skipped: installing certbot takes long, so only `tests/run --long` runs this test');
-  process.exit(0);
-}
 
 const SITE = 'vote.test';
 const ACME = '--acme admin@example.org --acme-server https://lab:14000/dir';

@@ -1,5 +1,6 @@
 // Runs the playbook of cluster/ansible over ssh against bare hosts, and checks the results with `conclave` and a real
-// Prometheus. The long tier adds a second assembly, check mode, a changed setting, and an upgrade that fails.
+// Prometheus. The hosts begin with the package of the release that `run --release` names, and are upgraded to today's.
+// The long tier adds a second assembly, check mode, a changed setting, and an upgrade that fails.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
@@ -8,10 +9,11 @@ import test from 'node:test';
 import { binaryDirectory, run, sourceDirectory, until } from '../process/support/cluster.mjs';
 import { byTier } from '../process/support/tier.mjs';
 import { Assembly, home, keyFile, newKey } from './support/assembly.mjs';
-import { Host, SSH_CONFIG } from './support/hosts.mjs';
+import { Host, packageVersions, SSH_CONFIG } from './support/hosts.mjs';
 import { runSteps } from './support/steps.mjs';
 
 const directory = path.join(sourceDirectory, 'cluster/ansible');
+const [OLD, NEW] = packageVersions();
 const TOKEN_PREFIX = 'conclave1_';
 const PROMETHEUS = '127.0.0.1:9090';
 const ASSEMBLIES = [
@@ -96,19 +98,19 @@ async function refuseSecondFounding(t, world) {
   assert.deepEqual(await assembliesOn(world.hosts[0]), []);
 }
 
-// Returns the path of a copy of the package, whose version ends with `+suffix`. The shell command `change` runs among its files.
-async function repack(suffix, change = 'true') {
-  const script = `dpkg-deb -R "$0" $1 && sed -i "s/^Version: .*/&+$1/" $1/DEBIAN/control && (cd $1 && ${change}) && dpkg-deb -Znone -b $1 $1.deb`;
-  assert.equal((await run('sh', ['-c', script, process.env.CONCLAVE_PACKAGE, suffix], { directory: home })).status, 0);
-  return path.join(home, `${suffix}.deb`);
+// Returns the path of a copy of today's package whose node does not start.
+async function brokenPackage() {
+  const script = 'dpkg-deb -R "$0" broken && cp /bin/false broken/usr/bin/conclaved && dpkg-deb -Znone -b broken broken.deb';
+  assert.equal((await run('sh', ['-c', script, process.env.CONCLAVE_PACKAGE], { directory: home })).status, 0);
+  return path.join(home, 'broken.deb');
 }
 
 async function repairAndUpgrade(t, world) {
   const before = await Promise.all(world.hosts.slice(1).map(startOfNode));
-  Object.assign(world.variables, { conclave_package: await repack('next'), conclave_operator_key: keyFile('olga') });
+  Object.assign(world.variables, { conclave_package: process.env.CONCLAVE_PACKAGE, conclave_operator_key: keyFile('olga') });
   await succeed(world);
   for (const assembly of world.assemblies) await assembly.hasVoters([2, 3, 4]);
-  for (const host of world.hosts) assert.match(await host.run('dpkg-query --show conclave'), /\+next$/m);
+  for (const assembly of world.assemblies) assert.deepEqual(await assembly.versions(), [NEW, NEW, NEW]);
   const after = await Promise.all(world.hosts.slice(1).map(startOfNode));
   assert.ok(Math.max(...before) < after[0] && after[0] < after[1], `the nodes started at ${before}, and then at ${after}`);
 }
@@ -131,10 +133,17 @@ async function useNames(t, world) {
 }
 
 async function stopAtFailure(t, world) {
-  world.variables.conclave_package = await repack('unusable', 'cp /bin/false usr/bin/conclaved');
-  assert.notEqual((await play(world, '--extra-vars', 'conclave_timeout=20s')).status, 0);
-  const versions = await Promise.all(world.hosts.map((host) => host.run('dpkg-query --show conclave')));
-  assert.deepEqual(versions.map((version) => version.trim().split('+').at(-1)), ['unusable', 'next', 'next']);
+  const variables = JSON.stringify({ conclave_timeout: '20s', conclave_package: await brokenPackage() });
+  assert.notEqual((await play(world, '--extra-vars', variables)).status, 0);
+  const versions = await Promise.all(world.hosts.map((host) => host.run('dpkg-query --show conclave | cut -f 2')));
+  assert.deepEqual(versions.map((version) => version.trim()), [NEW, OLD, OLD]);
+}
+
+async function foundAnother(t, world) {
+  const [first] = world.variables.conclave_assemblies;
+  world.variables.conclave_assemblies = [{ ...first, name: 'west', site: 'https://west.test:9443', port_offset: 20 }];
+  await succeed(world);
+  await (await Assembly.on(world.hosts, 'west', { member: 'olga', port: 7221 })).hasVoters([1, 2, 3]);
 }
 
 async function keepSecrets(t, world) {
@@ -149,7 +158,7 @@ test('the Ansible roles', { timeout: 1_700_000 }, async (t) => {
   const founding = { officer: 'alice', operator: 'olga', operator_public_key: await newKey('olga') };
   const variables = {
     ansible_python_interpreter: '/usr/bin/python3',
-    conclave_package: process.env.CONCLAVE_PACKAGE,
+    conclave_package: process.env.CONCLAVE_OLD_PACKAGE,
     conclave_assemblies: ASSEMBLIES.map((assembly) => ({ ...assembly, ...founding })),
     conclave_prometheus_directory: path.join(home, 'conclave'),
     conclave_prometheus_service: '',
@@ -160,9 +169,11 @@ test('the Ansible roles', { timeout: 1_700_000 }, async (t) => {
     ['the second run changes nothing', changeNothing],
     ...byTier([], [['check mode shows a changed setting, and nothing else', predictChange]]),
     ['Prometheus sees all nodes, gateways and backups', watch],
+    ...byTier([], [['an upgrade ends at the first host that fails', stopAtFailure]]),
     ['a wiped first host does not found the assembly again', refuseSecondFounding],
     ['one run lets that host join again, and upgrades the others in turn', repairAndUpgrade],
-    ...byTier([], [['the hosts change from addresses to names', useNames], ['an upgrade ends at the first host that fails', stopAtFailure]]),
+    ...byTier([], [['the hosts change from addresses to names', useNames]]),
+    ["today's package founds another assembly", foundAnother],
     ['no token or invitation is in the output or in a journal', keepSecrets],
   ]);
 });

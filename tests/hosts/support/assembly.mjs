@@ -49,6 +49,11 @@ export class Assembly {
     return JSON.parse(await this.run([...args, '--json'], member));
   }
 
+  // Returns the versions of the running nodes.
+  async versions() {
+    return (await this.json(['status'])).nodes.map(({ status }) => status?.version);
+  }
+
   // Makes a token for this number of nodes, and returns the command with which a host joins.
   async joinCommand(nodes) {
     const { token } = await this.json(['cluster', 'token', '--nodes', String(nodes)]);

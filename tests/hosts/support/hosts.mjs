@@ -1,5 +1,6 @@
 // Bare Debian hosts for tests that tests/hosts/run starts. This wraps tests/hosts/lab, whose header explains each operation.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { run, sourceDirectory } from '../../process/support/cluster.mjs';
 
@@ -14,6 +15,10 @@ export async function lab(...args) {
   assert.equal(result.status, 0, `lab ${args.join(' ')}\n${result.out}${result.error}`);
   return result.out.trim();
 }
+
+// Returns the versions of the release's package and of today's.
+export const packageVersions = () => [process.env.CONCLAVE_OLD_PACKAGE, process.env.CONCLAVE_PACKAGE]
+  .map((deb) => execFileSync('dpkg-deb', ['--field', deb, 'Version'], { encoding: 'utf8' }).trim());
 
 export class Host {
   constructor(name) {
