@@ -6,8 +6,10 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
+import { setTimeout as rest } from 'node:timers/promises';
 import { Cluster, inParallel, until } from './support/cluster.mjs';
 import { commandsOf, recountYesNo } from './support/recount.mjs';
+import { byTier } from './support/tier.mjs';
 
 const voters = 4;
 const proposals = 120; // proposals of 60,000 bytes, which take half a minute at the rate below
@@ -55,6 +57,7 @@ test('a node that was away fetches the log in chunks', { timeout: 1_500_000 }, a
       const result = await cluster.conclave(['vote', 'p', `q=${answer}`, '--yes', '--timeout', '100s'], { key });
       assert.ok([0, 5, 7].includes(result.status), `exit ${result.status}: ${result.error}`);
       acknowledged.set(`v${voter}`, result.status === 0 ? answer : null); // null: the outcome is unknown
+      await rest(byTier(300, 0)); // without it, the voters use all processors
     }
   });
   t.after(() => { stop = true; });

@@ -9,6 +9,7 @@ import { decode, encode } from './second-client/client.mjs';
 import { changeAll, parsed, sealed, withItem } from './support/changes.mjs';
 import { Cluster, until } from './support/cluster.mjs';
 import { lastEntryWithin } from './support/recount.mjs';
+import { byTier } from './support/tier.mjs';
 
 const NOBODY = '127.0.0.1:1'; // no node listens here
 
@@ -82,7 +83,9 @@ test('a changed log does not verify', { timeout: 1_500_000 }, async (t) => {
 
   for (const name of ['export', 'backup']) {
     await t.test(`single changes of the ${name}`, async () => {
-      const { count, places, missed } = await changeAll(file(name), verifyExport);
+      // The commands and decisions of a backup are the export's, so only the long tier changes all their fields again.
+      const pattern = name === 'backup' ? byTier(/^(?!.*(\.tally\.|commands\[[\w.-]+\]\.(?!command)))/, /^/) : /^/;
+      const { count, places, missed } = await changeAll(file(name), verifyExport, pattern);
       const kinds = new Set(places.map((place) => /commands\[([\w.-]+)\]/.exec(place)?.[1]).filter(Boolean));
       t.diagnostic(`${name}: ${count} changes, ${missed.length} of them not named; commands of ${kinds.size} kinds`);
       assert.deepEqual(missed, []);

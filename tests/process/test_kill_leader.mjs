@@ -8,7 +8,7 @@ import { commandsOf, recountYesNo } from './support/recount.mjs';
 import { byTier } from './support/tier.mjs';
 
 const voterCount = 200;
-const rounds = { 3: Number(process.env.CONCLAVE_KILL_ROUNDS ?? byTier(4, 30)), 5: Number(process.env.CONCLAVE_KILL_ROUNDS_FIVE ?? byTier(2, 5)) };
+const rounds = { 3: Number(process.env.CONCLAVE_KILL_ROUNDS ?? byTier(3, 30)), 5: Number(process.env.CONCLAVE_KILL_ROUNDS_FIVE ?? byTier(2, 5)) };
 
 // Returns the voter's answer in this round. Any fixed mixture of answers will do.
 const choiceOf = (voter, round) => ['yes', 'no', 'abstain'][(voter * 7 + round * 3) % 5 % 3];

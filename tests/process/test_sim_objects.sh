@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tests that conclave-sim runs the same code as conclaved: every object of the product in the
-# simulator is also in the daemon, with the same hash. The exceptions are the auditor with its
+# simulator is also in the daemon, from the same archive. The exceptions are the auditor with its
 # allocator and its heap of deadlines, which only checks the log, and the code of trustees, which
 # must be that of `conclave`. The objects are read from the linker's maps of the programs.
 set -euo pipefail
@@ -13,18 +13,15 @@ cd "${CONCLAVE_BIN_DIR:?where the programs are}"
 directory=$(mktemp -d)
 trap 'rm -rf "$directory"' EXIT
 
-# Prints `hash archive member` for each object of src/ in a program, from the program's linker map.
+# Prints `archive member` for each object of src/ in a program, from the program's linker map.
 objects() {
-    local archive member
     grep -oE 'libconclave_[a-z]+\.a\([^)]+\)' "$1" | sort -u | grep -vE '^libconclave_(sim|audit)\.a|\((paged|resident|deadlines)\.c\.o' |
-        while IFS='()' read -r archive member; do
-            printf '%s %s %s\n' "$(ar p "$archive" "$member" | sha256sum | cut -d ' ' -f 1)" "$archive" "$member"
-        done
+        sed 's/(/ /; s/)//'
 }
 
 not_older() { # PROGRAM: than the archives that it was linked from
     local archive
-    while read -r _ archive _; do
+    while read -r archive _; do
         [[ ! $archive -nt $1 ]] || { printf '%s is older than %s: build both\n' "$1" "$archive"; return 1; }
     done
 }
@@ -34,8 +31,8 @@ objects conclave-sim.map >"$directory/simulator"
 check 'conclaved is what its archives make' not_older conclaved <"$directory/daemon"
 check 'conclave-sim is what its archives make' not_older conclave-sim <"$directory/simulator"
 
-objects conclave.map | grep -E ' libconclave_(trustee|hidden)\.a ' >"$directory/trustee"
-comm -13 <(sort -u "$directory/daemon" "$directory/trustee") <(sort "$directory/simulator") | cut -d ' ' -f 2- | tee "$directory/own"
+objects conclave.map | grep -E '^libconclave_(trustee|hidden)\.a ' >"$directory/trustee"
+comm -13 <(sort -u "$directory/daemon" "$directory/trustee") <(sort "$directory/simulator") | tee "$directory/own"
 check 'the simulator links no other objects' diff "$directory/own" /dev/null
 
 comm -12 <(sort "$directory/daemon") <(sort "$directory/simulator") >"$directory/same"

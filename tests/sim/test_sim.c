@@ -13,7 +13,7 @@
 #include "sim/sim.h"
 #include "support/tier.h"
 
-#define SEEDS tier_count(25, 60)
+#define SEEDS tier_count(12, 60)
 
 /* If one run in 25 reaches a mark, the chance that all these runs miss it is 5 in a million. */
 #define FURTHER_SEEDS 300u

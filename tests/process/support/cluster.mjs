@@ -1,6 +1,7 @@
 // Runs a cluster for tests: starts cluster/local in a temporary directory, runs the conclave command line, and parses its output. When the
 // test ends, every process that it started is stopped.
 import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
@@ -50,15 +51,17 @@ export const visibleFiles = (directory) => fs.readdirSync(directory).filter((nam
 
 // Waits until `condition` (async) returns a true value. Fails after a long timeout, because a busy machine may need a minute for the work
 // of a second. Pauses between two calls for as long as a call took, and at least `restMs`, to leave the processor to the cluster.
+// The pause grows to a tenth of the time so far, because most calls start a program.
 export async function until(what, condition, timeoutMs = 180_000, restMs = 20) {
-  const deadline = Date.now() + timeoutMs;
+  const began = Date.now();
+  const deadline = began + timeoutMs;
   for (;;) {
     const looked = performance.now();
     const value = await condition();
     if (value) return value;
     if (Date.now() > deadline) throw new Error(`waited ${timeoutMs} ms in vain for: ${what}`);
     const tookMs = performance.now() - looked;
-    await new Promise((resolve) => setTimeout(resolve, Math.max(restMs, tookMs)));
+    await new Promise((resolve) => setTimeout(resolve, Math.max(restMs, tookMs, Math.min((Date.now() - began) / 10, 500))));
   }
 }
 
@@ -257,10 +260,7 @@ export class Cluster {
   // Creates a key and admits its member. Returns the key file. `more` has further options of `member admit`.
   async admit(id, ...more) {
     const key = path.join(this.directory, `${id}.key`);
-    if (!fs.existsSync(key)) {
-      const made = await this.conclave(['key', 'new', id, '--key', key]);
-      if (made.status !== 0) throw new Error(`key new ${id}: ${made.error}`);
-    }
+    if (!fs.existsSync(key)) fs.writeFileSync(key, `conclave-secret-key-v1 ${id}\n${randomBytes(32).toString('base64url')}\n`, { mode: 0o600 });
     await this.json(['member', 'admit', id, '--public-key', key, ...more]);
     return key;
   }

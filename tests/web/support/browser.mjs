@@ -114,7 +114,7 @@ export async function signIn(page, site, keyFile) {
 
 // Returns a line for each violation of WCAG 2.2 AA or of axe's best practices on the page, and one if the page is wider than the window.
 export async function inspect(page) {
-  await page.evaluate(fs.readFileSync(axeFile, 'utf8'));
+  if (!await page.evaluate(() => 'axe' in globalThis)) await page.evaluate(fs.readFileSync(axeFile, 'utf8'));
   return page.evaluate(async () => {
     const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
     const { violations } = await globalThis.axe.run(document, { runOnly: tags });
