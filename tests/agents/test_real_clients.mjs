@@ -1,4 +1,4 @@
-// Tries the README's lines with the real Claude Code, Codex and Gemini CLI, against a scripted model. Each member has only an invitation's link,
+// Tries the guide's lines with the real Claude Code, Codex and Gemini CLI, against a scripted model. Each member has only an invitation's link,
 // and reaches the cluster through its gateway, by HTTPS.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
@@ -8,11 +8,11 @@ import { Cluster, sourceDirectory, until } from '../process/support/cluster.mjs'
 import { Machine } from './support/machine.mjs';
 import { REASON, startModel } from './support/model.mjs';
 
-const readme = fs.readFileSync(path.join(sourceDirectory, 'README.md'), 'utf8').replaceAll('\\\n', '').split('\n');
+const guide = fs.readFileSync(path.join(sourceDirectory, 'docs/guides/AGENTS.md'), 'utf8').replaceAll('\\\n', '').split('\n');
 
-function readmeLine(start) {
-  const lines = readme.filter((line) => line.startsWith(start));
-  assert.equal(lines.length, 1, `the README has one line that begins with "${start}"`);
+function guideLine(start) {
+  const lines = guide.filter((line) => line.startsWith(start));
+  assert.equal(lines.length, 1, `the guide has one line that begins with "${start}"`);
   return lines[0];
 }
 
@@ -41,7 +41,7 @@ const clients = {
   },
 };
 
-test('the real clients vote by the lines of the README', { timeout: 1_500_000 }, async (t) => {
+test('the real clients vote by the lines of the guide', { timeout: 1_500_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   await cluster.local('up', '--https');
   const site = cluster.webUrl().replace('http:', 'https:');
@@ -58,7 +58,7 @@ test('the real clients vote by the lines of the README', { timeout: 1_500_000 },
     const invited = await cluster.conclave(['invite', '--name', name, '--id', name, '--kind', 'model', '--site', site]);
     assert.equal(invited.status, 0, invited.error);
     await machine.must(`conclave login --ca ${cluster.data}/gateway.pem`, { input: invited.out });
-    await machine.must(readmeLine(`${name} mcp add`));
+    await machine.must(guideLine(`${name} mcp add`));
     await openPoll(`${name}-attended`);
 
     if (client.headless) {
@@ -77,7 +77,7 @@ test('the real clients vote by the lines of the README', { timeout: 1_500_000 },
     await t.test(`${name} is woken, and votes unattended`, async () => {
       let agent;
       let said = '';
-      const ended = machine.shell(`exec ${readmeLine(`conclave agent -- ${name}`)}`, {
+      const ended = machine.shell(`exec ${guideLine(`conclave agent -- ${name}`)}`, {
         started: (child) => {
           agent = child;
           child.stdout.on('data', (data) => { said += data; });
