@@ -1,6 +1,6 @@
 # One program conclave-sim-mutant-NAME for each seeded bug: the simulator with the file that has MUTANT(NAME) compiled anew, with
-# CONCLAVE_MUTANT=NAME. The linker takes that object before it looks into the libraries. Never installed and not part of `all`: build the
-# target `mutants`, or run `tools/dev/campaign --mutants`.
+# CONCLAVE_MUTANT=NAME. The linker takes that object before it looks into the libraries. Never installed and not part of `all`:
+# `tests/run --mutants` builds and runs them, and so does `tools/dev/campaign --mutants`.
 #
 # name | file, or two with + | what the bug is
 set(MUTANTS
@@ -194,13 +194,17 @@ foreach(MUTANT IN LISTS MUTANTS CONSTITUTION_MUTANTS HIDDEN_MUTANTS)
     # Analyzers read what is shipped: in a mutant, code that cannot be reached is the point.
     set_target_properties(${NAME} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
     target_link_libraries(${NAME} PRIVATE conclave_sim PkgConfig::RAFT PkgConfig::SODIUM)
+    target_link_options(${NAME} PRIVATE ${TEST_LINKER})
     add_dependencies(mutants ${NAME})
     string(APPEND MUTANT_TABLE "${BUG}\t${FILE}\t${WHAT}\t${OPTION}\n")
 endforeach()
 file(GENERATE OUTPUT "${PROJECT_BINARY_DIR}/mutants.tsv" CONTENT "${MUTANT_TABLE}")
+# ctest sees the tests of this configuration only if it is named, because their programs are not part of `all`.
+add_test(NAME simulator-mutants CONFIGURATIONS mutants COMMAND "${PROJECT_SOURCE_DIR}/tools/dev/campaign" --mutants --build "${PROJECT_BINARY_DIR}")
+set_tests_properties(simulator-mutants PROPERTIES TIMEOUT 14400 LABELS mutant RUN_SERIAL ON)
 
 # The bugs that a unit test must find; some of them are also in the table above. The program TEST-mutant-NAME is the unit test with that bug, and
-# must fail. The target `unit-mutants` builds and runs all these programs.
+# must fail. The target `unit-mutants` builds all these programs.
 #
 # name | file | test | what the bug is
 set(UNIT_MUTANTS
@@ -286,15 +290,16 @@ foreach(MUTANT IN LISTS UNIT_MUTANTS)
     list(GET MUTANT 1 FILE)
     list(GET MUTANT 2 TEST)
     set(NAME ${TEST}-mutant-${BUG})
-    file(GLOB_RECURSE SOURCE "${PROJECT_SOURCE_DIR}/tests/unit/${TEST}.c")
+    set(SOURCE ${TEST_SOURCES})
+    list(FILTER SOURCE INCLUDE REGEX "/${TEST}\\.c$")
     find_unit_program("${SOURCE}" PROGRAM)
     add_unit_executable(${NAME} ${PROGRAM} EXCLUDE_FROM_ALL "${SOURCE}" "${PROJECT_SOURCE_DIR}/src/${FILE}")
     target_compile_definitions(${NAME} PRIVATE CONCLAVE_MUTANT=${BUG})
     set_target_properties(${NAME} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
     target_link_libraries(${NAME} PRIVATE PkgConfig::RAFT PkgConfig::SODIUM)
     add_dependencies(unit-mutants ${NAME})
-    add_custom_command(TARGET unit-mutants POST_BUILD VERBATIM
-        COMMAND sh -c "if ./${NAME} >${NAME}.log 2>&1; then echo '${TEST} does not find bug ${BUG}' >&2; exit 1; fi")
+    add_test(NAME ${NAME} CONFIGURATIONS mutants COMMAND sh -c "test -x ${NAME} && ! ./${NAME} >${NAME}.log 2>&1")
+    set_tests_properties(${NAME} PROPERTIES TIMEOUT 900 LABELS mutant PROCESSORS 2 ENVIRONMENT "${TEST_ENVIRONMENT}")
 endforeach()
 
 # Faults of a release and others, which the generator of histories must find (Generator.cmake). The test generator-mutant-NAME runs it with that bug until the first
@@ -303,13 +308,13 @@ endforeach()
 # name | file | text | what the bug is | further options, if any
 # A first seed only saves time: if a change of the generator moves the fault, the search goes on from there.
 set(GENERATOR_MUTANTS
-    "endless_meeting_stored|governance/meeting/meeting.c|failed: corrupt|a meeting without an end is stored, and cannot be read"
-    "audit_accepts_max_weight|proof/audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight|--seed=14"
-    "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time|--seed=2"
-    "audit_ends_endless_meeting|proof/audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over|--seed=3"
+    "endless_meeting_stored|governance/meeting/meeting.c|failed: corrupt|a meeting without an end is stored, and cannot be read|--seed=5"
+    "audit_accepts_max_weight|proof/audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight|--seed=20"
+    "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time|--seed=18"
+    "audit_ends_endless_meeting|proof/audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over|--seed=5"
     "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category|--seed=8"
     "straw_without_constitution|governance/poll/straw.c|an upgrade changes|every poll is a straw poll from version 5 on|--seed=2"
-    "amendment_needs_voters|governance/track/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote|--bound|--seed=55"
+    "amendment_needs_voters|governance/track/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote|--bound|--seed=91"
     "absent_vote_forgotten|governance/track/workflow.c|is on no to-do list|an amendment that lacked voters is on no to-do list|--bound"
 )
 foreach(MUTANT IN LISTS GENERATOR_MUTANTS)

@@ -1,12 +1,11 @@
 # The tests that are scripts: test_*.sh and test_*.mjs in tests/process, tests/web, tests/mcp, tests/agents, tests/clients, tests/hosts,
-# tests/containers and tests/chaos. The test of FOLDER/test_NAME.* is FOLDER/test_NAME. A script that exits with 77 counts as skipped.
+# tests/containers, tests/releases and tests/chaos. The test of FOLDER/test_NAME.* is FOLDER/test_NAME. A script that exits with 77 counts as skipped.
 
 # add_script_test(NAME LABEL COMMAND...)
 function(add_script_test NAME LABEL)
     add_test(NAME ${NAME} COMMAND ${ARGN})
     set_tests_properties(${NAME} PROPERTIES
         TIMEOUT 1800 LABELS ${LABEL} COST 10 SKIP_RETURN_CODE 77 ENVIRONMENT "${TEST_ENVIRONMENT}" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}")
-    schedule_test(${NAME})
 endfunction()
 
 # add_script_tests(FOLDER LABEL RUNNER [EXCEPTION...]): adds the scripts of a folder. tests/RUNNER/run installs the npm packages of a test_*.mjs and
@@ -31,7 +30,8 @@ add_script_tests(web process web)
 add_script_tests(mcp process mcp)
 add_script_tests(agents process agents)
 add_script_tests(clients process clients)
-add_script_tests(hosts process hosts test_old_cluster)
+add_script_tests(hosts process hosts test_ansible test_apt_upgrade test_old_cluster)
+add_script_tests(releases process releases test_browser_storage test_new_histories)
 add_script_tests(containers process containers)
 add_script_tests(chaos chaos process)
 add_script_test(recorded process "${TEST_DIR}/recorded/run")
@@ -42,9 +42,20 @@ set_tests_properties(process/test_sim_seeds process/test_trustee_chaos PROPERTIE
 set_tests_properties(process/test_sim_seeds PROPERTIES PROCESSORS 4)
 
 # The tests that need the programs of a release. A release is named by its latest state machine version (tests/process/support/release).
+function(add_release_test NAME VERSION SCRIPT)
+    cmake_path(GET NAME PARENT_PATH FOLDER)
+    add_script_test(${NAME} process "${TEST_DIR}/${FOLDER}/run" --release ${VERSION} ${SCRIPT})
+endfunction()
+
 foreach(VERSION 3 4)
-    add_script_test(process/test_release_client_${VERSION} process "${TEST_DIR}/process/run" --release ${VERSION} test_release_client.mjs)
-    add_script_test(process/test_upgrade_release_${VERSION} process "${TEST_DIR}/process/run" --release ${VERSION} test_upgrade.mjs)
+    add_release_test(process/test_upgrade_release_${VERSION} ${VERSION} test_upgrade.mjs)
+    add_release_test(process/test_release_client_${VERSION} ${VERSION} test_release_client.mjs)
 endforeach()
-add_script_test(process/test_poisoned process "${TEST_DIR}/process/run" --release 4 test_poisoned.mjs)
-add_script_test(hosts/test_old_cluster process "${TEST_DIR}/hosts/run" --release 4 test_old_cluster.mjs)
+foreach(VERSION 3 4 5)
+    add_release_test(releases/test_new_histories_${VERSION} ${VERSION} test_new_histories.mjs)
+endforeach()
+add_release_test(process/test_poisoned 4 test_poisoned.mjs)
+add_release_test(hosts/test_old_cluster 4 test_old_cluster.mjs)
+add_release_test(hosts/test_ansible 5 test_ansible.mjs)
+add_release_test(hosts/test_apt_upgrade 5 test_apt_upgrade.mjs)
+add_release_test(releases/test_browser_storage 5 test_browser_storage.mjs)

@@ -6,47 +6,14 @@
 #   tests/mcp                                           the same, with the clients of AI agents
 #   tests/clients                                       the same, with the packages for TypeScript and Python
 #   tests/hosts                                         the same, with the package on bare Debian hosts
+#   tests/releases                                      the same, with what earlier releases have stored
 #   tests/chaos                                         scripts that simulate the failure of whole hosts (label `chaos`, Chaos.cmake)
 #   tests/fuzz                             fuzz_*.c     libFuzzer harnesses, which tools/dev/fuzz runs, not ctest.
 #                                                       Each is linked with the other files there and with conclave_cli
-# Helpers are tests/support/*.c and tests/unit/support/*.c.
-#
-# tests/run gives ctest three slots for each processor. A unit test takes two slots, because it computes all the time. A process test takes one,
-# because it often waits for its cluster. The slow browser tests take two, or they would all start together and starve each other.
+# Helpers are tests/support/*.c and tests/unit/support/*.c. Tiers.cmake says when each test runs.
 if(NOT BUILD_TESTING)
     return()
 endif()
-
-# The tests that take longest. They have a high COST, because ctest starts tests with a higher COST first.
-set(SLOW_TESTS
-    containers/test_helm hosts/test_ansible hosts/test_three_commands
-    process/test_operations process/test_tls process/test_upgrade process/test_upgrade_release_3 process/test_upgrade_release_4
-    web/test_association web/test_chair web/test_club web/test_hidden_votes web/test_pages web/test_people web/test_proxies web/test_vote
-    test_rpc_flood test_machine_commands test_machine_shares test_replica_soak test_sim)
-# Unit tests that mostly wait for timeouts. They take one slot, and start early.
-set(WAITING_TESTS test_cli_vote_terminal test_client test_client_commands test_net_connection test_net_peers_named test_net_tls)
-# Campaigns that take too long under sanitizers. `tests/run --sanitizers` leaves their label `long` to the long tier. They always run without sanitizers.
-set(LONG_WITH_SANITIZERS test_audit_elections test_audit_random test_machine_areas_random test_machine_shares test_replica_soak test_sim)
-# The pattern of the tests that run alone, with the label `alone`. Other tests would change how long their voters wait.
-set(LONE_TESTS "^(process/test_flood|chaos/test_(chaos|ends|machines))$")
-
-function(schedule_test NAME)
-    if(CONCLAVE_SANITIZE AND NAME IN_LIST LONG_WITH_SANITIZERS)
-        set_property(TEST ${NAME} APPEND PROPERTY LABELS long)
-        set_tests_properties(${NAME} PROPERTIES TIMEOUT 3600)
-    endif()
-    if(NAME IN_LIST SLOW_TESTS)
-        set_tests_properties(${NAME} PROPERTIES COST 1000)
-        if(NAME MATCHES "^web/")
-            set_tests_properties(${NAME} PROPERTIES PROCESSORS 2)
-        endif()
-    elseif(NAME IN_LIST WAITING_TESTS)
-        set_tests_properties(${NAME} PROPERTIES COST 100 PROCESSORS 1)
-    elseif(NAME MATCHES "${LONE_TESTS}")
-        set_tests_properties(${NAME} PROPERTIES RUN_SERIAL ON)
-        set_property(TEST ${NAME} APPEND PROPERTY LABELS alone)
-    endif()
-endfunction()
 
 set(TEST_DIR "${PROJECT_SOURCE_DIR}/tests")
 set(TEST_ENVIRONMENT
@@ -57,25 +24,25 @@ set(TEST_ENVIRONMENT
     "ASAN_OPTIONS=detect_leaks=1:detect_stack_use_after_return=1:strict_string_checks=1"
     "TSAN_OPTIONS=halt_on_error=1")
 
-# Options for code in which the tests spend little time. It compiles in about two thirds of the time.
+# Options for code in which the tests spend little time. It compiles in about half the time.
 if(CONCLAVE_SANITIZE)
     set(QUICK_TO_COMPILE "$<$<CONFIG:Debug>:-O0>")
     foreach(LAYER cli web report words mcp calendar fetch view history monitoring)
         target_compile_options(conclave_${LAYER} PRIVATE ${QUICK_TO_COMPILE})
     endforeach()
 else()
-    set(QUICK_TO_COMPILE "$<$<CONFIG:Release>:-O1>;$<$<CONFIG:Release>:-g1>")
+    set(QUICK_TO_COMPILE "$<$<CONFIG:Release>:-O0>;$<$<CONFIG:Release>:SHELL:-U _FORTIFY_SOURCE>")
 endif()
 
 file(GLOB SUPPORT_SOURCES CONFIGURE_DEPENDS
     "${TEST_DIR}/support/*.c" "${TEST_DIR}/unit/support/*.c")
 list(FILTER SUPPORT_SOURCES EXCLUDE REGEX "/test_[^/]*\\.c$")
 add_library(conclave_test_support STATIC ${SUPPORT_SOURCES})
-target_compile_options(conclave_test_support PRIVATE "$<$<CONFIG:Release>:-g1>")
 target_include_directories(conclave_test_support PUBLIC "${TEST_DIR}" "${PROJECT_SOURCE_DIR}"
     "${PROJECT_SOURCE_DIR}/tools/conclave")
-target_compile_definitions(conclave_test_support PUBLIC
-    CONCLAVE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+# The path is in a header, so that all other files compile alike in every clone, and ccache finds them.
+file(CONFIGURE OUTPUT generated/conclave_source_dir.h CONTENT "#define CONCLAVE_SOURCE_DIR \"${PROJECT_SOURCE_DIR}\"\n")
+target_include_directories(conclave_test_support PUBLIC "${PROJECT_BINARY_DIR}/generated")
 target_link_libraries(conclave_test_support PUBLIC
     conclave_daemon ${CONCLAVE_LAYERS} PkgConfig::CMOCKA PkgConfig::JANSSON
     PkgConfig::SODIUM)
@@ -182,6 +149,8 @@ target_link_libraries(mcp-conformance-server PRIVATE conclave_mcp)
 include(ScriptTests)
 include(Chaos)
 include(Generator)
+include(Tiers)
+precompile_headers(conclave_test_support conclave_sim conclave_generator clauses attacks HEADERS jansson.h)
 
 if(CONCLAVE_FUZZ)
     # Do not trace comparisons of integers, because this takes up to half of the time. In these layers, they hardly help libFuzzer to find new inputs.

@@ -42,6 +42,7 @@ endfunction()
 function(add_unit_executable TARGET PROGRAM)
     add_executable(${TARGET} ${ARGN})
     target_link_libraries(${TARGET} PRIVATE conclave_test_runner ${UNIT_LIBRARIES_${PROGRAM}} conclave_test_support)
+    target_compile_options(${TARGET} PRIVATE ${QUICK_TO_COMPILE})
     target_link_options(${TARGET} PRIVATE ${TEST_LINKER})
 endfunction()
 
@@ -60,10 +61,9 @@ foreach(SOURCE IN LISTS TEST_SOURCES)
     endif()
     target_sources(unit-${PROGRAM} PRIVATE "${SOURCE}")
     set_source_files_properties("${SOURCE}" PROPERTIES COMPILE_DEFINITIONS "TEST_FILE=\"${NAME}\""
-        COMPILE_OPTIONS "-include;${TEST_DIR}/unit/runner/entry.h;${QUICK_TO_COMPILE}")
+        COMPILE_OPTIONS "-include;${TEST_DIR}/unit/runner/entry.h")
     add_test(NAME ${NAME} COMMAND unit-${PROGRAM} ${NAME})
     set_tests_properties(${NAME} PROPERTIES TIMEOUT 900 LABELS unit PROCESSORS 2 SKIP_RETURN_CODE 77 ENVIRONMENT "${TEST_ENVIRONMENT}")
-    schedule_test(${NAME})
 
     # For work on one file, the preset `debug` also has a target of the file's name, which compiles no other test.
     if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT CONCLAVE_SANITIZE)

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <conclave_source_dir.h>
 
 #include "clauses/scenario.h"
 #include "client/constitution/planner.h"

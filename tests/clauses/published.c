@@ -14,6 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <conclave_source_dir.h>
 
 #include "clauses/elections.h"
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <conclave_source_dir.h>
 
 #include "tools/conclave/constitution/rules_file.h"
 #include "tools/conclave/constitution/template.h"

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 #include <dlfcn.h>
 #include <unistd.h>
+#include <conclave_source_dir.h>
 
 #include "common/auth/fast_verify.h"
 

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include <cmocka.h>
+#include <conclave_source_dir.h>
 
 #include "unit/support/machine_fixture.h"
 

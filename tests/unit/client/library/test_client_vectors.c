@@ -9,6 +9,7 @@
 #include <cmocka.h>
 #include <jansson.h>
 #include <sodium.h>
+#include <conclave_source_dir.h>
 
 #include "common/auth/derived_key.h"
 #include "common/auth/key_file.h"

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include <cmocka.h>
+#include <conclave_source_dir.h>
 
 #include "common/base/memory.h"
 #include "unit/support/machine_json.h"

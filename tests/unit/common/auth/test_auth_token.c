@@ -10,6 +10,7 @@
 #include <cmocka.h>
 #include <jansson.h>
 #include <sodium.h>
+#include <conclave_source_dir.h>
 
 #include "common/auth/token.h"
 

@@ -5,6 +5,7 @@
 
 #include <cmocka.h>
 #include <sodium.h>
+#include <conclave_source_dir.h>
 
 #include "common/hidden/embedding.h"
 #include "common/hidden/secret_ballot.h"

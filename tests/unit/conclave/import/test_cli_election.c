@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include <cmocka.h>
+#include <conclave_source_dir.h>
 
 #include "common/json/convert.h"
 #include "tools/conclave/import/election/recount.h"

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+#include <conclave_source_dir.h>
 
 #include "client/words/formula.h"
 #include "client/words/outcome.h"

@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include <cmocka.h>
+#include <conclave_source_dir.h>
 
 #include "common/json/convert.h"
 #include "tools/conclave/voting/option_order.h"

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include <conclave/limits.h>
+#include <conclave_source_dir.h>
 
 #include "node/daemon/config.h"
 #include "common/service/suggest.h"

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include <cmocka.h>
+#include <conclave_source_dir.h>
 
 #include "proof/audit/figures.h"
 #include "proof/audit/roll.h"

@@ -1,0 +1,62 @@
+# Says which tests each tier of tests/run has, and in which order they start. Each list has regular expressions for whole names. A test that is in
+# neither CORE_TESTS nor LONG_TESTS belongs to `tests/run --all`, except that unit tests are always core tests.
+
+# What `tests/run` has besides the unit tests. They must work without root, git's history, and any package beyond `tools/setup --core`.
+set(CORE_TESTS
+    "process/test_(backup_parts|disk_copies|hidden_lying_node|import|kill_leader|lint|local|lying_node|new_disk|readme|receipts|recover)"
+    "process/test_(restarts|second_client|sim_objects|stored|summaries|summary|trustees|verify_constitution|vote_options|web_events)"
+    "releases/test_stored_.*" chaos/test_loopback)
+add_custom_target(core-tests DEPENDS unit-tests chaos conclave-web conclave-sim conclaved-without-signatures test-cut-off)
+
+# Tests for which .ci/run has no time. Most tell a long story, in which shorter tests cover the single steps.
+set(LONG_TESTS
+    "web/test_(association|chair|changes|club|constitution|hidden_votes|languages|lost_access|meetings|options|overview|page_bytes)"
+    "web/test_(people|proxies|rules|rules_kept|sitting|withheld)"
+    "hosts/test_(acme|ansible|assemblies|old_cluster)" containers/test_helm agents/test_real_clients
+    "process/test_(hive|release_client_3|sim_seeds|upgrade_release_[34])" "releases/test_new_histories_.*" bench/hidden)
+# Campaigns that only the long tier repeats under sanitizers.
+if(CONCLAVE_SANITIZE)
+    list(APPEND LONG_TESTS test_audit_elections test_audit_random test_machine_areas_random test_machine_shares test_replica_soak test_sim)
+endif()
+
+# What the long tier repeats under ThreadSanitizer. Together they start every thread of the three programs.
+set(THREAD_TESTS
+    "test_(daemon|log_journal.*|logger|metric|net_peers_named|scrub|sha256)"
+    "process/test_(backup|catch_up|import|restarts|trustees|web_events)" web/test_mail_relay)
+add_custom_target(thread-tests DEPENDS unit-common unit-node unit-replaced conclave conclaved conclave-web chaos-clock)
+
+# tests/run gives ctest three slots for each processor. A unit test takes two slots, because it computes all the time. A process test takes one,
+# because it often waits for its cluster. The slow browser tests take two, or they would all start together and starve each other.
+set(SLOW_BROWSER_TESTS "web/test_(association|chair|club|hidden_votes|pages|people|proxies|vote)")
+# The tests that take longest start first.
+set(SLOW_TESTS ${SLOW_BROWSER_TESTS} containers/test_helm "hosts/test_(ansible|three_commands)" "process/test_(operations|tls|upgrade.*)"
+    recorded generator web/test_api "test_(rpc_flood|machine_commands|machine_shares|replica_soak|sim)")
+# Unit tests that mostly wait for timeouts. They take one slot, and start early.
+set(WAITING_TESTS "test_(cli_vote_terminal|client|client_commands|net_connection|net_peers_named|net_tls)")
+# These run alone, because other tests would change how long their voters wait.
+set(LONE_TESTS process/test_flood "chaos/test_(chaos|ends|machines)")
+
+# Replaces the expressions in each list by the tests that they match.
+get_property(ALL_TESTS DIRECTORY PROPERTY TESTS)
+foreach(LIST IN ITEMS CORE_TESTS LONG_TESTS THREAD_TESTS SLOW_BROWSER_TESTS SLOW_TESTS WAITING_TESTS LONE_TESTS)
+    set(FOUND "")
+    foreach(PATTERN IN LISTS ${LIST})
+        set(MATCHING ${ALL_TESTS})
+        list(FILTER MATCHING INCLUDE REGEX "^${PATTERN}$")
+        if(NOT MATCHING)
+            message(FATAL_ERROR "cmake/Tiers.cmake: no test matches ${PATTERN}")
+        endif()
+        list(APPEND FOUND ${MATCHING})
+    endforeach()
+    set(${LIST} ${FOUND})
+endforeach()
+
+set_property(TEST ${CORE_TESTS} APPEND PROPERTY LABELS core)
+set_property(TEST ${LONG_TESTS} APPEND PROPERTY LABELS long)
+set_property(TEST ${THREAD_TESTS} APPEND PROPERTY LABELS threads)
+set_property(TEST ${LONE_TESTS} APPEND PROPERTY LABELS alone)
+set_tests_properties(${LONG_TESTS} PROPERTIES TIMEOUT 3600)
+set_tests_properties(${SLOW_BROWSER_TESTS} PROPERTIES PROCESSORS 2)
+set_tests_properties(${SLOW_TESTS} PROPERTIES COST 1000)
+set_tests_properties(${WAITING_TESTS} PROPERTIES COST 100 PROCESSORS 1)
+set_tests_properties(${LONE_TESTS} PROPERTIES RUN_SERIAL ON)
