@@ -6,13 +6,15 @@
 //
 // The cache key is a hash of the file, the headers that it includes, the compiler's options, and the tool's version and settings. For each key that
 // has passed, ~/.cache/conclave/TOOL has an empty file, which is removed after a month without use. The build must be up to date, because the
-// headers are read from it. Exit status: 0 if all files pass, else 1.
+// headers are read from it. Except in the long tier, a file also counts as passed if neither it, its headers nor the settings have
+// changed since the last release. Exit status: 0 if all files pass, else 1.
 import { execFileSync, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism, homedir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 
+const lastRelease = '432eb99b';
 const monthMs = 30 * 24 * 3600 * 1000;
 const top = resolve(import.meta.dirname ?? new URL('.', import.meta.url).pathname, '..');
 process.chdir(top);
@@ -82,11 +84,13 @@ function readCommands() {
   return commands;
 }
 
+const objectOf = (command) => / -o (\S+)/.exec(command)?.[1];
+
 // Returns the cache key of a file, or null if the build has not compiled it.
 function stateOf(entries, dependencies, common) {
   const parts = [common];
   for (const { command } of entries ?? []) {
-    const files = dependencies.get(/ -o (\S+)/.exec(command)?.[1]);
+    const files = dependencies.get(objectOf(command));
     if (!files || !files.every(existsSync)) return null;
     parts.push(command.replaceAll(top, ''), ...files.map((file) => `${relative(top, file)} ${hashOf(file)}`));
   }
@@ -120,7 +124,13 @@ const states = new Map(files.map((file) => [file, stateOf(commands.get(file), de
 const keep = (file) => states.get(file) && writeFileSync(join(cache, states.get(file)), '');
 const isKnown = (file) => states.get(file) !== null && existsSync(join(cache, states.get(file)));
 
-const left = files.filter((file) => !isKnown(file));
+const git = (...words) => execFileSync('git', words, { encoding: 'utf8' }).split('\n');
+const changed = new Set([...git('diff', '--name-only', lastRelease), ...git('ls-files', '--others', '--exclude-standard')]);
+const trustsRelease = process.env.CONCLAVE_LONG_TESTS !== '1' && !settings.some((file) => changed.has(file));
+const isAsReleased = (file) => trustsRelease && states.get(file) !== null
+  && commands.get(file).every(({ command }) => dependencies.get(objectOf(command)).every((input) => !changed.has(relative(top, input))));
+
+const left = files.filter((file) => !isKnown(file) && !isAsReleased(file));
 files.filter(isKnown).forEach(keep); // updates the time of last use
 process.stdout.write(`${name}: ${left.length} of ${files.length} files to check, the others have passed before\n`);
 
