@@ -8,6 +8,7 @@ wrap_sodium(conclave_generator)
 add_executable(conclave-generate)
 target_link_libraries(conclave-generate PRIVATE conclave_generator)
 
-# The quick share. docs/internals/HACKING.md has the long run.
-add_test(NAME generator COMMAND conclave-generate --seeds 60 --all-kinds)
-set_tests_properties(generator PROPERTIES TIMEOUT 900 LABELS process PROCESSORS 2 ENVIRONMENT "${TEST_ENVIRONMENT}")
+# Only the long tier has enough seeds to accept every kind of command. docs/internals/HACKING.md has the whole campaign.
+add_test(NAME generator COMMAND conclave-generate --seeds 9)
+add_test(NAME generator-all-kinds COMMAND conclave-generate --seeds 60 --all-kinds)
+set_tests_properties(generator generator-all-kinds PROPERTIES TIMEOUT 900 LABELS process PROCESSORS 2 ENVIRONMENT "${TEST_ENVIRONMENT}")

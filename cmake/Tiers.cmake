@@ -8,15 +8,17 @@ set(CORE_TESTS
     "releases/test_stored_.*" chaos/test_loopback)
 add_custom_target(core-tests DEPENDS unit-tests chaos conclave-web conclave-sim conclaved-without-signatures test-cut-off)
 
-# Tests for which .ci/run has no time. Most tell a long story, in which shorter tests cover the single steps.
+# Tests for which .ci/run has no time, mostly long stories in browsers and on hosts.
 set(LONG_TESTS
-    "web/test_(association|chair|changes|club|constitution|hidden_votes|languages|lost_access|meetings|options|overview|page_bytes)"
-    "web/test_(people|proxies|rules|rules_kept|sitting|withheld)"
-    "hosts/test_(acme|ansible|assemblies|old_cluster)" containers/test_helm agents/test_real_clients
-    "process/test_(hive|release_client_3|sim_seeds|upgrade_release_[34])" "releases/test_new_histories_.*" bench/hidden)
-# Campaigns that only the long tier repeats under sanitizers.
+    "web/test_(association|chair|changes|club|constitution|hidden_votes|ids|languages|lost_access|mail_pages|meetings|names|nodes|options)"
+    "web/test_(overview|page_bytes|pages|people|proxies|rules|rules_kept|sitting|veto|withheld)"
+    "hosts/test_(acme|ansible|assemblies|old_cluster)" "containers/test_.*" agents/test_real_clients chaos/test_ends
+    "process/test_(auto_replace|hive|release_client_3|sim_seeds|upgrade_release_[34])" "releases/test_new_histories_.*"
+    bench/hidden generator-all-kinds)
+# The slowest unit tests, which only the long tier repeats under sanitizers.
 if(CONCLAVE_SANITIZE)
-    list(APPEND LONG_TESTS test_audit_elections test_audit_random test_machine_areas_random test_machine_shares test_replica_soak test_sim)
+    list(APPEND LONG_TESTS "test_audit_(elections|hidden|receipt|workflow|.*random)" "test_(replica_soak|report_memory|secret_count|sim)"
+        "test_machine_(areas_random|attached|extremes|review_conditions|roles|secret|shares|slate_hidden|spare_keys)")
 endif()
 
 # What the long tier repeats under ThreadSanitizer. Together they start every thread of the three programs.
