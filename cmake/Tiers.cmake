@@ -6,7 +6,7 @@ set(CORE_TESTS
     "process/test_(backup_parts|disk_copies|hidden_lying_node|import|kill_leader|lint|local|lying_node|new_disk|readme|receipts|recover)"
     "process/test_(restarts|second_client|sim_objects|stored|summaries|summary|trustees|verify_constitution|vote_options|web_events)"
     "releases/test_stored_.*" chaos/test_loopback)
-add_custom_target(core-tests DEPENDS unit-tests chaos conclave-web conclave-sim conclaved-without-signatures test-cut-off)
+add_custom_target(core-tests DEPENDS unit-tests chaos conclave-web conclave-sim conclaved-without-signatures conclave-wrong-auditor test-cut-off)
 
 # Tests for which .ci/run has no time, mostly long stories in browsers and on hosts.
 set(LONG_TESTS
