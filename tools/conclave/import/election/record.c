@@ -93,7 +93,7 @@ static bool is_same_question(const struct recording *recording, struct answer po
 
 /* Gives the candidates the names that they have in an existing poll, and counts again. The release
  * with state machine version 4 named a candidate of a grid by the whole header: "Chair [Ann]"
- * instead of "Ann". So only a name that contains ours is taken. Returns 0, or the exit status. */
+ * instead of "Ann". No other name is taken. Returns 0, or the exit status. */
 static int adopt_names(struct election_import *import, struct answer question)
 {
     struct recount *recount = &import->recount;
@@ -102,7 +102,8 @@ static int adopt_names(struct election_import *import, struct answer question)
         struct recount_option *ours = &recount->options[i];
         struct answer theirs = answer_item(answer_at(question, "options"), i);
         const char *title = answer_text(theirs, "title");
-        if (strcmp(title, ours->title) != 0 && strstr(title, ours->title) != NULL) {
+        if (strcmp(title, ours->title) != 0 && ours->column != NULL &&
+            strcmp(title, ours->column) == 0) {
             snprintf(ours->title, sizeof ours->title, "%s", title);
             snprintf(ours->id, sizeof ours->id, "%s", answer_text(theirs, "id"));
             is_renamed = true;
