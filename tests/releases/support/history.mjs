@@ -77,6 +77,12 @@ export async function writeHistory(directory, { programs, portBase, ...options }
   }
 }
 
+async function refuseText(file, lines) {
+  fs.writeFileSync(`${file}.lie`, lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+  const { error } = await offline(['verify', '--export', `${file}.lie`], 1);
+  assert.match(error, /"(tally\.verdict\.)?text" shows .* but the signed bytes give/);
+}
+
 // Changes one summary of an export in several ways. Each changed file must be refused.
 async function refuseLies(file) {
   const lines = linesOf(file);
@@ -91,12 +97,23 @@ async function refuseLies(file) {
     [truth, otherWinner],
     [`${truth}; void`, `${truth}; void`],
     [null, null],
+    ['[withheld #1]', truth],
+    [truth, '[withheld #1]'],
   ]) {
     [decision.text, decision.tally.verdict.text] = [text, inner];
-    fs.writeFileSync(`${file}.lie`, lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-    const { error } = await offline(['verify', '--export', `${file}.lie`], 1);
-    assert.match(error, /"(tally\.verdict\.)?text" shows .* but the signed bytes give/);
+    await refuseText(file, lines);
   }
+}
+
+// Puts a decision with a broken tie into the wording of release 4, which release 5 never wrote.
+async function refuseHiddenTie(file) {
+  const lines = linesOf(file);
+  const decision = lines.find(
+    ({ tally, text }) => tally?.method !== 'stv' && /broke a tie/.test(text),
+  );
+  decision.text = decision.tally.verdict.text = decision.text.split(';')[0];
+  delete decision.tally.tiebreaks;
+  await refuseText(file, lines);
 }
 
 async function importAgain(cluster) {
@@ -147,6 +164,9 @@ export async function checkHistory(t, directory, version) {
     await offline(['verify', '--export', file('export'), ...receipts]);
   });
   await t.test('a false summary is refused', () => refuseLies(file('export')));
+  if (version >= 5) {
+    await t.test('so is one that hides a tie', () => refuseHiddenTie(file('export')));
+  }
   await t.test('the backup restores', () => restores('backup'));
   await t.test('the data directories open, and the witness goes on', async () => {
     await cluster.local('up');

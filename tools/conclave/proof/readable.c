@@ -10,6 +10,7 @@
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
 #include "common/json/entry_json.h"
+#include "common/schema/texts.h"
 
 #define ANSWER_BYTES (2u * LIMIT_FRAME_BYTES)
 
@@ -183,19 +184,41 @@ json_t *readable_entry(const struct audit_entry *entry, const struct audit_summa
     return whole(derived, failed);
 }
 
-/* Queries the state after the log's last entry, and closes `params`. */
-static json_t *ask(const struct audit *audit, const char *method, struct buffer *params)
+/* Queries the state after the log's last entry, and closes `params`. Passes each text of a member
+ * in the answer to `visit`, unless that is NULL. */
+static json_t *ask(const struct audit *audit, const char *method, struct buffer *params,
+                   texts_visitor *visit)
 {
     struct buffer answer;
+    struct codec_tree tree;
     json_t *value = NULL;
     buffer_init(&answer, ANSWER_BYTES);
     if (params->status == CONCLAVE_OK &&
-        audit_query(audit, method, buffer_slice(params), &answer) == CONCLAVE_OK) {
-        value = convert_packed_to_json(buffer_slice(&answer));
+        audit_query(audit, method, buffer_slice(params), &answer) == CONCLAVE_OK &&
+        codec_parse(&tree, buffer_slice(&answer)) == CONCLAVE_OK) {
+        if (visit == NULL || texts_of_answer(method, &tree.root, visit, NULL) == CONCLAVE_OK) {
+            value = convert_to_json(&tree.root);
+        }
+        codec_tree_close(&tree);
     }
     buffer_close(&answer);
     buffer_close(params);
     return value;
+}
+
+static json_t *ask_decision(const struct audit *audit, const char *poll, const char *question,
+                            enum contest_wording wording, texts_visitor *visit)
+{
+    struct buffer params;
+    buffer_init(&params, LIMIT_FRAME_BYTES);
+    codec_write_map(&params, 3);
+    codec_write_text(&params, "poll");
+    codec_write_text(&params, poll);
+    codec_write_text(&params, "question");
+    codec_write_text(&params, question);
+    codec_write_text(&params, "wording");
+    codec_write_u64(&params, wording);
+    return ask(audit, "decision.get", &params, visit);
 }
 
 /* Replaces the state machine's links by those that the auditor has computed. */
@@ -230,18 +253,9 @@ json_t *readable_decision(const struct audit *audit, const char *poll, const cha
                           enum contest_wording wording)
 {
     ASSERT(audit != NULL && poll != NULL && question != NULL);
-    struct buffer params;
     const struct audit_matter *matter =
         audit_matter(audit, slice_of_text(poll), slice_of_text(question));
-    buffer_init(&params, LIMIT_FRAME_BYTES);
-    codec_write_map(&params, 3);
-    codec_write_text(&params, "poll");
-    codec_write_text(&params, poll);
-    codec_write_text(&params, "question");
-    codec_write_text(&params, question);
-    codec_write_text(&params, "wording");
-    codec_write_u64(&params, wording);
-    json_t *decision = ask(audit, "decision.get", &params);
+    json_t *decision = ask_decision(audit, poll, question, wording, NULL);
     const struct audit_poll *of = audit_poll(audit, slice_of_text(poll));
     if (decision == NULL) {
         return NULL;
@@ -261,11 +275,26 @@ json_t *readable_decision(const struct audit *audit, const char *poll, const cha
     return whole(decision, failed);
 }
 
+static enum conclave_code mark_text(void *context, msgpack_object *text,
+                                    const struct texts_place *place)
+{
+    (void)context;
+    (void)place;
+    *text = (msgpack_object){.type = MSGPACK_OBJECT_BOOLEAN, .via.boolean = true};
+    return CONCLAVE_OK;
+}
+
+json_t *readable_decision_texts(const struct audit *audit, const char *poll, const char *question)
+{
+    ASSERT(audit != NULL && poll != NULL && question != NULL);
+    return ask_decision(audit, poll, question, CONTEST_WORDING_LATEST, mark_text);
+}
+
 json_t *readable_cluster(const struct audit *audit)
 {
     ASSERT(audit != NULL);
     struct buffer params;
     buffer_init(&params, 16);
     codec_write_map(&params, 0);
-    return ask(audit, "cluster.get", &params);
+    return ask(audit, "cluster.get", &params, NULL);
 }

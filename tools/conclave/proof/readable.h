@@ -39,6 +39,10 @@ json_t *readable_entry(const struct audit_entry *entry, const struct audit_summa
 json_t *readable_decision(const struct audit *audit, const char *poll, const char *question,
                           enum contest_wording wording);
 
+/* Returns the decision with `true` in the place of each text that a member wrote, and that can
+ * therefore be withheld. Returns NULL like readable_decision. */
+json_t *readable_decision_texts(const struct audit *audit, const char *poll, const char *question);
+
 /* Returns what a node with this log would answer to cluster.get, or NULL if memory runs out. */
 json_t *readable_cluster(const struct audit *audit);
 

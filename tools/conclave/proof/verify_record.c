@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/decimal.h"
+#include "common/base/state_version.h"
 #include "common/schema/texts.h"
 #include "proof/readable.h"
 #include "common/json/convert.h"
@@ -273,18 +274,19 @@ static json_t *without_later_links(struct verify *verify, struct scope *scope, c
 }
 
 /* Puts the marks of withheld texts from the export's decision into the derived one. The withholding
- * may be later than the last exported entry, so the log cannot confirm them. The recursion is
- * bounded, because the codec limits the depth of `derived`. */
-static void adopt_marks(const json_t *shown, json_t *derived)
+ * may be later than the last exported entry, so the log cannot confirm them. But only members'
+ * texts can be withheld, which are `true` in `texts`. The recursion is bounded, because the codec
+ * limits the depth of `derived`. */
+static void adopt_marks(const json_t *shown, json_t *derived, const json_t *texts)
 {
     const char *key;
     json_t *value;
-    if (json_is_string(shown) && json_is_string(derived) &&
+    if (json_is_true(texts) && json_is_string(shown) && json_is_string(derived) &&
         texts_is_withheld(slice_of(json_string_value(shown), json_string_length(shown)))) {
         (void)json_string_set(derived, json_string_value(shown)); /* else the two differ */
     }
     for (size_t i = 0; i < json_array_size(derived); i++) {
-        adopt_marks(json_array_get(shown, i), json_array_get(derived, i));
+        adopt_marks(json_array_get(shown, i), json_array_get(derived, i), json_array_get(texts, i));
     }
     json_object_foreach(derived, key, value)
     {
@@ -292,18 +294,33 @@ static void adopt_marks(const json_t *shown, json_t *derived)
         if (digests[0] != '\0' && strspn(digests, "0") == json_string_length(value)) {
             (void)json_string_set(value, digests); /* those of a withholding in force are zeros */
         }
-        adopt_marks(json_object_get(shown, key), value);
+        adopt_marks(json_object_get(shown, key), value, json_object_get(texts, key));
     }
+}
+
+static bool differs(const json_t *shown, const json_t *derived)
+{
+    struct readable_difference unused = {.where = ""};
+    return readable_differs(shown, derived, &unused);
 }
 
 /* Returns whether two lines of a decision agree in the fields that depend on the wording. */
 static bool is_worded_alike(const json_t *shown, const json_t *derived)
 {
-    struct readable_difference unused = {.where = ""};
-    return json_equal(json_object_get(shown, "text"), json_object_get(derived, "text")) &&
-           !readable_differs(json_object_get(json_object_get(shown, "tally"), "tiebreaks"),
-                             json_object_get(json_object_get(derived, "tally"), "tiebreaks"),
-                             &unused);
+    return !differs(json_object_get(shown, "text"), json_object_get(derived, "text")) &&
+           !differs(json_object_get(json_object_get(shown, "tally"), "tiebreaks"),
+                    json_object_get(json_object_get(derived, "tally"), "tiebreaks"));
+}
+
+/* Returns the earliest wording of any release that can have written a line of this file. So nobody
+ * can hide a broken tie in a newer file. An early part of a backup may be older than an upgrade. */
+static enum contest_wording earliest_wording(const struct verify *verify)
+{
+    json_t *cluster = readable_cluster(verify->audit);
+    bool may_be_old = verify->input.source.parts > 0 ||
+                      (cluster != NULL && convert_u64(cluster, "rules") < STATE_VERSION_5);
+    json_decref(cluster);
+    return may_be_old ? CONTEST_WORDING_STORED : CONTEST_WORDING_TIES;
 }
 
 /* Derives a decision in the wording that its line has. The file's head cannot tell which that is,
@@ -313,15 +330,20 @@ static json_t *derive_as_worded(const struct verify *verify, const json_t *json)
 {
     const char *poll = convert_text(json, "poll");
     const char *question = convert_text(json, "question");
-    for (enum contest_wording wording = CONTEST_WORDING_LATEST; wording >= CONTEST_WORDING_STORED;
-         wording--) {
+    json_t *latest = readable_decision(verify->audit, poll, question, CONTEST_WORDING_LATEST);
+    if (latest == NULL || is_worded_alike(json, latest)) {
+        return latest;
+    }
+    for (enum contest_wording wording = earliest_wording(verify); wording < CONTEST_WORDING_LATEST;
+         wording++) {
         json_t *derived = readable_decision(verify->audit, poll, question, wording);
         if (derived == NULL || is_worded_alike(json, derived)) {
+            json_decref(latest);
             return derived;
         }
         json_decref(derived);
     }
-    return readable_decision(verify->audit, poll, question, CONTEST_WORDING_LATEST);
+    return latest;
 }
 
 static int compare_decision(struct verify *verify, const json_t *json)
@@ -341,7 +363,12 @@ static int compare_decision(struct verify *verify, const json_t *json)
     } else if (shown != NULL) {
         drop_foreign_link(verify, &scope, shown, derived);
     }
-    adopt_marks(shown, derived);
+    if (differs(shown, derived)) {
+        json_t *texts = readable_decision_texts(verify->audit, convert_text(json, "poll"),
+                                                convert_text(json, "question"));
+        adopt_marks(shown, derived, scope_json(&scope, texts));
+        shown = texts == NULL ? NULL : shown; /* reported as a lack of memory */
+    }
     int status = verify_compare(verify, convert_u64(json, "index"), shown, derived);
     scope_clear(&scope);
     return status;
