@@ -99,6 +99,11 @@ void audit_summary(const struct audit *audit, struct audit_summary *summary)
     merkle_root(&audit->replay.tree, &summary->root);
 }
 
+uint32_t audit_state_version(const struct audit *audit)
+{
+    return audit->replay.state_version;
+}
+
 /* --- Faults --- */
 
 enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const char *format, ...)

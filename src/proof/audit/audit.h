@@ -234,4 +234,7 @@ void audit_summary(const struct audit *audit, struct audit_summary *summary);
 /* Like audit_summary, but does not compute the root, so it is cheap enough for each entry. */
 void audit_totals(const struct audit *audit, struct audit_summary *summary);
 
+/* Returns the state machine version after the last entry, or 0 before the first batch. */
+uint32_t audit_state_version(const struct audit *audit);
+
 #endif

@@ -311,6 +311,9 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
         replay->next_due_ms = code == CONCLAVE_OK ? replay->next_due_ms : UINT64_MAX;
         code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
+    if (code == CONCLAVE_OK) {
+        code = machine_state_version(transaction, &replay->state_version);
+    }
     return code == CONCLAVE_OK ? machine_time(transaction, &replay->time_ms) : code;
 }
 

@@ -83,6 +83,7 @@ struct audit_replay {
     bool closing_ended[LIMIT_OPEN_POLLS], command_ended[LIMIT_BATCH_COMMANDS];
     /* The first log time at which a timer or a poll is due; or UINT64_MAX. */
     uint64_t next_due_ms;
+    uint32_t state_version; /* in force after the last batch; 0 before the first */
 
     struct audit_expect expect;
     struct merkle_tree tree;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import * as secondClient from '../../process/second-client/client.mjs';
+import { sealed } from '../../process/support/changes.mjs';
 import { Cluster, sourceDirectory, until } from '../../process/support/cluster.mjs';
 import { runAssembly } from '../../process/support/release_assembly.mjs';
 import { refuseAll } from '../../process/support/release_refusals.mjs';
@@ -77,10 +78,11 @@ export async function writeHistory(directory, { programs, portBase, ...options }
   }
 }
 
-async function refuseText(file, lines) {
-  fs.writeFileSync(`${file}.lie`, lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-  const { error } = await offline(['verify', '--export', `${file}.lie`], 1);
-  assert.match(error, /"(tally\.verdict\.)?text" shows .* but the signed bytes give/);
+const FALSE_TEXT = /"(tally\.verdict\.)?text" shows .* but the signed bytes give/;
+
+async function refuseExport(file, lines, message = FALSE_TEXT) {
+  fs.writeFileSync(`${file}.lie`, sealed(lines));
+  assert.match((await offline(['verify', '--export', `${file}.lie`], 1)).error, message);
 }
 
 // Changes one summary of an export in several ways. Each changed file must be refused.
@@ -101,19 +103,28 @@ async function refuseLies(file) {
     [truth, '[withheld #1]'],
   ]) {
     [decision.text, decision.tally.verdict.text] = [text, inner];
-    await refuseText(file, lines);
+    await refuseExport(file, lines);
   }
 }
 
 // Puts a decision with a broken tie into the wording of release 4, which release 5 never wrote.
-async function refuseHiddenTie(file) {
+function hideTie(file) {
   const lines = linesOf(file);
   const decision = lines.find(
     ({ tally, text }) => tally?.method !== 'stv' && /broke a tie/.test(text),
   );
   decision.text = decision.tally.verdict.text = decision.text.split(';')[0];
   delete decision.tally.tiebreaks;
-  await refuseText(file, lines);
+  return lines;
+}
+
+async function refuseHiddenTie(exported, parts) {
+  await refuseExport(exported, hideTie(exported));
+  const copy = scratch();
+  const part = path.join(copy, '000001.backup');
+  fs.cpSync(parts, copy, { recursive: true });
+  fs.writeFileSync(part, sealed(hideTie(part)));
+  assert.match((await offline(['backup', 'verify', copy], 1)).error, FALSE_TEXT);
 }
 
 async function importAgain(cluster) {
@@ -165,7 +176,9 @@ export async function checkHistory(t, directory, version) {
   });
   await t.test('a false summary is refused', () => refuseLies(file('export')));
   if (version >= 5) {
-    await t.test('so is one that hides a tie', () => refuseHiddenTie(file('export')));
+    await t.test('so is one that hides a tie', () =>
+      refuseHiddenTie(file('export'), file('parts')),
+    );
   }
   await t.test('the backup restores', () => restores('backup'));
   await t.test('the data directories open, and the witness goes on', async () => {
@@ -178,6 +191,7 @@ export async function checkHistory(t, directory, version) {
   if (version < 4) return;
   await t.test('a repeated import finds its poll', () => importAgain(cluster));
   await t.test('an incremental backup is continued, and restores', async () => {
+    if (version === 4) await cluster.json(['cluster', 'upgrade', '--yes']);
     await cluster.json(['backup', 'save', '--incremental', file('parts')]);
     await restores('parts');
   });

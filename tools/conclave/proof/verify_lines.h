@@ -42,6 +42,7 @@ struct verify {
     bool backup;
     json_t *head, *checkpoint; /* the parsed lines; NULL: missing */
     uint64_t last_term, last_stamp_ms;
+    uint64_t last_index_before_5; /* last entry that left the state machine below version 5 */
     struct backup_hash hash;
     /* Values that are shown but not proven: up to VERIFY_DOUBTS_MAX messages, and the total
      * number. */

@@ -101,7 +101,11 @@ static int replay_entry(struct verify *verify, const struct audit_entry *entry)
 {
     check_stamp(verify, entry);
     verify->command_count += entry->command_count;
-    return verify_conclude(verify, audit_entry(verify->audit, entry));
+    enum conclave_code code = audit_entry(verify->audit, entry);
+    if (audit_state_version(verify->audit) < STATE_VERSION_5) {
+        verify->last_index_before_5 = entry->index;
+    }
+    return verify_conclude(verify, code);
 }
 
 static int compare_entry(struct verify *verify, const json_t *json, const struct audit_entry *entry)
@@ -291,7 +295,8 @@ static void adopt_marks(const json_t *shown, json_t *derived, const json_t *text
     json_object_foreach(derived, key, value)
     {
         const char *digests = strcmp(key, "digests") == 0 ? convert_text(shown, key) : "";
-        if (digests[0] != '\0' && strspn(digests, "0") == json_string_length(value)) {
+        size_t zeros = strspn(digests, "0");
+        if (zeros > 0 && digests[zeros] == '\0' && zeros == json_string_length(value)) {
             (void)json_string_set(value, digests); /* those of a withholding in force are zeros */
         }
         adopt_marks(json_object_get(shown, key), value, json_object_get(texts, key));
@@ -312,14 +317,14 @@ static bool is_worded_alike(const json_t *shown, const json_t *derived)
                     json_object_get(json_object_get(derived, "tally"), "tiebreaks"));
 }
 
-/* Returns the earliest wording of any release that can have written a line of this file. So nobody
- * can hide a broken tie in a newer file. An early part of a backup may be older than an upgrade. */
-static enum contest_wording earliest_wording(const struct verify *verify)
+/* Returns the earliest wording of any release that can have written the decision of this log index.
+ * So nobody can hide a broken tie in a newer file. An early part of a backup may be older than an
+ * upgrade. */
+static enum contest_wording earliest_wording(const struct verify *verify, uint64_t index)
 {
-    json_t *cluster = readable_cluster(verify->audit);
-    bool may_be_old = verify->input.source.parts > 0 ||
-                      (cluster != NULL && convert_u64(cluster, "rules") < STATE_VERSION_5);
-    json_decref(cluster);
+    bool may_be_old = verify->input.source.parts > 0
+                          ? index <= verify->last_index_before_5
+                          : audit_state_version(verify->audit) < STATE_VERSION_5;
     return may_be_old ? CONTEST_WORDING_STORED : CONTEST_WORDING_TIES;
 }
 
@@ -334,8 +339,8 @@ static json_t *derive_as_worded(const struct verify *verify, const json_t *json)
     if (latest == NULL || is_worded_alike(json, latest)) {
         return latest;
     }
-    for (enum contest_wording wording = earliest_wording(verify); wording < CONTEST_WORDING_LATEST;
-         wording++) {
+    for (enum contest_wording wording = earliest_wording(verify, convert_u64(latest, "index"));
+         wording < CONTEST_WORDING_LATEST; wording++) {
         json_t *derived = readable_decision(verify->audit, poll, question, wording);
         if (derived == NULL || is_worded_alike(json, derived)) {
             json_decref(latest);
