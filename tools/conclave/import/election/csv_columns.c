@@ -316,7 +316,7 @@ static bool add_candidates(struct csv_table *table)
         columns[column->candidate] = column;
         if (election->candidates[column->candidate].column == NULL) {
             election->candidates[column->candidate].column =
-                scope_copy(&election->scope, slice_of_text(column->name));
+                election_text(election, CSV_NAME_BYTES, slice_of_text(column->name));
         }
         if (column->is_without) {
             election->candidates[column->candidate].withdrawn = true;
