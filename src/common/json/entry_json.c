@@ -60,16 +60,23 @@ bool entry_json_is_base64(struct slice key)
            slice_is_text(key, "bytes") || slice_is_text(key, "body") || slice_is_text(key, "links");
 }
 
-static json_t *json_of_bytes(struct slice bytes, struct slice key)
+static bool is_base64_before_4(struct slice key)
 {
-    bool is_long = entry_json_is_base64(key);
-    size_t size = is_long ? sodium_base64_encoded_len(bytes.size, BASE64_VARIANT)
-                          : bytes.size * 2 + 1;
+    return entry_json_is_base64(key) && !slice_is_text(key, "links");
+}
+
+/* Returns true if the bytes under this key are written in base64url, and not in hexadecimal. */
+typedef bool spelling_rule(struct slice key);
+
+static json_t *json_of_bytes(struct slice bytes, bool is_base64)
+{
+    size_t size = is_base64 ? sodium_base64_encoded_len(bytes.size, BASE64_VARIANT)
+                            : bytes.size * 2 + 1;
     char *text = memory_allocate(size);
     if (text == NULL) {
         return NULL;
     }
-    if (is_long) {
+    if (is_base64) {
         sodium_bin2base64(text, size, bytes.data, bytes.size, BASE64_VARIANT);
     } else {
         sodium_bin2hex(text, size, bytes.data, bytes.size);
@@ -79,13 +86,14 @@ static json_t *json_of_bytes(struct slice bytes, struct slice key)
     return value;
 }
 
-static json_t *json_of(const msgpack_object *object, struct slice key);
+static json_t *json_of(const msgpack_object *object, struct slice key, spelling_rule *rule);
 
-static json_t *json_of_array(const msgpack_object_array *array, struct slice key)
+static json_t *json_of_array(const msgpack_object_array *array, struct slice key,
+                             spelling_rule *rule)
 {
     json_t *value = json_array();
     for (uint32_t i = 0; value != NULL && i < array->size; i++) {
-        if (json_array_append_new(value, json_of(&array->ptr[i], key)) != 0) {
+        if (json_array_append_new(value, json_of(&array->ptr[i], key, rule)) != 0) {
             json_decref(value);
             return NULL;
         }
@@ -93,7 +101,7 @@ static json_t *json_of_array(const msgpack_object_array *array, struct slice key
     return value;
 }
 
-static json_t *json_of_map(const msgpack_object_map *map)
+static json_t *json_of_map(const msgpack_object_map *map, spelling_rule *rule)
 {
     json_t *value = json_object();
     for (uint32_t i = 0; value != NULL && i < map->size; i++) {
@@ -107,7 +115,7 @@ static json_t *json_of_map(const msgpack_object_map *map)
             memcpy(name, key.data, size); /* snprintf would double the cost of a long list */
         }
         name[size] = '\0';
-        if (json_object_set_new(value, name, json_of(&map->ptr[i].val, key)) != 0) {
+        if (json_object_set_new(value, name, json_of(&map->ptr[i].val, key, rule)) != 0) {
             json_decref(value);
             return NULL;
         }
@@ -116,7 +124,7 @@ static json_t *json_of_map(const msgpack_object_map *map)
 }
 
 /* The recursion is bounded, because codec_parse refuses a nesting deeper than LIMIT_NESTING. */
-static json_t *json_of(const msgpack_object *object, struct slice key)
+static json_t *json_of(const msgpack_object *object, struct slice key, spelling_rule *rule)
 {
     switch (object->type) {
     case MSGPACK_OBJECT_BOOLEAN:
@@ -128,11 +136,11 @@ static json_t *json_of(const msgpack_object *object, struct slice key)
     case MSGPACK_OBJECT_STR:
         return json_of_text(slice_of(object->via.str.ptr, object->via.str.size));
     case MSGPACK_OBJECT_BIN:
-        return json_of_bytes(slice_of(object->via.bin.ptr, object->via.bin.size), key);
+        return json_of_bytes(slice_of(object->via.bin.ptr, object->via.bin.size), rule(key));
     case MSGPACK_OBJECT_ARRAY:
-        return json_of_array(&object->via.array, key);
+        return json_of_array(&object->via.array, key, rule);
     case MSGPACK_OBJECT_MAP:
-        return json_of_map(&object->via.map);
+        return json_of_map(&object->via.map, rule);
     default:
         return json_null(); /* nil; the protocol has no floats or extensions */
     }
@@ -141,19 +149,19 @@ static json_t *json_of(const msgpack_object *object, struct slice key)
 json_t *entry_json_of(const msgpack_object *object)
 {
     ASSERT(object != NULL);
-    return json_of(object, slice_of_text(""));
+    return json_of(object, slice_of_text(""), entry_json_is_base64);
 }
 
 /* --- Commands --- */
 
-void entry_json_expand_command(json_t *json, struct slice bytes)
+static void add_envelope(json_t *json, struct slice bytes, spelling_rule *rule)
 {
     struct envelope envelope;
     struct codec_error error;
     if (envelope_decode(&envelope, bytes, &error) != CONCLAVE_OK) {
         return;
     }
-    json_t *nonce = json_of_bytes(envelope.nonce, slice_of_text("nonce"));
+    json_t *nonce = json_of_bytes(envelope.nonce, false);
     json_t *author = json_of_text(envelope.author);
     (void)json_object_set_new(json, "request",
                               json_sprintf("%s:%s", json_string_value(author),
@@ -162,11 +170,16 @@ void entry_json_expand_command(json_t *json, struct slice bytes)
     (void)json_object_set_new(json, "nonce", nonce == NULL ? json_string("") : nonce);
     (void)json_object_set_new(json, "not_after", json_sprintf("%" PRIu64, envelope.not_after_ms));
     (void)json_object_set_new(json, "kind", json_of_text(envelope.kind));
-    (void)json_object_set_new(json, "body", entry_json_of(envelope.body));
+    (void)json_object_set_new(json, "body", json_of(envelope.body, slice_of_text(""), rule));
     envelope_close(&envelope);
 }
 
-static void expand(json_t *command)
+void entry_json_expand_command(json_t *json, struct slice bytes)
+{
+    add_envelope(json, bytes, entry_json_is_base64);
+}
+
+static void expand(json_t *command, spelling_rule *rule)
 {
     const json_t *text = json_object_get(command, "command");
     size_t size = json_string_length(text);
@@ -180,7 +193,7 @@ static void expand(json_t *command)
         sodium_base642bin(bytes, size, json_string_value(text), size, NULL, &got, NULL,
                           BASE64_VARIANT) == 0 &&
         got > 0) {
-        entry_json_expand_command(command, slice_of(bytes, got));
+        add_envelope(command, slice_of(bytes, got), rule);
     }
     memory_free(bytes);
 }
@@ -224,6 +237,14 @@ void entry_json_expand(json_t *entry)
     }
     const json_t *commands = json_object_get(entry, "commands");
     for (size_t i = 0; i < json_array_size(commands); i++) {
-        expand(json_array_get(commands, i));
+        expand(json_array_get(commands, i), entry_json_is_base64);
+    }
+}
+
+void entry_json_spell_as_before_4(json_t *entry)
+{
+    const json_t *commands = json_object_get(entry, "commands");
+    for (size_t i = 0; i < json_array_size(commands); i++) {
+        expand(json_array_get(commands, i), is_base64_before_4);
     }
 }

@@ -33,11 +33,20 @@ const clusterIn = (directory, fields) =>
     ...fields,
   });
 
+// A refused command is in the log too, and can have bytes under any key.
+async function sendBytes(team) {
+  const keys = ['links', 'command', 'notices', 'bytes', 'body', 'other'];
+  const body = Object.fromEntries(keys.map((key) => [key, Buffer.from([1, 2, 3])]));
+  await assert.rejects(team.submit('ada', 'proposal.paint', body), /unknown_kind/);
+}
+
 async function fill(cluster, { version, seed, polls }) {
   const { directory, programs } = cluster;
   const conclave = (...words) => cluster.json(words, { programs, directory });
   const team = new Team(cluster.data, cluster.portBase + 101);
-  await holdPolls(team, { version, seed, count: polls }).finally(() => team.close());
+  await holdPolls(team, { version, seed, count: polls })
+    .then(() => sendBytes(team))
+    .finally(() => team.close());
   await refuseAll(cluster, 'refused', secondClient);
   await conclave(
     'import',
@@ -127,6 +136,16 @@ async function refuseHiddenTie(exported, parts) {
   assert.match((await offline(['backup', 'verify', copy], 1)).error, FALSE_TEXT);
 }
 
+async function refuseOtherBytes(file) {
+  const lines = linesOf(file);
+  const { body } = lines
+    .flatMap(({ commands = [] }) => commands)
+    .find((command) => command.body.links);
+  assert.equal(body.links, '010203');
+  body.links = '010204';
+  await refuseExport(file, lines, /body\.links" shows "010204"/);
+}
+
 async function importAgain(cluster) {
   const { directory } = cluster;
   for (const [name, , ...options] of TABLES) {
@@ -140,6 +159,16 @@ async function importAgain(cluster) {
     { directory },
   );
   assert.match(error, /election-grid is there already/);
+}
+
+// The file's name is so long that the poll has no room for the options. Only the candidates differ.
+async function refuseSimilarName(cluster) {
+  const file = path.join(scratch(), `${'x'.repeat(250)}.csv`);
+  fs.writeFileSync(file, 'Chair [Ann],Chair [Anna],Chair [Bob]\n1,2,3\n2,1,3\n');
+  const words = ['import', 'election', file, '--id', 'similar', '--without'];
+  await cluster.json([...words, 'Ann']);
+  const { error } = await cluster.conclave([...words, 'Anna', '--timeout', '60s']);
+  assert.match(error, /similar is there already/);
 }
 
 export async function checkHistory(t, directory, version) {
@@ -175,6 +204,7 @@ export async function checkHistory(t, directory, version) {
     await offline(['verify', '--export', file('export'), ...receipts]);
   });
   await t.test('a false summary is refused', () => refuseLies(file('export')));
+  if (version === 3) await t.test('so are false bytes', () => refuseOtherBytes(file('export')));
   if (version >= 5) {
     await t.test('so is one that hides a tie', () =>
       refuseHiddenTie(file('export'), file('parts')),
@@ -190,8 +220,9 @@ export async function checkHistory(t, directory, version) {
   });
   if (version < 4) return;
   await t.test('a repeated import finds its poll', () => importAgain(cluster));
+  await t.test('Anna is no old name of Ann', () => refuseSimilarName(cluster));
   await t.test('an incremental backup is continued, and restores', async () => {
-    if (version === 4) await cluster.json(['cluster', 'upgrade', '--yes']);
+    if (version === 4) await cluster.json(['cluster', 'upgrade']);
     await cluster.json(['backup', 'save', '--incremental', file('parts')]);
     await restores('parts');
   });

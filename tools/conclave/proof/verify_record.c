@@ -8,7 +8,14 @@
 #include "common/schema/texts.h"
 #include "proof/readable.h"
 #include "common/json/convert.h"
+#include "common/json/entry_json.h"
 #include "proof/verify_lines.h"
+
+static bool differs(const json_t *shown, const json_t *derived)
+{
+    struct readable_difference unused = {.where = ""};
+    return readable_differs(shown, derived, &unused);
+}
 
 /* --- Entries --- */
 
@@ -115,9 +122,12 @@ static int compare_entry(struct verify *verify, const json_t *json, const struct
     /* After log time was set back, nodes show the log time of earlier entries too, if it differs
      * from the timestamp. */
     bool dated = summary.set_back || !convert_is_null(json, "log_time");
-    return verify_compare(verify, entry->index, json,
-                          readable_entry(entry, &summary, dated, convert_text(json, "term"),
-                                         convert_text(json, "type")));
+    json_t *derived = readable_entry(entry, &summary, dated, convert_text(json, "term"),
+                                     convert_text(json, "type"));
+    if (audit_state_version(verify->audit) < STATE_VERSION_4 && differs(json, derived)) {
+        entry_json_spell_as_before_4(derived);
+    }
+    return verify_compare(verify, entry->index, json, derived);
 }
 
 int verify_entry(struct verify *verify, const json_t *json)
@@ -301,12 +311,6 @@ static void adopt_marks(const json_t *shown, json_t *derived, const json_t *text
         }
         adopt_marks(json_object_get(shown, key), value, json_object_get(texts, key));
     }
-}
-
-static bool differs(const json_t *shown, const json_t *derived)
-{
-    struct readable_difference unused = {.where = ""};
-    return readable_differs(shown, derived, &unused);
 }
 
 /* Returns whether two lines of a decision agree in the fields that depend on the wording. */
