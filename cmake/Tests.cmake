@@ -22,7 +22,7 @@ set(TEST_ENVIRONMENT
     "CONCLAVE_RECEIPTS=off" # keeps receipts out of the user's home; test_receipts.mjs sets a folder of its own
     "UBSAN_OPTIONS=print_stacktrace=1"
     "ASAN_OPTIONS=detect_leaks=1:detect_stack_use_after_return=1:strict_string_checks=1"
-    "TSAN_OPTIONS=halt_on_error=1")
+    "TSAN_OPTIONS=halt_on_error=1:log_path=${PROJECT_BINARY_DIR}/race") # tests/run prints these files
 
 # Options for code in which the tests spend little time. It compiles in about half the time.
 if(CONCLAVE_SANITIZE)

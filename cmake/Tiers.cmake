@@ -21,7 +21,7 @@ if(CONCLAVE_SANITIZE)
         "test_machine_(areas_random|attached|extremes|review_conditions|roles|secret|shares|slate_hidden|spare_keys)")
 endif()
 
-# What the long tier repeats under ThreadSanitizer. Together they start every thread of the three programs.
+# What the long tier repeats under ThreadSanitizer. Add a test when you add a kind of thread.
 set(THREAD_TESTS
     "test_(daemon|log_journal.*|logger|metric|net_peers_named|scrub|sha256)"
     "process/test_(backup|catch_up|import|restarts|trustees|web_events)" web/test_mail_relay)

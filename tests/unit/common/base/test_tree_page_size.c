@@ -20,8 +20,9 @@
 
 static long machine_page_bytes;
 
-/* Replaces the C library's function, also for LMDB. */
-long sysconf(int name)
+/* Replaces the C library's function, also for LMDB. ThreadSanitizer calls it before it can run
+ * instrumented code. */
+__attribute__((no_sanitize("thread"))) long sysconf(int name)
 {
     static long (*system_sysconf)(int);
     if (name == _SC_PAGESIZE && machine_page_bytes != 0) {
