@@ -32,7 +32,7 @@ endif()
 
 set(WERROR "")
 if(PROJECT_IS_TOP_LEVEL) # a project that includes Conclave may have a newer compiler, with new warnings
-    set(WERROR -Werror)
+    set(WERROR -Werror -Wno-error=deprecated-declarations) # even a stable Debian gets libraries that deprecate functions
 endif()
 add_compile_definitions(_GNU_SOURCE)
 # Rows of tables leave out the members that are zero.

@@ -10,6 +10,13 @@
 #include "import/election/cdf.h"
 #include "import/election/file_limits.h"
 
+/* Expat 2.9 deprecates the functions on the right. Earlier versions have no others. */
+#if XML_MAJOR_VERSION == 2 && XML_MINOR_VERSION < 9
+#define XML_GetCurrentByteCount64  XML_GetCurrentByteCount
+#define XML_GetCurrentByteIndex64  XML_GetCurrentByteIndex
+#define XML_GetCurrentLineNumber64 XML_GetCurrentLineNumber
+#endif
+
 /* Bytes given to expat at once, because its sizes are of type int. */
 #define PIECE_BYTES (1024u * 1024u)
 
@@ -38,7 +45,7 @@ static const char *local_name(const char *name)
 static void stop(struct report *report, const char *what)
 {
     problems_add(&report->cdf.election->problems,
-                 (unsigned)XML_GetCurrentLineNumber(report->parser), "%s", what);
+                 (unsigned)XML_GetCurrentLineNumber64(report->parser), "%s", what);
     (void)XML_StopParser(report->parser, XML_FALSE);
 }
 
@@ -95,8 +102,8 @@ static void begin_element(void *context, const char *name, const char **attribut
         }
     }
     if (begins) {
-        report->begin = (size_t)XML_GetCurrentByteIndex(report->parser);
-        report->line = (uint32_t)XML_GetCurrentLineNumber(report->parser);
+        report->begin = (size_t)XML_GetCurrentByteIndex64(report->parser);
+        report->line = (uint32_t)XML_GetCurrentLineNumber64(report->parser);
     }
     report->kept_values += value != NULL ? 1 : 0;
     report->values[report->depth++] = value;
@@ -152,8 +159,8 @@ static void add_value(struct report *report, json_t *parent, const char *name, j
 static void finish_part(struct report *report, json_t *part)
 {
     struct election *election = report->cdf.election;
-    size_t end = (size_t)XML_GetCurrentByteIndex(report->parser) +
-                 (size_t)XML_GetCurrentByteCount(report->parser);
+    size_t end = (size_t)XML_GetCurrentByteIndex64(report->parser) +
+                 (size_t)XML_GetCurrentByteCount64(report->parser);
     struct slice source = slice_of(report->text.data + report->begin, end - report->begin);
     if (strcmp(report->wanted, "Election") == 0) {
         (void)json_array_append(report->cdf.elections, part);
@@ -213,7 +220,7 @@ static bool read_parts(struct report *report, const char *wanted)
                            size == left);
     }
     if (status != XML_STATUS_OK && problems_count(problems) == before) {
-        problems_add(problems, (unsigned)XML_GetCurrentLineNumber(report->parser),
+        problems_add(problems, (unsigned)XML_GetCurrentLineNumber64(report->parser),
                      "not valid XML: %s", XML_ErrorString(XML_GetErrorCode(report->parser)));
     }
     while (report->depth > 0) { /* the file ended too early */
