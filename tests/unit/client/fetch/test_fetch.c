@@ -151,8 +151,6 @@ static void test_statuses(void **state)
         {"HTTP/1.1 503 Busy\r\nRetry-After: Fri, 31 Dec 1999 23:59:59 GMT\r\n"
          "Content-Length: 0\r\n\r\n",
          503, 0},
-        {"HTTP/1.1 429 Slow\r\nRetry-After: 9000000000000000000\r\nContent-Length: 0\r\n\r\n", 429,
-         86400000},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fetch_answer answer;
@@ -161,6 +159,19 @@ static void test_statuses(void **state)
         assert_int_equal(answer.retry_after_ms, cases[i].retry_after_ms);
         fetch_close(&answer);
     }
+}
+
+/* Expects our limit of a day, or the six hours to which libcurl 8.14 limits the wait. */
+static void test_endless_wait(void **state)
+{
+    (void)state;
+    struct fetch_answer answer;
+    assert_null(get_text(
+        "HTTP/1.1 429 Slow\r\nRetry-After: 9000000000000000000\r\nContent-Length: 0\r\n\r\n",
+        &answer));
+    assert_int_equal(answer.status, 429);
+    assert_true(answer.retry_after_ms == 86400000 || answer.retry_after_ms == 21600000);
+    fetch_close(&answer);
 }
 
 static void test_incomplete(void **state)
@@ -323,11 +334,17 @@ static void test_passwords(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_get),          cmocka_unit_test(test_post),
-        cmocka_unit_test(test_post_nothing), cmocka_unit_test(test_statuses),
-        cmocka_unit_test(test_incomplete),   cmocka_unit_test(test_too_much),
-        cmocka_unit_test(test_slow),         cmocka_unit_test(test_nobody_listens),
-        cmocka_unit_test(test_urls),         cmocka_unit_test(test_proxy),
+        cmocka_unit_test(test_get),
+        cmocka_unit_test(test_post),
+        cmocka_unit_test(test_post_nothing),
+        cmocka_unit_test(test_statuses),
+        cmocka_unit_test(test_endless_wait),
+        cmocka_unit_test(test_incomplete),
+        cmocka_unit_test(test_too_much),
+        cmocka_unit_test(test_slow),
+        cmocka_unit_test(test_nobody_listens),
+        cmocka_unit_test(test_urls),
+        cmocka_unit_test(test_proxy),
         cmocka_unit_test(test_passwords),
     };
     return cmocka_run_group_tests(tests, setup, teardown);

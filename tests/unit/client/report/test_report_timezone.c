@@ -29,7 +29,8 @@ static void expect_title(const struct report_period *period, const char *title, 
     json_decref(object);
 }
 
-/* In Santiago summer time begins at midnight, and in Havana it ends with a second midnight. */
+/* In Santiago summer time begins at midnight, and in Havana it ended with a second midnight. Use
+ * only past days, because governments change the rules of future ones. */
 static void periods_are_days_of_the_zone(void **state)
 {
     (void)state;
@@ -44,8 +45,8 @@ static void periods_are_days_of_the_zone(void **state)
          "19 Oct 2026 to 25 Oct 2026"},
         {"America/Santiago", "2026-09-06", 1788667200, 1788750000, "Sunday, 6 September 2026",
          "6 Sep 2026"},
-        {"America/Havana", "2026-11-01", 1793505600, 1793595600, "Sunday, 1 November 2026",
-         "1 Nov 2026"},
+        {"America/Havana", "2024-11-03", 1730606400, 1730696400, "Sunday, 3 November 2024",
+         "3 Nov 2024"},
         {"Pacific/Auckland", "2026-12", 1796036400, 1798714800, "December 2026",
          "1 Dec 2026 to 31 Dec 2026"},
         {"+05:30", "2026-12-24", 1798050600, 1798137000, "Thursday, 24 December 2026",
