@@ -35,8 +35,8 @@ set(SLOW_TESTS ${SLOW_BROWSER_TESTS} containers/test_helm "hosts/test_(ansible|t
     recorded generator web/test_api "test_(rpc_flood|machine_commands|machine_shares|replica_soak|sim)")
 # Unit tests that mostly wait for timeouts. They take one slot, and start early.
 set(WAITING_TESTS "test_(cli_vote_terminal|client|client_commands|net_connection|net_peers_named|net_tls)")
-# These run alone, because other tests would change how long their voters wait.
-set(LONE_TESTS process/test_flood "chaos/test_(chaos|ends|machines)")
+# These run alone, because other tests would change how long their voters wait. The hive sets its deadlines by the load at its start.
+set(LONE_TESTS "process/test_(flood|hive)" "chaos/test_(chaos|ends|machines)")
 
 # Replaces the expressions in each list by the tests that they match.
 get_property(ALL_TESTS DIRECTORY PROPERTY TESTS)
