@@ -2,7 +2,7 @@
 # tools/dev/lint checks the includes, and this file links by the same table. How to build: docs/internals/HACKING.md.
 cmake_minimum_required(VERSION 3.25)
 
-include(cmake/Version.cmake)
+include(tools/cmake/Version.cmake)
 project(conclave
     VERSION ${CONCLAVE_VERSION}
     DESCRIPTION "A replicated voting cluster"
@@ -14,7 +14,7 @@ string(COMPARE EQUAL "${CMAKE_SYSTEM_NAME}" Linux IS_LINUX)
 option(CONCLAVE_SERVERS "Build conclaved, conclave-web and the tests, which need Linux; OFF: only the command line" ${IS_LINUX})
 option(CONCLAVE_POSIX "Use the fallbacks of src/common/base/portable.c on Linux too" OFF)
 
-list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
+list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/tools/cmake" "${CMAKE_CURRENT_SOURCE_DIR}/tests/cmake")
 include(GNUInstallDirs)
 if(CONCLAVE_PROGRAMS AND CONCLAVE_SERVERS)
     include(CTest)
@@ -76,8 +76,8 @@ conclave_layer(client/answer DEPENDS conclave_json conclave_schema conclave_code
 conclave_layer(client/words DEPENDS conclave_answer conclave_tally conclave_json conclave_base PkgConfig::JANSSON PkgConfig::UTF8PROC)
 file(GLOB CATALOGUES CONFIGURE_DEPENDS src/client/words/*.json)
 add_custom_command(OUTPUT catalogues.c
-    COMMAND "${CMAKE_COMMAND}" "-DFOLDER=${PROJECT_SOURCE_DIR}/src/client/words" -DOUTPUT=catalogues.c -P "${PROJECT_SOURCE_DIR}/cmake/Catalogue.cmake"
-    DEPENDS ${CATALOGUES} cmake/Catalogue.cmake)
+    COMMAND "${CMAKE_COMMAND}" "-DFOLDER=${PROJECT_SOURCE_DIR}/src/client/words" -DOUTPUT=catalogues.c -P "${PROJECT_SOURCE_DIR}/tools/cmake/Catalogue.cmake"
+    DEPENDS ${CATALOGUES} tools/cmake/Catalogue.cmake)
 target_sources(conclave_words PRIVATE catalogues.c)
 conclave_layer(client/history
     DEPENDS conclave_answer conclave_audit conclave_record conclave_json conclave_library conclave_codec conclave_base

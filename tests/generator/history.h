@@ -20,7 +20,7 @@
  *
  * A replica starts on the restored log, and must reach the same root. The logs have no checkpoints,
  * and their signatures are those of the simulator. The generator must find each of its seeded bugs
- * in cmake/Mutants.cmake, most of which a release had.
+ * in tests/cmake/Mutants.cmake, most of which a release had.
  *
  * Each history has a process of its own. So a fault ends the process with a message, and so does a
  * failed assertion of the product.

@@ -89,7 +89,7 @@ sed -e 's/^;id = 1/id = 1/' -e "s|^data_dir = .*|data_dir = $work/data|" -e 's/^
 
 # The maintainer is found as Debian's tools do, or else as git does.
 # shellcheck disable=SC2016 # for cmake
-printf '%s\n' "include($source_dir/cmake/PackageContact.cmake)" 'conclave_package_contact(CONTACT)' 'file(WRITE $ENV{OUT} "${CONTACT}")' >"$work/contact.cmake"
+printf '%s\n' "include($source_dir/tools/cmake/PackageContact.cmake)" 'conclave_package_contact(CONTACT)' 'file(WRITE $ENV{OUT} "${CONTACT}")' >"$work/contact.cmake"
 contact() { # WANTED NAME=VALUE...: in an environment of these alone
     env -i PATH="$PATH" HOME="$work" OUT="$work/contact" "${@:2}" cmake -P "$work/contact.cmake" >"$work/contact.log" 2>&1
     [[ $(cat "$work/contact") = "$1" ]] || fail "with ${*:2} the maintainer is $(cat "$work/contact"), not $1"

@@ -1,6 +1,6 @@
 // Rolling upgrade, downgrade and upgrade again while people vote: no acknowledged ballot is lost or counted twice, all nodes agree, and the cluster
 // keeps its state machine version until a chair changes it. The old command line works against the new nodes throughout. The old programs are
-// conclaved-rules-2 and conclave-rules-2 (cmake/Tests.cmake), or those in CONCLAVE_OLD_BIN_DIR: `run --release` names those of a release.
+// conclaved-rules-2 and conclave-rules-2 (tests/cmake/Tests.cmake), or those in CONCLAVE_OLD_BIN_DIR: `run --release` names those of a release.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import net from 'node:net';

@@ -1,5 +1,5 @@
 /* Caches the results of libsodium's group arithmetic. The linker redirects the calls here
- * (cmake/Simulator.cmake).
+ * (tests/cmake/Simulator.cmake).
  *
  * Every node, every replay after a crash, every trustee and the auditor check the same proofs of a
  * hidden poll. The functions are pure, so the cache changes nothing but the time. */

@@ -1,5 +1,5 @@
 /* Seeded bugs, which show that the simulator and other tests find faults. MUTANT(name) is true only
- * in copies of single files that cmake/Mutants.cmake compiles with CONCLAVE_MUTANT=name, for
+ * in copies of single files that tests/cmake/Mutants.cmake compiles with CONCLAVE_MUTANT=name, for
  * programs that are never installed. Otherwise it is the constant 0, and the compiler removes the
  * code. */
 #ifndef BASE_MUTANT_H

@@ -233,7 +233,7 @@ void count_mail(void)
     nodes_watch(NULL);
 }
 
-/* --- Replacements. cmake/Bench.cmake lists the wrapped functions --- */
+/* --- Replacements. tools/cmake/Bench.cmake lists the wrapped functions --- */
 
 int clock_gettime(clockid_t id, struct timespec *now) /* NOLINT(readability-inconsistent-*) */
 {

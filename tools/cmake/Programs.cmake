@@ -17,8 +17,8 @@ if(CLI_SOURCES)
     set(TEMPLATES_DIR "${PROJECT_SOURCE_DIR}/tools/conclave/constitution/templates")
     file(GLOB TEMPLATES CONFIGURE_DEPENDS "${TEMPLATES_DIR}/*.yaml")
     add_custom_command(OUTPUT templates.c
-        COMMAND "${CMAKE_COMMAND}" "-DFOLDER=${TEMPLATES_DIR}" -DOUTPUT=templates.c -P "${PROJECT_SOURCE_DIR}/cmake/Templates.cmake"
-        DEPENDS ${TEMPLATES} cmake/Templates.cmake)
+        COMMAND "${CMAKE_COMMAND}" "-DFOLDER=${TEMPLATES_DIR}" -DOUTPUT=templates.c -P "${PROJECT_SOURCE_DIR}/tools/cmake/Templates.cmake"
+        DEPENDS ${TEMPLATES} tools/cmake/Templates.cmake)
     add_library(conclave_cli STATIC ${CLI_SOURCES} templates.c)
     target_include_directories(conclave_cli PUBLIC "${PROJECT_SOURCE_DIR}/tools/conclave")
     target_link_libraries(conclave_cli PUBLIC ${CLI_DEPENDS})

@@ -186,7 +186,7 @@ foreach(MUTANT IN LISTS MUTANTS CONSTITUTION_MUTANTS HIDDEN_MUTANTS)
     foreach(SOURCE IN LISTS SOURCES) # a bug that is nowhere would be looked for in vain
         file(STRINGS "${SOURCE}" PLACES REGEX "MUTANT\\(${BUG}\\)")
         if(PLACES STREQUAL "")
-            message(FATAL_ERROR "cmake/Mutants.cmake: ${SOURCE} has no MUTANT(${BUG})")
+            message(FATAL_ERROR "tests/cmake/Mutants.cmake: ${SOURCE} has no MUTANT(${BUG})")
         endif()
     endforeach()
     add_executable(${NAME} EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/tools/dev/conclave-sim/main.c" ${SOURCES})

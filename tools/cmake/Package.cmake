@@ -40,7 +40,7 @@ set(CPACK_PACKAGE_CONTACT "${PACKAGE_CONTACT}")
 set(CPACK_SET_DESTDIR ON) # the unit names the program by its real path
 set(CPACK_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
-set(CPACK_PRE_BUILD_SCRIPTS "${PROJECT_SOURCE_DIR}/cmake/PackageFiles.cmake")
+set(CPACK_PRE_BUILD_SCRIPTS "${PROJECT_SOURCE_DIR}/tools/cmake/PackageFiles.cmake")
 
 set(CPACK_COMPONENTS_ALL runtime package development development_package)
 set(CPACK_COMPONENTS_GROUPING ONE_PER_GROUP)

@@ -46,7 +46,7 @@ foreach(LIST IN ITEMS CORE_TESTS LONG_TESTS THREAD_TESTS SLOW_BROWSER_TESTS SLOW
         set(MATCHING ${ALL_TESTS})
         list(FILTER MATCHING INCLUDE REGEX "^${PATTERN}$")
         if(NOT MATCHING)
-            message(FATAL_ERROR "cmake/Tiers.cmake: no test matches ${PATTERN}")
+            message(FATAL_ERROR "tests/cmake/Tiers.cmake: no test matches ${PATTERN}")
         endif()
         list(APPEND FOUND ${MATCHING})
     endforeach()

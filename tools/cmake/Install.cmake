@@ -19,13 +19,13 @@ if(TARGET libconclave)
         FILES_MATCHING PATTERN "*.h")
     cmake_path(RELATIVE_PATH CMAKE_INSTALL_PREFIX # so that an installed tree can be moved
         BASE_DIRECTORY "${CMAKE_INSTALL_FULL_LIBDIR}/pkgconfig" OUTPUT_VARIABLE PREFIX_FROM_PC)
-    configure_file(cmake/conclave.pc.in conclave.pc @ONLY)
+    configure_file(tools/cmake/conclave.pc.in conclave.pc @ONLY)
     install(FILES "${PROJECT_BINARY_DIR}/conclave.pc"
         DESTINATION "${CMAKE_INSTALL_LIBDIR}/pkgconfig" COMPONENT development)
 
     include(CMakePackageConfigHelpers)
     set(CONFIG_DIR "${CMAKE_INSTALL_LIBDIR}/cmake/conclave")
-    configure_package_config_file(cmake/conclaveConfig.cmake.in conclaveConfig.cmake
+    configure_package_config_file(tools/cmake/conclaveConfig.cmake.in conclaveConfig.cmake
         INSTALL_DESTINATION "${CONFIG_DIR}"
         PATH_VARS CMAKE_INSTALL_INCLUDEDIR CMAKE_INSTALL_LIBDIR)
     write_basic_package_version_file(conclaveConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
@@ -62,6 +62,6 @@ install(CODE "
     set(BINDIR \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")
     set(TEMPLATES \"${PROJECT_SOURCE_DIR}/cluster\")
     set(OUTPUT \"${PROJECT_BINARY_DIR}\")
-    include(\"${PROJECT_SOURCE_DIR}/cmake/Units.cmake\")" COMPONENT runtime)
+    include(\"${PROJECT_SOURCE_DIR}/tools/cmake/Units.cmake\")" COMPONENT runtime)
 install(FILES cluster/conclave.sysusers DESTINATION lib/sysusers.d RENAME conclave.conf
     COMPONENT runtime)
