@@ -30,7 +30,7 @@ trap finish EXIT
 # --- the unit, by systemd's own measure ---
 
 mkdir "$work/unit"
-sed "s|@BINDIR@|/usr/bin|g" "$source_dir/cluster/conclaved.service" >"$work/unit/conclaved.service"
+sed "s|@BINDIR@|/usr/bin|g" "$source_dir/cluster/systemd/conclaved.service" >"$work/unit/conclaved.service"
 systemd-analyze security --offline=true --no-pager "$work/unit/conclaved.service" >"$work/security.log" 2>&1 || true
 exposure=$(sed -n 's/.*Overall exposure level for [^:]*: \([0-9.]*\).*/\1/p' "$work/security.log")
 printf 'exposure level %s\n' "$exposure"

@@ -60,8 +60,8 @@ endif()
 
 install(CODE "
     set(BINDIR \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")
-    set(TEMPLATES \"${PROJECT_SOURCE_DIR}/cluster\")
+    set(TEMPLATES \"${PROJECT_SOURCE_DIR}/cluster/systemd\")
     set(OUTPUT \"${PROJECT_BINARY_DIR}\")
     include(\"${PROJECT_SOURCE_DIR}/tools/cmake/Units.cmake\")" COMPONENT runtime)
-install(FILES cluster/conclave.sysusers DESTINATION lib/sysusers.d RENAME conclave.conf
+install(FILES cluster/systemd/conclave.sysusers DESTINATION lib/sysusers.d RENAME conclave.conf
     COMPONENT runtime)

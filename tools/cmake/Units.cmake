@@ -1,4 +1,4 @@
-# Makes the systemd units from the templates in cluster/, and installs them. This script runs during `cmake --install`, because a unit names
+# Makes the systemd units from the templates in cluster/systemd/, and installs them. This script runs during `cmake --install`, because a unit names
 # its program by the full path, which only the installation knows (--prefix). The caller sets BINDIR, TEMPLATES and OUTPUT.
 cmake_policy(VERSION 3.25)
 
