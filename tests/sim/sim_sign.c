@@ -1,6 +1,6 @@
 /* Signatures without elliptic curves, which replace libsodium's Ed25519 in the simulator. The
- * linker redirects calls to these two functions (tests/cmake/Simulator.cmake). With real signatures, a
- * quarter of a run's time went into elliptic curves.
+ * linker redirects calls to these two functions (tests/cmake/Simulator.cmake). With real
+ * signatures, a quarter of a run's time went into elliptic curves.
  *
  * A signature is a hash of the public key and the message. Like a real one, it fits one key and one
  * message. No code in the simulated world computes it without the secret key. Unit tests check

@@ -1,8 +1,8 @@
 /* Places at which tests can inject a fault: an error, a failed assertion, a crash or a full buffer.
  *
- * SEEDED_FAULT calls tests/faults/seeded.c only in copies of single files that tests/cmake/Tests.cmake
- * compiles with CONCLAVE_SEEDED_FAULTS, for programs that are never installed. Otherwise it is the
- * constant OK. */
+ * SEEDED_FAULT calls tests/faults/seeded.c only in copies of single files that
+ * tests/cmake/Tests.cmake compiles with CONCLAVE_SEEDED_FAULTS, for programs that are never
+ * installed. Otherwise it is the constant OK. */
 #ifndef BASE_SEEDED_H
 #define BASE_SEEDED_H
 

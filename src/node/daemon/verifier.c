@@ -70,7 +70,7 @@ void verifier_add(struct verifier *verifier, struct auth_verification *verificat
 
 static bool is_signed(const struct auth_verification *verification)
 {
-#ifdef CONCLAVE_WITHOUT_SIGNATURES /* for measurements and tests only: see tools/cmake/Bench.cmake */
+#ifdef CONCLAVE_WITHOUT_SIGNATURES /* only for measurements and tests: tools/cmake/Bench.cmake */
     (void)verification;
     return true;
 #else

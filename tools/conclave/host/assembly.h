@@ -1,9 +1,9 @@
 /* The assemblies that run on this machine, and the way to their clusters.
  *
  * `conclave host found` and `join` keep the settings of each assembly in a directory of
- * ASSEMBLIES_DIRECTORY, and the data of each service in /var/lib/SERVICE-NAME. tools/cmake/Units.cmake
- * has the same paths. Functions that return `int` return 0, or the exit status of an error that
- * they have reported. */
+ * ASSEMBLIES_DIRECTORY, and the data of each service in /var/lib/SERVICE-NAME.
+ * tools/cmake/Units.cmake has the same paths. Functions that return `int` return 0, or the exit
+ * status of an error that they have reported. */
 #ifndef CONCLAVE_HOST_ASSEMBLY_H
 #define CONCLAVE_HOST_ASSEMBLY_H
 
