@@ -1,5 +1,5 @@
 # conclave-bench: the load generator (bench/run starts a cluster for it). Built with everything else, not installed.
-file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/bench/*.c")
+file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/bench/load/*.c")
 if(BENCH_SOURCES)
     find_package(Threads REQUIRED)
     add_executable(conclave-bench ${BENCH_SOURCES})
@@ -65,6 +65,6 @@ endif()
 
 # conclave-bench-live opens many streams of events at the web gateway. bench/live/run uses it.
 if(TARGET conclave_web)
-    add_executable(conclave-bench-live "${PROJECT_SOURCE_DIR}/bench/live/readers.c")
+    add_executable(conclave-bench-live "${PROJECT_SOURCE_DIR}/bench/load/live/readers.c")
     target_link_libraries(conclave-bench-live PRIVATE conclave_base PkgConfig::SSL)
 endif()
