@@ -52,7 +52,7 @@ x-node: &node
     <<: *health
     test: [CMD, curl, --silent, --fail, 'http://127.0.0.1:7301/readyz']
 
-# Anybody who controls this machine controls all trustees, and can read sealed and secret ballots (docs/operating/TRUSTEES.md).
+# Anybody who controls this machine controls all trustees, and can read sealed and secret ballots (docs/guides/HIDDEN_VOTES.md).
 x-trustee: &trustee
   <<: *container
   entrypoint: [conclave, trustee, run, /data/trustee]

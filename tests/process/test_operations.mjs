@@ -16,16 +16,19 @@ import { Cluster, binaryDirectory, run, sourceDirectory } from './support/cluste
 import { byTier } from './support/tier.mjs';
 
 // In this order, because each task leaves the cluster to the next one, and a restore ends it.
-const documents = ['docs/reference/INIT.md',
-  ...['DEPLOYING', 'OPERATIONS', 'MONITORING', 'TROUBLESHOOTING', 'KEYS', 'NODES', 'UPGRADES', 'BACKUPS'].map((name) => `docs/operating/${name}.md`)];
-// The tasks of these pages run as the first chair. All others run with a key that has only the power `nodes`.
-const forChairs = ['docs/reference/INIT.md', 'docs/operating/DEPLOYING.md', 'docs/operating/KEYS.md'];
+const documents = ['docs/reference/INIT.md', ...['DEPLOYING', 'OPERATIONS', 'NODES', 'BACKUPS'].map((name) => `docs/operating/${name}.md`)];
+// Tasks of INIT that belong in the middle of that order. Each runs directly before the task that continues from it.
+const runsBefore = { 'Add a node with a ticket': 'Standbys and the leader', 'Restore by hand': 'Archive' };
+// These tasks run as the first chair. All others run with a key that has only the power `nodes`.
+const forChairs = ['A cluster on three machines', 'Who may read', 'A chair has lost the key', 'A member floods the others'];
+// These tasks use a chair's powers, or read what a chair has done, so they cannot run under a constitution.
+const needChairs = [...forChairs, 'Who did what', 'ConclavePollOverdue, ConclavePollSlow'];
 const votingGuides = ['docs/start/FIRST_VOTE.md', 'docs/guides/VOTES.md']; // the second continues the first
 const constitutionPages = ['docs/guides/CONSTITUTION.md', 'docs/reference/CONSTITUTION.md'];
 const hiddenSteps = 'tests/process/support/runbook_steps.md';
 const read = (file) => fs.readFileSync(path.join(sourceDirectory, file), 'utf8');
 
-// Returns [{page, heading, blocks}] in the order of the file. A block is {mark, content, place} or {insert}.
+// Returns [{heading, blocks}] in the order of the file. A block is {mark, content, place} or {insert}.
 function readSections(file) {
   const sections = [];
   const lines = read(file).split('\n');
@@ -33,7 +36,7 @@ function readSections(file) {
     const heading = /^#+ (.*)$/.exec(lines[i]);
     const insert = /^<!--test:(.*)-->$/.exec(lines[i]);
     const fence = /^```(\S.*)$/.exec(lines[i]);
-    if (heading) sections.push({ page: file, heading: heading[1], blocks: [] });
+    if (heading) sections.push({ heading: heading[1], blocks: [] });
     if (insert) sections.at(-1).blocks.push({ insert: insert[1] });
     if (!fence) continue;
     const place = `${file}:${i + 1}`;
@@ -59,7 +62,7 @@ function stepsOf(blocks) {
   return steps;
 }
 
-// Returns [{page, task, steps}] for all pages, with the hidden steps in their places.
+// Returns [{task, steps}] for all pages in the order in which they run, with the hidden steps in their places.
 function readTasks() {
   const unused = new Map(readSections(hiddenSteps).slice(1).map(({ heading, blocks }) => [heading, blocks]));
   const expand = (block) => {
@@ -68,9 +71,16 @@ function readTasks() {
     assert.ok(unused.delete(block.insert), `"${block.insert}" is not in ${hiddenSteps}, or is inserted twice`);
     return blocks.map((one) => ({ ...one, hidden: true }));
   };
-  const tasks = documents.flatMap(readSections).map(({ page, heading, blocks }) => ({ page, task: heading, steps: stepsOf(blocks.flatMap(expand)) }));
+  const tasks = documents.flatMap(readSections).map(({ heading, blocks }) => ({ task: heading, steps: stepsOf(blocks.flatMap(expand)) }))
+    .filter((task) => task.steps.length > 0);
   assert.deepEqual([...unused.keys()], [], 'no page inserts these steps');
-  return tasks.filter((task) => task.steps.length > 0);
+  const indexOf = (name) => tasks.findIndex(({ task }) => task === name);
+  assert.deepEqual([...Object.entries(runsBefore).flat(), ...needChairs].filter((name) => indexOf(name) < 0), [], 'no page has these tasks');
+  for (const [name, next] of Object.entries(runsBefore)) {
+    const [moved] = tasks.splice(indexOf(name), 1);
+    tasks.splice(indexOf(next), 0, moved);
+  }
+  return tasks;
 }
 
 // Returns whether the output has all expected lines, in order. `...` stands for any text within a line.
@@ -170,7 +180,7 @@ done
     .replace(/10\.0\.0\.([123]):7([12])01/g, (_, node, kind) => `127.0.0.1:${cluster.portBase + 4 + Number(node) + (kind === '2' ? 100 : 0)}`);
 
   for (const task of tasks) {
-    const CONCLAVE_KEY = forChairs.includes(task.page) ? chairKey : operatorKey;
+    const CONCLAVE_KEY = forChairs.includes(task.task) ? chairKey : operatorKey;
     await runTasks(t, [task], { directory: home, environment: { ...environment, CONCLAVE_KEY } }, (command, step) => (
       step.each ? [1, 2, 3].map((node) => asMachine(here(command), node)) : [here(command)]));
   }
@@ -183,7 +193,7 @@ test('the runbook', { timeout: 1_500_000 }, async (t) => {
 });
 
 test('the runbook under a constitution', { timeout: 1_500_000, skip: byTier('only in the long tests', false) }, async (t) => {
-  const tasks = readTasks().filter(({ page }) => /TROUBLESHOOTING|NODES|UPGRADES|BACKUPS/.test(page));
+  const tasks = readTasks().filter(({ task }) => !needChairs.includes(task));
   await runRunbook(t, tasks, async (cluster) => {
     const file = path.join(cluster.directory, 'rules.json');
     fs.writeFileSync(file, JSON.stringify({
@@ -221,7 +231,7 @@ test('the guide to constitutions', (t) => runGuides(t, constitutionPages, 7));
 // Reads the names of commands in sentences, without arguments: "`conclave cluster ticket 3`" ->
 // "conclave cluster ticket".
 test('the commands that sentences mention exist', async () => {
-  const pages = [...documents, ...constitutionPages, 'docs/reference/CHECKS.md'];
+  const pages = [...documents, ...constitutionPages, 'docs/guides/HIDDEN_VOTES.md'];
   const text = pages.map(read).join('\n').replace(/^```[^]*?^```$/gm, '');
   const named = [...text.matchAll(/`(conclaved?(?: [a-z]+)+)(?= [^`]*`|`)/g)].map((match) => match[1]);
   const commands = [...new Set(named)];
