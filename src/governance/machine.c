@@ -42,7 +42,7 @@ static enum conclave_code apply_closing(struct machine_context *context, uint32_
 }
 
 /* Runs the timers that the closings have made due. Once a part has been set aside, runs at most one
- * for each closing, so that each faulty timer can be set aside too (PARTS_ASIDE_MOST). */
+ * for each closing, so that each faulty timer can be set aside too (PARTS_ASIDE_MAX). */
 static enum conclave_code enact_closed(struct machine_context *context, uint32_t closings)
 {
     bool after_halt;

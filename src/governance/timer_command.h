@@ -10,8 +10,8 @@
 
 #include "governance/internal_command.h"
 
-#define TIMER_INTERNAL_TYPE 5u    /* [5, most: 1..TIMER_RUN_MOST] */
-#define TIMER_RUN_MOST      1000u /* most timers that one such command can run */
+#define TIMER_INTERNAL_TYPE 5u    /* [5, most: 1..TIMER_RUN_MAX] */
+#define TIMER_RUN_MAX       1000u /* most timers that one such command can run */
 
 enum conclave_code timer_apply_internal_command(struct machine_context *context,
                                                 const struct internal_command *internal_command)

@@ -417,7 +417,7 @@ static void open_api(void)
                                       .clock = &clock_of_runs,
                                       .host = &host,
                                       .version = "budget",
-                                      .limits = rpc_limits_of(RATE_MOST, RATE_MOST, LIMIT_IDLE_MS)};
+                                      .limits = rpc_limits_of(RATE_MAX, RATE_MAX, LIMIT_IDLE_MS)};
     must(rpc_open(&config, &rpc) == CONCLAVE_OK, "no api");
     must(rpc_connection_opened(rpc, CONNECTION) == CONCLAVE_OK, "no connection");
 }

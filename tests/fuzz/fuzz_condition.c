@@ -36,7 +36,7 @@ static uint64_t measure_audited(const void *context, const struct audit_term *te
 
 static void compare(const struct condition *condition, const struct audit_condition *audited)
 {
-    static const uint64_t moduli[] = {1, 3, 100, CONDITION_NUMBER_MOST + 1};
+    static const uint64_t moduli[] = {1, 3, 100, CONDITION_NUMBER_MAX + 1};
     ASSERT(strcmp(tally_outcome_name(condition->outcome), audited->outcome) == 0);
     for (size_t i = 0; i < sizeof moduli / sizeof moduli[0]; i++) {
         struct condition_figures figures;

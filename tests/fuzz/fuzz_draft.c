@@ -12,7 +12,7 @@
 #include "fuzz/harness.h"
 #include "common/json/convert.h"
 
-#define PROBLEM_MOST 322u /* a message quotes only the beginning of a long input */
+#define PROBLEM_MAX 322u /* a message quotes only the beginning of a long input */
 
 static struct scope scope; /* owns the drafts and texts of a test */
 
@@ -45,7 +45,7 @@ static void run_ballot(const json_t *value)
     if (draft_read_json(&draft, value)) {
         write_draft(&draft);
     } else {
-        ASSERT(draft.problem[0] != '\0' && strlen(draft.problem) < PROBLEM_MOST);
+        ASSERT(draft.problem[0] != '\0' && strlen(draft.problem) < PROBLEM_MAX);
     }
     scope_clear(&scope);
 }

@@ -15,9 +15,9 @@
 #include "tools/conclave/proof/verify_export.h"
 #include "support/world.h"
 
-#define LOG_QUERIES         150u
-#define WORDS_MOST          10
-#define DECISION_PAIRS_MOST 64u
+#define LOG_QUERIES        150u
+#define WORDS_MAX          10
+#define DECISION_PAIRS_MAX 64u
 
 static void path_of(const struct history *history, const char *name, char path[HISTORY_PATH_BYTES])
 {
@@ -113,9 +113,9 @@ void backup_add_entry(struct history *history, const struct batch_parts *parts)
 /* Appends the line of a decision. As in an export, it lacks `in_force`. */
 static void add_decision(const struct history *history, const msgpack_object *decision)
 {
-    msgpack_object_kv pairs[DECISION_PAIRS_MOST];
+    msgpack_object_kv pairs[DECISION_PAIRS_MAX];
     msgpack_object line = {.type = MSGPACK_OBJECT_MAP, .via.map.ptr = pairs};
-    ASSERT(decision->via.map.size <= DECISION_PAIRS_MOST);
+    ASSERT(decision->via.map.size <= DECISION_PAIRS_MAX);
     for (uint32_t i = 0; i < decision->via.map.size; i++) {
         if (!value_is(&decision->via.map.ptr[i].key, "in_force")) {
             pairs[line.via.map.size++] = decision->via.map.ptr[i];
@@ -193,12 +193,12 @@ static void write_file(struct history *history, const char *name, char path[HIST
 /* Runs `conclave` with these words. Shows its output only if it ends with another status. */
 static void run_conclave(const struct history *history, int expected, const char *const *words)
 {
-    char texts[WORDS_MOST][HISTORY_PATH_BYTES];
-    char *arguments[WORDS_MOST + 1] = {NULL};
+    char texts[WORDS_MAX][HISTORY_PATH_BYTES];
+    char *arguments[WORDS_MAX + 1] = {NULL};
     char line[1024];
     int count = 0;
     for (; words[count] != NULL; count++) {
-        ASSERT(count < WORDS_MOST);
+        ASSERT(count < WORDS_MAX);
         (void)snprintf(texts[count], sizeof texts[count], "%s", words[count]);
         arguments[count] = texts[count];
     }

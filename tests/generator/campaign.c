@@ -12,11 +12,11 @@
 #include "generator/queries.h"
 
 #define MINUTE_MS     UINT64_C(60000)
-#define WAIT_MOST_MS  (LIMIT_SECOND_CALL_MOST_MS + MINUTE_MS) /* within a history */
+#define WAIT_MAX_MS   (LIMIT_SECOND_CALL_MOST_MS + MINUTE_MS) /* within a history */
 #define LOOKS         8u   /* at proposals, to find an undecided one */
-#define ROUNDS_MOST   400u /* of the last amendment; each runs at least one due timer */
+#define ROUNDS_MAX    400u /* of the last amendment; each runs at least one due timer */
 #define DEBATE_ROUNDS 8u   /* enough for a discussion and two votes */
-#define ATTEMPTS_MOST 16u
+#define ATTEMPTS_MAX  16u
 
 struct campaign {
     struct history *history;
@@ -370,7 +370,7 @@ void campaign_play(struct history *history)
     campaign.turnout =
         turnouts[sim_random_below(&history->random, sizeof turnouts / sizeof turnouts[0])];
     campaign.objects = chance(&history->random, 10);
-    campaign.wait_most_ms = chance(&history->random, 70) ? WAIT_MOST_MS : 0;
+    campaign.wait_most_ms = chance(&history->random, 70) ? WAIT_MAX_MS : 0;
     if (debates_are_held(history) && chance(&history->random, 10)) {
         hold_debate(&campaign);
     }
@@ -448,7 +448,7 @@ static bool wait_for_next(struct history *history, uint64_t least_ms)
  * up the rounds. */
 static bool submit(struct campaign *campaign)
 {
-    for (unsigned round = 0; round < ROUNDS_MOST; round++) {
+    for (unsigned round = 0; round < ROUNDS_MAX; round++) {
         write_amendment(campaign, campaign->id);
         if (send_as_members(campaign, "proposal.submit", 1)) {
             return true;
@@ -504,7 +504,7 @@ void campaign_amend(struct history *history)
         uint64_t rule_changes = history->rule_changes;
         (void)snprintf(id, sizeof id, "last-%u", attempt);
         bool goes_on = submit(&campaign);
-        for (unsigned round = 0; goes_on && round < ROUNDS_MOST; round++) {
+        for (unsigned round = 0; goes_on && round < ROUNDS_MAX; round++) {
             goes_on = advance(&campaign) || call_again(&campaign);
         }
         if (is_accepted(&campaign)) {
@@ -512,7 +512,7 @@ void campaign_amend(struct history *history)
             break;
         }
         /* The only excuse is another proposal that was enacted in the meantime. */
-        if (history->rule_changes == rule_changes || attempt == ATTEMPTS_MOST) {
+        if (history->rule_changes == rule_changes || attempt == ATTEMPTS_MAX) {
             history_fail(history,
                          "the active members together cannot enact an amendment (last refusal: %s)",
                          refusal_name(campaign.refusal));

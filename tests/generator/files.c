@@ -4,7 +4,7 @@
 #include "generator/draft.h"
 #include "generator/queries.h"
 
-#define CHECKS_MOST 60u
+#define CHECKS_MAX  60u
 #define EDGE_CHECKS 4u
 
 const char *const files_section_names[FILES_SECTIONS] = {"groups", "powers", "policies", "tracks",
@@ -101,7 +101,7 @@ void files_change(struct history *history)
         draw_again(history, section, sim_random_below(&history->random, 6));
     } while (chance(&history->random, 40));
     bool refused = true;
-    for (unsigned i = 0; refused && i < CHECKS_MOST; i++) {
+    for (unsigned i = 0; refused && i < CHECKS_MAX; i++) {
         struct query_answer answer;
         draft_make(&draft, &params);
         const msgpack_object *refusal =

@@ -13,7 +13,7 @@
 
 #define LOOKS        4u     /* at hidden polls, to find one that has not ended */
 #define BUDGET_BYTES 60000u /* of the secret ballots and trustees' commands in a history */
-#define VOTERS_MOST  8u     /* at one time */
+#define VOTERS_MAX   8u     /* at one time */
 
 struct work {
     struct history *history;
@@ -197,7 +197,7 @@ static void run_voters(struct work *work, const struct name *poll)
 {
     struct history *history = work->history;
     const uint64_t first = sim_random_below(&history->random, history->people.count);
-    for (uint32_t i = 0, votes = 0; i < history->people.count && votes < VOTERS_MOST; i++) {
+    for (uint32_t i = 0, votes = 0; i < history->people.count && votes < VOTERS_MAX; i++) {
         const struct person *voter = &history->people.all[(first + i) % history->people.count];
         if ((voter->roles & ROLES_MEMBERS) != 0 && history->hidden_bytes < BUDGET_BYTES) {
             cast(work, poll, voter);

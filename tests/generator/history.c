@@ -29,7 +29,7 @@
 #define START_MS        UINT64_C(1767225600000)
 #define PROGRESS_ROUNDS 16u /* between two checks of progress.h */
 #define DAY_MS          UINT64_C(86400000)
-#define CLOSES_MOST     8u
+#define CLOSES_MAX      8u
 #define SHOWN_BYTES     1500
 
 /* The sorts of histories, by their seed. */
@@ -51,8 +51,8 @@ struct pending {
     struct buffer commands[HISTORY_BATCH_COMMANDS];
     struct buffer internal_commands[2];
     struct slice command_slices[HISTORY_BATCH_COMMANDS], internal_slices[2];
-    struct slice closes[CLOSES_MOST];
-    char close_ids[CLOSES_MOST][LIMIT_ID_BYTES + 1];
+    struct slice closes[CLOSES_MAX];
+    char close_ids[CLOSES_MAX][LIMIT_ID_BYTES + 1];
 };
 
 static const struct sort *sort_of(uint64_t seed)
@@ -169,14 +169,14 @@ static void add_due(struct history *history, struct kv_transaction *transaction,
 {
     uint32_t timers = 0;
     history_expect(history,
-                   machine_due(transaction, history->now_ms, pending->closes, CLOSES_MOST,
+                   machine_due(transaction, history->now_ms, pending->closes, CLOSES_MAX,
                                &pending->parts.close_count),
                    "finding the polls that are due");
     for (uint32_t i = 0; i < pending->parts.close_count; i++) { /* they point into the store */
         ASSERT(value_copy_id(pending->close_ids[i], pending->closes[i]));
         pending->closes[i] = slice_of_text(pending->close_ids[i]);
     }
-    uint32_t most = chance(&history->random, 20) ? 1 : TIMER_RUN_MOST;
+    uint32_t most = chance(&history->random, 20) ? 1 : TIMER_RUN_MAX;
     history_expect(history, machine_timers_due(transaction, history->now_ms, most, &timers),
                    "finding the timers that are due");
     if (timers > 0) {

@@ -12,7 +12,7 @@
 #include "generator/history.h"
 #include "support/scratch.h"
 
-#define JOBS_MOST 64u
+#define JOBS_MAX 64u
 
 static const char usage[] =
     "usage: conclave-generate [OPTION...]\n\n"
@@ -39,7 +39,7 @@ struct run {
         pid_t pid; /* 0: free */
         uint64_t seed;
         char directory[SCRATCH_PATH_BYTES];
-    } running[JOBS_MOST];
+    } running[JOBS_MAX];
 };
 
 static bool parse_number(const char *text, uint64_t least, uint64_t most, uint64_t *number)
@@ -68,7 +68,7 @@ static bool parse_options(struct run *run, int argc, char **argv)
         valid = option == 's'   ? parse_number(optarg, 0, INT64_MAX, &run->seed)
                 : option == 'n' ? parse_number(optarg, 1, UINT32_MAX, &run->seeds)
                 : option == 'c' ? parse_number(optarg, 1, 100000, &run->commands)
-                : option == 'j' ? parse_number(optarg, 1, JOBS_MOST, &run->jobs)
+                : option == 'j' ? parse_number(optarg, 1, JOBS_MAX, &run->jobs)
                                 : option != '?';
     }
     return valid && optind == argc;

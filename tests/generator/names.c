@@ -28,7 +28,7 @@ void names_note(struct names *names, const char *topic, struct slice id, uint32_
             return;
         }
     }
-    if (known->count < NAMES_MOST) {
+    if (known->count < NAMES_MAX) {
         ASSERT(value_copy_id(known->all[known->count].id, id));
         known->all[known->count++].author = author;
     }
@@ -52,7 +52,7 @@ const char *names_topic_in(const struct names *names, const char *kind, const ch
 const struct name *names_pick(const struct names *names, const char *topic,
                               struct sim_random *random)
 {
-    static const uint32_t windows[] = {2, 4, 8, NAMES_MOST};
+    static const uint32_t windows[] = {2, 4, 8, NAMES_MAX};
     const struct names_topic *known = names_of(names, topic);
     if (known == NULL) {
         return NULL;

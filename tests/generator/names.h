@@ -9,7 +9,7 @@
 #include "sim/sim_random.h"
 
 #define NAMES_TOPICS 24u
-#define NAMES_MOST   1024u /* of one topic; later ones are not remembered */
+#define NAMES_MAX    1024u /* of one topic; later ones are not remembered */
 
 struct name {
     char id[LIMIT_ID_BYTES + 1]; /* an object with a number has it here in decimal */
@@ -19,7 +19,7 @@ struct name {
 struct names_topic {
     char topic[LIMIT_ID_BYTES + 1];
     uint32_t count;
-    struct name all[NAMES_MOST];
+    struct name all[NAMES_MAX];
 };
 
 struct names {

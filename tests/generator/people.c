@@ -62,7 +62,7 @@ void people_refresh(struct history *history, struct slice id)
     history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
     enum conclave_code code = machine_author(transaction, id, &author);
     kv_abort(transaction);
-    if (code == CONCLAVE_UNKNOWN_AUTHOR || place == PEOPLE_MOST) {
+    if (code == CONCLAVE_UNKNOWN_AUTHOR || place == PEOPLE_MAX) {
         return;
     }
     history_expect(history, code, "reading a member");
@@ -96,13 +96,13 @@ const struct person *people_pick(const struct people *people, role_set roles,
 
 void people_refresh_all(struct history *history)
 {
-    _Static_assert(PEOPLE_MOST <= LIMIT_PAGE_ITEMS, "one page is enough");
+    _Static_assert(PEOPLE_MAX <= LIMIT_PAGE_ITEMS, "one page is enough");
     struct buffer params;
     struct query_answer answer;
     buffer_init(&params, LIMIT_QUERY_BYTES);
     codec_write_map(&params, 1);
     codec_write_text(&params, "limit");
-    codec_write_u64(&params, PEOPLE_MOST);
+    codec_write_u64(&params, PEOPLE_MAX);
     const msgpack_object *items =
         value_get(queries_ask(history, "member.list", buffer_slice(&params), &answer), "items");
     for (uint32_t i = 0; i < value_count(items); i++) {

@@ -8,7 +8,7 @@
 #include "common/auth/roles.h"
 #include "sim/sim_random.h"
 
-#define PEOPLE_MOST 512u
+#define PEOPLE_MAX  512u
 #define PEOPLE_KEYS 2048u
 
 struct history;
@@ -24,7 +24,7 @@ struct person {
 
 struct people {
     uint32_t count, key_count, used_key_count;
-    struct person all[PEOPLE_MOST];
+    struct person all[PEOPLE_MAX];
     struct auth_key keys[PEOPLE_KEYS];
     struct auth_key stranger; /* signs in vain for members who have not joined */
 };

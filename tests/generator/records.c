@@ -8,8 +8,8 @@
 #include "governance/state/keys.h"
 #include "governance/timer_command.h"
 
-#define FUTURE_MS   (2 * LIMIT_POLL_DURATION_MS)
-#define CLOSES_MOST 256u
+#define FUTURE_MS  (2 * LIMIT_POLL_DURATION_MS)
+#define CLOSES_MAX 256u
 
 /* A transaction that notes which records were read. */
 struct watched {
@@ -117,10 +117,10 @@ static void watch(const struct history *history, struct watched *watched)
  * replies need. */
 static void play_future(const struct history *history, struct watched *watched)
 {
-    struct slice closes[CLOSES_MOST];
+    struct slice closes[CLOSES_MAX];
     struct buffer timers;
     buffer_init(&timers, LIMIT_NOTICE_BYTES);
-    timer_write_internal_command(&timers, TIMER_RUN_MOST);
+    timer_write_internal_command(&timers, TIMER_RUN_MAX);
     const struct slice internal_command = buffer_slice(&timers);
     struct batch_parts parts = {.version = BATCH_WITH_INTERNAL_COMMANDS,
                                 .time_ms = history->times.stamp_ms,
@@ -132,7 +132,7 @@ static void play_future(const struct history *history, struct watched *watched)
         parts.time_ms += FUTURE_MS;
         history_expect(history,
                        machine_due(&watched->base, parts.time_ms - history->times.offset_ms, closes,
-                                   CLOSES_MOST, &parts.close_count),
+                                   CLOSES_MAX, &parts.close_count),
                        "finding the polls that are due");
         (void)history_try(history, &watched->base, history->index + round, &parts);
     }

@@ -7,7 +7,7 @@
 #include "common/codec/writer.h"
 #include "generator/queries.h"
 
-#define VERSIONS_MOST 1000u
+#define VERSIONS_MAX 1000u
 
 struct sweep {
     struct history *history;
@@ -73,7 +73,7 @@ static bool write_candidate(struct sweep *sweep, const struct schema_field *fiel
     }
     if (is_version(field)) {
         codec_write_u64(out, number + 1);
-        return number < VERSIONS_MOST;
+        return number < VERSIONS_MAX;
     }
     if (field->type == SCHEMA_TIME) {
         codec_write_u64(out, number == 0 ? 1 : INT64_MAX);

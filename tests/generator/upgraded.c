@@ -65,7 +65,7 @@ static bool upgrade(struct history *history, struct kv_transaction *transaction,
     commands_sign(history, people_pick(&history->people, ROLES_CHAIRS, &random), "cluster.upgrade",
                   buffer_slice(&body), &command);
     history->now_ms = now_ms;
-    timer_write_internal_command(&timers, TIMER_RUN_MOST);
+    timer_write_internal_command(&timers, TIMER_RUN_MAX);
     const struct slice slices[] = {buffer_slice(&command), buffer_slice(&timers)};
     struct batch_parts parts = {.version = BATCH_WITH_INTERNAL_COMMANDS,
                                 .time_ms = history->times.stamp_ms,

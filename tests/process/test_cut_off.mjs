@@ -9,7 +9,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { Cluster, binaryDirectory, run } from './support/cluster.mjs';
 
-const CHANGES_MOST = 100;
+const CHANGES_MAX = 100;
 const library = path.join(binaryDirectory, 'test-cut-off.so');
 
 const conclave = (args, environment = {}) => run(path.join(binaryDirectory, 'conclave'), args, { environment });
@@ -24,14 +24,14 @@ async function must(...args) {
 // before its second one, and so on, until the program ends by itself. Returns how often it was
 // killed.
 async function untilWhole(attempt) {
-  for (let n = 1; n <= CHANGES_MOST; n++) {
+  for (let n = 1; n <= CHANGES_MAX; n++) {
     const result = await attempt({ LD_PRELOAD: library, CUT_OFF_BEFORE: String(n) }, n);
     if (result.signal !== 'SIGKILL') {
       assert.equal(result.status, 0, result.error);
       return n - 1;
     }
   }
-  throw new Error(`it was killed ${CHANGES_MOST} times and has not ended yet`);
+  throw new Error(`it was killed ${CHANGES_MAX} times and has not ended yet`);
 }
 
 function certificatesOf(file) {

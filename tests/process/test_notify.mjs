@@ -10,7 +10,7 @@ import test from 'node:test';
 import { binaryDirectory, Cluster, until } from './support/cluster.mjs';
 
 const key = crypto.randomBytes(32);
-const CHANGES_MOST = 100;
+const CHANGES_MAX = 100;
 
 // Verifies the signature of a request by Standard Webhooks, and its CloudEvent. Returns the event.
 function verify(headers, body) {
@@ -114,7 +114,7 @@ test('members are told of everything, and no id changes', { timeout: 600_000 }, 
     receiver.answer = () => 204;
     const once = notify('each', '--once', '--config', configFor('bob.ini', ['bob']));
     for (let n = 1; ; n++) {
-      assert.ok(n < CHANGES_MOST);
+      assert.ok(n < CHANGES_MAX);
       fs.rmSync(path.join(cluster.directory, 'each'), { recursive: true, force: true });
       receiver.events = [];
       const cut = await cluster.conclave(once,

@@ -6,8 +6,8 @@
 #include "sim/sim_unpack.h"
 #include "sim/sim_write.h"
 
-#define EXTENSIONS_MOST 3u
-#define STATEMENTS_MOST 10u /* by one author */
+#define EXTENSIONS_MAX 3u
+#define STATEMENTS_MAX 10u /* by one author */
 
 static uint64_t draw(struct sim *sim, uint64_t bound)
 {
@@ -132,7 +132,7 @@ static const char *judge(struct sim *sim, const struct change *change)
         return "not_chair";
     }
     if (unpack_is(change->kind, "decision.state")) {
-        bool is_full = poll->statements[change->question][change->author] == STATEMENTS_MOST;
+        bool is_full = poll->statements[change->question][change->author] == STATEMENTS_MAX;
         return is_open ? "not_found" : is_full ? "limit_reached" : "ok";
     }
     if (!is_open || sim->model->time_ms > poll->closes_ms) {
@@ -141,8 +141,8 @@ static const char *judge(struct sim *sim, const struct change *change)
     if (withdraws) {
         return judge_withdrawal(change, is_chair);
     }
-    SOMETIMES(sim, poll->extensions == EXTENSIONS_MOST, extension_refused);
-    return poll->extensions == EXTENSIONS_MOST    ? "limit_reached"
+    SOMETIMES(sim, poll->extensions == EXTENSIONS_MAX, extension_refused);
+    return poll->extensions == EXTENSIONS_MAX     ? "limit_reached"
            : change->closes_ms <= poll->closes_ms ? "bad_value"
                                                   : "ok";
 }

@@ -18,8 +18,8 @@
 #include "sim/sim_write.h"
 #include "unit/support/machine_json.h"
 
-#define UNDECIDED_MOST 12u /* more proposals would not find enough voters */
-#define ACTIVE_LEAST   8u  /* with fewer active members, nobody is expelled */
+#define UNDECIDED_MAX 12u /* more proposals would not find enough voters */
+#define ACTIVE_MIN    8u  /* with fewer active members, nobody is expelled */
 
 static uint64_t draw(struct sim *sim, uint64_t bound)
 {
@@ -60,7 +60,7 @@ static bool has_many_active(const struct sim_model *model)
     for (unsigned i = 0; i < model->member_count; i++) {
         active += model->members[i].active;
     }
-    return active >= ACTIVE_LEAST;
+    return active >= ACTIVE_MIN;
 }
 
 /* --- Acts that can be commands or effects --- */
@@ -130,7 +130,7 @@ static struct act call_meeting(struct sim *sim, const char *id, const char *suff
 static const struct sim_motion *any_motion(struct sim *sim)
 {
     const struct sim_constitution *constitution = sim->constitution;
-    uint64_t back = 1 + draw(sim, UNDECIDED_MOST);
+    uint64_t back = 1 + draw(sim, UNDECIDED_MAX);
     return back > constitution->motion_count
                ? NULL
                : &constitution->motions[constitution->motion_count - back];
@@ -491,7 +491,7 @@ const char *sim_constitution_command(struct sim *sim, struct buffer *body, unsig
         }
         undecided += motion->undecided && !motion->returned && !motion->stuck;
     }
-    if (undecided < UNDECIDED_MOST && has_room(sim) && draw(sim, 3) == 0) {
+    if (undecided < UNDECIDED_MAX && has_room(sim) && draw(sim, 3) == 0) {
         return pack(body, submit(sim, member));
     }
     return draw(sim, 50) == 0 ? sim_command_archive(sim, body)

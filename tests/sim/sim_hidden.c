@@ -12,7 +12,7 @@
 #include "sim/sim_unpack.h"
 
 #define PLAYED_ONE_IN 10u
-#define BALLOTS_MOST  16u
+#define BALLOTS_MAX   16u
 #define AHEAD_MS      60000u /* log time stands still after a wrong clock has moved it this far */
 #define KEY_IN_TERMS  8u
 
@@ -373,7 +373,7 @@ static bool may_cast(const struct deciding *deciding, unsigned author)
            (hidden->round == 1 || voter->ballots > 0) && !deciding->intent->is_refused &&
            slice_equal(unpack_bytes(unpack_get(deciding->body, "key")),
                        slice_of(hidden->key, sizeof hidden->key)) &&
-           number > last && number <= BALLOTS_MOST && (last == 0 || !hidden->is_final);
+           number > last && number <= BALLOTS_MAX && (last == 0 || !hidden->is_final);
 }
 
 static void decide_ballot(const struct deciding *deciding, unsigned author)

@@ -17,7 +17,7 @@
 #define CONFIRMED_A_DAY 10u
 #define LINKS_OF_A_RUN  3u
 #define ASKS_OF_A_RUN   32u
-#define ADMITTED_MOST   10u /* strangers, under a constitution */
+#define ADMITTED_MAX    10u /* strangers, under a constitution */
 
 static uint64_t draw(struct sim *sim, uint64_t bound)
 {
@@ -385,7 +385,7 @@ static const char *write_about_link(struct sim *sim, struct buffer *body,
                                     const struct sim_member *officer)
 {
     const unsigned strangers = sim->model->strangers;
-    if (sim_is_bound(sim) && strangers > 0 && (strangers >= ADMITTED_MOST || draw(sim, 2) == 0)) {
+    if (sim_is_bound(sim) && strangers > 0 && (strangers >= ADMITTED_MAX || draw(sim, 2) == 0)) {
         return write_answer(sim, body);
     }
     const struct sim_access *link = NULL;

@@ -16,7 +16,7 @@
 #include "sim/sim_write.h"
 
 #define ERRANDS     2u
-#define MOVES_MOST  12u /* far below a node's daily share of announcements */
+#define MOVES_MAX   12u /* far below a node's daily share of announcements */
 #define PEER_PORT   7100u
 #define CLIENT_PORT 7200u
 #define TOKEN_KEY   100u /* the number of the token's key; those of new nodes follow */
@@ -427,9 +427,9 @@ static void choose(struct sim *sim)
         grow(sim, tokens->goal - serving);
     } else if (is_settled && serving >= 3 && has_free_id(sim) && draw(sim, 3) != 0) {
         choose_doomed(sim);
-    } else if (tokens->moves < MOVES_MOST && is_settled && serving >= 2 && choice == 1) {
+    } else if (tokens->moves < MOVES_MAX && is_settled && serving >= 2 && choice == 1) {
         swap(sim);
-    } else if (tokens->moves < MOVES_MOST && choice == 0) {
+    } else if (tokens->moves < MOVES_MAX && choice == 0) {
         announce(sim, any_serving(sim, 0), ++tokens->last_place);
     }
 }

@@ -15,7 +15,7 @@ const UNTIL = ['--until', `${DAY.toISOString().slice(0, 10)}T05:00Z`];
 const day = (fields) => DAY.toLocaleDateString('en-GB', { timeZone: 'UTC', ...fields });
 const DEADLINE = `You can vote until ${day({ weekday: 'long' })}, ${day({ dateStyle: 'long' })}, 14:00 JST.`;
 const MORE = 'Votes, results and notices that are not shown here: ';
-const CHANGES_MOST = 100;
+const CHANGES_MAX = 100;
 const MARKUP = [
   '@everyone @here @room <!channel> <@U1> <@&1> <#1> <at>Ada</at> :smile: <t:0:R> &amp; &',
   '*a* **b** _c_ __d__ ~e~ ~~f~~ `g` ```h``` ||i|| \\*j\\* <b>k</b> {{DATE(2017-02-14T06:08:39Z)}}',
@@ -194,7 +194,7 @@ test('announcements in chats', { timeout: 600_000 }, async (t) => {
     assert.deepEqual(linesOf('matrix'), [`${MORE}6`, `${SITE}/`, ...opened('leak', '[withheld #1]'), ...opened('later'), ...opened('refused')]);
     await open('crash');
     for (let n = 1; ; n++) {
-      assert.ok(n < CHANGES_MOST);
+      assert.ok(n < CHANGES_MAX);
       fs.cpSync(place('start'), place(`cut${n}`), { recursive: true });
       const preload = `${clock.environment.LD_PRELOAD}:${path.join(binaryDirectory, 'test-cut-off.so')}`;
       const cut = await notify(`cut${n}`, ['--once', ...args], { environment: { LD_PRELOAD: preload, CUT_OFF_BEFORE: String(n) } });

@@ -8,7 +8,7 @@ import { spawnGateway } from './support/gateway.mjs';
 import { Team } from './support/world.mjs';
 
 const HOUR_MS = 3_600_000;
-const UNCHECKED_MOST = 128; // docs/operating/SECURITY.md, "Floods"
+const UNCHECKED_MAX = 128; // docs/operating/SECURITY.md, "Floods"
 
 const sum = (text, pattern) => [...text.matchAll(new RegExp(`^${pattern} (\\d+)$`, 'gm'))].reduce((all, [, count]) => all + Number(count), 0);
 
@@ -47,7 +47,7 @@ test('ballots in the gateway\'s pipeline', { timeout: 600_000 }, async (t) => {
 
   await t.test('each voter gets their own reply, by both routes, and reads their own ballot', async (t) => {
     const { site, post, pipelined } = await start(t);
-    const ballots = Array.from({ length: 2 * UNCHECKED_MOST }, (_, i) => ballot(i % 2 ? 'ada' : 'bob'));
+    const ballots = Array.from({ length: 2 * UNCHECKED_MAX }, (_, i) => ballot(i % 2 ? 'ada' : 'bob'));
     const byRpc = async (command) => {
       const answer = await fetch(`${site}/api/v1/rpc`, { method: 'POST', body: encode([0, 7, 'submit', [{ command }]]) });
       return decode(Buffer.from(await answer.arrayBuffer()))[3];
@@ -118,7 +118,7 @@ test('ballots in the gateway\'s pipeline', { timeout: 600_000 }, async (t) => {
     await team.submit('chair', 'cluster.set', { reads: 'members' });
     const { post, connect, relay } = await startWithRelay(t, false);
     const passedOn = () => relay.take().filter((request) => isBallotOf('nobody', request) || isBallotOf('ada', request)).length;
-    const authors = Array.from({ length: UNCHECKED_MOST + 48 }, (_, i) => (i % 8 === 7 ? 'bob' : ['nobody', 'ada'][i % 2])); // only bob's are valid
+    const authors = Array.from({ length: UNCHECKED_MAX + 48 }, (_, i) => (i % 8 === 7 ? 'bob' : ['nobody', 'ada'][i % 2])); // only bob's are valid
     const settle = (command) => until('an answer', () => post(command).then((answer) => !answer.body.retryable && answer));
     const answers = await Promise.all(authors.map((author) => settle(ballot(author, { signer: 'bob' }))));
     for (const [i, { status, body }] of answers.entries()) {
@@ -126,7 +126,7 @@ test('ballots in the gateway\'s pipeline', { timeout: 600_000 }, async (t) => {
       assert.deepEqual([status, body.detail], authors[i] === 'bob' ? [200, undefined] : [403, refusal]);
     }
     const burst = passedOn();
-    assert.ok(burst <= UNCHECKED_MOST, `${burst}`);
+    assert.ok(burst <= UNCHECKED_MAX, `${burst}`);
     for (let i = 0; i < 10; i++) assert.equal((await post(ballot('ada', { signer: 'bob' }))).status, 403);
     assert.equal(passedOn(), 0);
     assert.equal(await refusedByNodes('unknown_author'), 0); // the node has treated the pipeline as a stranger

@@ -7,7 +7,7 @@ import test from 'node:test';
 import { Cluster } from '../process/support/cluster.mjs';
 import { launch, open, shows, signIn } from './support/browser.mjs';
 
-const MOST_TABS = 80;
+const TABS_MAX = 80;
 
 // Returns the text and the labels of the element that has the focus.
 const focused = (page) => page.evaluate(() => {
@@ -18,7 +18,7 @@ const focused = (page) => page.evaluate(() => {
 
 // Presses Tab until the element with this text has the focus.
 async function tabTo(page, text) {
-  for (let i = 0; i < MOST_TABS; i++) {
+  for (let i = 0; i < TABS_MAX; i++) {
     await page.keyboard.press('Tab');
     if ((await focused(page)).match(text)) return;
   }

@@ -21,7 +21,7 @@
 #define READ_BYTES   65536
 #define EVENTS       256
 #define DELAY_MS_MAX 10000u
-#define OPEN_MOST    100u    /* connections that are being opened at once */
+#define OPEN_MAX     100u    /* connections that are being opened at once */
 #define OPEN_MS      300000u /* time limit for opening all connections */
 
 enum state {
@@ -214,7 +214,7 @@ int main(int argc, char **argv)
     ASSERT(bench.readers != NULL && bench.epoll >= 0);
     uint64_t deadline_ms = clock_monotonic_ms(&clock_system) + OPEN_MS;
     while (bench.opened < count) {
-        while (bench.begun < count && bench.begun - bench.opened < OPEN_MOST) {
+        while (bench.begun < count && bench.begun - bench.opened < OPEN_MAX) {
             begin(&bench);
         }
         turn(&bench, 100);

@@ -6,7 +6,7 @@
 #include "client/words/flow.h"
 #include "client/words/time.h"
 
-#define LAZY_LEAST_MS (72ull * 3600u * 1000u)
+#define LAZY_MIN_MS (72ull * 3600u * 1000u)
 
 /* --- Groups --- */
 
@@ -229,7 +229,7 @@ static bool warn_of_steps(const struct planning *planning, struct answer list,
             answer_count(track, "managers") == 0) {
             WARN_OF_STEP(list, "plan.warn.concern", route, step, NULL);
         }
-        if (gates_passes_by_silence(step) && least_ms < LAZY_LEAST_MS) {
+        if (gates_passes_by_silence(step) && least_ms < LAZY_MIN_MS) {
             WARN_OF_STEP(list, "plan.warn.lazy", route, step, "length",
                          words_length(list.scope, least_ms));
         }

@@ -170,7 +170,7 @@ static void read_conditions(struct gates *gates, struct answer step, struct gate
     answer_foreach (text, votes ? own->policy : step, "conditions") {
         struct gates_condition *condition = &own->conditions[own->condition_count];
         struct condition_fault fault;
-        if (own->condition_count < CONDITIONS_MOST &&
+        if (own->condition_count < CONDITIONS_MAX &&
             condition_parse(slice_of_text(answer_text(text, "")),
                             votes ? CONDITION_OF_VOTE : CONDITION_OF_REVIEW, &condition->parsed,
                             &fault)) {
@@ -264,7 +264,7 @@ static uint32_t heads_of(const struct listing *listing, uint32_t set)
 /* Adds a gate, unless it demands nothing, or missing it leads to the wanted end. */
 static void add_gate(const struct listing *listing, struct gate gate)
 {
-    ASSERT(listing->list->count < GATES_MOST);
+    ASSERT(listing->list->count < GATES_MAX);
     if ((gate.heads > 0 || gate.weight > 0) && strcmp(gate.miss.end, listing->end) != 0) {
         listing->list->all[listing->list->count++] = gate;
     }

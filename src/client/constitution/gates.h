@@ -40,11 +40,11 @@ struct gate {
     uint64_t weight;
 };
 
-#define GATES_MOST (2 * CONDITIONS_MOST + 10)
+#define GATES_MAX (2 * CONDITIONS_MAX + 10)
 
 struct gate_list {
     uint32_t count;
-    struct gate all[GATES_MOST];
+    struct gate all[GATES_MAX];
 };
 
 struct gates_condition {
@@ -58,7 +58,7 @@ struct gates_step {
     uint32_t set; /* the voters, the reviewers, or the members whose concerns count */
     uint32_t veto_set, expert_set;
     uint32_t condition_count;
-    struct gates_condition conditions[CONDITIONS_MOST];
+    struct gates_condition conditions[CONDITIONS_MAX];
 };
 
 struct gates {

@@ -7,8 +7,8 @@
 
 /* The budget of all searches together, and the least of one (struct cover). With these a plan takes
  * a few seconds at the limits of a file. */
-#define BUDGET       400000u
-#define BUDGET_LEAST 200u
+#define BUDGET     400000u
+#define BUDGET_MIN 200u
 
 const char *routes_policy_for(struct answer vote, const char *category)
 {
@@ -101,7 +101,7 @@ static void count_routes(struct planning *planning)
     struct route *easiest = NULL;
     for (size_t i = 0; i < planning->route_count; i++) {
         struct route *route = &planning->routes[i];
-        route->question.budget = BUDGET_LEAST + BUDGET / planning->route_count;
+        route->question.budget = BUDGET_MIN + BUDGET / planning->route_count;
         route->alone = census_nobody(&planning->census, planning->scope);
         route->figures = coalition_count(&planning->census, &route->question, route->alone);
         if (easiest == NULL || easiest->name != route->name) {

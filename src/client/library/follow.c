@@ -14,8 +14,8 @@
  * sent. */
 #include "client/library/client.h"
 
-#define LEAST_MS 1000u /* minimum time allowed for resuming after a lost connection */
-#define RETRY_MS 100u
+#define RESUME_MIN_MS 1000u /* minimum time allowed for resuming after a lost connection */
+#define RETRY_MS      100u
 
 static bool is_before(struct conclave_place a, struct conclave_place b)
 {
@@ -210,7 +210,8 @@ enum conclave_code conclave_follow_next(struct conclave_client *client, uint64_t
             follow->live = false;
             follow->page.at_end = false;
         } else {
-            uint64_t deadline_ms = start_ms + (timeout_ms > LEAST_MS ? timeout_ms : LEAST_MS);
+            uint64_t deadline_ms = start_ms +
+                                   (timeout_ms > RESUME_MIN_MS ? timeout_ms : RESUME_MIN_MS);
             rv = catch_up(client, deadline_ms);
             if (rv == CONCLAVE_OK && follow->page.events.size == 0 &&
                 client_now_ms() > deadline_ms) {

@@ -12,7 +12,7 @@
 #define RENEW_MS (300u * 1000u)
 
 /* A gateway that reports a later clock could collect tokens for the time after its removal. */
-#define AHEAD_MOST_MS (24u * 3600u * 1000u)
+#define AHEAD_MAX_MS (24u * 3600u * 1000u)
 
 #define TOKEN_BINARY_BYTES (GATEWAY_TOKEN_BYTES / 4 * 3 - 3)
 
@@ -60,7 +60,7 @@ enum conclave_code gateway_prove(struct client_route route, uint64_t deadline_ms
         client_read_hello_for_proof(route.client, &hello, outcome) != CONCLAVE_OK) {
         return outcome->code;
     }
-    if (hello.clock_ms > clock_wall_ms(route.client->clock) + AHEAD_MOST_MS) {
+    if (hello.clock_ms > clock_wall_ms(route.client->clock) + AHEAD_MAX_MS) {
         *outcome = (struct client_rpc_outcome){.lasting = CONCLAVE_CONFIG};
         return client_rpc_fail(outcome, CONCLAVE_UNREACHABLE,
                                "the cluster's clock is more than a day ahead of this machine's, so "

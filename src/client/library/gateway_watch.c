@@ -25,8 +25,8 @@
 #define PACE_MS    100u   /* between two pages, so that one request covers many busy entries */
 #define RETRY_MS   500u
 /* A stream that ends sooner than this is not replaced, so that a faulty server causes no loop. */
-#define STREAM_LEAST_MS 1000u
-#define LINE_BYTES      32u /* enough of a line to read "id: INDEX" */
+#define STREAM_MIN_MS 1000u
+#define LINE_BYTES    32u /* enough of a line to read "id: INDEX" */
 
 static bool is_streaming(const struct client_transfer *stream)
 {
@@ -139,7 +139,7 @@ static bool advance_stream(struct client_route route, struct client_rpc_outcome 
         if (went_back || !gateway_read_stream(&stream->body, &watch->announced)) {
             problem = "the gateway may have missed events";
         } else if (!stream->running && stream->code == CONCLAVE_OK &&
-                   now_ms - watch->opened_ms >= STREAM_LEAST_MS) {
+                   now_ms - watch->opened_ms >= STREAM_MIN_MS) {
             open_stream(route);
         } else if (!stream->running) {
             problem = "the gateway closed the connection";

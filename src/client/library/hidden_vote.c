@@ -12,7 +12,7 @@
 #include "common/hidden/secret_ballot.h"
 
 #define PAUSE_FIRST_MS 25u /* between two looks at a poll that has no key yet */
-#define PAUSE_MOST_MS  500u
+#define PAUSE_MAX_MS   500u
 
 #define refuse(vote_, reason_, ...) \
     refuse_with(vote_, reason_, &(const struct refusal_details){__VA_ARGS__})
@@ -73,7 +73,7 @@ static enum conclave_code read_poll(struct hidden_vote *vote)
         if (!peek_is(poll, "hidden.phase", "preparing")) {
             break;
         }
-        pause_ms = pause_ms < PAUSE_MOST_MS ? pause_ms : PAUSE_MOST_MS;
+        pause_ms = pause_ms < PAUSE_MAX_MS ? pause_ms : PAUSE_MAX_MS;
         if (client_now_ms() + pause_ms > deadline_ms || client_is_interrupted(vote->client)) {
             return refuse(vote, REFUSAL_POLL_PREPARING, .poll = id);
         }

@@ -15,8 +15,8 @@
 #include "common/base/decimal.h"
 #include "common/base/version.h"
 
-#define PATH_BYTES          64u
-#define RETRY_AFTER_MOST_MS (600u * 1000u)
+#define PATH_BYTES         64u
+#define RETRY_AFTER_MAX_MS (600u * 1000u)
 
 _Static_assert(CLIENT_WHY_BYTES >= CURL_ERROR_SIZE, "libcurl's error fits");
 
@@ -322,7 +322,7 @@ static void read_header(struct client_transfer *transfer)
         return;
     }
     transfer->status = (unsigned)status;
-    transfer->retry_after_ms = libcurl_retry_after_ms(transfer->handle, RETRY_AFTER_MOST_MS);
+    transfer->retry_after_ms = libcurl_retry_after_ms(transfer->handle, RETRY_AFTER_MAX_MS);
     transfer->has_index =
         decimal_parse_u64(header_value(transfer, "Conclave-Index"), &transfer->index);
     const char *type = header_value(transfer, "Content-Type");

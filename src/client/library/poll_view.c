@@ -9,7 +9,7 @@
 /* How long to wait for each other node. An ordinary vote must hardly be delayed by a dead node. */
 #define WAIT_ORDINARY_MS 400u
 #define WAIT_HIDDEN_MS   2000u
-#define WAITS_MOST       2u /* all other nodes together get this many waits */
+#define WAITS_MAX        2u /* all other nodes together get this many waits */
 
 enum opinion {
     OPINION_NONE,
@@ -192,7 +192,7 @@ static enum conclave_code ask_others(struct conclave_client *client, const struc
     bool is_number = claim->member != NULL;
     uint64_t wait_ms = claim->view.mode == POLL_MODE_ORDINARY ? WAIT_ORDINARY_MS : WAIT_HIDDEN_MS;
     wait_ms = wait_ms < client->timeout_ms / 4 ? wait_ms : client->timeout_ms / 4 + 1;
-    uint64_t deadline_ms = client_now_ms() + WAITS_MOST * wait_ms;
+    uint64_t deadline_ms = client_now_ms() + WAITS_MAX * wait_ms;
     size_t first = client->current;
     size_t against = first;
     enum opinion opinion = OPINION_NONE;

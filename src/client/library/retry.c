@@ -8,13 +8,13 @@
 #include "common/codec/writer.h"
 
 /* In the first round, a try gets the transport's `first_try_ms` at most. Later tries, and commands
- * to a node that has already answered, get at least TRY_LEAST_MS, which is enough for a slow
+ * to a node that has already answered, get at least TRY_MIN_MS, which is enough for a slow
  * cluster. */
-#define TRY_LEAST_MS 1000u
+#define TRY_MIN_MS 1000u
 /* After the first round, a try gets 1/TRY_SHARE of the call's timeout, but at least
- * TRY_LEAST_MS. */
-#define TRY_SHARE       3u
-#define CONNECT_MOST_MS 3000u /* limit for connecting within a try */
+ * TRY_MIN_MS. */
+#define TRY_SHARE      3u
+#define CONNECT_MAX_MS 3000u /* limit for connecting within a try */
 /* After the first round, do not start a try with less time left than this, or than a quarter of the
  * call's timeout. Its answer would come too late, and a command that no node had accepted would end
  * with an unknown outcome. */
@@ -25,8 +25,8 @@
 #define BACKOFF_FIRST_MS 40u
 /* The most proofs of the client's identity in one try. A second proof is needed if a lagging node
  * accepted a revoked key and then asks again. */
-#define PROOFS_MOST     2u
-#define BACKOFF_MOST_MS 1000u
+#define PROOFS_MAX     2u
+#define BACKOFF_MAX_MS 1000u
 
 /* The results of the attempts so far. */
 struct seen {
@@ -108,7 +108,7 @@ void client_try(struct conclave_client *client, struct client_endpoint *endpoint
     uint64_t start_ms = client_now_ms();
     client_connection_check(connection);
     if (!client_connection_is_open(connection)) {
-        enum conclave_code rv = transport->open(route, start_ms + least(wait_ms, CONNECT_MOST_MS));
+        enum conclave_code rv = transport->open(route, start_ms + least(wait_ms, CONNECT_MAX_MS));
         if (rv != CONCLAVE_OK) {
             outcome->code = rv;
             snprintf(outcome->message, sizeof outcome->message, "%s", connection->why);
@@ -127,7 +127,7 @@ void client_try(struct conclave_client *client, struct client_endpoint *endpoint
         outcome->code = transport->call(route, call->method, buffer_slice(&params),
                                         start_ms + wait_ms, outcome);
         for (unsigned i = 0;
-             i < PROOFS_MOST && outcome->code == CONCLAVE_PROOF_NEEDED && client_identify(client) &&
+             i < PROOFS_MAX && outcome->code == CONCLAVE_PROOF_NEEDED && client_identify(client) &&
              transport->prove(route, client_now_ms() + wait_ms, outcome) == CONCLAVE_OK;
              i++) {
             outcome->code = transport->call(route, call->method, buffer_slice(&params),
@@ -212,7 +212,7 @@ static bool record_outcome(const struct conclave_client *client, const struct cl
 static void back_off(const struct conclave_client *client, struct seen *seen, uint64_t deadline_ms)
 {
     seen->backoff_ms = seen->backoff_ms == 0 ? BACKOFF_FIRST_MS
-                                             : least(seen->backoff_ms * 2, BACKOFF_MOST_MS);
+                                             : least(seen->backoff_ms * 2, BACKOFF_MAX_MS);
     uint64_t wait_ms = seen->backoff_ms / 2 + random_next(&random_system) % seen->backoff_ms;
     uint64_t now_ms = client_now_ms();
     uint64_t left_ms = deadline_ms > now_ms ? deadline_ms - now_ms : 0;
@@ -355,7 +355,7 @@ static uint64_t try_ms(const struct conclave_client *client, const struct client
         return part_ms == 0 ? 1 : part_ms; /* nodes refuse a timeout of 0 */
     }
     uint64_t share_ms = total_ms / TRY_SHARE;
-    return (share_ms < TRY_LEAST_MS ? TRY_LEAST_MS : share_ms) + ANSWER_GRACE_MS;
+    return (share_ms < TRY_MIN_MS ? TRY_MIN_MS : share_ms) + ANSWER_GRACE_MS;
 }
 
 /* Tries the current endpoint, after the guard if the call needs it. */

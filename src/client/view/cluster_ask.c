@@ -11,8 +11,8 @@
 #include "client/view/cluster_node.h"
 #include "common/json/convert.h"
 
-#define ASK_MOST_MS         1000u
-#define ASK_GATEWAY_MOST_MS 4000u /* a gateway may be far away, and behind proxies */
+#define ASK_MAX_MS         1000u
+#define ASK_GATEWAY_MAX_MS 4000u /* a gateway may be far away, and behind proxies */
 /* The time limit for an address that is probably unreachable from this machine, in addition to the
  * time that the first answer took. After PROBES_LOST timeouts, the remaining addresses are not
  * tried. */
@@ -58,7 +58,7 @@ static uint64_t ask_ms(const struct cluster_view *view, size_t to_ask)
     uint64_t now_ms = client_now_ms();
     uint64_t left_ms = view->deadline_ms > now_ms ? view->deadline_ms - now_ms : 0;
     uint64_t fair_ms = left_ms / to_ask;
-    uint64_t most_ms = view->is_gateway ? ASK_GATEWAY_MOST_MS : ASK_MOST_MS;
+    uint64_t most_ms = view->is_gateway ? ASK_GATEWAY_MAX_MS : ASK_MAX_MS;
     return fair_ms == 0 ? 1 : fair_ms < most_ms ? fair_ms : most_ms;
 }
 

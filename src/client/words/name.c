@@ -6,7 +6,7 @@
 #include "client/words/time.h"
 
 /* A search for namesakes reads thousands of members, and a report can name as many. */
-#define SEARCHES_MOST 100u
+#define SEARCHES_MAX 100u
 
 struct names {
     struct source *source;
@@ -56,7 +56,7 @@ bool words_have_names(void)
 /* Returns true if a search has shown that only one member has this name. */
 static bool is_unique(struct scope *scope, const char *name)
 {
-    if (current->searches == SEARCHES_MOST) {
+    if (current->searches == SEARCHES_MAX) {
         return false;
     }
     current->searches++;

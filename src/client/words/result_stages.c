@@ -3,7 +3,7 @@
 #include "client/words/count.h"
 #include "client/words/result.h"
 
-#define GAINS_MOST  10u /* if more options gain votes, at most GAINS_NAMED of them are named */
+#define GAINS_MAX   10u /* if more options gain votes, at most GAINS_NAMED of them are named */
 #define GAINS_NAMED 3u
 
 /* The stage that is described, and the one before it. */
@@ -32,19 +32,19 @@ static uint64_t gain_of(const struct stage *stage, const char *id)
  * the largest gains. */
 static uint64_t least_named(const struct stage *stage)
 {
-    uint64_t greatest[GAINS_MOST + 1] = {0}; /* in descending order */
+    uint64_t greatest[GAINS_MAX + 1] = {0}; /* in descending order */
     const char *id;
     json_t *votes;
     json_object_foreach(answer_at(stage->now, "votes").json, id, votes)
     {
         uint64_t gain = gain_of(stage, id);
-        for (size_t i = 0; i <= GAINS_MOST; i++) {
+        for (size_t i = 0; i <= GAINS_MAX; i++) {
             uint64_t less = gain < greatest[i] ? gain : greatest[i];
             greatest[i] = gain < greatest[i] ? greatest[i] : gain;
             gain = less;
         }
     }
-    return greatest[GAINS_MOST] == 0 ? 1 : greatest[GAINS_NAMED] + 1;
+    return greatest[GAINS_MAX] == 0 ? 1 : greatest[GAINS_NAMED] + 1;
 }
 
 /* Appends the transfers of votes to `text`: "(orange +2, burger +1.5, 3 to nobody)". */

@@ -62,7 +62,7 @@ bool log_repeats_count(struct log_repeats *repeats, const char *message, uint64_
         return false;
     }
     uint64_t wait_ms = is_new ? LOG_REPEAT_FIRST_MS : 2 * line->wait_ms;
-    line->wait_ms = wait_ms < LOG_REPEAT_MOST_MS ? wait_ms : LOG_REPEAT_MOST_MS;
+    line->wait_ms = wait_ms < LOG_REPEAT_MAX_MS ? wait_ms : LOG_REPEAT_MAX_MS;
     line->written_ms = now_ms;
     *repeated = line->left_out;
     line->left_out = 0;

@@ -18,7 +18,7 @@
 #include "common/base/logger.h"
 
 #define LOG_REPEAT_FIRST_MS  10000u
-#define LOG_REPEAT_MOST_MS   3600000u
+#define LOG_REPEAT_MAX_MS    3600000u
 #define LOG_REPEAT_FORGET_MS 600000u
 #define LOG_REPEAT_LINES     64u
 #define LOG_REPEAT_SHARED    16u

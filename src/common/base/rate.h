@@ -13,10 +13,10 @@
 /* Times are stored in 1/1024 of a microsecond, which is precise enough for a million tokens a
  * second. */
 #define RATE_SHIFT 10u
-#define RATE_MOST  1000000u
+#define RATE_MAX   1000000u
 
 struct rate_limit {
-    uint32_t per_second; /* new tokens a second, at most RATE_MOST; 0: no limit */
+    uint32_t per_second; /* new tokens a second, at most RATE_MAX; 0: no limit */
     uint32_t burst;      /* tokens in a full bucket */
 };
 

@@ -30,7 +30,7 @@ struct part {
 
 /* After this many parts of one entry have been set aside, any further failure is attributed to the
  * entry as a whole. */
-#define PARTS_ASIDE_MOST 8u
+#define PARTS_ASIDE_MAX 8u
 
 /* Tracks which part of an entry is being applied, so that a failure can be attributed to it. Set it
  * to zeros before each entry. */
@@ -43,7 +43,7 @@ struct parts {
     bool uses_poll;       /* `current` has used the poll cached in memory */
     uint32_t timer_count; /* timers run so far in this entry */
     uint32_t aside_count;
-    struct part aside[PARTS_ASIDE_MOST + 1]; /* parts that are set aside */
+    struct part aside[PARTS_ASIDE_MAX + 1]; /* parts that are set aside */
 };
 
 static inline bool part_equal(struct part a, struct part b)

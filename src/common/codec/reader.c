@@ -7,15 +7,15 @@
 #include "common/base/memory.h"
 #include "common/codec/utf8.h"
 
-#define ZONE_LEAST_BYTES 512u
-#define ZONE_MOST_BYTES  8192u
+#define ZONE_MIN_BYTES 512u
+#define ZONE_MAX_BYTES 8192u
 
 /* Returns the chunk size for a tree's msgpack_zone. Most messages are small and get small chunks,
  * which malloc provides at a tenth of the cost of msgpack-c's default of 8 KiB. */
 static size_t zone_bytes(size_t input_bytes)
 {
-    size_t bytes = input_bytes < ZONE_MOST_BYTES / 4 ? 4 * input_bytes : ZONE_MOST_BYTES;
-    return bytes < ZONE_LEAST_BYTES ? ZONE_LEAST_BYTES : bytes;
+    size_t bytes = input_bytes < ZONE_MAX_BYTES / 4 ? 4 * input_bytes : ZONE_MAX_BYTES;
+    return bytes < ZONE_MIN_BYTES ? ZONE_MIN_BYTES : bytes;
 }
 
 enum conclave_code codec_parse(struct codec_tree *tree, struct slice input)

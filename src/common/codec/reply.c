@@ -8,8 +8,8 @@
 
 /* MessagePack fixmap: the first byte of a map with up to 15 pairs. The low four bits are the number
  * of pairs. */
-#define MAP_HEAD       0x80u
-#define MAP_PAIRS_MOST 15u
+#define MAP_HEAD      0x80u
+#define MAP_PAIRS_MAX 15u
 
 /* Returns the code in a packed reply, which is its first pair. */
 static enum conclave_code find_code(struct slice reply)
@@ -123,7 +123,7 @@ static void write_refusal(struct buffer *answer, struct slice reply)
     }
     bool lacks_message = rv == CONCLAVE_OK && read_head(&tree.root, &head) &&
                          head.message.data == NULL && reply.data[0] >= MAP_HEAD &&
-                         reply.data[0] < MAP_HEAD + MAP_PAIRS_MOST;
+                         reply.data[0] < MAP_HEAD + MAP_PAIRS_MAX;
     if (lacks_message) {
         uint8_t pairs = (uint8_t)(reply.data[0] + 1);
         write_sentence(&head, text);

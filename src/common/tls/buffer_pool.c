@@ -13,10 +13,10 @@
 #include "common/tls/tls.h"
 
 /* A record has at most 2^14 + 256 bytes (RFC 8446, section 5.2), and OpenSSL adds a few. */
-#define SPARE_LEAST_BYTES 16384u
-#define SPARE_BYTES       17408u
-#define SPARE_MOST_BYTES  (SPARE_BYTES + 64u) /* malloc rounds sizes up */
-#define SPARE_COUNT       4u
+#define SPARE_MIN_BYTES 16384u
+#define SPARE_BYTES     17408u
+#define SPARE_MAX_BYTES (SPARE_BYTES + 64u) /* malloc rounds sizes up */
+#define SPARE_COUNT     4u
 
 static _Atomic(void *) spares[SPARE_COUNT];
 
@@ -24,7 +24,7 @@ static void *spare_allocate(size_t size, const char *file, int line)
 {
     (void)file;
     (void)line;
-    if (size < SPARE_LEAST_BYTES || size > SPARE_BYTES) {
+    if (size < SPARE_MIN_BYTES || size > SPARE_BYTES) {
         return size == 0 ? NULL : malloc(size);
     }
     for (unsigned i = 0; i < SPARE_COUNT; i++) {
@@ -48,7 +48,7 @@ static void spare_free(void *memory, const char *file, int line)
     (void)file;
     (void)line;
     size_t size = portable_block_bytes(memory);
-    for (unsigned i = 0; i < SPARE_COUNT && size >= SPARE_BYTES && size <= SPARE_MOST_BYTES; i++) {
+    for (unsigned i = 0; i < SPARE_COUNT && size >= SPARE_BYTES && size <= SPARE_MAX_BYTES; i++) {
         void *none = NULL;
         if (atomic_load_explicit(&spares[i], memory_order_relaxed) == NULL &&
             atomic_compare_exchange_strong(&spares[i], &none, memory)) {

@@ -9,7 +9,7 @@
 #include "common/base/state_version.h"
 #include "governance/cluster/node.h"
 
-#define VOTERS_LEAST 2u
+#define VOTERS_MIN 2u
 
 /* Before STATE_VERSION_4: the most nodes that a cluster can ever have had, including removed
  * ones. */
@@ -118,8 +118,8 @@ enum conclave_code node_check_new(struct machine_context *context, const struct 
 enum conclave_code node_check_replaced(struct machine_context *context,
                                        const struct node_list *list, const struct node_record *old)
 {
-    return old->role == NODE_VOTER && count_of(list, true) < VOTERS_LEAST
-               ? refuse(context, REFUSAL_VOTER_ONLY, .node = old->id, .least = VOTERS_LEAST)
+    return old->role == NODE_VOTER && count_of(list, true) < VOTERS_MIN
+               ? refuse(context, REFUSAL_VOTER_ONLY, .node = old->id, .least = VOTERS_MIN)
                : CONCLAVE_OK;
 }
 
@@ -234,7 +234,7 @@ static enum conclave_code change_role(struct change *change, struct node_record 
         code = find_present(change, body->id, node);
     }
     if (code == CONCLAVE_OK && role == NODE_STANDBY) {
-        code = check_voters(change, node, VOTERS_LEAST);
+        code = check_voters(change, node, VOTERS_MIN);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -307,7 +307,7 @@ enum conclave_code node_apply_remove(struct machine_context *context, const stru
          * was added but never joined could not be removed. A node that really is a voter in Raft
          * keeps its vote until another node has one (node/consensus/membership/reconciler.c). */
         bool forced = change.body.force && context->head.state_version >= STATE_VERSION_3;
-        code = check_voters(&change, &node, forced ? 1 : VOTERS_LEAST);
+        code = check_voters(&change, &node, forced ? 1 : VOTERS_MIN);
     }
     if (code != CONCLAVE_OK) {
         return code;

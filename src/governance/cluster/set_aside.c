@@ -108,7 +108,7 @@ static enum conclave_code add_warrant(struct kv_transaction *transaction, uint64
     enum conclave_code code = warrant_read(warrant, bytes);
     if (code != CONCLAVE_OK || warrant->entry != index || parts_is_aside(parts, warrant->part) ||
         parts_is_aside(parts, whole) ||
-        (parts->aside_count == PARTS_ASIDE_MOST && !part_equal(warrant->part, whole))) {
+        (parts->aside_count == PARTS_ASIDE_MAX && !part_equal(warrant->part, whole))) {
         return store_failed(code) ? code : CONCLAVE_NOT_FOUND;
     }
     code = set_aside_check(transaction, bytes, warrant);
@@ -132,7 +132,7 @@ static struct slice bytes_of(const msgpack_object *object)
  * from later entries. */
 struct amendment {
     struct parts parts;
-    struct slice warrants[PARTS_ASIDE_MOST + 1];
+    struct slice warrants[PARTS_ASIDE_MAX + 1];
     uint32_t own_count;
 };
 

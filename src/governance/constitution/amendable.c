@@ -11,7 +11,7 @@
 #include "governance/policy/policy_store.h"
 
 /* A review that ends an amendment when it is late must leave the sponsors this much time. */
-#define SPONSOR_LEAST_MS (3600ull * 1000u)
+#define SPONSOR_MIN_MS (3600ull * 1000u)
 
 /* Returns whether all groups of `other` also vote or review in `step`. */
 static bool includes(const struct track_step *step, const struct track_step *other)
@@ -87,10 +87,10 @@ static enum conclave_code check_review(struct machine_context *context, struct f
         return require_way_on(context, file, track, index, ROUTE_LATE);
     }
     if (track_route(track, index, ROUTE_LATE) != ROUTE_DEFAULT &&
-        !leads_on(track, index, ROUTE_LATE) && step->within_ms < SPONSOR_LEAST_MS) {
+        !leads_on(track, index, ROUTE_LATE) && step->within_ms < SPONSOR_MIN_MS) {
         file_place_step(file, step, "within");
         return refuse(context, REFUSAL_AMENDING_REVIEW_SHORT, .step = step->name,
-                      .limit_ms = SPONSOR_LEAST_MS);
+                      .limit_ms = SPONSOR_MIN_MS);
     }
     return CONCLAVE_OK;
 }

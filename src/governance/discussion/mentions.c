@@ -8,7 +8,7 @@
 
 #include "common/base/assert.h"
 
-#define FENCE_LEAST  3u
+#define FENCE_MIN    3u
 #define FENCE_INDENT 3u  /* a fence may be indented by at most this many spaces */
 #define RUN_BYTES    64u /* a longer run of backticks is plain text, not a code span */
 
@@ -68,7 +68,7 @@ static size_t fence_at(const struct finder *finder, size_t at, size_t end, size_
     }
     size_t size = run_of(finder, at, end);
     *after = at + size;
-    return size < FENCE_LEAST ? 0 : size;
+    return size < FENCE_MIN ? 0 : size;
 }
 
 /* Returns whether the line opens a code fence. A line with more backticks after the opening ones is

@@ -10,7 +10,7 @@
 
 /* The most comments that are read from each index. It is one more than fits into an answer, so that
  * the answer can report that there are more. */
-#define COMMENTS_MOST (LIMIT_PAGE_ITEMS + 1)
+#define COMMENTS_MAX (LIMIT_PAGE_ITEMS + 1)
 
 struct source {
     const struct todo *todo;
@@ -111,7 +111,7 @@ static enum conclave_code add_mentions(struct source *source)
     enum conclave_code code;
     key_of_u32(&prefix, KEY_COMMENT_WAITING, source->todo->member->number);
     scan_begin(&scan, &prefix);
-    while (source->loaded < COMMENTS_MOST &&
+    while (source->loaded < COMMENTS_MAX &&
            (code = scan_next(source->todo->query->transaction, &scan, &rest, NULL)) !=
                CONCLAVE_NOT_FOUND) {
         struct comment comment;
@@ -139,7 +139,7 @@ static enum conclave_code add_open(struct source *source, struct slice subject)
     key_bytes(&prefix, subject);
     key_u8(&prefix, 0);
     scan_begin(&scan, &prefix);
-    while (source->loaded < COMMENTS_MOST &&
+    while (source->loaded < COMMENTS_MAX &&
            (code = scan_next(source->todo->query->transaction, &scan, &rest, &value)) !=
                CONCLAVE_NOT_FOUND) {
         struct comment comment;
@@ -170,7 +170,7 @@ static enum conclave_code add_owned(struct source *source)
     key_of_u32(&prefix, KEY_THREAD_OWNED, source->todo->member->number);
     scan_begin(&scan, &prefix);
     source->loaded = 0;
-    while (source->loaded < COMMENTS_MOST &&
+    while (source->loaded < COMMENTS_MAX &&
            (code = scan_next(source->todo->query->transaction, &scan, &subject, NULL)) !=
                CONCLAVE_NOT_FOUND) {
         code = code == CONCLAVE_OK ? add_open(source, subject) : code;

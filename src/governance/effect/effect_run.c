@@ -112,8 +112,7 @@ static enum conclave_code run_effect(struct machine_context *context, const stru
     if (*members > LIMIT_NAMED_MEMBERS) {
         return refuse(context, REFUSAL_EFFECTS_NAME_TOO_MANY, .limit = LIMIT_NAMED_MEMBERS);
     }
-    timer_add_load(context,
-                   (effect->kind->flags & EFFECT_HEAVY) != 0 ? TIMER_LOAD_MOST : 1 + count);
+    timer_add_load(context, (effect->kind->flags & EFFECT_HEAVY) != 0 ? TIMER_LOAD_MAX : 1 + count);
     code = call_handler(context, series, effect);
     if (code != CONCLAVE_OK || (effect->kind->flags & EFFECT_OWN_NOTICE) != 0) {
         return code;

@@ -6,7 +6,7 @@
 #include "governance/state/timer.h"
 
 /* One timer changes at most this many holders, so that every open poll can still record each change
- * (ROLL_LOOKUPS_MOST). */
+ * (ROLL_LOOKUPS_MAX). */
 #define HOLDERS_A_TIMER 8u
 
 bool absence_is_too_long(const struct group *group, const struct absence *absence)
@@ -62,7 +62,7 @@ enum conclave_code group_timer_absence(struct machine_context *context, uint32_t
     if (code != CONCLAVE_OK || group.inactive_after == 0) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    timer_add_load(context, TIMER_LOAD_MOST / 4);
+    timer_add_load(context, TIMER_LOAD_MAX / 4);
     code = holders_begin(&holders, context, group_name(&group));
     return holders_end(&holders, code == CONCLAVE_OK ? make_some_inactive(&holders) : code);
 }

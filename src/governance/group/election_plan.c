@@ -12,8 +12,8 @@
 
 /* From the start of one election to the start of the next, at least a day passes. Each election in
  * a row that seats nobody doubles this time, up to 32 days. */
-#define PAUSE_MS       (UINT64_C(24) * 3600 * 1000)
-#define DOUBLINGS_MOST 5u
+#define PAUSE_MS      (UINT64_C(24) * 3600 * 1000)
+#define DOUBLINGS_MAX 5u
 
 #define ELECTION_PLAN(FIELD) \
     FIELD(BYTES, track)      \
@@ -53,7 +53,7 @@ enum conclave_code election_plan_save(struct machine_context *context, uint32_t 
 /* Returns the time before which no election may begin. */
 static uint64_t earliest_ms(const struct election_plan *plan)
 {
-    uint32_t doublings = plan->fruitless < DOUBLINGS_MOST ? plan->fruitless : DOUBLINGS_MOST;
+    uint32_t doublings = plan->fruitless < DOUBLINGS_MAX ? plan->fruitless : DOUBLINGS_MAX;
     return plan->last_ms == 0 ? 0 : plan->last_ms + (PAUSE_MS << doublings);
 }
 

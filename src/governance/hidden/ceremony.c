@@ -271,10 +271,10 @@ static enum conclave_code start_timer(struct machine_context *context, struct ce
         return CONCLAVE_OK;
     }
     uint64_t stage_ms = CEREMONY_STAGE_MS;
-    for (uint32_t i = 0; i < ceremony->restarts && stage_ms < CEREMONY_STAGE_MOST_MS; i++) {
+    for (uint32_t i = 0; i < ceremony->restarts && stage_ms < CEREMONY_STAGE_MAX_MS; i++) {
         stage_ms *= 2;
     }
-    stage_ms = stage_ms < CEREMONY_STAGE_MOST_MS ? stage_ms : CEREMONY_STAGE_MOST_MS;
+    stage_ms = stage_ms < CEREMONY_STAGE_MAX_MS ? stage_ms : CEREMONY_STAGE_MAX_MS;
     ceremony->due_ms = context->head.time_ms + stage_ms;
     return timer_set(context, ceremony->due_ms, TIMER_CEREMONY, ceremony->poll);
 }

@@ -21,8 +21,8 @@
 #include "common/hidden/terms.h"
 #include "governance/member/trustee.h"
 
-#define CEREMONY_STAGE_MS      UINT64_C(10000)
-#define CEREMONY_STAGE_MOST_MS UINT64_C(600000)
+#define CEREMONY_STAGE_MS     UINT64_C(10000)
+#define CEREMONY_STAGE_MAX_MS UINT64_C(600000)
 
 /* The numbers are stored. The first four are those of enum pedersen_stage. */
 enum ceremony_stage {

@@ -13,7 +13,7 @@
 
 #define AGAIN_AFTER_MS (UINT64_C(24) * 3600 * 1000)
 
-/* The cost of decrypting one ballot. The timers of one log entry have a budget of TIMER_LOAD_MOST,
+/* The cost of decrypting one ballot. The timers of one log entry have a budget of TIMER_LOAD_MAX,
  * which is enough for 20 small ballots, or 6 of the largest. That takes a few milliseconds. Then
  * the node pauses, so that voters in other polls get their turn. */
 #define BALLOT_LOAD 48u
@@ -212,7 +212,7 @@ static enum conclave_code open_some(struct machine_context *context, struct poll
     box_scan(&scan, poll->number, 0);
     enum conclave_code code;
     while ((code = box_next(context->transaction, &scan, &member, &boxed)) == CONCLAVE_OK &&
-           context->timer_load < TIMER_LOAD_MOST) {
+           context->timer_load < TIMER_LOAD_MAX) {
         uint32_t blocks = (uint32_t)(boxed.hidden.size / SEALED_BALLOT_BLOCK_BYTES);
         timer_add_load(context, BALLOT_LOAD + blocks * BLOCK_LOAD);
         code = open_ballot(context, poll, member, &boxed);

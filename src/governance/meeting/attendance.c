@@ -12,7 +12,7 @@
 #include "governance/state/query.h"
 #include "governance/state/timer.h"
 
-#define ATTENDEES_A_LOAD 8u /* attendees that a new poll reads per unit of TIMER_LOAD_MOST */
+#define ATTENDEES_A_LOAD 8u /* attendees that a new poll reads per unit of TIMER_LOAD_MAX */
 
 /* --- Polls --- */
 

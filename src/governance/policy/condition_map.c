@@ -23,14 +23,14 @@ enum conclave_code condition_list_read(struct machine_context *context, const ms
 {
     const msgpack_object *items = NULL;
     uint32_t count = 0;
-    bool is_list = codec_get_array(array, 1, CONDITIONS_MOST, &items, &count) == CONCLAVE_OK;
+    bool is_list = codec_get_array(array, 1, CONDITIONS_MAX, &items, &count) == CONCLAVE_OK;
     *list = (struct condition_list){0};
     for (uint32_t i = 0; is_list && i < count; i++) {
         is_list = codec_get_string(&items[i], &list->texts[i]) == CONCLAVE_OK;
     }
     if (!is_list) {
         return refuse(context, REFUSAL_CONDITIONS_FORM, .field = slice_of_text("conditions"),
-                      .limit = CONDITIONS_MOST);
+                      .limit = CONDITIONS_MAX);
     }
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
@@ -54,7 +54,7 @@ struct condition condition_of(struct slice text, enum condition_scope scope)
 
 void condition_list_encode(struct buffer *buffer, const struct condition_list *list)
 {
-    ASSERT(list->count <= CONDITIONS_MOST);
+    ASSERT(list->count <= CONDITIONS_MAX);
     encode_u8(buffer, (uint8_t)list->count);
     for (uint32_t i = 0; i < list->count; i++) {
         encode_slice(buffer, list->texts[i]);
@@ -65,7 +65,7 @@ void condition_list_decode(struct decoder *decoder, enum condition_scope scope,
                            struct condition_list *list)
 {
     uint32_t count = decode_u8(decoder);
-    decoder->failed |= count > CONDITIONS_MOST;
+    decoder->failed |= count > CONDITIONS_MAX;
     for (uint32_t i = 0; !decoder->failed && i < count; i++) {
         struct condition condition;
         struct condition_fault fault;

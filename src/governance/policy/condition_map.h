@@ -9,7 +9,7 @@
 /* The texts of valid conditions. They point into the map or record from which they were read. */
 struct condition_list {
     uint32_t count;
-    struct slice texts[CONDITIONS_MOST];
+    struct slice texts[CONDITIONS_MAX];
 };
 
 /* Parses a text from a command. The refusal names `field`, the position and the cause. */
@@ -17,7 +17,7 @@ enum conclave_code condition_read(struct machine_context *context, const char *f
                                   struct slice text, enum condition_scope scope,
                                   struct condition *condition) MUST_USE;
 
-/* Reads the field `conditions`: an array of 1 to CONDITIONS_MOST texts. */
+/* Reads the field `conditions`: an array of 1 to CONDITIONS_MAX texts. */
 enum conclave_code condition_list_read(struct machine_context *context, const msgpack_object *array,
                                        enum condition_scope scope, struct condition_list *list)
     MUST_USE;

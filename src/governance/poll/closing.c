@@ -12,7 +12,7 @@
 #include "governance/poll/poll_meter.h"
 #include "governance/state/timer.h"
 
-#define VOTERS_A_LOAD 16u /* voters that are read for one unit of TIMER_LOAD_MOST */
+#define VOTERS_A_LOAD 16u /* voters that are read for one unit of TIMER_LOAD_MAX */
 
 struct counting {
     struct kv_transaction *transaction;

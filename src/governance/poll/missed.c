@@ -9,7 +9,7 @@
 /* A poll that closes later than this suggests that the cluster was down, so nobody could vote. */
 #define CLOSED_LATE_MS (3600u * 1000u)
 
-#define HOLDERS_A_LOAD 4u /* holders that are counted for one unit of TIMER_LOAD_MOST */
+#define HOLDERS_A_LOAD 4u /* holders that are counted for one unit of TIMER_LOAD_MAX */
 
 static bool ran_full_time(const struct poll *poll)
 {

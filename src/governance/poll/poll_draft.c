@@ -19,7 +19,7 @@
 #include "governance/proposal/proposal.h"
 #include "governance/state/events.h"
 
-#define AFFILIATION_ROLL_MOST 10000u /* voters of a poll whose conditions count affiliations */
+#define AFFILIATION_ROLL_MAX  10000u /* voters of a poll whose conditions count affiliations */
 #define VOTERS_BESIDE_RECUSED 2u     /* so that nobody decides alone about the recused member */
 
 /* --- Checking --- */
@@ -225,11 +225,11 @@ enum conclave_code poll_draft_question(struct machine_context *context, struct p
 static enum conclave_code check_affiliations(struct machine_context *context,
                                              const struct poll *poll)
 {
-    bool is_large = poll->roll_heads > AFFILIATION_ROLL_MOST && poll->pool != POLL_POOL_AMENDMENT;
+    bool is_large = poll->roll_heads > AFFILIATION_ROLL_MAX && poll->pool != POLL_POOL_AMENDMENT;
     for (uint32_t i = 0; is_large && i < poll->question_count; i++) {
         if (policy_needs_of(&poll->questions[i].policy).affiliations) {
             return refuse(context, REFUSAL_ROLL_TOO_LARGE, .got = poll->roll_heads,
-                          .limit = AFFILIATION_ROLL_MOST);
+                          .limit = AFFILIATION_ROLL_MAX);
         }
     }
     return CONCLAVE_OK;

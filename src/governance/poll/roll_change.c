@@ -121,7 +121,7 @@ enum conclave_code roll_change_note(struct machine_context *context, uint32_t me
     uint32_t roll;
     enum conclave_code code;
     while ((code = roll_open_next(context, &scan, &roll)) == CONCLAVE_OK) {
-        if (has_constitution(context) && ++context->roll_lookups > ROLL_LOOKUPS_MOST) {
+        if (has_constitution(context) && ++context->roll_lookups > ROLL_LOOKUPS_MAX) {
             return CONCLAVE_OK;
         }
         code = note_at_roll(context, roll, member, set);

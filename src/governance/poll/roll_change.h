@@ -15,7 +15,7 @@
 /* The most lookups of a member on a roll in one command or timer. Without a limit, changing 1,000
  * members while 1,024 polls are open would take a million. Changes beyond the limit are not noted
  * in the polls, but the notices still list them. */
-#define ROLL_LOOKUPS_MOST 8192u
+#define ROLL_LOOKUPS_MAX 8192u
 
 enum roll_change_kind {
     ROLL_CHANGE_SUSPENDED = 1,

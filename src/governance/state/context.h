@@ -91,8 +91,8 @@ struct machine_context {
     bool in_effect;        /* the handler of an effect is running */
     bool in_timer;         /* the current part of the entry is a timer */
     bool timer_built_roll; /* a timer of this entry has built a roll, so no other one may */
-    uint32_t timer_load;   /* work of this entry's timers, also in trials; see TIMER_LOAD_MOST */
-    uint32_t roll_lookups; /* of changed members in the current part; see ROLL_LOOKUPS_MOST */
+    uint32_t timer_load;   /* work of this entry's timers, also in trials; see TIMER_LOAD_MAX */
+    uint32_t roll_lookups; /* of changed members in the current part; see ROLL_LOOKUPS_MAX */
     uint32_t effect_texts; /* effects of this entry whose commands are stored (query_command) */
     bool enactment_due;    /* a closing of this entry has set the timer of an `enact` step to now */
     /* The power that the current command has used by hand, if it needs a notice; otherwise "". */

@@ -137,7 +137,7 @@ enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, 
     struct scan scan;
     struct timer timer;
     *ran = 0;
-    while (*ran < max && !context->timer_built_roll && context->timer_load < TIMER_LOAD_MOST) {
+    while (*ran < max && !context->timer_built_roll && context->timer_load < TIMER_LOAD_MAX) {
         scan_timers(&scan); /* again from the start, because a handler may set an earlier timer */
         enum conclave_code code = read_next(context->transaction, &scan, &timer);
         if (code == CONCLAVE_NOT_FOUND ||

@@ -71,13 +71,13 @@ enum conclave_code timer_count_due(struct kv_transaction *transaction, uint64_t 
 
 /* The work that the timers of one entry may do, in changes of a member. The leader cannot foresee
  * it, because it depends on the effects of proposals and on the sizes of sealed ballots. */
-#define TIMER_LOAD_MOST 1000u
+#define TIMER_LOAD_MAX 1000u
 
-/* Counts work towards TIMER_LOAD_MOST. Does nothing outside a timer. */
+/* Counts work towards TIMER_LOAD_MAX. Does nothing outside a timer. */
 void timer_add_load(struct machine_context *context, uint32_t load);
 
 /* Runs the timers that are due at the log time of the batch, earliest first, at most `max` of them.
- * Stops once the entry's timers have reached TIMER_LOAD_MOST, or under a constitution have built a
+ * Stops once the entry's timers have reached TIMER_LOAD_MAX, or under a constitution have built a
  * roll. Sets `ran` to their number. Returns only failures. */
 enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, uint32_t *ran)
     MUST_USE;

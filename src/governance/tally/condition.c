@@ -4,11 +4,11 @@
 static uint64_t sum_of(const struct condition_sum *sum, enum condition_unit unit,
                        condition_measure_of *measure, const void *context)
 {
-    _Static_assert(CONDITION_NUMBER_MOST < INT64_MAX / CONDITION_TERMS, "every sum fits");
+    _Static_assert(CONDITION_NUMBER_MAX < INT64_MAX / CONDITION_TERMS, "every sum fits");
     uint64_t total = 0;
     for (uint32_t i = 0; i < sum->count; i++) {
         uint64_t value = measure(context, &sum->terms[i], unit);
-        ASSERT(value <= CONDITION_NUMBER_MOST);
+        ASSERT(value <= CONDITION_NUMBER_MAX);
         total += value;
     }
     return total;

@@ -12,10 +12,10 @@
 #include "common/base/slice.h"
 #include "governance/tally/tally.h"
 
-#define CONDITIONS_MOST       8u   /* conditions of one policy, review or option */
-#define CONDITION_TEXT_BYTES  256u /* the longest text */
-#define CONDITION_TERMS       4u   /* measures in one sum */
-#define CONDITION_NUMBER_MOST UINT64_C(1000000000000000000) /* the highest total of scores */
+#define CONDITIONS_MAX       8u   /* conditions of one policy, review or option */
+#define CONDITION_TEXT_BYTES 256u /* the longest text */
+#define CONDITION_TERMS      4u   /* measures in one sum */
+#define CONDITION_NUMBER_MAX UINT64_C(1000000000000000000) /* the highest total of scores */
 
 enum condition_scope {
     CONDITION_OF_VOTE,
@@ -73,7 +73,7 @@ struct condition {
     struct condition_sum left;
     enum condition_comparison comparison;
     struct condition_sum right;     /* without terms if the right side is `number` */
-    uint64_t number;                /* at most CONDITION_NUMBER_MOST */
+    uint64_t number;                /* at most CONDITION_NUMBER_MAX */
     struct tally_fraction fraction; /* of `right`; 0/0 if the text has none */
     enum condition_unit unit;
     enum tally_outcome outcome; /* if the condition is not met; TALLY_FAILED by default */
@@ -89,7 +89,7 @@ struct condition_fault {
 bool condition_parse(struct slice text, enum condition_scope scope, struct condition *condition,
                      struct condition_fault *fault) MUST_USE;
 
-/* Returns the value of a term. It is at most CONDITION_NUMBER_MOST. */
+/* Returns the value of a term. It is at most CONDITION_NUMBER_MAX. */
 typedef uint64_t condition_measure_of(const void *context, const struct condition_term *term,
                                       enum condition_unit unit);
 

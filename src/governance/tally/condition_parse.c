@@ -126,7 +126,7 @@ static bool parse_number(struct parser *parser, uint64_t *number)
     size_t digits = 0;
     for (; digits < parser->token.size && is_digit(parser->token.data[digits]); digits++) {
         *number = *number * 10 + (uint64_t)(parser->token.data[digits] - '0');
-        if (*number > CONDITION_NUMBER_MOST) {
+        if (*number > CONDITION_NUMBER_MAX) {
             return fail(parser, "a number is at most 10^18");
         }
     }

@@ -14,9 +14,9 @@
 
 #define MARK_BYTES sizeof TEXTS_WITHHELD_PREFIX "4294967295]"
 /* A refused command can have 100,000 values, and hashing all would slow down log.read. */
-#define REFUSED_VALUES_MOST 256u
+#define REFUSED_VALUES_MAX 256u
 /* An officer can withhold the same text any number of times, and each reader would pay for it. */
-#define HITS_MOST 32u
+#define HITS_MAX 32u
 
 /* Replaces the withheld texts in one parsed value. */
 struct filter {
@@ -52,7 +52,7 @@ static enum conclave_code search_scope(struct search *search, struct slice of)
     struct scan scan;
     struct slice powerless = slice_of("", 0); /* the last officer from whom it is protected */
     withholding_scan_begin(&scan, search->digest, of);
-    for (unsigned i = 0; i < HITS_MOST && search->number == 0; i++) {
+    for (unsigned i = 0; i < HITS_MAX && search->number == 0; i++) {
         struct withholding_hit hit;
         enum conclave_code code =
             withholding_scan_next(search->transaction, &scan, search->digest, &hit);
@@ -185,7 +185,7 @@ static enum conclave_code search_refused(struct filter *filter, const msgpack_ob
             code = search_refused(filter, &value->via.array.ptr[i], outer);
         }
     } else if (filter->number == 0 && texts_bytes(value).size > 0 &&
-               filter->values++ < REFUSED_VALUES_MOST) {
+               filter->values++ < REFUSED_VALUES_MAX) {
         struct search search = {.transaction = filter->transaction};
         code = find(&search, texts_bytes(value), filter->author, outer);
         filter->number = search.number;

@@ -6,7 +6,7 @@
 #include "governance/state/timer.h"
 #include "governance/track/workflow_step.h"
 
-/* The work of a timer, in the units of TIMER_LOAD_MOST. */
+/* The work of a timer, in the units of TIMER_LOAD_MAX. */
 #define MEETINGS_A_LOAD 4u
 #define CONVENING_LOAD  16u
 
@@ -134,7 +134,7 @@ enum conclave_code track_timer_meetings(struct machine_context *context, uint32_
     uint32_t proposal = 0;
     enum conclave_code code = CONCLAVE_OK;
     (void)number;
-    while (code == CONCLAVE_OK && context->timer_load < TIMER_LOAD_MOST &&
+    while (code == CONCLAVE_OK && context->timer_load < TIMER_LOAD_MAX &&
            !context->timer_built_roll) {
         meeting_running_begin(&running, context->transaction, context->head.time_ms);
         code = find_ready(&running, &proposal);

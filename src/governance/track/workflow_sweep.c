@@ -282,7 +282,7 @@ enum conclave_code track_timer_sweep(struct machine_context *context, uint32_t n
     (void)number;
     enum conclave_code code = sweep_load(context->transaction, &sweep);
     for (uint32_t reads = 0; code == CONCLAVE_OK && reads < SWEEP_READS && moves < SWEEP_MOVES &&
-                             context->timer_load < TIMER_LOAD_MOST;
+                             context->timer_load < TIMER_LOAD_MAX;
          reads++) {
         bool moved = false;
         code = sweep_next(context->transaction, &sweep);

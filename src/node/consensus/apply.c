@@ -253,7 +253,7 @@ static struct replica_place place_of(const struct applying *applying)
 {
     struct replica_place place = {.entry = applying->state.applied_index + 1,
                                   .warrant_index = applying->warrant_index};
-    if (applying->parts.aside_count < PARTS_ASIDE_MOST) {
+    if (applying->parts.aside_count < PARTS_ASIDE_MAX) {
         place.part = applying->parts.current;
     }
     return place;

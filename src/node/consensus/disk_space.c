@@ -6,9 +6,9 @@
 #include "node/consensus/membership/membership.h"
 #include "node/consensus/raft/driver.h"
 
-#define WAIT_MS          50u
-#define WAIT_MOST_MS     1000u
-#define TRANSFER_MOST_MS 60000u
+#define WAIT_MS         50u
+#define WAIT_MAX_MS     1000u
+#define TRANSFER_MAX_MS 60000u
 
 /* Space that one transaction of the state may need to apply one entry. */
 #define ENTRY_SPACE_BYTES (LIMIT_STATE_ROOM_BYTES / 8u)
@@ -29,7 +29,7 @@ void disk_space_vote_saved(struct replica *replica, bool saved)
         space->vote_wait_ms = 0;
         space->vote_ms = 0;
     } else {
-        space->vote_ms = wait_longer(replica, &space->vote_wait_ms, WAIT_MOST_MS);
+        space->vote_ms = wait_longer(replica, &space->vote_wait_ms, WAIT_MAX_MS);
     }
     if (replica->phase != phase) {
         phase_enter(replica, phase);
@@ -43,7 +43,7 @@ void disk_space_written(struct replica *replica, bool written)
         space->write_wait_ms = 0;
         space->write_ms = 0;
     } else {
-        space->write_ms = wait_longer(replica, &space->write_wait_ms, WAIT_MOST_MS);
+        space->write_ms = wait_longer(replica, &space->write_wait_ms, WAIT_MAX_MS);
     }
 }
 
@@ -61,7 +61,7 @@ static void reserve(struct replica *replica)
         space->state_wait_ms = 0;
         space->state_ms = 0;
     } else {
-        space->state_ms = wait_longer(replica, &space->state_wait_ms, WAIT_MOST_MS);
+        space->state_ms = wait_longer(replica, &space->state_wait_ms, WAIT_MAX_MS);
         /* Less space is enough to apply the entries that are committed already. */
         code = kv_reserve(replica->config.kv, ENTRY_SPACE_BYTES);
     }
@@ -77,7 +77,7 @@ void disk_space_applied(struct replica *replica, bool applied)
     if (!applied) {
         space->state_full = true;
         space->held = true;
-        space->state_ms = wait_longer(replica, &space->state_wait_ms, WAIT_MOST_MS);
+        space->state_ms = wait_longer(replica, &space->state_wait_ms, WAIT_MAX_MS);
     } else if (!space->state_full) {
         reserve(replica);
     }
@@ -140,7 +140,7 @@ void disk_space_transfer(struct replica *replica)
     uint64_t transfer_target_id = membership_transfer_target(replica, space->transferred_id);
     /* The pause is extended by the time that the core may spend on this transfer. The next attempt
      * goes to another voter, if there is one. */
-    space->transfer_ms = wait_longer(replica, &space->transfer_wait_ms, TRANSFER_MOST_MS) +
+    space->transfer_ms = wait_longer(replica, &space->transfer_wait_ms, TRANSFER_MAX_MS) +
                          2u * (uint64_t)replica->config.election_ms;
     if (transfer_target_id != 0) {
         LOG_INFO("the disk is full or a log entry is corrupt: transferring leadership",

@@ -26,12 +26,12 @@ struct clients {
     struct client *free;
     void (*closed)(void *context);
     void *closed_context;
-    struct client slots[CLIENTS_MOST];
+    struct client slots[CLIENTS_MAX];
 };
 
 enum conclave_code clients_open(struct net *net, uint32_t most, struct clients **clients)
 {
-    ASSERT(net != NULL && clients != NULL && most > 0 && most <= CLIENTS_MOST);
+    ASSERT(net != NULL && clients != NULL && most > 0 && most <= CLIENTS_MAX);
     struct clients *made = memory_allocate_zeroed(1, sizeof *made);
     if (made == NULL) {
         return CONCLAVE_NO_MEMORY;
@@ -50,7 +50,7 @@ enum conclave_code clients_open(struct net *net, uint32_t most, struct clients *
 
 static struct client *find(struct clients *clients, uint64_t id)
 {
-    struct client *slot = &clients->slots[id % CLIENTS_MOST];
+    struct client *slot = &clients->slots[id % CLIENTS_MAX];
     return slot->connection != NULL && slot->id == id ? slot : NULL;
 }
 
@@ -117,7 +117,7 @@ static void on_closed(void *context, struct net_connection *connection, enum net
         rpc_connection_closed(clients->rpc, client->id);
     }
     client->connection = NULL;
-    client->id += CLIENTS_MOST;
+    client->id += CLIENTS_MAX;
     client->next_free = clients->free;
     clients->free = client;
     clients->count--;
@@ -230,7 +230,7 @@ void clients_finish(struct clients *clients, void (*closed)(void *context), void
     ASSERT(clients != NULL && closed != NULL && clients->closed == NULL);
     clients->closed = closed;
     clients->closed_context = context;
-    for (unsigned i = 0; i < CLIENTS_MOST; i++) {
+    for (unsigned i = 0; i < CLIENTS_MAX; i++) {
         if (clients->slots[i].connection != NULL) {
             net_connection_finish(clients->slots[i].connection, NET_OK);
         }

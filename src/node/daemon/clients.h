@@ -10,7 +10,7 @@ struct clients;
 /* Maximum number of connections that are accepted beyond the RPC server's limit, only to be
  * answered `busy` and closed. */
 #define CLIENTS_TURNED_AWAY 64u
-#define CLIENTS_MOST        (LIMIT_CONNECTIONS + CLIENTS_TURNED_AWAY)
+#define CLIENTS_MAX         (LIMIT_CONNECTIONS + CLIENTS_TURNED_AWAY)
 
 /* Prepares for up to `most` connections at once, including those answered `busy`. Further ones are
  * closed without an answer. Errors: NO_MEMORY. */

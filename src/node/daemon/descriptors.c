@@ -18,7 +18,7 @@
 #define PEERS_RESERVE (4u * LIMIT_NODES)
 #define RESERVE       (FILES_RESERVE + PEERS_RESERVE + MONITORING_CONNECTIONS)
 #define LISTENERS     2u
-#define CLIENTS_LEAST 16u
+#define CLIENTS_MIN   16u
 
 /* Descriptors needed if every kind of connection is at its limit. */
 #define WANTED (RESERVE + LISTENERS * LIMIT_HALF_OPEN + CLIENTS_TURNED_AWAY + LIMIT_CONNECTIONS)
@@ -38,8 +38,8 @@ void descriptors_share(uint64_t allowed, struct descriptors *shares)
     };
     uint64_t taken = RESERVE + LISTENERS * shares->half_open + shares->turned_away;
     shares->clients = at_most(allowed > taken ? allowed - taken : 0, LIMIT_CONNECTIONS);
-    if (shares->clients < CLIENTS_LEAST) {
-        shares->clients = CLIENTS_LEAST;
+    if (shares->clients < CLIENTS_MIN) {
+        shares->clients = CLIENTS_MIN;
     }
 }
 

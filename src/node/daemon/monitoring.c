@@ -3,9 +3,9 @@
 
 #include "node/daemon/node_internal.h"
 
-#define ASK_MS      500u /* interval between the node's own test reads */
-#define ASK_MOST_MS 1000u
-#define PUBLISH_MS  100u
+#define ASK_MS     500u /* interval between the node's own test reads */
+#define ASK_MAX_MS 1000u
+#define PUBLISH_MS 100u
 
 static void fill_view(struct node *node, struct monitoring_view *view)
 {
@@ -61,7 +61,7 @@ static void ask(struct node *node, uint64_t now_ms)
     monitoring->asked_ms = now_ms;
     /* The read fails without a leader or under high load. The time of the last answered read then
      * shows the problem. */
-    monitoring->asking = replica_read(node->replica, MONITORING_TOKEN, ASK_MOST_MS) == CONCLAVE_OK;
+    monitoring->asking = replica_read(node->replica, MONITORING_TOKEN, ASK_MAX_MS) == CONCLAVE_OK;
 }
 
 void monitoring_update(struct node *node)

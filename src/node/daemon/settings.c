@@ -119,16 +119,16 @@ const struct setting_info settings_table[SETTING_COUNT] = {
                              .help = "optional or required: whether clients need a certificate"},
     [SETTING_CONNECTION_RATE] =
         {"limits", "connection_requests", "CONCLAVE_CONNECTION_REQUESTS", "connection-requests",
-         SETTING_NUMBER, .max = RATE_MOST, .default_value = "1000", .value_name = "N",
+         SETTING_NUMBER, .max = RATE_MAX, .default_value = "1000", .value_name = "N",
          .help = "requests a second on one connection while the node is overloaded; 0: no limit; "
                  "validly signed commands do not count"},
     [SETTING_MEMBER_RATE] = {"limits", "member_commands", "CONCLAVE_MEMBER_COMMANDS",
-                             "member-commands", SETTING_NUMBER, .max = RATE_MOST,
+                             "member-commands", SETTING_NUMBER, .max = RATE_MAX,
                              .default_value = "200", .value_name = "N",
                              .help = "commands a second by one member, except chairs; 0: no limit"},
     [SETTING_MEMBER_MIB] =
         {"limits", "member_mib", "CONCLAVE_MEMBER_MIB", "member-mib", SETTING_NUMBER,
-         .max = RPC_DISK_MIB_MOST, .default_value = "64", .value_name = "MIB",
+         .max = RPC_DISK_MIB_MAX, .default_value = "64", .value_name = "MIB",
          .help = "disk space a day for the commands of one member, except chairs; 0: no limit"},
     [SETTING_IDLE_S] =
         {"limits", "idle_s", "CONCLAVE_IDLE_S", "idle-s", SETTING_NUMBER, .max = 86400,

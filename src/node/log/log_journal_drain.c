@@ -7,8 +7,8 @@
 #include "node/log/log_journal_internal.h"
 
 /* Pause after a failed round. It doubles after each failure. */
-#define RETRY_MS      100u
-#define RETRY_MOST_MS 1600u
+#define RETRY_MS     100u
+#define RETRY_MAX_MS 1600u
 
 static void wait_for(struct log_journal *journal, pthread_cond_t *condition)
 {
@@ -174,7 +174,7 @@ void *journal_drain_thread(void *context)
             retry_ms = RETRY_MS;
         } else if (!journal->ending) {
             wait_to_retry(journal, retry_ms);
-            retry_ms = retry_ms < RETRY_MOST_MS ? 2 * retry_ms : retry_ms;
+            retry_ms = retry_ms < RETRY_MAX_MS ? 2 * retry_ms : retry_ms;
         }
     }
     journal_unlock(journal);

@@ -24,7 +24,7 @@
  * of a transaction. */
 #define RECORD_SMALL_BYTES 1536u
 #define RECORD_EXTRA_BYTES 64u
-#define PAGE_BYTES_MOST    4096u
+#define PAGE_BYTES_MAX     4096u
 #define TREE_EXTRA_BYTES   ((uint64_t)256 * 1024)
 
 static const struct slice vote_key = {(const uint8_t *)LOG_LMDB_VOTE_KEY, 4};
@@ -69,7 +69,7 @@ static uint64_t disk_space_of_record(uint64_t record_bytes)
 {
     return record_bytes <= RECORD_SMALL_BYTES
                ? 2 * (record_bytes + RECORD_EXTRA_BYTES)
-               : record_bytes + PAGE_BYTES_MOST + 2ull * RECORD_EXTRA_BYTES;
+               : record_bytes + PAGE_BYTES_MAX + 2ull * RECORD_EXTRA_BYTES;
 }
 
 /* Reserves disk space. Called within the transaction, so that there is no other writer. */

@@ -24,10 +24,10 @@ static struct rpc_request **bucket_of(struct rpc *rpc, uint64_t token)
     return &rpc->requests[token % STATE_REQUEST_BUCKETS];
 }
 
-/* The memory of up to SPARES_MOST finished short requests and their parse trees is kept for reuse.
+/* The memory of up to SPARES_MAX finished short requests and their parse trees is kept for reuse.
  * Hundreds of requests come and go at once, more than malloc's caches hold. Builds with sanitizers
  * keep none, so that they can detect a use after free. */
-#define SPARES_MOST (SANITIZED ? 0u : 1024u)
+#define SPARES_MAX  (SANITIZED ? 0u : 1024u)
 #define SHORT_BYTES 256u
 
 static struct rpc_request *reuse_spare(struct rpc *rpc, size_t message_bytes)
@@ -57,7 +57,7 @@ static struct rpc_request *make_request(struct rpc *rpc, size_t message_bytes)
 static void free_request(struct rpc_request *request)
 {
     struct rpc *rpc = request->rpc;
-    if (request->message_size > SHORT_BYTES || rpc->spare_count + 1 > SPARES_MOST) {
+    if (request->message_size > SHORT_BYTES || rpc->spare_count + 1 > SPARES_MAX) {
         codec_tree_close(&request->tree);
         memory_free(request);
         return;

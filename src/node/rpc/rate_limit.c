@@ -18,10 +18,10 @@
 #define TURN_US            2000u
 #define OVERLOADED_US      1000000u
 /* most tokens charged for one answer, in case the process was suspended while it worked */
-#define RATE_LIMIT_ANSWER_MOST 1000u
+#define RATE_LIMIT_ANSWER_MAX 1000u
 /* Shortest time for which a connection is held, because answering `rate_limited` and reading again
  * cost time too. */
-#define HOLD_LEAST_US 100000u
+#define HOLD_MIN_US 100000u
 
 struct member_rate {
     uint64_t member; /* see payer_of; 0: unused */
@@ -36,14 +36,14 @@ struct rate_limit_members {
 
 struct rate_limit rpc_disk_share(uint32_t mib_a_day)
 {
-    ASSERT(mib_a_day <= RPC_DISK_MIB_MOST);
+    ASSERT(mib_a_day <= RPC_DISK_MIB_MAX);
     uint32_t bytes = mib_a_day * 1024u * 1024u;
     return (struct rate_limit){.per_second = bytes / (24u * 3600u), .burst = bytes};
 }
 
 struct rpc_limits rpc_limits_of(uint32_t connection_rate, uint32_t member_rate, uint64_t idle_ms)
 {
-    ASSERT(connection_rate <= RATE_MOST && member_rate <= RATE_MOST);
+    ASSERT(connection_rate <= RATE_MAX && member_rate <= RATE_MAX);
     return (struct rpc_limits){
         .connection = {connection_rate, connection_rate * BURST_CONNECTION_S},
         .member = {member_rate, member_rate * BURST_MEMBER_S},
@@ -109,7 +109,7 @@ bool rate_limit_hold_unread(struct rpc *rpc, struct rpc_connection *connection)
         rpc->host->unsent(rpc->host->context, connection->id) <= LIMIT_UNREAD_BYTES) {
         return false;
     }
-    hold_for_rate(rpc, connection, rpc_now_us(rpc) + HOLD_LEAST_US);
+    hold_for_rate(rpc, connection, rpc_now_us(rpc) + HOLD_MIN_US);
     return true;
 }
 
@@ -131,7 +131,7 @@ bool rate_limit_admit(struct rpc_request *request)
         rate_charge_to_empty(&connection->rate, limit, now_us, 1);
         return true;
     }
-    wait_us = wait_us > HOLD_LEAST_US ? wait_us : HOLD_LEAST_US;
+    wait_us = wait_us > HOLD_MIN_US ? wait_us : HOLD_MIN_US;
     hold_for_rate(rpc, connection, now_us + wait_us);
     refuse(request, wait_us, "this connection");
     return false;
@@ -154,8 +154,8 @@ void rate_limit_charge_answer(struct rpc_request *request, size_t answer_bytes, 
     uint64_t tokens = answer_bytes / RATE_LIMIT_ANSWER_BYTES +
                       (now_us - since_us) / RATE_LIMIT_ANSWER_US;
     if (tokens > 0) {
-        uint32_t charged = tokens < RATE_LIMIT_ANSWER_MOST ? (uint32_t)tokens
-                                                           : RATE_LIMIT_ANSWER_MOST;
+        uint32_t charged = tokens < RATE_LIMIT_ANSWER_MAX ? (uint32_t)tokens
+                                                          : RATE_LIMIT_ANSWER_MAX;
         rate_charge_to_empty(&request->connection->rate, &rpc->limits.connection, now_us, charged);
     }
 }

@@ -8,7 +8,7 @@
 #define SWEEP_MS          1000u
 #define INPUT_USUAL_BYTES 65536u
 /* Number of connections by which the limit may be exceeded while evicted ones are still closing. */
-#define CLOSING_MOST        48u
+#define CLOSING_MAX         48u
 #define LOOKED_AT_FOR_SPACE 64u
 
 static void unlink_idle(struct rpc *rpc, struct rpc_connection *connection)
@@ -84,7 +84,7 @@ enum conclave_code rate_limit_enter(struct rpc *rpc, struct rpc_connection *conn
     uint64_t now_ms = rpc_now_ms(rpc);
     ASSERT(rpc->connection_count >= rpc->closing_count);
     if (rpc->connection_count - rpc->closing_count >= rpc->limits.connections &&
-        (rpc->closing_count >= CLOSING_MOST || rpc->limits.idle_ms == 0 ||
+        (rpc->closing_count >= CLOSING_MAX || rpc->limits.idle_ms == 0 ||
          !close_longest_idle(rpc, now_ms))) {
         return CONCLAVE_BUSY;
     }

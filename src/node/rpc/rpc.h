@@ -117,7 +117,7 @@ struct rpc_limits rpc_limits_of(uint32_t connection_rate, uint32_t member_rate, 
 
 /* Returns the value of rpc_limits.disk for this many MiB a day (0: no limit). A member may use a
  * whole day's share at once. */
-#define RPC_DISK_MIB_MOST 4000u
+#define RPC_DISK_MIB_MAX 4000u
 struct rate_limit rpc_disk_share(uint32_t mib_a_day);
 
 struct rpc_config {

@@ -21,7 +21,7 @@
 /* Memory that an empty input buffer keeps for the next message. */
 #define SESSION_INPUT_KEPT_BYTES (64u * 1024u)
 /* Limit of the input of a held connection. It includes data that the host had already read. */
-#define SESSION_INPUT_MOST_BYTES (LIMIT_FRAME_BYTES + 256u * 1024u)
+#define SESSION_INPUT_MAX_BYTES (LIMIT_FRAME_BYTES + 256u * 1024u)
 
 static struct rpc_connection **bucket_of(struct rpc *rpc, uint64_t connection_id)
 {
@@ -53,7 +53,7 @@ enum conclave_code session_open(struct rpc *rpc, uint64_t connection_id)
         memory_free(connection);
         return rv;
     }
-    buffer_init(&connection->input, SESSION_INPUT_MOST_BYTES);
+    buffer_init(&connection->input, SESSION_INPUT_MAX_BYTES);
     *bucket = connection;
     rpc->connection_count++;
     return CONCLAVE_OK;
@@ -222,7 +222,7 @@ static void shrink_input(struct rpc *rpc, struct rpc_connection *connection)
     struct buffer *input = &connection->input;
     if (input->size == 0 && input->capacity > SESSION_INPUT_KEPT_BYTES) {
         buffer_close(input);
-        buffer_init(input, SESSION_INPUT_MOST_BYTES);
+        buffer_init(input, SESSION_INPUT_MAX_BYTES);
     }
     if (!rate_limit_count_input(rpc, connection) && !connection->closing) {
         refuse_input_limit(rpc, connection);

@@ -24,7 +24,7 @@
 #include "common/codec/reply.h"
 #include "common/schema/schema.h"
 
-#define PROVEN_LEAST_MS 500u
+#define PROVEN_MIN_MS 500u
 
 struct submit_params {
     struct slice command;
@@ -246,7 +246,7 @@ void submit_proven(struct rpc_request *request)
     /* A ballot is submitted even if its time is over. Otherwise an overloaded node could check the
      * same ballots again and again, and accept none. */
     uint64_t left_ms = rpc_time_left_ms(request);
-    pass_on(request, left_ms > PROVEN_LEAST_MS ? left_ms : PROVEN_LEAST_MS);
+    pass_on(request, left_ms > PROVEN_MIN_MS ? left_ms : PROVEN_MIN_MS);
 }
 
 void submit_decided(struct rpc_request *request)

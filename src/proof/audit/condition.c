@@ -4,8 +4,8 @@
 
 #include "common/codec/writer.h"
 
-#define WORDS_MOST  48u /* more than the longest condition has */
-#define NUMBER_MOST UINT64_C(1000000000000000000)
+#define WORDS_MAX  48u /* more than the longest condition has */
+#define NUMBER_MAX UINT64_C(1000000000000000000)
 
 /* A part of the list of words. */
 struct words {
@@ -20,7 +20,7 @@ static bool is_name_byte(uint8_t byte)
 }
 
 /* Returns the number of words, or 0 if there are too many. */
-static size_t split(struct slice text, struct slice words[WORDS_MOST])
+static size_t split(struct slice text, struct slice words[WORDS_MAX])
 {
     size_t count = 0;
     for (size_t at = 0; at < text.size; at++) {
@@ -30,7 +30,7 @@ static size_t split(struct slice text, struct slice words[WORDS_MOST])
                          (byte == '=' && (before == '<' || before == '>'));
         if (continues && count > 0) {
             words[count - 1].size++;
-        } else if (byte != ' ' && count == WORDS_MOST) {
+        } else if (byte != ' ' && count == WORDS_MAX) {
             return 0;
         } else if (byte != ' ') {
             words[count++] = slice_of(text.data + at, 1);
@@ -72,12 +72,12 @@ static bool read_number(struct slice word, uint64_t *number)
 {
     *number = 0;
     for (size_t i = 0; i < word.size; i++) {
-        if (word.data[i] < '0' || word.data[i] > '9' || *number > NUMBER_MOST) {
+        if (word.data[i] < '0' || word.data[i] > '9' || *number > NUMBER_MAX) {
             return false;
         }
         *number = *number * 10 + word.data[i] - '0';
     }
-    return *number <= NUMBER_MOST;
+    return *number <= NUMBER_MAX;
 }
 
 static bool read_sum(struct words words, bool of_review, struct audit_sum *sum)
@@ -130,7 +130,7 @@ bool audit_condition_parse(struct slice text, bool of_review, struct audit_condi
                                            NULL};
     static const char *const units[] = {"weight", "affiliation", NULL};
     static const char *const comparisons[] = {"<", "<=", ">", ">=", NULL};
-    struct slice all[WORDS_MOST];
+    struct slice all[WORDS_MAX];
     struct words words = {all, text.size <= AUDIT_CONDITION_BYTES ? split(text, all) : 0};
     const char *outcome = of_review ? NULL : take_ending(&words, "else", outcomes);
     const char *unit = take_ending(&words, "by", units);

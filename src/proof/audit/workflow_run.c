@@ -12,8 +12,8 @@
 
 /* The type of the internal command that runs timers, [TIMERS, most], and the limit for `most`
  * (docs/reference/PROTOCOL.md, "Batches"). */
-#define TIMERS      5u
-#define TIMERS_MOST 1000u
+#define TIMERS     5u
+#define TIMERS_MAX 1000u
 
 /* --- The steps that the state machine reports --- */
 
@@ -265,7 +265,7 @@ enum conclave_code audit_workflow_run_timers(struct audit *audit, struct slice i
     }
     uint64_t most = value_u64(value_item(&tree.root, 1), 0);
     if (value_u64(value_item(&tree.root, 0), 0) == TIMERS && value_count(&tree.root) == 2 &&
-        most <= TIMERS_MOST) {
+        most <= TIMERS_MAX) {
         code = run_timers(audit, most, timers);
     }
     codec_tree_close(&tree);

@@ -20,7 +20,7 @@
 #define IDLE_ROUNDS 100u
 #define REST_ROUNDS 150u /* longer than any pause of the mailer before it reads a to-do list */
 #define REFRESH_MS  60000u
-#define EVENTS_MOST 16u
+#define EVENTS_MAX  16u
 #define GUEST       9999u /* has no mailbox */
 #define STRANGER    9998u
 
@@ -28,12 +28,12 @@ static struct mailer *mailer;
 static unsigned mails;
 static struct actor poster;
 
-static struct slice events[EVENTS_MOST];
+static struct slice events[EVENTS_MAX];
 static unsigned events_logged, events_read;
 
 static void log_event(struct slice event)
 {
-    must(events_logged < EVENTS_MOST, "too many events");
+    must(events_logged < EVENTS_MAX, "too many events");
     events[events_logged++] = slice_of(scope_copy(&hive.scope, event), event.size);
 }
 

@@ -27,18 +27,18 @@
 #error "this architecture is not known here"
 #endif
 
-#define FILTER_MOST 4096u
+#define FILTER_MAX 4096u
 
 static const int allowed[] = {
 #include ALLOWED
 };
 
-static struct sock_filter filter[FILTER_MOST];
+static struct sock_filter filter[FILTER_MAX];
 static unsigned short used;
 
 static void add(struct sock_filter instruction)
 {
-    if (used < FILTER_MOST) {
+    if (used < FILTER_MAX) {
         filter[used++] = instruction;
     }
 }
@@ -96,7 +96,7 @@ int main(int argc, char **argv)
     }
     build();
     struct sock_fprog program = {.len = used, .filter = filter};
-    if (used >= FILTER_MOST || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 ||
+    if (used >= FILTER_MAX || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 ||
         prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) != 0) {
         (void)fprintf(stderr, "sandbox: the filter is refused: %s\n", strerror(errno));
         return 1;

@@ -10,7 +10,7 @@
 
 #include "unit/support/machine_fixture.h"
 
-#define BYTES_MOST 8193u
+#define BYTES_MAX 8193u
 
 static struct machine_fixture fixture;
 
@@ -44,7 +44,7 @@ static const struct {
 static void refusals_are_those_of_the_release(void **state)
 {
     (void)state;
-    char letters[BYTES_MOST + 1];
+    char letters[BYTES_MAX + 1];
     for (unsigned version = 2; version <= 4; version++) {
         machine_open_rules(&fixture, NULL, version);
         for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

@@ -11,7 +11,7 @@
 
 #include "unit/support/machine_audit.h"
 
-#define ENTRIES_MOST 1000u /* in one wait; more mean that a timer never ends */
+#define ENTRIES_MAX 1000u /* in one wait; more mean that a timer never ends */
 
 /* Admits ann, eve and fay. `key` returns the public key that a member is admitted with. */
 static void admit(struct machine_fixture *fixture, const char *(*key)(const char *id))
@@ -75,7 +75,7 @@ void tracks_run_until(struct machine_fixture *fixture, uint64_t time_ms)
     unsigned entries = 0;
     assert_true(time_ms >= fixture->time_ms);
     for (uint64_t due_ms = next_due(fixture); due_ms <= time_ms; due_ms = next_due(fixture)) {
-        assert_true(++entries <= ENTRIES_MOST);
+        assert_true(++entries <= ENTRIES_MAX);
         tracks_pass(fixture, due_ms > fixture->time_ms ? due_ms - fixture->time_ms : 0);
     }
     fixture->time_ms = time_ms;

@@ -75,7 +75,7 @@
 /* The callers of POST rpc choose a time of their own, up to that one. The default is a node's. The
  * minimum leaves time to connect to a node, and to check it for a fork. */
 #define LIMIT_WEB_RPC_DEFAULT_MS 5000u
-#define LIMIT_WEB_RPC_LEAST_MS   500u
+#define LIMIT_WEB_RPC_MIN_MS     500u
 /* The protocol needs several queries where a page needs one. So LIMIT_WEB_RPC_SHARE queries with
  * small answers count as one request towards the rate limit of the client's address. With the
  * default limit, that is the rate that a node allows a connection. */

@@ -8,7 +8,7 @@
 #include "client/report/minutes/minutes.h"
 #include "client/words/meeting.h"
 
-#define BUSINESS_MOST 50u
+#define BUSINESS_MAX 50u
 #define MINUTES_TEXTS \
     "title facts sections text names topics motions movers quote lines entries result foot"
 
@@ -123,13 +123,13 @@ void reading_meeting_get(struct agent *agent, const struct agent_tool *tool,
         return;
     }
     uint64_t count = answer_u64(sitting, "business");
-    uint64_t skipped = count > BUSINESS_MOST ? count - BUSINESS_MOST : 0;
+    uint64_t skipped = count > BUSINESS_MAX ? count - BUSINESS_MAX : 0;
     struct answer business =
         agent_ask(agent, result, "meeting.business",
                   PARAMS(param_text("id", answer_text(sitting, "meeting")),
                          param_number("at", answer_u64(sitting, "at")),
                          param_text("after", scope_number(sitting.scope, skipped)),
-                         param_number("limit", BUSINESS_MOST)),
+                         param_number("limit", BUSINESS_MAX)),
                   .since_index = answer_u64(sitting, "index"));
     if (business.json == NULL) {
         return;

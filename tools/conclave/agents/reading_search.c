@@ -2,8 +2,8 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 
-#define ITEMS_MOST 20u
-#define PAGES_MOST 16u /* for one call, because a page can be empty */
+#define ITEMS_MAX 20u
+#define PAGES_MAX 16u /* for one call, because a page can be empty */
 
 static void add_found(struct agent *agent, json_t *items, struct answer found)
 {
@@ -26,8 +26,8 @@ void reading_text_search(struct agent *agent, const struct agent_tool *tool,
                                     PARAMS(param_text("q", answer_text(arguments, "q"))));
     json_t *items = scope_json(arguments.scope, json_array());
     pager.after = answer_has(arguments, "after") ? answer_text(arguments, "after") : NULL;
-    for (unsigned pages = 0; pages < PAGES_MOST && json_array_size(items) < ITEMS_MOST; pages++) {
-        pager.page_items = ITEMS_MOST - json_array_size(items);
+    for (unsigned pages = 0; pages < PAGES_MAX && json_array_size(items) < ITEMS_MAX; pages++) {
+        pager.page_items = ITEMS_MAX - json_array_size(items);
         if (!pager_next(&pager)) {
             return;
         }

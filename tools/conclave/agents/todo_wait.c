@@ -9,7 +9,7 @@
 #define READ_GAP_MS  1000u /* least time between two queries for the list */
 #define RETRY_GAP_MS 2000u /* least time between two attempts to start a watch */
 #define QUERY_MS     4000u /* the timeout of queries during a wait: they delay other calls */
-#define EVENTS_MOST  1000u /* for one tick, so that a flood of events cannot starve other calls */
+#define EVENTS_MAX   1000u /* for one tick, so that a flood of events cannot starve other calls */
 
 static uint64_t clock_ms(void)
 {
@@ -43,7 +43,7 @@ static void read_events(struct agent *agent)
 {
     struct agent_watch *watch = &agent->watch;
     enum conclave_code code = CONCLAVE_OK;
-    for (unsigned i = 0; i < EVENTS_MOST && code == CONCLAVE_OK; i++) {
+    for (unsigned i = 0; i < EVENTS_MAX && code == CONCLAVE_OK; i++) {
         struct conclave_bytes packed;
         code = conclave_next_event(watch->client, 0, &packed);
         if (code == CONCLAVE_OK && !watch->is_dirty) {

@@ -12,14 +12,14 @@
 
 #define DAY_MS    (24ull * 3600u * 1000u)
 #define SOON_DAYS 30u
-#define DAYS_MOST 36500u
+#define DAYS_MAX  36500u
 
 int certs_parse_days(struct cli *cli, unsigned otherwise, unsigned *days)
 {
     const char *text = args_text(&cli->args, "days");
     uint64_t value = otherwise;
-    if (text != NULL && (!decimal_parse_u64(text, &value) || value == 0 || value > DAYS_MOST)) {
-        return cli_usage(cli, "--days %s: not a whole number from 1 to %u", text, DAYS_MOST);
+    if (text != NULL && (!decimal_parse_u64(text, &value) || value == 0 || value > DAYS_MAX)) {
+        return cli_usage(cli, "--days %s: not a whole number from 1 to %u", text, DAYS_MAX);
     }
     *days = (unsigned)value;
     return 0;

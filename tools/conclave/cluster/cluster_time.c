@@ -16,7 +16,7 @@
 
 /* A smaller lead of log time over the clocks is normal. Log time then stands still until the clocks
  * catch up. */
-#define AHEAD_LEAST_MS 1000u
+#define AHEAD_MIN_MS 1000u
 
 const struct args_option cluster_time_options[] = {
     {.name = "yes",
@@ -58,7 +58,7 @@ static void show(struct cli *cli, const struct times *times)
     const struct output *output = &cli->output;
     output_field(output, "clocks", scope_time(&cli->scope, times->clock_ms));
     output_field(output, "log time", scope_time(&cli->scope, times->log_ms));
-    if (times->ahead_ms < AHEAD_LEAST_MS) {
+    if (times->ahead_ms < AHEAD_MIN_MS) {
         output_print(output, OUTPUT_GOOD, "Log time agrees with the nodes' clocks.\n");
         return;
     }
@@ -100,7 +100,7 @@ int cluster_run_time(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    bool ahead = times.ahead_ms >= AHEAD_LEAST_MS;
+    bool ahead = times.ahead_ms >= AHEAD_MIN_MS;
     if (cli->output.json && (!ahead || !args_given(&cli->args, "yes"))) {
         show_json(cli, &times);
         return 0;

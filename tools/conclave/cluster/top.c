@@ -8,11 +8,11 @@
 #include "client/answer/format.h"
 #include "frame/session.h"
 
-#define LOOK_MS          1500u /* time limit for one round of requests to all nodes */
-#define INTERVAL_MS      1000u
-#define INTERVAL_MS_MIN  100u
-#define INTERVAL_MS_MOST 3600000u
-#define POLLS_MOST       200u
+#define LOOK_MS         1500u /* time limit for one round of requests to all nodes */
+#define INTERVAL_MS     1000u
+#define INTERVAL_MS_MIN 100u
+#define INTERVAL_MS_MAX 3600000u
+#define POLLS_MAX       200u
 
 /* --- Requests --- */
 
@@ -86,7 +86,7 @@ static void ask_state(struct top *top, size_t place)
         top->members = answer_u64(cluster, "counts.members");
     }
     top->polls = source_ask(&source, "poll.list",
-                            PARAMS(param_text("state", "open"), param_number("limit", POLLS_MOST)),
+                            PARAMS(param_text("state", "open"), param_number("limit", POLLS_MAX)),
                             .is_quiet = true);
 }
 
@@ -188,7 +188,7 @@ static int run_top(struct cli *cli)
     uint64_t interval_ms = INTERVAL_MS;
     const char *interval = args_text(&cli->args, "interval");
     if (interval != NULL && (!format_parse_duration(interval, &interval_ms) ||
-                             interval_ms < INTERVAL_MS_MIN || interval_ms > INTERVAL_MS_MOST)) {
+                             interval_ms < INTERVAL_MS_MIN || interval_ms > INTERVAL_MS_MAX)) {
         return cli_usage(cli, "--interval %s: not a duration from 100ms to 1h", interval);
     }
     struct top top = {.view = {.leader = SIZE_MAX}, .scope = {.parent = &cli->scope}};

@@ -14,9 +14,9 @@
 #include "voting/count.h"
 #include "voting/todo_watch.h"
 
-#define EVENT_WAIT_MS  1000u
-#define RECONNECT_MS   200u
-#define RECONNECT_MOST 2000u
+#define EVENT_WAIT_MS 1000u
+#define RECONNECT_MS  200u
+#define RECONNECT_MAX 2000u
 
 struct watching {
     const char *poll;           /* show only this poll's events; NULL: all */
@@ -140,7 +140,7 @@ static int begin(struct cli *cli, const struct conclave_place *from, uint64_t gi
             return cli_failure(cli, NULL);
         }
         (void)poll(NULL, 0, (int)wait_ms);
-        wait_ms = wait_ms * 2 > RECONNECT_MOST ? RECONNECT_MOST : wait_ms * 2;
+        wait_ms = wait_ms * 2 > RECONNECT_MAX ? RECONNECT_MAX : wait_ms * 2;
     }
 }
 

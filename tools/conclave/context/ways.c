@@ -21,7 +21,7 @@
 
 #define PAIR_WAIT_MS   (10u * 60u * 1000u)
 #define PAUSE_FIRST_MS 250u
-#define PAUSE_MOST_MS  3000u
+#define PAUSE_MAX_MS   3000u
 
 /* --- Questions --- */
 
@@ -156,7 +156,7 @@ static int wait_for_key(struct cli *cli, const struct auth_key *key, uint64_t wa
         uint64_t passed_ms = clock_monotonic_ms(&clock_system) - start_ms;
         uint64_t left_ms = wait_ms > passed_ms ? wait_ms - passed_ms : 0;
         (void)poll(NULL, 0, (int)(pause_ms < left_ms ? pause_ms : left_ms));
-        pause_ms = pause_ms * 2 < PAUSE_MOST_MS ? pause_ms * 2 : PAUSE_MOST_MS;
+        pause_ms = pause_ms * 2 < PAUSE_MAX_MS ? pause_ms * 2 : PAUSE_MAX_MS;
         /* Each round has an empty scope, so that memory does not grow during a long wait. */
         struct scope kept = cli->scope;
         cli->scope = (struct scope){0};

@@ -6,9 +6,9 @@
 #include "client/words/time.h"
 #include "frame/own_clock.h"
 
-#define INDENT     4u
-#define DEPTH_MOST 5u /* deeper replies are not indented further */
-#define NONE       SIZE_MAX
+#define INDENT    4u
+#define DEPTH_MAX 5u /* deeper replies are not indented further */
+#define NONE      SIZE_MAX
 
 static const char *ago(struct answer answer, const char *path, uint64_t now_ms)
 {
@@ -146,10 +146,10 @@ bool thread_print(const struct output *output, struct answer comments, uint64_t 
         link_node(nodes, comment_index + 1, answer_u64(comment, "reply_to"));
     }
     for (size_t at = nodes[0].first; at != NONE;) {
-        unsigned depth = nodes[at].depth < DEPTH_MOST ? nodes[at].depth : DEPTH_MOST;
+        unsigned depth = nodes[at].depth < DEPTH_MAX ? nodes[at].depth : DEPTH_MAX;
         output_print(output, OUTPUT_PLAIN, "\n");
         thread_print_comment(output, answer_item(comments, at - 1), (size_t)depth * INDENT,
-                             nodes[at].parent == 0 || nodes[at].depth > DEPTH_MOST, now_ms);
+                             nodes[at].parent == 0 || nodes[at].depth > DEPTH_MAX, now_ms);
         size_t next = nodes[at].first;
         while (next == NONE && at != 0) {
             next = nodes[at].next;

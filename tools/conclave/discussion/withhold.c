@@ -18,7 +18,7 @@
 #include "proof/original.h"
 #include "terminal/prompt.h"
 
-#define TEXTS_MOST    1000u /* more than anybody checks before saying yes */
+#define TEXTS_MAX     1000u /* more than anybody checks before saying yes */
 #define EXCERPT_BYTES 60u
 #define WORDS_BYTES   LIMIT_RATIONALE_BYTES
 
@@ -155,7 +155,7 @@ static int search_log(struct finding *finding, uint64_t entry)
     }
     if (code == CONCLAVE_TOO_LARGE) {
         return cli_error(cli, code, "give more words, or --entry",
-                         "more than %u different texts have these words", TEXTS_MOST);
+                         "more than %u different texts have these words", TEXTS_MAX);
     }
     if (log.code != CONCLAVE_OK) {
         return original_failure(cli, log.code, "only an active member can search the signed log");
@@ -191,7 +191,7 @@ static int find(struct cli *cli, struct finding *finding)
     uint64_t entry = 0;
     *finding = (struct finding){.cli = cli,
                                 .of = args_text(&cli->args, "of"),
-                                .digests = scope_buffer(&cli->scope, TEXTS_MOST * SHA256_BYTES),
+                                .digests = scope_buffer(&cli->scope, TEXTS_MAX * SHA256_BYTES),
                                 .items = scope_json(&cli->scope, json_array())};
     if (finding->digests == NULL || finding->items == NULL) {
         return cli_no_memory(cli);

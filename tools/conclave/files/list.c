@@ -10,7 +10,7 @@
 #include "files/tree.h"
 
 /* Shorter column names are not checked for typos: they resemble too many others. */
-#define NEAR_LEAST_BYTES 4u
+#define NEAR_MIN_BYTES 4u
 
 void list_close(struct list *list)
 {
@@ -156,12 +156,12 @@ void list_note_unused(struct list *list, struct slice name, uint32_t line,
 {
     char simple[LIST_NAME_BYTES];
     simplify(name, simple);
-    for (size_t i = 0; i < list->field_count && strlen(simple) >= NEAR_LEAST_BYTES; i++) {
+    for (size_t i = 0; i < list->field_count && strlen(simple) >= NEAR_MIN_BYTES; i++) {
         char own[LIST_NAME_BYTES];
         const char *names = list->fields[i].names;
         (void)snprintf(own, sizeof own, "%.*s", (int)strcspn(names, " "), names);
         const char *const words[] = {own};
-        if (strlen(own) >= NEAR_LEAST_BYTES && nearest_word(simple, words, 1) != NULL) {
+        if (strlen(own) >= NEAR_MIN_BYTES && nearest_word(simple, words, 1) != NULL) {
             problems_add(problems, line,
                          "column \"%.*s\": did you mean %s? Correct the name, or remove the column",
                          (int)(name.size > 100 ? 100 : name.size), (const char *)name.data, own);

@@ -15,7 +15,7 @@
 #include "common/schema/parts.h"
 
 enum points {
-    POINTS_LEAST = 1,  /* breaks ties between values */
+    POINTS_MIN = 1,    /* breaks ties between values */
     POINTS_WORD = 4,   /* the key occurs in the error message */
     POINTS_MISFIT = 4, /* the value has the kind of fault that the error's `reason` names */
     POINTS_VALUE = 6,
@@ -156,7 +156,7 @@ static unsigned points_of(const struct search *search, const struct place *place
     } else if (slice_equal(key, last_name(search->field)) || slice_is_text(key, search->field)) {
         points = POINTS_FIELD + (is_misfit(search, place) ? POINTS_MISFIT : 0);
     }
-    points += points > 0 && has_word(search->sentence, place->outer_key) ? POINTS_LEAST : 0;
+    points += points > 0 && has_word(search->sentence, place->outer_key) ? POINTS_MIN : 0;
     bool is_option = slice_is_text(place->outer_key, "options") &&
                      (is_detail(search, key) ||
                       is_detail(search, slice_of_text(convert_text(place->value, "id"))));
@@ -232,7 +232,7 @@ static void walk(struct search *search, struct place place, const struct schema_
         offer(search, points == 0 ? 0 : points + place.scope, child.node->key_line);
         if (place.value != NULL && place.value == search->file->at &&
             search->file->at_key != NULL && slice_is_text(key, search->file->at_key)) {
-            offer(search, POINTS_POINTED + POINTS_LEAST, child.node->key_line);
+            offer(search, POINTS_POINTED + POINTS_MIN, child.node->key_line);
         }
         walk(search, child, NULL);
     }

@@ -17,7 +17,7 @@
 
 #include "mailer/mailer.h"
 
-#define MAILBOX_FORMER_MOST 8u
+#define MAILBOX_FORMER_MAX 8u
 
 struct mailbox {
     struct recipient recipient; /* has the member's id */

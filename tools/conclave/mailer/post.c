@@ -19,9 +19,9 @@
 #define CLUSTER_RETRY_MS 1000u
 #define RELAY_ATTEMPTS   6u /* the pause for the relay grows as that of this many attempts: 5 min */
 /* A relay that has deferred so many mails in a row gets one attempt a second. */
-#define DEFERRED_MOST 10u
-#define DEFERRED_MS   1000u
-#define GIVE_UP_MS    (3u * MAILER_DAY_MS)
+#define DEFERRED_MAX 10u
+#define DEFERRED_MS  1000u
+#define GIVE_UP_MS   (3u * MAILER_DAY_MS)
 
 struct post {
     struct smtp *smtp;
@@ -80,7 +80,7 @@ static void record_relay(struct mailer *mailer)
         }
         post->relay_failed = 0;
         post->deferred = post->result.outcome == SMTP_DEFERRED ? post->deferred + 1 : 0;
-        if (post->deferred >= DEFERRED_MOST) {
+        if (post->deferred >= DEFERRED_MAX) {
             pause_for(post, DEFERRED_MS);
         }
         return;

@@ -7,7 +7,7 @@
 #include "mailer/letters.h"
 #include "mailer/request.h"
 
-#define PEOPLE_MOST 100u
+#define PEOPLE_MAX  100u
 #define REMINDER_MS (3u * MAILER_DAY_MS)
 
 static bool check_officer(struct request *request)
@@ -91,7 +91,7 @@ static const char *invite(struct request *request, const char *id, const char *s
         return NULL;
     }
     const char *problem =
-        !is_same && answer_count(fields, "former") >= MAILBOX_FORMER_MOST
+        !is_same && answer_count(fields, "former") >= MAILBOX_FORMER_MAX
             ? "too_many"
             : allowance_take_stranger(request->mailer, scope, "invitation", address);
     box = problem == NULL ? mailbox_open(request->mailer, id) : NULL;
@@ -107,7 +107,7 @@ void request_invite(struct request *request)
     if (!check_officer(request)) {
         return;
     }
-    if (count == 0 || count > PEOPLE_MOST) {
+    if (count == 0 || count > PEOPLE_MAX) {
         request_refuse(request, CONCLAVE_BAD_VALUE, "people must be a list of 1 to 100");
         return;
     }

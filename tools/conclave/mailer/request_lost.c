@@ -10,7 +10,7 @@
 #define TICKET_MS        (7u * MAILER_DAY_MS)
 #define REQUESTS_PER_DAY 3u  /* of one member */
 #define RECEIVED_PER_DAY 20u /* of one officer */
-#define OFFICERS_MOST    20u
+#define OFFICERS_MAX     20u
 #define KEY_BYTES        43u /* in base64url */
 #define PROOF_BYTES      86u
 #define BASE64URL        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
@@ -74,7 +74,7 @@ static void tell(struct passing *passing, const char *officer)
     struct scope *scope = request->scope;
     struct mailbox *box = mailbox_find(request->mailer, officer);
     if (box == NULL || box == request->box || answer_field(passing->told, officer).json != NULL ||
-        answer_count(passing->told, "") >= OFFICERS_MOST) {
+        answer_count(passing->told, "") >= OFFICERS_MAX) {
         return;
     }
     struct answer fields = mailbox_fields(scope, box);

@@ -89,7 +89,7 @@ static void ask_to_confirm(struct request *request, const char *address)
         drop_pending(request);
         return;
     }
-    const char *problem = answer_count(fields, "former") < MAILBOX_FORMER_MOST &&
+    const char *problem = answer_count(fields, "former") < MAILBOX_FORMER_MAX &&
                                   allowance_take(answer_at(fields, "counts"), "confirmation",
                                                  CONFIRMATIONS_PER_DAY, request->now_ms)
                               ? allowance_take_stranger(mailer, scope, "confirmation", address)

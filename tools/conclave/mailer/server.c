@@ -17,7 +17,7 @@
 #define BODY_BYTES   (128 * 1024)
 #define HEADER_BYTES 8192
 #define TIMEOUT_S    30
-#define NONCES_MOST  300u /* a member's requests within SIGNED_AHEAD_MS */
+#define NONCES_MAX   300u /* a member's requests within SIGNED_AHEAD_MS */
 
 struct server {
     struct mailer *mailer;
@@ -112,7 +112,7 @@ static void authenticate(struct request *request, const struct action *action, c
     (void)allowance_tidy(nonces, request->now_ms);
     if (allowance_used(nonces, claim.nonce, request->now_ms) > 0) {
         request_refuse(request, CONCLAVE_NONCE_REUSED, "this request was sent before");
-    } else if (answer_count(nonces, "") >= NONCES_MOST) {
+    } else if (answer_count(nonces, "") >= NONCES_MAX) {
         request_refuse(request, CONCLAVE_RATE_LIMITED, "too many requests: wait a few minutes");
     } else {
         allowance_count(nonces, claim.nonce, SIGNED_AHEAD_MS + 1, request->now_ms);

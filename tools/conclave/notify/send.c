@@ -17,9 +17,9 @@
 #define VARIABLE_BYTES (120u * 1024u)
 
 #define RETRY_FIRST_MS UINT64_C(10000)
-#define RETRY_MOST_MS  UINT64_C(21600000)
+#define RETRY_MAX_MS   UINT64_C(21600000)
 #define RETRY_ATTEMPTS 25u
-#define WAIT_MOST_MS   UINT64_C(86400000)
+#define WAIT_MAX_MS    UINT64_C(86400000)
 
 static const char NO_MEMORY[] = "out of memory";
 
@@ -218,8 +218,8 @@ uint64_t send_retry_ms(unsigned attempt, uint64_t wait_ms, uint64_t random)
         return 0;
     }
     uint64_t most_ms = RETRY_FIRST_MS << (attempt < 13 ? attempt - 1 : 12);
-    most_ms = most_ms < RETRY_MOST_MS ? most_ms : RETRY_MOST_MS;
+    most_ms = most_ms < RETRY_MAX_MS ? most_ms : RETRY_MAX_MS;
     uint64_t retry_ms = most_ms - random % (most_ms / 2);
-    wait_ms = wait_ms < WAIT_MOST_MS ? wait_ms : WAIT_MOST_MS;
+    wait_ms = wait_ms < WAIT_MAX_MS ? wait_ms : WAIT_MAX_MS;
     return retry_ms > wait_ms ? retry_ms : wait_ms;
 }

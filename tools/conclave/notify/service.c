@@ -25,7 +25,7 @@
 
 #define READ_GAP_MS  10u /* least time between two reads of any to-do lists */
 #define RETRY_MS     1000u
-#define WAIT_MOST_MS 500u /* longest wait for an event, so that a signal is noticed soon */
+#define WAIT_MAX_MS  500u /* longest wait for an event, so that a signal is noticed soon */
 #define EVENTS_MS    100u /* the longest time for reading events before members are served */
 #define WORK_MS      100u /* the longest wait of the hook `work`, which an event cannot end */
 #define PLACE_GAP_MS 5000u
@@ -319,7 +319,7 @@ static int follow(struct service *service)
             wait_ms = 0;
         }
         if (status == 0) {
-            status = handle_events(service, wait_ms < WAIT_MOST_MS ? wait_ms : WAIT_MOST_MS);
+            status = handle_events(service, wait_ms < WAIT_MAX_MS ? wait_ms : WAIT_MAX_MS);
         }
         if (status == 0) {
             status = deliver_collect(&service->delivery);

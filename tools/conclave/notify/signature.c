@@ -22,7 +22,7 @@ bool signature_parse_secret(struct slice text, struct signature_secret *secret)
     bool valid = sodium_base642bin(secret->bytes, sizeof secret->bytes,
                                    (const char *)text.data + prefix_size, text.size - prefix_size,
                                    NULL, &size, NULL, sodium_base64_VARIANT_ORIGINAL) == 0 &&
-                 size >= SIGNATURE_SECRET_LEAST;
+                 size >= SIGNATURE_SECRET_MIN;
     secret->size = valid ? size : 0;
     return valid;
 }

@@ -8,12 +8,12 @@
 #include "common/base/assert.h"
 #include "common/base/slice.h"
 
-#define SIGNATURE_SECRET_LEAST 24u
-#define SIGNATURE_SECRET_MOST  64u
-#define SIGNATURE_BYTES        48u /* "v1,", 44 characters of base64, and a NUL */
+#define SIGNATURE_SECRET_MIN 24u
+#define SIGNATURE_SECRET_MAX 64u
+#define SIGNATURE_BYTES      48u /* "v1,", 44 characters of base64, and a NUL */
 
 struct signature_secret {
-    uint8_t bytes[SIGNATURE_SECRET_MOST];
+    uint8_t bytes[SIGNATURE_SECRET_MAX];
     size_t size;
 };
 

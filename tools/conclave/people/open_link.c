@@ -9,8 +9,8 @@
 #include "frame/listing.h"
 #include "people/link.h"
 
-#define DEFAULT_MOST 100u
-#define DEFAULT_FOR  "90d"
+#define DEFAULT_MAX 100u
+#define DEFAULT_FOR "90d"
 
 /* Reads --for. Returns 0 or the exit status. */
 static int read_until(struct cli *cli, uint64_t *until_ms)
@@ -35,7 +35,7 @@ static int run_open(struct cli *cli)
     struct auth_key key;
     uint64_t most = 0;
     uint64_t until_ms = 0;
-    int status = session_number(cli, "most", 1, LIMIT_LINK_ASKS, DEFAULT_MOST, &most);
+    int status = session_number(cli, "most", 1, LIMIT_LINK_ASKS, DEFAULT_MAX, &most);
     status = status == 0 ? link_form_read(cli, &form) : status;
     status = status == 0 ? read_until(cli, &until_ms) : status;
     if (status != 0) {

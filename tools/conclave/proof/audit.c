@@ -23,7 +23,7 @@
 #include "proof/receipts.h"
 
 #define BEHIND_AGAIN_MS 200
-#define BEHIND_MOST_MS  3000u
+#define BEHIND_MAX_MS   3000u
 
 struct auditing {
     struct cli *cli;
@@ -169,7 +169,7 @@ static bool give_up(struct auditing *auditing, enum conclave_code code)
 static bool check_size(struct auditing *auditing, const struct audit_receipt *proven)
 {
     uint64_t size = proven->verdict.checkpoint.size;
-    uint64_t until_ms = clock_monotonic_ms(&clock_system) + BEHIND_MOST_MS;
+    uint64_t until_ms = clock_monotonic_ms(&clock_system) + BEHIND_MAX_MS;
     while (auditing->now.verdict.checkpoint.size < size &&
            clock_monotonic_ms(&clock_system) < until_ms) {
         struct codec_error error = {.text = "out of memory"};

@@ -14,7 +14,7 @@
 #define GENESIS_ENTRIES 8u /* entries read to find genesis, the first entry with commands */
 #define BEHIND_WAIT_MS  50
 /* The longest wait for a node to catch up. A node can lag only if reads are stale. */
-#define BEHIND_MOST_MS 1000u
+#define BEHIND_MAX_MS 1000u
 
 int record_named_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES], bool *named)
 {
@@ -268,7 +268,7 @@ enum conclave_code record_prove(struct cli *cli, uint64_t leaf, uint64_t from, u
 {
     ASSERT(cli != NULL && proof != NULL);
     bool inclusion = leaf != UINT64_MAX;
-    uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + BEHIND_MOST_MS;
+    uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + BEHIND_MAX_MS;
     for (;;) {
         struct scope scope = {.parent = &cli->scope};
         struct answer answer =

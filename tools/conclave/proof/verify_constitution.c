@@ -7,7 +7,7 @@
 #include "proof/audit/rights.h"
 #include "proof/verify_lines.h"
 
-#define NAMED_MOST 20u /* decisions of one version that the text names */
+#define NAMED_MAX 20u /* decisions of one version that the text names */
 
 /* The decisions of one version of the file. */
 struct decisions {
@@ -67,12 +67,12 @@ static void print_ids(const struct output *output, const json_t *ids, const char
         return;
     }
     output_print(output, OUTPUT_PLAIN, "      " PLURAL_FORMAT ":", PLURAL(count, one, many));
-    for (size_t i = 0; i < count && i < NAMED_MOST; i++) {
+    for (size_t i = 0; i < count && i < NAMED_MAX; i++) {
         output_print(output, OUTPUT_PLAIN, "%s %s", i == 0 ? "" : ",",
                      json_string_value(json_array_get(ids, i)));
     }
-    if (count > NAMED_MOST) {
-        output_print(output, OUTPUT_PLAIN, " and %zu more (--json lists all)", count - NAMED_MOST);
+    if (count > NAMED_MAX) {
+        output_print(output, OUTPUT_PLAIN, " and %zu more (--json lists all)", count - NAMED_MAX);
     }
     output_print(output, OUTPUT_PLAIN, "\n");
 }

@@ -3,7 +3,7 @@
 #include "frame/listing.h"
 #include "frame/session.h"
 
-#define WORDS_MOST 8u
+#define WORDS_MAX 8u
 
 static const struct listing_column columns[] = {
     {"KIND", OUTPUT_LEFT, .template = "{kind}"},
@@ -38,7 +38,7 @@ static const struct command commands[] = {
      .examples = "conclave search garden budget\nconclave search müller --json\n",
      .options = options,
      .words_min = 1,
-     .words_max = WORDS_MOST,
+     .words_max = WORDS_MAX,
      .run = run_search},
 };
 

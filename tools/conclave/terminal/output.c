@@ -13,10 +13,10 @@
 #include "terminal/text.h"
 #include "client/answer/long_list.h"
 
-#define PROSE_LEAST  40u
-#define PROSE_MOST   100u
+#define PROSE_MIN    40u
+#define PROSE_MAX    100u
 #define FIELD_COLUMN 14
-#define WORDS_LEAST  20u /* text is not wrapped in columns narrower than this */
+#define WORDS_MIN    20u /* text is not wrapped in columns narrower than this */
 
 static const char *const style_codes[] = {
     [OUTPUT_PLAIN] = "",          [OUTPUT_BOLD] = "\033[1m", [OUTPUT_DIM] = "\033[2m",
@@ -65,7 +65,7 @@ size_t output_prose_width(const struct output *output)
 {
     ASSERT(output != NULL);
     size_t width = output->width == 0 ? 80 : output->width;
-    return width < PROSE_LEAST ? PROSE_LEAST : width > PROSE_MOST ? PROSE_MOST : width;
+    return width < PROSE_MIN ? PROSE_MIN : width > PROSE_MAX ? PROSE_MAX : width;
 }
 
 bool output_flush(const struct output *output)
@@ -136,7 +136,7 @@ void output_styled_words(const struct output *output, enum output_style style, s
     ASSERT(output != NULL && text != NULL);
     char *safe = text_safe_copy(slice_of_text(text), TEXT_ONE_LINE);
     const char *rest = safe == NULL ? "(out of memory)" : safe;
-    size_t room = output->width >= column + WORDS_LEAST ? output->width - column : SIZE_MAX;
+    size_t room = output->width >= column + WORDS_MIN ? output->width - column : SIZE_MAX;
     for (size_t size = fitting_words(rest, room); rest[size] != '\0';
          size = fitting_words(rest, room)) {
         output_print(output, style, "%.*s", (int)size, rest);

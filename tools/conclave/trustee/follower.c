@@ -8,18 +8,18 @@
 #include "common/base/logger.h"
 #include "proof/audit/value.h"
 
-#define URGENT_MS      20u   /* between looks while a hidden poll waits */
-#define LAZY_MS        1000u /* between looks while other events wait */
-#define IDLE_MS        3000u /* between checks that the node still follows a leader */
-#define ASK_MS         2000u /* with IDLE_MS well below the 10 s of a stage in making a key */
-#define HURRY_MS       500u
-#define LAG_MOST_MS    4000u /* how long a node may owe what is awaited */
-#define RETRY_LEAST_MS 50u   /* after each round of failed nodes; doubles */
-#define RETRY_MOST_MS  2000u
-#define RESTART_MOST_MS                                                                    \
-    600000u               /* a replay from the start is expensive, so its pause grows more \
-                           */
-#define EVENTS_MOST 4096u /* events that are read after the time is up */
+#define URGENT_MS    20u   /* between looks while a hidden poll waits */
+#define LAZY_MS      1000u /* between looks while other events wait */
+#define IDLE_MS      3000u /* between checks that the node still follows a leader */
+#define ASK_MS       2000u /* with IDLE_MS well below the 10 s of a stage in making a key */
+#define HURRY_MS     500u
+#define LAG_MAX_MS   4000u /* how long a node may owe what is awaited */
+#define RETRY_MIN_MS 50u   /* after each round of failed nodes; doubles */
+#define RETRY_MAX_MS 2000u
+#define RESTART_MAX_MS                                                                    \
+    600000u              /* a replay from the start is expensive, so its pause grows more \
+                          */
+#define EVENTS_MAX 4096u /* events that are read after the time is up */
 
 static uint64_t now_ms(void)
 {
@@ -83,8 +83,7 @@ void follower_fail(struct follower *follower, enum conclave_code code, const cha
         follower->reported[follower->endpoint] = code;
     }
     uint64_t rounds = least(follower->failures / home->endpoint_count, 16);
-    follower->look_ms = now_ms() +
-                        (ends_round ? least(RETRY_LEAST_MS << rounds, RETRY_MOST_MS) : 0);
+    follower->look_ms = now_ms() + (ends_round ? least(RETRY_MIN_MS << rounds, RETRY_MAX_MS) : 0);
     follower->endpoint = (follower->endpoint + 1) % home->endpoint_count;
     follower->awaited_index = follower->awaited_leaves = follower->awaited_ms = 0;
     disconnect(follower);
@@ -104,8 +103,7 @@ static bool restart(struct follower *follower, enum conclave_code code, const ch
     follower_fail(follower, code, why);
     drop_replay(follower);
     follower->look_ms =
-        now_ms() +
-        least((uint64_t)RETRY_LEAST_MS << least(++follower->restarts, 16), RESTART_MOST_MS);
+        now_ms() + least((uint64_t)RETRY_MIN_MS << least(++follower->restarts, 16), RESTART_MAX_MS);
     return false;
 }
 
@@ -326,7 +324,7 @@ static void plan(struct follower *follower, uint64_t index, uint64_t leaves, boo
     if (!behind || advanced || follower->awaited_ms == 0) {
         follower->awaited_ms = behind ? now_ms() : 0;
     }
-    if (behind && now_ms() - follower->awaited_ms > LAG_MOST_MS) {
+    if (behind && now_ms() - follower->awaited_ms > LAG_MAX_MS) {
         follower_fail(follower, CONCLAVE_NOT_FINAL,
                       "the node has no checkpoint of the newest entry");
         return;
@@ -407,13 +405,13 @@ static void note_event(struct follower *follower, struct conclave_bytes packed)
 void follower_wait(struct follower *follower, uint64_t until_ms)
 {
     ASSERT(follower != NULL);
-    for (unsigned late = 0; late < EVENTS_MOST;) {
+    for (unsigned late = 0; late < EVENTS_MAX;) {
         uint64_t at_ms = now_ms();
         uint64_t end_ms = least(until_ms, follower->look_ms);
         uint64_t wait_ms = end_ms > at_ms ? end_ms - at_ms : 0;
         struct conclave_bytes event;
         if (follower->client == NULL) {
-            (void)poll(NULL, 0, (int)least(wait_ms, RETRY_MOST_MS));
+            (void)poll(NULL, 0, (int)least(wait_ms, RETRY_MAX_MS));
             return;
         }
         enum conclave_code code = conclave_next_event(follower->client, wait_ms, &event);

@@ -19,8 +19,8 @@
 #define SEND_MS        3000u /* after this, the command is made again and sent to the next node */
 #define SURVEY_LOOK_MS 10u
 #define CLOCK_LOOK_MS  1000u /* the clock may be set while a poll waits for it */
-#define PAUSE_LEAST_MS 1000u /* after a failed step; doubles, because the log keeps refusals */
-#define PAUSE_MOST_MS  600000u
+#define PAUSE_MIN_MS   1000u /* after a failed step; doubles, because the log keeps refusals */
+#define PAUSE_MAX_MS   600000u
 #define NEVER          UINT64_MAX
 
 /* A poll that has a task or notes. */
@@ -176,9 +176,9 @@ static bool list_jobs(struct service *service)
 
 static void pause_job(struct job *job, const char *what, const char *why)
 {
-    job->pause_ms = job->pause_ms == 0                  ? PAUSE_LEAST_MS
-                    : 2 * job->pause_ms < PAUSE_MOST_MS ? 2 * job->pause_ms
-                                                        : PAUSE_MOST_MS;
+    job->pause_ms = job->pause_ms == 0                 ? PAUSE_MIN_MS
+                    : 2 * job->pause_ms < PAUSE_MAX_MS ? 2 * job->pause_ms
+                                                       : PAUSE_MAX_MS;
     job->turn_ms = now_ms() + job->pause_ms;
     LOG_WARN(what, FIELD_TEXT("poll", job->task.poll), FIELD_TEXT("why", why));
 }
@@ -228,12 +228,12 @@ static void send_command(struct service *service, struct job *job, const struct 
         job->turn_ms = NEVER;
     } else if ((code == CONCLAVE_WRONG_STAGE || code == CONCLAVE_POLL_CLOSED) &&
                job->pause_ms == 0) {
-        job->pause_ms = PAUSE_LEAST_MS / 2; /* usually the others have finished without this one */
+        job->pause_ms = PAUSE_MIN_MS / 2; /* usually the others have finished without this one */
         job->turn_ms = now_ms() + job->pause_ms;
     } else if (code == CONCLAVE_UNKNOWN_OUTCOME ||
                conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE)) {
         follower_fail(follower, code, why);
-        job->turn_ms = now_ms() + PAUSE_LEAST_MS;
+        job->turn_ms = now_ms() + PAUSE_MIN_MS;
     } else {
         /* Another node may accept it, if this one lies. */
         pause_job(job, "a command was refused", why);

@@ -12,7 +12,7 @@
 #include "voting/ballot_draft.h"
 
 /* 2^53: a double represents all integers up to this one exactly. */
-#define SCORE_MOST 9007199254740992.0
+#define SCORE_MAX 9007199254740992.0
 
 /* --- Reading --- */
 
@@ -200,7 +200,7 @@ static bool read_choice(struct draft *draft, struct draft_answer *answer, const 
             draft, answer,
             scope_format(draft->scope, "%" JSON_INTEGER_FORMAT, json_integer_value(value)));
     }
-    if (real >= 0 && real <= SCORE_MOST && (double)(uint64_t)real == real) {
+    if (real >= 0 && real <= SCORE_MAX && (double)(uint64_t)real == real) {
         return draft_set_choice(draft, answer, scope_format(draft->scope, "%.0f", real));
     }
     bool is_text = !json_is_array(value) && !json_is_object(value);

@@ -15,8 +15,8 @@
 #include "terminal/text.h"
 #include "voting/count_draw.h"
 
-#define BAR_LEAST 10u
-#define BAR_MOST  40u
+#define BAR_MIN 10u
+#define BAR_MAX 40u
 
 enum output_style count_outcome_style(const char *outcome)
 {
@@ -61,7 +61,7 @@ static size_t bar_columns(const struct output *output, struct answer tally)
 {
     size_t width = output_prose_width(output);
     size_t columns = !answer_has(tally, "carried") ? width / 2 : width / 3;
-    return columns < BAR_LEAST ? BAR_LEAST : columns > BAR_MOST ? BAR_MOST : columns;
+    return columns < BAR_MIN ? BAR_MIN : columns > BAR_MAX ? BAR_MAX : columns;
 }
 
 static void print_bar(const struct output *output, const char *name, struct answer tally,

@@ -12,11 +12,11 @@
 #include "client/answer/phrase.h"
 #include "voting/count_draw.h"
 
-#define BAR_LEAST   10u
-#define BAR_MOST    40u
-#define TITLE_MOST  40u
-#define TITLE_LEAST 8u
-#define GAP         2u
+#define BAR_MIN   10u
+#define BAR_MAX   40u
+#define TITLE_MAX 40u
+#define TITLE_MIN 8u
+#define GAP       2u
 
 struct bars {
     const struct output *output;
@@ -62,12 +62,12 @@ static void measure(struct bars *bars)
     }
     size_t used = COUNT_INDENT + id + GAP + 1 + GAP + number + GAP + mark;
     size_t width = count_width(bars->output);
-    size_t room = width > used + BAR_LEAST ? width - used : BAR_LEAST;
-    title = title > TITLE_MOST ? TITLE_MOST : title;
+    size_t room = width > used + BAR_MIN ? width - used : BAR_MIN;
+    title = title > TITLE_MAX ? TITLE_MAX : title;
     title = title > room / 2 ? room / 2 : title;
-    bars->title_width = room < 2 * BAR_LEAST && title < TITLE_LEAST ? 0 : title;
+    bars->title_width = room < 2 * BAR_MIN && title < TITLE_MIN ? 0 : title;
     room -= bars->title_width == 0 ? 0 : bars->title_width + GAP;
-    bars->bar_width = room > BAR_MOST ? BAR_MOST : greater(room, BAR_LEAST);
+    bars->bar_width = room > BAR_MAX ? BAR_MAX : greater(room, BAR_MIN);
     bars->title = COUNT_INDENT + id + GAP;
     bars->bar = bars->title + (bars->title_width == 0 ? 0 : bars->title_width + GAP);
     bars->number = bars->bar + bars->bar_width + (bars->needed > 0 ? 1 : 0) + GAP;

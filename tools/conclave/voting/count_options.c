@@ -8,12 +8,12 @@
 #include "terminal/text.h"
 #include "voting/count_draw.h"
 
-#define WIDTH       80u
-#define WIDTH_LEAST 40u
+#define WIDTH     80u
+#define WIDTH_MIN 40u
 
 size_t count_width(const struct output *output)
 {
-    return output->width == 0 ? WIDTH : output->width < WIDTH_LEAST ? WIDTH_LEAST : output->width;
+    return output->width == 0 ? WIDTH : output->width < WIDTH_MIN ? WIDTH_MIN : output->width;
 }
 
 void count_name(const struct output *output, const char *name)

@@ -19,10 +19,10 @@
 #define PLACE_WIDTH 4u /* width of "10. " or "out "; one more with 100 options or more */
 #define ROW_WIDTH   3u /* width of a row's number and a space, up to "33 " */
 /* Most options in the table of pairs. If a recount has more, only TABLE_FIRST are shown. */
-#define TABLE_MOST  (LIMIT_OPTIONS + 1u)
+#define TABLE_MAX   (LIMIT_OPTIONS + 1u)
 #define TABLE_FIRST 8u
 #define GAP         2u
-#define ID_MOST     24u /* most columns of an id in the table; the ranking above has it in full */
+#define ID_MAX      24u /* most columns of an id in the table; the ranking above has it in full */
 
 struct pairs {
     const struct output *output;
@@ -107,7 +107,7 @@ static void measure(struct pairs *pairs)
         }
     }
     size_t width = count_width(pairs->output);
-    pairs->row_width = ROW_WIDTH + (id_width > ID_MOST ? ID_MOST : id_width);
+    pairs->row_width = ROW_WIDTH + (id_width > ID_MAX ? ID_MAX : id_width);
     size_t used = COUNT_INDENT + pairs->row_width;
     size_t room = width > used ? (width - used) / pairs->ids.count : 0;
     /* A cell also has a space, and the mark of the winner. */
@@ -170,7 +170,7 @@ static void print_table(const struct pairs *pairs)
         struct count_line line = {.output = pairs->output};
         const char *number = scope_number(pairs->tally.scope, i + 1);
         count_put_right(&line, COUNT_INDENT + ROW_WIDTH - 1, OUTPUT_DIM, number);
-        count_put_cut(&line, COUNT_INDENT + ROW_WIDTH, ID_MOST, pairs->ids.ids[i]);
+        count_put_cut(&line, COUNT_INDENT + ROW_WIDTH, ID_MAX, pairs->ids.ids[i]);
         for (size_t j = 0; j < pairs->ids.count; j++) {
             put_cell(pairs, &line, i, j);
         }
@@ -190,7 +190,7 @@ void count_pairs(const struct output *output, struct answer tally, bool final)
         return; /* possible if the node's answer has options without ids */
     }
     print_order(&pairs);
-    if (pairs.ids.count > TABLE_MOST) {
+    if (pairs.ids.count > TABLE_MAX) {
         output_print(output, OUTPUT_PLAIN, "\n%*sThe first %u of them (--json has all pairs).",
                      COUNT_INDENT, "", TABLE_FIRST);
         pairs.ids.count = TABLE_FIRST;

@@ -20,7 +20,7 @@
 
 #define RETRY_MS 500
 /* A node that is cut off from the others sends no events, and does not close the watch. */
-#define SILENCE_MOST_MS 30000u
+#define SILENCE_MAX_MS 30000u
 
 /* The exit statuses continue those of codes.h and verify_export.h. */
 static const struct {
@@ -155,7 +155,7 @@ static bool can_decide(struct conclave_bytes packed)
 static void await_change(struct check *check)
 {
     uint64_t left_ms = time_left_ms(check);
-    uint64_t end_ms = left_ms > SILENCE_MOST_MS ? left_ms - SILENCE_MOST_MS : 0;
+    uint64_t end_ms = left_ms > SILENCE_MAX_MS ? left_ms - SILENCE_MAX_MS : 0;
     struct conclave_bytes event;
     while (check->is_watching && (left_ms = time_left_ms(check)) > end_ms) {
         enum conclave_code code = conclave_next_event(check->cli->client, left_ms - end_ms, &event);

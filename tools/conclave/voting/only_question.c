@@ -28,7 +28,7 @@ const char *only_question_add(struct cli *cli, struct answer poll, const char *g
         cli->status = cli_usage(
             cli, "\"%.100s\" is not QUESTION=TEXT, and the poll %s has several questions: %s",
             given, answer_text(poll, "id"),
-            only_question_names(answer_at(poll, "questions"), ONLY_QUESTION_NAMES_MOST));
+            only_question_names(answer_at(poll, "questions"), ONLY_QUESTION_NAMES_MAX));
         return NULL;
     }
     return scope_format(&cli->scope, "%s=%s", answer_text(poll, "questions.0.question"), given);

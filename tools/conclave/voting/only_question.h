@@ -8,7 +8,7 @@
  * (poll.get) before it. Returns NULL with cli->status set if the poll has several questions. */
 const char *only_question_add(struct cli *cli, struct answer poll, const char *given) MUST_USE;
 
-#define ONLY_QUESTION_NAMES_MOST 299u /* most bytes of question ids in an error message */
+#define ONLY_QUESTION_NAMES_MAX 299u /* most bytes of question ids in an error message */
 
 /* Returns the ids of the questions, such as "pizza, pasta". If they need more than `most_bytes`,
  * "..." stands for the last ones. */

@@ -8,8 +8,8 @@
 #include "common/base/decimal.h"
 #include "voting/option_names.h"
 
-#define DIGITS     "0123456789"
-#define VALUE_MOST 23u /* size limit of a typed score or review */
+#define DIGITS    "0123456789"
+#define VALUE_MAX 23u /* size limit of a typed score or review */
 
 bool option_question(struct answer question)
 {
@@ -92,7 +92,7 @@ static json_t *parse_value(const struct option_names *names, const struct answer
                            const char *id, struct slice text)
 {
     struct scope *scope = names->scope;
-    const char *word = text.size <= VALUE_MOST ? scope_copy(scope, text) : "";
+    const char *word = text.size <= VALUE_MAX ? scope_copy(scope, text) : "";
     uint64_t score;
     if (rule == NULL) {
         if (strcasecmp(word, "approve") == 0 || strcasecmp(word, "object") == 0) {

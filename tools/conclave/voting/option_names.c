@@ -7,8 +7,8 @@
 #include "common/base/decimal.h"
 #include "arguments/nearest.h"
 
-#define DIGITS       "0123456789"
-#define UNKNOWN_MOST 256u /* size limit of the error message that lists the options */
+#define DIGITS      "0123456789"
+#define UNKNOWN_MAX 256u /* size limit of the error message that lists the options */
 
 void option_names_add(struct option_names *names, const char *id, const char *title)
 {
@@ -143,7 +143,7 @@ static const char *explain_unknown(const struct option_names *names, const char 
         bool fits = true;
         builder_add(&message, "; the options are ");
         for (size_t i = 0; fits && i < names->count; i++) {
-            fits = message.size + strlen(names->ids[i]) + sizeof ", ..." < UNKNOWN_MOST;
+            fits = message.size + strlen(names->ids[i]) + sizeof ", ..." < UNKNOWN_MAX;
             builder_format(&message, "%s%s", i == 0 ? "" : ", ", fits ? names->ids[i] : "...");
         }
     }

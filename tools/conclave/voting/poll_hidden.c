@@ -11,7 +11,7 @@
 #include "frame/session.h"
 
 #define PAUSE_FIRST_MS 25u /* between two looks at a poll that is opening */
-#define PAUSE_MOST_MS  500u
+#define PAUSE_MAX_MS   500u
 
 /* --- poll open --- */
 
@@ -142,7 +142,7 @@ struct answer poll_hidden_await(struct cli *cli, const char *id)
         struct scope round = {.parent = &cli->scope};
         struct answer found = cli_ask(cli, "poll.get", PARAMS(param_text("id", id)),
                                       .scope = &round, .is_quiet = true, .is_fresh = true);
-        pause_ms = pause_ms < PAUSE_MOST_MS ? pause_ms : PAUSE_MOST_MS;
+        pause_ms = pause_ms < PAUSE_MAX_MS ? pause_ms : PAUSE_MAX_MS;
         bool is_busy = answer_is(found, "hidden.phase", "opening") ||
                        answer_is(found, "hidden.phase", "preparing");
         bool is_over = !is_busy || clock_monotonic_ms(&clock_system) + pause_ms > deadline_ms;

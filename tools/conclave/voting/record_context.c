@@ -8,7 +8,7 @@
 #include "voting/record.h"
 #include "voting/record_blocks.h"
 
-#define HEADING_MOST 127u /* only this many bytes of a heading are searched for keywords */
+#define HEADING_MAX 127u /* only this many bytes of a heading are searched for keywords */
 
 /* Returns the text of a heading without markup, truncated. */
 static const char *heading_text(struct scope *scope, cmark_node *heading)
@@ -18,7 +18,7 @@ static const char *heading_text(struct scope *scope, cmark_node *heading)
     for (cmark_event_type event; (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE;) {
         cmark_node *node = cmark_iter_get_node(iter);
         if (event == CMARK_EVENT_ENTER && cmark_node_get_type(node) == CMARK_NODE_TEXT) {
-            builder_format(&text, "%.*s", (int)(HEADING_MOST - text.size),
+            builder_format(&text, "%.*s", (int)(HEADING_MAX - text.size),
                            cmark_node_get_literal(node));
         }
     }

@@ -25,7 +25,7 @@
 
 #define READ_GAP_MS   1000u  /* least time between two queries for the list */
 #define REMIND_GAP_MS 1000u  /* least time between two checks for reminders */
-#define READ_MOST_MS  60000u /* query the list at least this often, even without an event */
+#define READ_MAX_MS   60000u /* query the list at least this often, even without an event */
 #define RETRY_MS      500u
 
 #define CHANGE_COLUMN 17u /* column of an item's text, after "17:00  reminder  " */
@@ -335,7 +335,7 @@ int todo_watch(struct cli *cli, uint64_t changes_left, uint64_t until_ms)
         if (!connected) {
             tell_lost(cli, &following);
         }
-        if (!connected || age_ms >= (following.dirty ? READ_GAP_MS : READ_MOST_MS)) {
+        if (!connected || age_ms >= (following.dirty ? READ_GAP_MS : READ_MAX_MS)) {
             status = read_list(cli, &following, !connected);
         }
         if (status == 0) {

@@ -166,7 +166,7 @@ static int add_answer(struct vote_words *words, const char *text)
         return cli_usage(
             words->cli, "the poll %s has no question \"%.*s\": it asks about %s",
             words->draft->poll, (int)strcspn(text, "="), text,
-            only_question_names(answer_at(words->poll, "questions"), ONLY_QUESTION_NAMES_MOST));
+            only_question_names(answer_at(words->poll, "questions"), ONLY_QUESTION_NAMES_MAX));
     }
     return add_plain(words, draft_add_answer, only_question_add(words->cli, words->poll, text));
 }

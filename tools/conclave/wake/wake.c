@@ -29,7 +29,7 @@
 /* Only a few items appear without an event, such as a meeting a week before it begins. */
 #define REFRESH_MS     300000u
 #define EVENTS_GAP_MS  2000u /* a hundred agents on one address stay within a gateway's rate */
-#define PROBE_MOST_MS  3000u
+#define PROBE_MAX_MS   3000u
 #define QUERY_RETRY_MS 2000u
 #define VARIABLE_BYTES 16384u
 #define CLUSTER_DIGITS 16 /* of the cluster's id in the name of a folder */
@@ -137,7 +137,7 @@ static void say_budget(struct wake *wake, const struct ledger_plan *plan)
 static uint64_t probe_ms(const struct cli *cli)
 {
     uint64_t third_ms = (cli->timeout_ms + 2) / 3;
-    return third_ms < PROBE_MOST_MS ? third_ms : PROBE_MOST_MS;
+    return third_ms < PROBE_MAX_MS ? third_ms : PROBE_MAX_MS;
 }
 
 /* Sends a query that needs a quorum, if the pause since the last one is over. */

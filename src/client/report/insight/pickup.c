@@ -152,7 +152,7 @@ static bool forecast(const struct aim *aim, const struct pickup_poll *poll, stru
             guesses[count++] = repeat(aim, poll, &aim->polls[i]);
         }
     }
-    if (count < PICKUP_LEAST) {
+    if (count < PICKUP_MIN) {
         return false;
     }
     qsort(values, count, sizeof values[0], compare_numbers);
@@ -188,7 +188,7 @@ static struct pickup make(const struct aim *aim)
             made.guess_error += difference(guess, outcome);
         }
     }
-    if (forecast(aim, &aim->polls[0], &made, &guess) && made.checked >= PICKUP_LEAST) {
+    if (forecast(aim, &aim->polls[0], &made, &guess) && made.checked >= PICKUP_MIN) {
         /* The errors must be smaller by a quarter, because a smaller advantage is often luck. */
         bool is_better = made.guess_error > 0 && made.error * 4 <= made.guess_error * 3;
         made.reason = is_better ? PICKUP_SHOWN : PICKUP_NO_BETTER_THAN_GUESS;

@@ -41,7 +41,7 @@
 
 #define PICKUP_POLLS_MAX 21u /* most polls: the open one and the earlier ones */
 /* A forecast needs at least this many earlier polls, and as many tests. */
-#define PICKUP_LEAST   5u
+#define PICKUP_MIN     5u
 #define PICKUP_TRIMMED 15u /* from this many values on, the interval omits the extremes */
 
 struct pickup_vote {

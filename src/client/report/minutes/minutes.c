@@ -11,10 +11,10 @@
 #include "client/words/name.h"
 #include "client/words/time.h"
 
-#define ATTENDEES_MOST 2000u
-#define BUSINESS_MOST  500u
-#define NOTES_MOST     200u
-#define QUOTE_BYTES    2000u
+#define ATTENDEES_MAX 2000u
+#define BUSINESS_MAX  500u
+#define NOTES_MAX     200u
+#define QUOTE_BYTES   2000u
 
 /* --- Shared parts --- */
 
@@ -142,7 +142,7 @@ static void add_attendance(struct minute_taker *taker, struct answer sections)
 {
     struct scope *scope = taker->scope;
     struct answer names = words_list(scope);
-    struct answer attendees = list_of_sitting(taker, "meeting.attendance", ATTENDEES_MOST);
+    struct answer attendees = list_of_sitting(taker, "meeting.attendance", ATTENDEES_MAX);
     compose_sort(attendees, "", "name");
     answer_foreach (attendee, attendees, "") {
         words_add(names, attendee_of(taker, attendee));
@@ -179,7 +179,7 @@ static void add_motions(struct minute_taker *taker, struct answer sections)
 {
     struct scope *scope = taker->scope;
     struct answer motions =
-        minute_taker_motions(taker, list_of_sitting(taker, "meeting.business", BUSINESS_MOST));
+        minute_taker_motions(taker, list_of_sitting(taker, "meeting.business", BUSINESS_MAX));
     const char *text = answer_count(motions, "") > 0 ? "" : words_say(scope, "minutes.no_motions");
     add_section(sections, "motions", "minutes.motions", text, compose_value("motions", motions));
 }
@@ -194,7 +194,7 @@ static void add_notes(struct minute_taker *taker, struct answer sections)
         taker, "comment.list", "comment",
         PARAMS(param_text("on", answer_format(taker->sitting, "meeting/{meeting}")),
                param_number("since", answer_u64(taker->sitting, "at"))),
-        NOTES_MOST);
+        NOTES_MAX);
     answer_foreach (note, notes, "") {
         if (answer_u64(note, "time") >= answer_u64(taker->sitting, "until")) {
             taker->is_cut = was_cut; /* any comments beyond the limit are later still */

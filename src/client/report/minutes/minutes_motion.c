@@ -11,9 +11,9 @@
 #include "client/words/name.h"
 #include "client/words/outcome.h"
 
-#define REVIEWS_MOST  1000u
-#define STEPS_MOST    5000u
-#define ATTACHED_MOST 500u
+#define REVIEWS_MAX  1000u
+#define STEPS_MAX    5000u
+#define ATTACHED_MAX 500u
 /* A step that ends within this time after the last vote still belongs to the sitting. */
 #define CONSEQUENCE_MS 60000u
 
@@ -53,7 +53,7 @@ static const char *movers_of(struct minute_taker *taker, struct answer proposal,
     struct answer names = words_list(scope);
     struct answer reviews = minute_taker_list(taker, "proposal.reviews", "id",
                                               PARAMS(param_text("id", answer_text(proposal, "id"))),
-                                              REVIEWS_MOST);
+                                              REVIEWS_MAX);
     answer_foreach (review, reviews, "") {
         const char *member = answer_text(review, "member");
         if (answer_is(review, "verdict", "approve") && answer_u64(review, "time") <= until_ms &&
@@ -204,7 +204,7 @@ static void add_other_attached(struct motion *motion)
     struct minute_taker *taker = motion->taker;
     struct answer all = minute_taker_list(
         taker, "proposal.list", "id",
-        PARAMS(param_text("main", answer_text(motion->proposal, "id"))), ATTACHED_MOST);
+        PARAMS(param_text("main", answer_text(motion->proposal, "id"))), ATTACHED_MAX);
     answer_foreach (listed, all, "") {
         uint64_t time_ms = answer_u64(listed, "time");
         uint64_t until_ms = answer_u64(taker->sitting, "until");
@@ -254,9 +254,9 @@ static const char *result_of(const struct motion *motion, const char **tone)
 {
     struct minute_taker *taker = motion->taker;
     struct scope *scope = taker->scope;
-    struct answer steps = minute_taker_list(
-        taker, "proposal.steps", "id",
-        PARAMS(param_text("id", answer_text(motion->proposal, "id"))), STEPS_MOST);
+    struct answer steps =
+        minute_taker_list(taker, "proposal.steps", "id",
+                          PARAMS(param_text("id", answer_text(motion->proposal, "id"))), STEPS_MAX);
     size_t last = last_step_of(motion, steps);
     struct answer step = answer_item(steps, last);
     struct answer next = answer_item(steps, last + 1);

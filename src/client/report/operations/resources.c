@@ -4,7 +4,7 @@
 
 #include "client/report/operations/thresholds.h"
 
-#define RESOURCES_MOST 850 /* using more of a resource than this, in per mille, causes an alert */
+#define RESOURCES_MAX 850 /* using more of a resource than this, in per mille, causes an alert */
 
 static const struct resource {
     const char *name;
@@ -56,7 +56,7 @@ static bool add_use(struct operations *operations, const struct use *use)
     struct row row = {.name = "ConclaveResource",
                       .unit = "permille",
                       .value = row_permille(use->share),
-                      .threshold = RESOURCES_MOST,
+                      .threshold = RESOURCES_MAX,
                       .is_known = true};
     const char *share = row_share(operations->scope, row.value);
     row.text = scope_format(operations->scope, "%.128s used up to %s of its %s.", node, share,
@@ -90,7 +90,7 @@ static bool add_uses(struct operations *operations, const struct answer results[
                 }
             }
         }
-        if (next.resource == NULL || (!is_first && row_permille(next.share) <= RESOURCES_MOST)) {
+        if (next.resource == NULL || (!is_first && row_permille(next.share) <= RESOURCES_MAX)) {
             return true;
         }
         if (!add_use(operations, &next)) {

@@ -10,8 +10,8 @@
 
 /* Alert thresholds in thousandths: the share of failed requests, and how much slower commands may
  * be than in the previous period. */
-#define FAILURES_MOST 50
-#define SLOWER_MOST   500
+#define FAILURES_MAX 50
+#define SLOWER_MAX   500
 
 /* A query that gives 1 for each node that could serve, and 0 for the others. A node that is down
  * reports no metrics, but Prometheus itself records `up` for it. */
@@ -188,7 +188,7 @@ bool thresholds_add_failures(struct operations *operations)
     double most = 0;
     struct row row = {.name = "ConclaveApiFailures",
                       .unit = "permille",
-                      .threshold = FAILURES_MOST,
+                      .threshold = FAILURES_MAX,
                       .is_critical = true,
                       .text = "There were no requests."};
     struct prometheus *server = &operations->server;
@@ -219,7 +219,7 @@ bool thresholds_add_duration(struct operations *operations)
     double before = 0;
     struct row row = {.name = "ConclaveSlow",
                       .unit = "permille",
-                      .threshold = SLOWER_MOST,
+                      .threshold = SLOWER_MAX,
                       .text = "There were no commands.",
                       .time_ms = operations->now.since_ms};
     bool done = prometheus_ask_number(&operations->server, DURATION, &operations->now, &now) &&

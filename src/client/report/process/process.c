@@ -9,7 +9,7 @@
 #include "common/json/entry_json.h"
 
 /* One query reads on to the next wanted entry if that is at most this many entries further. */
-#define RUN_GAP_MOST 4u
+#define RUN_GAP_MAX 4u
 
 /* The events that an act can cause, by the beginning of their types. */
 static const struct trace {
@@ -241,7 +241,7 @@ static bool read_run(struct walk *walk, struct wanted *wanted, struct scope *sco
     uint64_t last = first;
     for (size_t i = wanted->next + 1; i < count_indexes(wanted->indexes); i++) {
         uint64_t index = index_at(wanted->indexes, i);
-        if (index - last > RUN_GAP_MOST || index - first >= LIMIT_PAGE_ITEMS) {
+        if (index - last > RUN_GAP_MAX || index - first >= LIMIT_PAGE_ITEMS) {
             break;
         }
         last = index;

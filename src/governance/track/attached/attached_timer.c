@@ -5,7 +5,7 @@
 #include "governance/track/attached/attached.h"
 #include "governance/track/workflow_step.h"
 
-#define MOVES_MOST 64u /* the most proposals that one timer withdraws or returns */
+#define MOVES_MAX 64u /* the most proposals that one timer withdraws or returns */
 
 /* --- An attached proposal --- */
 
@@ -59,7 +59,7 @@ static enum conclave_code follow_list(struct machine_context *context, uint32_t 
     struct scan scan;
     enum conclave_code code = CONCLAVE_OK;
     attached_scan(&scan, main_number, list);
-    for (uint32_t stayed = 0; code == CONCLAVE_OK && stayed < 2 && *moves < MOVES_MOST;) {
+    for (uint32_t stayed = 0; code == CONCLAVE_OK && stayed < 2 && *moves < MOVES_MAX;) {
         struct workflow_run run;
         struct workflow workflow;
         bool moved = false;

@@ -17,7 +17,7 @@
 
 /* --- Drawing up --- */
 
-#define OPTIONS_READ_MOST 256u /* the most qualified options that are considered for one slate */
+#define OPTIONS_READ_MAX 256u /* the most qualified options that are considered for one slate */
 
 /* Returns how many options a secret ballot can have under this rule. */
 static uint32_t count_secret_places(const struct tally_rule *rule)
@@ -95,8 +95,8 @@ enum conclave_code slate_next_option(struct machine_context *context, const stru
 {
     enum conclave_code code = CONCLAVE_OK;
     for (bool fits = false; code == CONCLAVE_OK && !fits; ++*reads) {
-        code = *reads < OPTIONS_READ_MOST ? workflow_run_next(context->transaction, scan, run)
-                                          : CONCLAVE_NOT_FOUND;
+        code = *reads < OPTIONS_READ_MAX ? workflow_run_next(context->transaction, scan, run)
+                                         : CONCLAVE_NOT_FOUND;
         code = code == CONCLAVE_OK ? check_fit(context, track, run, &fits) : code;
     }
     return code;

@@ -14,7 +14,7 @@
 #define ELECTION_VERSION 1u
 
 /* The id of an election has room for six digits. At one election a day, they last 2,700 years. */
-#define ELECTIONS_MOST 999999u
+#define ELECTIONS_MAX 999999u
 
 #define ELECTION(FIELD)        \
     FIELD(BYTES, group)        \
@@ -161,7 +161,7 @@ static enum conclave_code begin_if_due(struct machine_context *context, const st
     if (code == CONCLAVE_OK) {
         code = election_plan_due(context->transaction, plan, group, &seats, now_ms, &due);
     }
-    if (code != CONCLAVE_OK || plan->count == ELECTIONS_MOST) {
+    if (code != CONCLAVE_OK || plan->count == ELECTIONS_MAX) {
         return code;
     }
     if (due.time_ms < now_ms) {
@@ -236,7 +236,7 @@ enum conclave_code election_timer(struct machine_context *context, uint32_t numb
     if (code == CONCLAVE_OK) {
         code = group_load_numbered(context->transaction, number, &group);
     }
-    timer_add_load(context, TIMER_LOAD_MOST / 16);
+    timer_add_load(context, TIMER_LOAD_MAX / 16);
     if (code == CONCLAVE_OK) {
         code = was_running ? election_plan_follow(context, &group, NULL)
                            : begin_if_due(context, &group, &plan);

@@ -12,7 +12,7 @@
 #include "governance/track/election/election.h"
 #include "governance/track/attached/slate.h"
 
-#define SEATS_A_LOAD 16u /* seats that are read for one unit of TIMER_LOAD_MOST */
+#define SEATS_A_LOAD 16u /* seats that are read for one unit of TIMER_LOAD_MAX */
 
 /* Refuses a member who has left, or who has a seat that is not at stake. */
 static enum conclave_code check_member(struct holders *holders, const struct election *election,

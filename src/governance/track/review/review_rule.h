@@ -6,14 +6,14 @@
 #include "governance/tally/condition.h"
 #include "governance/track/track.h"
 
-#define REVIEW_RULE_GROUPS (CONDITIONS_MOST * 2u * CONDITION_TERMS)
+#define REVIEW_RULE_GROUPS (CONDITIONS_MAX * 2u * CONDITION_TERMS)
 
 struct review_roll;
 
 /* The slices point into the track. */
 struct review_rule {
     uint32_t count;
-    struct condition conditions[CONDITIONS_MOST];
+    struct condition conditions[CONDITIONS_MAX];
     bool written;        /* the step has the key `conditions`, not the two numbers */
     bool needs_approval; /* at least one approval is needed, whatever the conditions say */
     bool has_roll;       /* a condition counts more than heads of approvals and objections */
@@ -40,7 +40,7 @@ struct review_counts {
 struct review_result {
     bool met;      /* all conditions are met */
     bool objected; /* a condition with the measure `object` is not met */
-    struct condition_figures figures[CONDITIONS_MOST];
+    struct condition_figures figures[CONDITIONS_MAX];
 };
 
 void review_rule_test(const struct review_rule *rule, const struct review_counts *counts,

@@ -9,8 +9,8 @@
 
 /* The pause while a client waits: a millisecond more for every PAUSE_LEAVES_A_MS leaves that the
  * last checkpoint added. */
-#define PAUSE_LEAST_MS    10u
-#define PAUSE_MOST_MS     100u
+#define PAUSE_MIN_MS      10u
+#define PAUSE_MAX_MS      100u
 #define PAUSE_LEAVES_A_MS 4u
 
 void checkpoint_pace_began(struct replica *replica)
@@ -24,8 +24,8 @@ void checkpoint_pace_began(struct replica *replica)
 void checkpoint_pace_finished(struct replica *replica, uint64_t new_leaves)
 {
     struct checkpoint_pace *pace = &replica->checkpoints.pace;
-    uint64_t pause_ms = PAUSE_LEAST_MS + new_leaves / PAUSE_LEAVES_A_MS;
-    pace->hurried_ms = pace->last_ms + (pause_ms < PAUSE_MOST_MS ? pause_ms : PAUSE_MOST_MS);
+    uint64_t pause_ms = PAUSE_MIN_MS + new_leaves / PAUSE_LEAVES_A_MS;
+    pace->hurried_ms = pace->last_ms + (pause_ms < PAUSE_MAX_MS ? pause_ms : PAUSE_MAX_MS);
 }
 
 /* Tells every signer, because any of them may be the one that makes the next checkpoint. */

@@ -13,7 +13,7 @@ _Static_assert(NODE_TOKEN_BYTES == MESSAGE_TOKEN_HASH_BYTES, "as the state has i
 #define REPORT_MS 3000u
 /* Number of reports that the leader waits for, because a single one may be a message that was
  * delayed for long. */
-#define REPORTS_LEAST 3u
+#define REPORTS_MIN 3u
 
 static bool is_current(const struct replica *replica, const struct lost_log_report *report)
 {
@@ -154,7 +154,7 @@ void lost_log_run(struct replica *replica, const struct node_list *list)
 {
     for (size_t i = 0; i < LIMIT_NODES && phase_allows(replica, PHASE_STEPS); i++) {
         struct lost_log_report *report = &replica->lost_logs[i];
-        if (is_current(replica, report) && report->count >= REPORTS_LEAST) {
+        if (is_current(replica, report) && report->count >= REPORTS_MIN) {
             handle_report(replica, report, list);
         }
     }

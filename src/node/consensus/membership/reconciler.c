@@ -12,7 +12,7 @@
 #define RECONCILER_PERIOD_MS 100u
 
 /* Longest pause between two leadership transfers. */
-#define TRANSFER_WAIT_MOST_MS 5000u
+#define TRANSFER_WAIT_MAX_MS 5000u
 
 /* --- What the leader knows about the other nodes --- */
 
@@ -118,9 +118,9 @@ static void transfer(struct replica *replica, uint64_t node_id)
     }
     LOG_INFO("transferring leadership, as requested", FIELD_U64("to", target_id));
     reconciler->transfer_target_id = target_id;
-    reconciler->wait_ms = reconciler->wait_ms == 0 ? replica->config.election_ms
-                          : reconciler->wait_ms < TRANSFER_WAIT_MOST_MS ? 2 * reconciler->wait_ms
-                                                                        : reconciler->wait_ms;
+    reconciler->wait_ms = reconciler->wait_ms == 0                     ? replica->config.election_ms
+                          : reconciler->wait_ms < TRANSFER_WAIT_MAX_MS ? 2 * reconciler->wait_ms
+                                                                       : reconciler->wait_ms;
     reconciler->next_ms = replica->now_ms + replica->config.election_ms + reconciler->wait_ms;
     membership_transfer(replica, target_id);
 }
@@ -133,7 +133,7 @@ static void transfer_to_requested(struct replica *replica, uint64_t node_id)
     if (node_id != reconciler->transfer_target_id) {
         reconciler->wait_ms = 0; /* the earlier attempts had another target */
     }
-    if (reconciler->wait_ms < TRANSFER_WAIT_MOST_MS) {
+    if (reconciler->wait_ms < TRANSFER_WAIT_MAX_MS) {
         transfer(replica, node_id);
         return;
     }

@@ -5,7 +5,7 @@
 #include "governance/cluster/node.h"
 
 /* Upper limit for the time that one check adds. If more has passed, the leader was not running. */
-#define LOOK_MOST_MS 1000u
+#define LOOK_MAX_MS 1000u
 
 /* --- Measuring contact --- */
 
@@ -30,8 +30,8 @@ void replacement_count(struct replacement *replacement, uint64_t term,
         *replacement = (struct replacement){.term = term, .looked_ms = now_ms};
     }
     uint64_t passed_ms = now_ms - replacement->looked_ms;
-    if (passed_ms > LOOK_MOST_MS) {
-        passed_ms = LOOK_MOST_MS;
+    if (passed_ms > LOOK_MAX_MS) {
+        passed_ms = LOOK_MAX_MS;
     }
     struct replacement counted = *replacement;
     counted.count = 0;

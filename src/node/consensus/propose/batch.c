@@ -192,7 +192,7 @@ static void mark_proposed(struct replica *replica, uint32_t count)
  * again. */
 static uint32_t due_most(bool after_halt, uint32_t usual)
 {
-    const uint32_t few = PARTS_ASIDE_MOST / 2; /* leaves room for faulty commands */
+    const uint32_t few = PARTS_ASIDE_MAX / 2; /* leaves room for faulty commands */
     return after_halt && usual > few ? few : usual;
 }
 
@@ -224,7 +224,7 @@ static enum conclave_code write_batch(struct replica *replica, struct batch_part
                                       bool with_due, uint32_t *timers)
 {
     struct kv_transaction *transaction = NULL;
-    struct slice closes[WORK_CLOSES_MOST];
+    struct slice closes[WORK_CLOSES_MAX];
     *timers = 0;
     if (with_due) {
         enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);

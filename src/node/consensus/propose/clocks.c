@@ -19,13 +19,13 @@
 
 /* Answers with a longer round trip are ignored, because the measurement could be off by half of
  * it. */
-#define ROUND_TRIP_MOST_US (2000u * LIMIT_CLOCK_OFFSET_MS)
+#define ROUND_TRIP_MAX_US (2000u * LIMIT_CLOCK_OFFSET_MS)
 
 #define AWAIT_MS 1000u
 /* How long a leader's clock must be off before it transfers leadership. A shorter difference may
  * just mean that somebody is setting the clocks. */
-#define YIELD_AFTER_MS     2000u
-#define YIELD_WAIT_MOST_MS 60000u
+#define YIELD_AFTER_MS    2000u
+#define YIELD_WAIT_MAX_MS 60000u
 
 /* --- Estimates --- */
 
@@ -71,7 +71,7 @@ bool clocks_note_answer(struct clocks *clocks, uint64_t node_id, uint64_t asked_
 {
     ASSERT(clocks != NULL && node_id != 0);
     unsigned place = find(clocks, node_id);
-    if (place == LIMIT_NODES || asked_us > now_us || now_us - asked_us > ROUND_TRIP_MOST_US ||
+    if (place == LIMIT_NODES || asked_us > now_us || now_us - asked_us > ROUND_TRIP_MAX_US ||
         time_ms > CLOCKS_TIME_MAX_MS) {
         return false;
     }
@@ -371,9 +371,9 @@ static void yield(struct replica *replica, uint64_t time_ms)
     }
     /* The core accepts no commands during a transfer, so each attempt waits longer than the
      * last. */
-    clocks->yield_wait_ms = clocks->yield_wait_ms == 0                   ? ASK_PERIOD_MS
-                            : clocks->yield_wait_ms < YIELD_WAIT_MOST_MS ? 2 * clocks->yield_wait_ms
-                                                                         : clocks->yield_wait_ms;
+    clocks->yield_wait_ms = clocks->yield_wait_ms == 0                  ? ASK_PERIOD_MS
+                            : clocks->yield_wait_ms < YIELD_WAIT_MAX_MS ? 2 * clocks->yield_wait_ms
+                                                                        : clocks->yield_wait_ms;
     clocks->yield_ms = replica->now_ms + replica->config.election_ms + clocks->yield_wait_ms;
     clocks->transfer_target_id = transfer_target_id;
     LOG_INFO("transferring leadership to a node whose clock is right",

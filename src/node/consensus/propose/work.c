@@ -165,5 +165,5 @@ uint32_t work_close_us(const struct machine_times *times)
 uint32_t work_closes_most(const struct machine_times *times)
 {
     uint32_t most = most_in_entry(work_close_us(times));
-    return most < WORK_CLOSES_MOST ? most : WORK_CLOSES_MOST;
+    return most < WORK_CLOSES_MAX ? most : WORK_CLOSES_MAX;
 }

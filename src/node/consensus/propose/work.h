@@ -15,7 +15,7 @@
  * writes must fit the space that is left on a disk when it counts as full (disk_space.h). */
 #define WORK_LONG_ENTRIES 4u
 
-#define WORK_CLOSES_MOST 50u /* most polls that one entry may close */
+#define WORK_CLOSES_MAX 50u /* most polls that one entry may close */
 
 enum work_kind {
     WORK_SMALL,

@@ -307,7 +307,7 @@ static enum conclave_code read_log(struct replica *replica, struct kv_transactio
 /* --- Answering. A query changes nothing, so a bug in it need not stop the node. --- */
 
 /* Limit of failed assertions for each query method, because each one leaks memory. */
-#define ASSERTIONS_MOST 100u
+#define ASSERTIONS_MAX 100u
 
 struct answering {
     struct replica *replica;
@@ -387,11 +387,11 @@ static enum conclave_code answer_guarded(struct answering *answering,
 {
     struct replica *replica = answering->replica;
     struct halt *halt = &replica->halt;
-    if (find_failed(halt, answering->method)->count >= ASSERTIONS_MOST) {
+    if (find_failed(halt, answering->method)->count >= ASSERTIONS_MAX) {
         codec_error_set(answering->error,
                         "this query has failed %u times because of a bug, and this node refuses it "
                         "until it is restarted",
-                        ASSERTIONS_MOST);
+                        ASSERTIONS_MAX);
         halt->failed_query_count++;
         return CONCLAVE_INTERNAL;
     }

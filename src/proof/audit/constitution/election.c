@@ -8,8 +8,8 @@
 #define PREFIX "election."
 
 /* The shortest and the longest time from the start of one election to the start of the next. */
-#define PAUSE_LEAST_MS UINT64_C(86400000)
-#define PAUSE_MOST_MS  (32 * PAUSE_LEAST_MS)
+#define PAUSE_MIN_MS UINT64_C(86400000)
+#define PAUSE_MAX_MS (32 * PAUSE_MIN_MS)
 
 static struct slice group_of(const msgpack_object *track)
 {
@@ -79,7 +79,7 @@ static const char *object_to_start(const struct audit *audit, const struct audit
     if (last != NULL && audit_is_undecided(&audit->rights, last)) {
         return "the last one was not over";
     }
-    if (last != NULL && !last->withdrawn && now_ms <= last->election.since_ms + PAUSE_LEAST_MS) {
+    if (last != NULL && !last->withdrawn && now_ms <= last->election.since_ms + PAUSE_MIN_MS) {
         return "the last one had begun within a day";
     }
     if (vacant ? !must_refill && !may_refill : must_refill) {
@@ -159,8 +159,7 @@ enum conclave_code audit_election_begin(struct audit *audit, const struct audit_
  * wait, which this election can then double only once. */
 static uint64_t pause_end_ms(const struct audit_election *last, const struct audit_file *file)
 {
-    return last->since_ms +
-           (last->file_version == file->version ? PAUSE_MOST_MS : 2 * PAUSE_LEAST_MS);
+    return last->since_ms + (last->file_version == file->version ? PAUSE_MAX_MS : 2 * PAUSE_MIN_MS);
 }
 
 enum conclave_code audit_elections_check_timers(struct audit *audit)

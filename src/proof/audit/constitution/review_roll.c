@@ -10,7 +10,7 @@
 #include "proof/audit/figures.h"
 #include "proof/audit/notes.h"
 
-#define ROLL_MOST    1000u
+#define ROLL_MAX     1000u
 #define PLACES       (AUDIT_CONDITIONS * 2u * AUDIT_TERMS)
 #define SEATS_MEMBER UINT32_MAX /* the member number of the note that stores the seats */
 
@@ -118,11 +118,11 @@ static uint64_t seats_of_step(const struct audit *audit, const struct audit_auth
 static bool is_too_large(const struct audit *audit, const struct audit_authorship *proposal)
 {
     uint32_t count = 0;
-    for (size_t i = 0; i < audit->people.count && count <= ROLL_MOST; i++) {
+    for (size_t i = 0; i < audit->people.count && count <= ROLL_MAX; i++) {
         paged_enforce_limit(audit->people.heap);
         count += audit_reviews_ask(audit, proposal, audit->people.all[i]);
     }
-    return count > ROLL_MOST;
+    return count > ROLL_MAX;
 }
 
 static enum conclave_code freeze(struct audit *audit, const struct audit_authorship *proposal,

@@ -17,7 +17,7 @@ uint32_t audit_slate_seats(const struct audit_authorship *proposal)
 
 /* --- Choosing the options --- */
 
-#define CONSIDERED_MOST 256u /* how many of the options with the most sponsors can stand */
+#define CONSIDERED_MAX 256u /* how many of the options with the most sponsors can stand */
 
 /* Returns how many options fit into a secret ballot. A score takes one cell for each binary digit,
  * and one more cell says whether the voter abstains. */
@@ -113,7 +113,7 @@ static struct audit_slate slate_of(const struct audit *audit, struct audit_autho
     bool takes_options = rule == NULL || rule->method != AUDIT_METHOD_YESNO;
     uint32_t room = takes_options ? room_of(audit, proposal) : 0;
     struct audit_authorship *next = NULL;
-    for (uint32_t i = 0; i < CONSIDERED_MOST && slate.count < room &&
+    for (uint32_t i = 0; i < CONSIDERED_MAX && slate.count < room &&
                          (next = find_next(audit, proposal, next)) != NULL;
          i++) {
         if (!fits(audit, next)) {

@@ -4,7 +4,7 @@
  * later attempt, and then derives its seats from the commands that were missing before. */
 #include "proof/audit/core.h"
 
-#define STAGE_LEAST_MS 10000u /* the time that the trustees have for each stage, at least */
+#define STAGE_MIN_MS 10000u /* the time that the trustees have for each stage, at least */
 
 /* --- Attempts --- */
 
@@ -53,7 +53,7 @@ static const char *time_out(struct audit_hidden *hidden, const struct audit_time
             punctual |= 1u << i;
         }
     }
-    uint64_t over_ms = work->stage_ms + STAGE_LEAST_MS;
+    uint64_t over_ms = work->stage_ms + STAGE_MIN_MS;
     if (times->now_ms < over_ms && !times->was_set) {
         return "the attempt before had not had its time";
     }

@@ -3,7 +3,7 @@
 #include "proof/audit/core.h"
 #include "proof/audit/roll.h"
 
-#define FIRST_KEY_LEAST_MS (UINT64_C(10) * 60 * 1000)
+#define FIRST_KEY_MIN_MS (UINT64_C(10) * 60 * 1000)
 
 static const char NOT_OPENED[] = "not_opened";
 
@@ -363,9 +363,9 @@ static uint64_t limit_of(const struct audit_poll *poll)
     if (poll->hidden->phase != AUDIT_PHASE_PREPARING) {
         return poll->closes_ms;
     }
-    /* The first key has half of the poll's time, or FIRST_KEY_LEAST_MS of a shorter poll. */
+    /* The first key has half of the poll's time, or FIRST_KEY_MIN_MS of a shorter poll. */
     uint64_t whole_ms = poll->closes_ms - poll->opened_ms;
-    uint64_t least_ms = whole_ms < FIRST_KEY_LEAST_MS ? whole_ms : FIRST_KEY_LEAST_MS;
+    uint64_t least_ms = whole_ms < FIRST_KEY_MIN_MS ? whole_ms : FIRST_KEY_MIN_MS;
     return poll->opened_ms + (whole_ms / 2 > least_ms ? whole_ms / 2 : least_ms);
 }
 

@@ -18,7 +18,7 @@
 
 #define PACKED_HEAD "\r\nContent-Type: application/vnd.msgpack"
 #define MINUTE_MS   60000u
-#define STEPS_MOST  8u
+#define STEPS_MAX   8u
 
 /* A step of the server. With `response`, it answers 200 with "[1, msgid," and these bytes. */
 struct step {
@@ -28,10 +28,10 @@ struct step {
 };
 
 struct script {
-    struct step steps[STEPS_MOST];
+    struct step steps[STEPS_MAX];
     size_t count; /* requests so far */
-    char tokens[STEPS_MOST][256];
-    uint64_t at_ms[STEPS_MOST];
+    char tokens[STEPS_MAX][256];
+    uint64_t at_ms[STEPS_MAX];
 };
 
 /* The bytes are from the MessagePack specification. `hello` reports the clock CLOCK_MS. */
@@ -61,7 +61,7 @@ static void play(void *context, int client, const char *request)
 {
     static const char name[] = "Conclave-Authorization: ";
     struct script *script = context;
-    ASSERT(script->count < STEPS_MOST);
+    ASSERT(script->count < STEPS_MAX);
     const struct step *step = &script->steps[script->count];
     const char *token = strstr(request, name) + strlen(name);
     snprintf(script->tokens[script->count], sizeof script->tokens[0], "%.*s",

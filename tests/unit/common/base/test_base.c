@@ -289,9 +289,9 @@ static void test_rates(void **state)
         assert_true(rate_take(&bucket, &none, now_us));
     }
     /* the highest rate is exact, too */
-    const struct rate_limit fast = {RATE_MOST, 2 * RATE_MOST};
+    const struct rate_limit fast = {RATE_MAX, 2 * RATE_MAX};
     bucket = (struct rate_bucket){0};
-    for (unsigned i = 0; i < 2 * RATE_MOST; i++) {
+    for (unsigned i = 0; i < 2 * RATE_MAX; i++) {
         assert_true(rate_take(&bucket, &fast, now_us));
     }
     assert_int_equal(rate_wait_us(&bucket, &fast, now_us), 1);

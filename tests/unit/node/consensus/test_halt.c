@@ -234,7 +234,7 @@ static void too_many_parts_become_the_entry(void **state)
     for (unsigned i = 0; i < 12; i++) {
         (void)SEND(&ann, "proposal.submit", POISON);
     }
-    for (uint32_t i = 0; i < PARTS_ASIDE_MOST; i++) {
+    for (uint32_t i = 0; i < PARTS_ASIDE_MAX; i++) {
         const struct replica_place place =
             expect_halt(part_text((struct part){PART_COMMAND, i}, part));
         (void)halt_set_aside(world, 1, place);
@@ -249,7 +249,7 @@ static void too_many_parts_become_the_entry(void **state)
 static void many_faulty_closings_are_set_aside_one_by_one(void **state)
 {
     (void)state;
-    const unsigned count = PARTS_ASIDE_MOST + 3;
+    const unsigned count = PARTS_ASIDE_MAX + 3;
     char text[PART_TEXT_BYTES];
     begin(3, 5);
     seed("closing", SEEDED_ERROR, "boom");
@@ -260,9 +260,9 @@ static void many_faulty_closings_are_set_aside_one_by_one(void **state)
                           "[{'id': 'q', 'title': 'Q', 'policy': 'simple-majority'}]}",
                           i, (unsigned long long)closes_at_ms));
     }
-    for (unsigned i = 0; i < PARTS_ASIDE_MOST + 1 + count; i++) {
+    for (unsigned i = 0; i < PARTS_ASIDE_MAX + 1 + count; i++) {
         const struct replica_place place = halt_await(world, 1);
-        assert_int_equal(place.part.kind, i == PARTS_ASIDE_MOST ? PART_ENTRY : PART_CLOSING);
+        assert_int_equal(place.part.kind, i == PARTS_ASIDE_MAX ? PART_ENTRY : PART_CLOSING);
         (void)halt_set_aside(world, 1, expect_halt(part_text(place.part, text)));
         world_run(world, 1000);
     }

@@ -93,7 +93,7 @@ static void closings_that_may_read_all_ballots_are_long(void **state)
     assert_in_range(work_us(kind, 300, &few), 100, 1000);
     assert_in_range(work_us(kind, 300, &many), 40000, 80000);
     assert_int_equal(work_us(kind, 300, &more), work_us(kind, 300, &many));
-    assert_in_range(work_closes_most(&few), 20, WORK_CLOSES_MOST);
+    assert_in_range(work_closes_most(&few), 20, WORK_CLOSES_MAX);
     assert_int_equal(work_closes_most(&many), 1);
 }
 
@@ -104,7 +104,7 @@ static void closings_that_may_count_missed_votes_are_long(void **state)
     const struct machine_times many = {.members = 1000, .has_constitution = true};
     const struct machine_times most = {.members = 100000, .has_constitution = true};
     (void)state;
-    assert_in_range(work_closes_most(&few), 20, WORK_CLOSES_MOST);
+    assert_in_range(work_closes_most(&few), 20, WORK_CLOSES_MAX);
     assert_int_equal(work_closes_most(&many), 1);
     assert_true(work_us(work_kind(slice_of_text("trustee.result")), 300, &many) >
                 LIMIT_ENTRY_WORK_US);

@@ -59,7 +59,7 @@ static int setup(void **state)
     logger_configure(LOGGER_OFF, LOGGER_LOGFMT, 0);
     assert_int_equal(uv_loop_init(&world->loop), 0);
     assert_int_equal(net_open(&world->loop, before_poll, world, &world->net), CONCLAVE_OK);
-    assert_int_equal(clients_open(world->net, CLIENTS_MOST, &world->clients), CONCLAVE_OK);
+    assert_int_equal(clients_open(world->net, CLIENTS_MAX, &world->clients), CONCLAVE_OK);
     world->replica = fake_replica_open();
     world->host.context = world;
     world->host.send = host_send;

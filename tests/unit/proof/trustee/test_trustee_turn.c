@@ -4,9 +4,9 @@
 #include "proof/trustee/turn.h"
 #include "unit/support/hidden_scene.h"
 
-#define SEALED     "'hidden':'sealed'"
-#define SECRET     "'hidden':'secret'"
-#define TURNS_MOST 200u
+#define SEALED    "'hidden':'sealed'"
+#define SECRET    "'hidden':'secret'"
+#define TURNS_MAX 200u
 
 struct player {
     const char *id;
@@ -118,7 +118,7 @@ static void play_on(unsigned count)
 {
     bool moved = true;
     for (unsigned turn = 0; moved; turn++) {
-        assert_true(turn < TURNS_MOST);
+        assert_true(turn < TURNS_MAX);
         moved = machine_play_lead(&scene);
         for (unsigned i = 0; i < count; i++) {
             moved = play(&players[i]) == TRUSTEE_SENDS || moved;

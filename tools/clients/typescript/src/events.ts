@@ -7,7 +7,7 @@ import { pause, Problem, problemOf, refusal, retryMsOf } from './problem.ts';
 
 /** The gateway sends something every 15 s. */
 const SILENT_MS = 40_000;
-const DOUBLINGS_MOST = 3;
+const DOUBLINGS_MAX = 3;
 
 export type EventType = Api.Event['type'];
 export type Following<T extends EventType = EventType> = {
@@ -78,7 +78,7 @@ export async function* followEntries(
       if (!(problem instanceof Problem) || !problem.isTemporary) throw problem;
       onRetry?.((lost = problem));
     }
-    const backoffMs = retryMsOf() * 2 ** Math.min(failures, DOUBLINGS_MOST);
+    const backoffMs = retryMsOf() * 2 ** Math.min(failures, DOUBLINGS_MAX);
     await pause(Math.max(backoffMs, retryMsOf(lost)), signal);
   }
 }

@@ -10,8 +10,8 @@ const NONCE_BYTES = 24;
  * Limits for Argon2id, because larger values would overload a phone. `conclave key passphrase`
  * writes files with 3 passes and 64 MiB.
  */
-const PASSES_MOST = 16;
-const MEMORY_MOST_KIB = 1024 * 1024;
+const PASSES_MAX = 16;
+const MEMORY_MAX_KIB = 1024 * 1024;
 
 /** Returns the secret key in the file. */
 export async function unlockKeyFile(text: string, passphrase: string): Promise<Uint8Array> {
@@ -21,7 +21,7 @@ export async function unlockKeyFile(text: string, passphrase: string): Promise<U
     /^argon2id ([1-9]\d{0,2}) ([1-9]\d{0,7}) ([\w-]{22})$/.exec(cost ?? '') ?? [];
   if (lines.length !== 4 || !salt || !/^[\w-]{96}$/.test(sealed))
     throw new Error(t('This key file is damaged. Use another copy of it.'));
-  if (Number(passes) > PASSES_MOST || Number(memory) > MEMORY_MOST_KIB) {
+  if (Number(passes) > PASSES_MAX || Number(memory) > MEMORY_MAX_KIB) {
     throw new Error(
       t('This file needs too much memory. Lock it again with “conclave key passphrase”.'),
     );

@@ -28,12 +28,12 @@ type Subscriber = {
   render: () => void;
 };
 
-const KNOWN_MOST = 200;
+const KNOWN_MAX = 200;
 const PAUSE_MS = 400;
 const PAUSE_FACTOR = 8;
 /** The events of a crowd reload an answer at this rate, but at least once a minute. */
 const CROWD_BYTES_S = 500;
-const CROWD_PAUSE_MOST_MS = 60_000;
+const CROWD_PAUSE_MAX_MS = 60_000;
 
 class Source {
   value: unknown = undefined;
@@ -105,7 +105,7 @@ class Source {
 
   #crowdPauseMs() {
     const bytes = JSON.stringify(this.value ?? null).length;
-    return Math.min(CROWD_PAUSE_MOST_MS, (1000 * bytes) / CROWD_BYTES_S);
+    return Math.min(CROWD_PAUSE_MAX_MS, (1000 * bytes) / CROWD_BYTES_S);
   }
 }
 
@@ -120,7 +120,7 @@ function sourceOf(key: string) {
   sources.delete(key);
   sources.set(key, source);
   for (const [old, { users }] of sources) {
-    if (sources.size <= KNOWN_MOST) break;
+    if (sources.size <= KNOWN_MAX) break;
     if (users.size === 0) sources.delete(old);
   }
   return source;

@@ -11,7 +11,7 @@ import { whose } from './enrol.ts';
 /** The first pause while the member holds the other device, and while officers must act. */
 export const PAUSE_FOR_DEVICE_MS = 2000;
 export const PAUSE_FOR_OFFICERS_MS = 6000;
-const PAUSE_MOST_MS = 30_000;
+const PAUSE_MAX_MS = 30_000;
 const GROWTH = 1.1;
 
 /** Returns the cluster's answer about the key, unless that is null. Hidden pages do not ask. */
@@ -28,7 +28,7 @@ export function useWhose(key: KeyPair | null, firstPauseMs: number) {
       timer = setTimeout(() => {
         if (document.hidden) return;
         found.reload();
-        ask(Math.min(PAUSE_MOST_MS, pauseMs * (hasFailed.current ? 2 : GROWTH)));
+        ask(Math.min(PAUSE_MAX_MS, pauseMs * (hasFailed.current ? 2 : GROWTH)));
       }, pauseMs);
     };
     const begin = () => ask(firstPauseMs);

@@ -8,7 +8,7 @@ import type { ClusterEvent } from './live.ts';
 /** A poll or a meeting with more members than this has a crowd. */
 const CROWD = 200;
 /** The stream is too busy with more of their events in a minute. */
-const EVENTS_MOST = 300;
+const EVENTS_MAX = 300;
 const MINUTE_MS = 60_000;
 /** It is quiet again with fewer log entries between two heartbeats, which are 15 s apart. */
 const QUIET_ENTRIES = 15;
@@ -40,7 +40,7 @@ export function noteEvents(events: ClusterEvent[]) {
   if (thinned || many.length === 0) return false;
   if (!isCrowded()) counted = { since: Date.now(), events: 0 };
   counted.events += many.length;
-  if (counted.events > EVENTS_MOST) thinned = { beat: null };
+  if (counted.events > EVENTS_MAX) thinned = { beat: null };
   return thinned !== null;
 }
 

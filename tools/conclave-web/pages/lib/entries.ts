@@ -21,10 +21,10 @@ export type Given = Api.AnswerInput | Api.CastAnswer;
 /** A word, a score, the approved options, a ranking, or the score of each option. */
 export type GivenValue = Api.ChoiceInput | Api.Choice;
 
-export const MOST_BYTES = 8192;
-const HIDDEN_BALLOTS_MOST = 16;
+export const BYTES_MAX = 8192;
+const HIDDEN_BALLOTS_MAX = 16;
 /** The most characters of an answer that fit on the button that casts it. */
-const BUTTON_MOST = 24;
+const BUTTON_MAX = 24;
 
 /** Returns the initial text of a reason: the headings that the rule demands. */
 const template = ({ rule }: Api.Tally) =>
@@ -109,7 +109,7 @@ export function leastBytes(question: Api.Tally, entry: Entry) {
 }
 
 export const mostBytes = ({ rule }: Api.Tally) =>
-  rule.rationale.mode === 'none' ? MOST_BYTES : Number(rule.rationale.max);
+  rule.rationale.mode === 'none' ? BYTES_MAX : Number(rule.rationale.max);
 
 /** Returns an error message for the reason, or ''. */
 function checkReason(question: Api.Tally, entry: Entry): string {
@@ -245,7 +245,7 @@ export function buttonWords(questions: Api.Tally[], voter: Api.Voter, entries: E
   const approved = approvedIn(answer.a);
   if (question.method !== 'approval' || approved.length > 1) return null;
   const title = approved.length === 0 ? noneWords(question.none) : titleOf(question, approved[0]);
-  return title && title.length <= BUTTON_MOST ? title : null;
+  return title && title.length <= BUTTON_MAX ? title : null;
 }
 
 /** Returns true if a ballot with these answers cannot be changed later. */
@@ -258,5 +258,5 @@ export const isFinal = ({ questions, hidden }: Api.Poll, answers: { q: string }[
 /** Returns true if the member can cast another ballot after this one. */
 export function mayReplace(poll: Api.Poll, { answers, next_number: next = '1' }: Api.Ballot) {
   if (poll.hidden && next === '1') return true; // the second round has begun
-  return !isFinal(poll, answers) && Number(next) <= HIDDEN_BALLOTS_MOST;
+  return !isFinal(poll, answers) && Number(next) <= HIDDEN_BALLOTS_MAX;
 }

@@ -1,13 +1,13 @@
 // The geometry of a half circle of seats, as in a parliament, in a picture of 220 by 118 units.
 
 /** With more members, each seat stands for several of them. */
-export const SEATS_MOST = 200;
+export const SEATS_MAX = 200;
 
 const CENTRE = { x: 110, y: 108 };
 const OUTER = 99;
 /** The distance from the outer to the inner row. The space inside is for a number. */
 const DEPTH = 36;
-const GAP_MOST = 22;
+const GAP_MAX = 22;
 
 const sumOf = (numbers: number[]) => numbers.reduce((sum, number) => sum + number, 0);
 
@@ -30,7 +30,7 @@ export function apportion(sizes: number[], total: number) {
 /** Returns the centres of `count` seats from left to right, and the radius of a seat. */
 export function hemicycle(count: number) {
   for (let rows = 1; ; rows++) {
-    const gap = Math.min(GAP_MOST, DEPTH / (rows - 1));
+    const gap = Math.min(GAP_MAX, DEPTH / (rows - 1));
     const radii = Array.from({ length: rows }, (_, row) => OUTER - row * gap);
     const room = radii.map((radius) => Math.floor((Math.PI * radius) / (0.9 * gap)) + 1);
     if (sumOf(room) < count) continue;

@@ -16,7 +16,7 @@ export type ClusterEvent = Api.Event & Partial<Record<Subjects, string>>;
 export type State = 'connecting' | 'live' | 'waiting';
 
 const RETRY_MS = 500;
-const RETRY_MOST_MS = 15_000;
+const RETRY_MAX_MS = 15_000;
 const CHECK_MS = 5000;
 // Reconnect if nothing arrives for this long. The server sends something every 15 s.
 const SILENT_MS = 40_000;
@@ -197,10 +197,10 @@ export async function follow() {
     } else if (lost instanceof Problem && !lost.isTemporary) {
       // The event stream was refused permanently, so poll: reload all answers periodically.
       publish(null);
-      waitMs = RETRY_MOST_MS;
+      waitMs = RETRY_MAX_MS;
     } else {
       become('waiting');
-      waitMs = Math.min(2 * waitMs, RETRY_MOST_MS);
+      waitMs = Math.min(2 * waitMs, RETRY_MAX_MS);
     }
     await pause(waitMs * (0.5 + Math.random()));
   }

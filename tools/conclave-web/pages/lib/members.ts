@@ -14,9 +14,9 @@ export type Selection = Partial<Record<'status' | 'kind' | 'group' | 'named', st
 };
 
 /** The limits of one request: of a search, of `any_name`, and of the headers. */
-const WORDS_MOST = 8;
-const NAMES_MOST = 50;
-const ADDRESS_MOST = 4000;
+const WORDS_MAX = 8;
+const NAMES_MAX = 50;
+const ADDRESS_MAX = 4000;
 
 export const changesMembers = (event: ClusterEvent) =>
   changesMember(event) || event.type === 'constitution.adopted';
@@ -54,7 +54,7 @@ export const searchWords = (name: string) =>
   name
     .split(/[\s,]+/)
     .filter(Boolean)
-    .slice(0, WORDS_MOST)
+    .slice(0, WORDS_MAX)
     .join(' ');
 
 /** Returns the members who have one of these names, in any order of its words. */
@@ -63,9 +63,9 @@ export async function membersWithNames(names: string[]) {
   const found: Api.Member[] = [];
   while (left.length > 0) {
     const some: string[] = [];
-    while (left.length > 0 && some.length < NAMES_MOST) {
+    while (left.length > 0 && some.length < NAMES_MAX) {
       some.push(...left.splice(-1));
-      if (encodeURIComponent(some.join()).length > ADDRESS_MOST) break;
+      if (encodeURIComponent(some.join()).length > ADDRESS_MAX) break;
     }
     found.push(...(await list('members', { any_name: some }, 'id')));
   }

@@ -5,9 +5,9 @@ import { get } from './api.ts';
 import { membersSpelled } from './member_id.ts';
 
 const SMALL_TEAM = 200;
-const FOUND_MOST = 6;
+const FOUND_MAX = 6;
 /** The cluster ignores further mentions in a text. */
-export const MENTIONS_MOST = 32;
+export const MENTIONS_MAX = 32;
 
 const AT = /(?<![\w.+\-%/\\@])@/.source;
 const MENTION = new RegExp(`${AT}([A-Za-z0-9](?:[\\w.:+-]{0,62}\\w)?)(?!\\w)`);
@@ -64,15 +64,15 @@ export async function findMembers(start: string): Promise<Api.Member[]> {
     return known
       .filter(fits)
       .filter(({ status }) => status !== 'revoked' && status !== 'historic')
-      .slice(0, FOUND_MOST);
+      .slice(0, FOUND_MAX);
   }
   if (start === '') return [];
   const [exact, following] = await Promise.all([
     membersSpelled(start),
-    get('members', { after: start, limit: FOUND_MOST }),
+    get('members', { after: start, limit: FOUND_MAX }),
   ]);
   return [...exact, ...following.items.filter(({ id }) => id.startsWith(start))].slice(
     0,
-    FOUND_MOST,
+    FOUND_MAX,
   );
 }

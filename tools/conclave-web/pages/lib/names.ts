@@ -12,7 +12,7 @@ import { dateOf } from './time.tsx';
 
 const SMALL_GROUP = 200;
 /** The most members that one request can name. */
-const IDS_MOST = 50;
+const IDS_MAX = 50;
 
 /** Null for a member who does not exist, or who could not be loaded. */
 const known = new Map<string, Api.Member | null>();
@@ -43,8 +43,8 @@ async function fetchWanted() {
   const ids = [...wanted];
   wanted.clear();
   for (const id of ids) if (!known.has(id)) known.set(id, null);
-  for (let from = 0; from < ids.length; from += IDS_MOST) {
-    const { items } = await get('members', { ids: ids.slice(from, from + IDS_MOST) });
+  for (let from = 0; from < ids.length; from += IDS_MAX) {
+    const { items } = await get('members', { ids: ids.slice(from, from + IDS_MAX) });
     for (const member of items) known.set(member.id, member);
   }
 }

@@ -7,7 +7,7 @@ import { membersWithNames } from './members.ts';
 import { changesMember } from './people.ts';
 import { useSettled } from './settled.ts';
 
-const ADDRESSES_MOST = 1000; // of one request
+const ADDRESSES_MAX = 1000; // of one request
 
 type Known = {
   asked: Set<string>;
@@ -17,8 +17,8 @@ type Known = {
 
 async function lookUp(known: Known, names: string[], hasMailer: boolean) {
   const members = await membersWithNames(names);
-  for (let from = 0; hasMailer && from < members.length; from += ADDRESSES_MOST) {
-    const ids = members.slice(from, from + ADDRESSES_MOST).map(({ id }) => id);
+  for (let from = 0; hasMailer && from < members.length; from += ADDRESSES_MAX) {
+    const ids = members.slice(from, from + ADDRESSES_MAX).map(({ id }) => id);
     // Addresses only tell members of one name apart, so a mailer that is down must stop nobody.
     for (const found of await memberAddresses(ids).catch(() => []))
       known.addresses.set(found.id, found);

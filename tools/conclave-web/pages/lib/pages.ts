@@ -6,7 +6,7 @@ import type { ClusterEvent } from './live.ts';
 
 const PAGE = 100;
 /** The largest page that the API returns. */
-const PAGE_MOST = 1000;
+const PAGE_MAX = 1000;
 
 /** The field of the last item whose value is the parameter `after` of the next page. */
 type Cursor<R extends ListRoute> = keyof Item<R>;
@@ -50,7 +50,7 @@ export const readList = <R extends ListRoute>(
   cursor: Cursor<R>,
   most: number,
   begun?: Beginning<R>,
-) => read(route, params, cursor, (items) => Math.min(PAGE_MOST, most - items), begun);
+) => read(route, params, cursor, (items) => Math.min(PAGE_MAX, most - items), begun);
 
 /** Returns the items of a whole list, at most 10,000. */
 export const list = async <R extends ListRoute>(route: R, params: ParamsOf<R>, cursor: Cursor<R>) =>

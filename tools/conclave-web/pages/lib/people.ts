@@ -26,7 +26,7 @@ export const idFrom = (text: string) =>
     .slice(0, 48);
 
 /** The longest name that a field takes. The cluster's limit is 128 bytes. */
-export const NAME_MOST = 60;
+export const NAME_MAX = 60;
 
 /** Returns the name to greet somebody with: "Mira" for "Mira Primer", but not "Dr." or "Lee,". */
 export const callingName = (name: string) =>

@@ -8,7 +8,7 @@ import papa from 'papaparse';
 import { foldedName } from './people.ts';
 
 const NAME_BYTES = 128; // LIMIT_NAME_BYTES
-const ADDRESS_MOST = 254; // RFC 5321, section 4.5.3.1.3
+const ADDRESS_MAX = 254; // RFC 5321, section 4.5.3.1.3
 
 /** A person of the list. `source` is the text that they were read from. */
 export type Listed = {
@@ -48,7 +48,7 @@ function listed(source: string, name: string, address = ''): Listed {
   const person = { source: source.trim(), name, address };
   if (!/\p{L}/u.test(name)) return { ...person, name: '', fault: 'no name' };
   if (new TextEncoder().encode(name).length > NAME_BYTES) return { ...person, fault: 'long name' };
-  if (address && (!ADDRESS.test(address) || address.length > ADDRESS_MOST))
+  if (address && (!ADDRESS.test(address) || address.length > ADDRESS_MAX))
     return { ...person, fault: 'bad address' };
   return person;
 }

@@ -4,12 +4,12 @@ import { get } from './api.ts';
 import { changesMember } from './people.ts';
 
 /** Of a larger group nobody is named, and it never lacks reviewers in practice. */
-const HOLDERS_MOST = 100;
+const HOLDERS_MAX = 100;
 
 async function holdersOf(groups: string[]) {
   if (groups.includes('members')) return null;
   const pages = await Promise.all(
-    groups.map((group) => get('groups/{group}/holders', { group, limit: HOLDERS_MOST })),
+    groups.map((group) => get('groups/{group}/holders', { group, limit: HOLDERS_MAX })),
   );
   if (pages.some(({ more }) => more)) return null;
   const holders = pages.flatMap(({ items }) => items).filter(({ active }) => active);

@@ -14,7 +14,7 @@ import { errorOf } from './problem.ts';
 type Group = { first: Api.Comment; replies: Api.Comment[]; answers: string | null };
 
 export const PAGE = 50;
-const LIST_MOST = 1000;
+const LIST_MAX = 1000;
 
 const byNumber = (a: Api.Comment, b: Api.Comment) => Number(a.comment) - Number(b.comment);
 
@@ -154,7 +154,7 @@ class Part {
   reload() {
     return this.run(async () => {
       await this.count();
-      const wanted = Math.min(Math.max(this.items.length, PAGE), LIST_MOST);
+      const wanted = Math.min(Math.max(this.items.length, PAGE), LIST_MAX);
       this.items = await this.list(
         this.items.length === 0
           ? { last: PAGE }

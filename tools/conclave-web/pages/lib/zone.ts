@@ -12,7 +12,7 @@ const YEARS = 64;
  */
 const YEARS_BEFORE = 10;
 /** The most changes of the offset that the cluster accepts (LIMIT_ZONE_CHANGES). */
-const CHANGES_MOST = 128;
+const CHANGES_MAX = 128;
 
 /**
  * Returns a function from seconds since 1970 to the zone's offset in seconds. Throws a RangeError
@@ -44,7 +44,7 @@ export function zoneOf(name: string, firstMs: number) {
   const from = Math.max(earlier, later - YEARS_BEFORE * YEAR_S) - 8 * DAY_S;
   const changes: [number, number][] = [];
   let offset = offsetAt(from);
-  for (let day = from; day < from + YEARS * YEAR_S && changes.length < CHANGES_MOST; day += DAY_S) {
+  for (let day = from; day < from + YEARS * YEAR_S && changes.length < CHANGES_MAX; day += DAY_S) {
     let [before, after] = [day, day + DAY_S];
     if (offsetAt(after) === offset) continue;
     while (after - before > 1) {

@@ -13,7 +13,7 @@ import { Act } from './act.tsx';
 import { Tick, toggled } from './choices.tsx';
 import { Name } from './person.tsx';
 
-const EFFECTS_MOST = 64; // of one proposal
+const EFFECTS_MAX = 64; // of one proposal
 
 function Together() {
   const [spared, setSpared] = useState<string[]>([]);
@@ -21,7 +21,7 @@ function Together() {
   // needs the power `membership`.
   const joined = useLoaded(
     'applicants who have joined',
-    () => readList('members', { applicants: true, invitation: 'none' }, 'id', EFFECTS_MOST),
+    () => readList('members', { applicants: true, invitation: 'none' }, 'id', EFFECTS_MAX),
     changesMember,
   );
   const ids = joined.value?.items.map(({ id }) => id) ?? [];

@@ -20,10 +20,10 @@ import { Withhold } from './withhold.tsx';
 import { Writing } from './writing.tsx';
 
 const WARNS_FOR_MS = 86_400_000; // only newer comments show warnings, which cost a request
-const COMMENT_MOST = 16_384;
-const REASON_MOST = 4096;
+const COMMENT_MAX = 16_384;
+const REASON_MAX = 4096;
 
-const EXCERPT_MOST = 100;
+const EXCERPT_MAX = 100;
 
 function State({ comment: { kind, open, resolved } }: { comment: Api.Comment }) {
   const name = {
@@ -44,15 +44,15 @@ function State({ comment: { kind, open, resolved } }: { comment: Api.Comment }) 
 
 /** Shows the beginning of a comment in one line. */
 export function Excerpt({ comment: { body, hidden } }: { comment: Api.Comment }) {
-  const line = (body ?? '').replaceAll(/\s+/g, ' ').slice(0, 4 * EXCERPT_MOST);
+  const line = (body ?? '').replaceAll(/\s+/g, ' ').slice(0, 4 * EXCERPT_MAX);
   const ids = splitMentions(line).filter((_, at) => at % 2 === 1);
   const nameOf = useNames(ids);
   const letters = [...withNames(line, new Map(ids.map((id) => [id, nameOf(id)])))];
   if (hidden) return <>{t('(a hidden comment)')}</>;
   return (
     <bdi>
-      {letters.slice(0, EXCERPT_MOST).join('')}
-      {letters.length > EXCERPT_MOST && ' …'}
+      {letters.slice(0, EXCERPT_MAX).join('')}
+      {letters.length > EXCERPT_MAX && ' …'}
     </bdi>
   );
 }
@@ -342,7 +342,7 @@ export function CommentItem({
             label={t('Your text')}
             button={t('Save')}
             text={body ?? ''}
-            most={COMMENT_MOST}
+            most={COMMENT_MAX}
             send={edit}
             close={close}
           />
@@ -360,7 +360,7 @@ export function CommentItem({
           <Ask
             label={t('Why do you hide it? Everybody can read this.')}
             button={t('Hide')}
-            most={REASON_MOST}
+            most={REASON_MAX}
             send={hide}
             close={close}
           />

@@ -9,7 +9,7 @@ import { submitOnce } from '../lib/submit_once.ts';
 import { Failure } from './parts.tsx';
 import { bytesOf, Writing } from './writing.tsx';
 
-const COMMENT_MOST = 16_384;
+const COMMENT_MAX = 16_384;
 
 /** Returns the kinds of comments, each with its name and what it does. */
 const kinds = (): [Api.Comment['kind'], string, string][] => [
@@ -51,7 +51,7 @@ export function Compose({
         <a href="/sign-in">{t('Sign in to take part in the discussion')}</a>
       </p>
     );
-  const ready = draft.text.trim() !== '' && bytesOf(draft.text) <= COMMENT_MOST && !sending;
+  const ready = draft.text.trim() !== '' && bytesOf(draft.text) <= COMMENT_MAX && !sending;
   const send = async () => {
     if (!ready) return;
     setSending(true);
@@ -84,7 +84,7 @@ export function Compose({
         label={label}
         value={draft.text}
         change={(text) => setDraft({ ...draft, text })}
-        most={COMMENT_MOST}
+        most={COMMENT_MAX}
         focus={focus}
         rows={2}
         submit={send}

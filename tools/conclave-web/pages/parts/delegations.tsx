@@ -15,12 +15,12 @@ import { MemberPicker } from './member_picker.tsx';
 import { Empty, Loaded, Section } from './parts.tsx';
 import { Name } from './person.tsx';
 
-const MOST = 1000;
+const LISTED_MAX = 1000;
 
 const useDelegations = (params: Params, member: string) =>
   useAnswer(
     'delegations',
-    { ...params, limit: MOST },
+    { ...params, limit: LISTED_MAX },
     (event) => event.type === 'delegation.changed' && (params.to ? true : event.member === member),
   );
 
@@ -148,7 +148,7 @@ function NewDelegation({ member }: { member: string }) {
 
   const polls = useAnswer(
     draft.scope === 'poll' ? 'polls' : null,
-    { state: 'open', member, limit: MOST },
+    { state: 'open', member, limit: LISTED_MAX },
     (event) => event.type.startsWith('poll.'),
   );
   const open = (polls.value?.items ?? []).map(({ id, title }): [string, string] => [id, title]);

@@ -3,7 +3,7 @@ import { useAnswer } from '../lib/answer.ts';
 import { MEETING_MINUTES, type Row } from '../lib/effect_rows.ts';
 import { t } from '../lib/language.tsx';
 import { useNames } from '../lib/names.ts';
-import { keysInForce, NAME_MOST, sparesInForce } from '../lib/people.ts';
+import { keysInForce, NAME_MAX, sparesInForce } from '../lib/people.ts';
 import { dateTime, timeZone } from '../lib/time.tsx';
 import { Choice, Input } from './input.tsx';
 import { keyName } from './key_list.tsx';
@@ -104,7 +104,7 @@ export function EffectFields(props: Props) {
       return (
         <>
           <Member {...props} />
-          <Input label={t('Name')} maxlength={NAME_MOST} {...field} />
+          <Input label={t('Name')} maxlength={NAME_MAX} {...field} />
         </>
       );
     case 'key':

@@ -11,7 +11,7 @@ import { Act } from './act.tsx';
 import { Input } from './input.tsx';
 import { Name } from './person.tsx';
 
-const EXTENSIONS_MOST = 3;
+const EXTENSIONS_MAX = 3;
 const DAY_MS = 86_400_000;
 
 function Form({ poll }: { poll: Api.Poll }) {
@@ -56,7 +56,7 @@ function Offer({ poll }: { poll: Api.Poll }) {
   }).value;
   const may = poll.extend_until
     ? proposal && isManager(reader, proposal)
-    : mayEnd && Number(poll.extended ?? 0) < EXTENSIONS_MOST;
+    : mayEnd && Number(poll.extended ?? 0) < EXTENSIONS_MAX;
   return may ? <Form key={poll.closes_at} poll={poll} /> : null;
 }
 

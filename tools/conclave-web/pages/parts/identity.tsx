@@ -12,7 +12,7 @@ import { Field, Section } from './parts.tsx';
 
 type Props = { cluster: Api.Paths['cluster'] };
 
-const LOGO_BYTES_MOST = 32 * 1024;
+const LOGO_BYTES_MAX = 32 * 1024;
 
 /** Returns the picture as the largest square PNG that fits. This also drops a photo's metadata. */
 async function logoOf(file: File) {
@@ -27,7 +27,7 @@ async function logoOf(file: File) {
       .getContext('2d')
       ?.drawImage(picture, (size - width) / 2, (size - height) / 2, width, height);
     const png = await canvas.convertToBlob();
-    if (png.size <= LOGO_BYTES_MOST) return new Uint8Array(await png.arrayBuffer());
+    if (png.size <= LOGO_BYTES_MAX) return new Uint8Array(await png.arrayBuffer());
   }
 }
 

@@ -32,7 +32,7 @@ import {
   type TargetedMouseEvent,
 } from 'preact';
 import { t } from '../lib/language.tsx';
-import { MENTIONS_MOST, splitMentions } from '../lib/mention.ts';
+import { MENTIONS_MAX, splitMentions } from '../lib/mention.ts';
 import { visible } from '../lib/visible.ts';
 
 /**
@@ -51,15 +51,15 @@ type State = {
 /** Each block runs in the direction of its own script. */
 const AUTO = { dir: 'auto' } as const;
 
-const HEADING_MOST = 6;
+const HEADING_MAX = 6;
 /**
  * More columns, or more lists and quotations inside each other, would push words off the screen of
  * a phone.
  */
-const COLUMNS_MOST = 8;
-const NESTING_MOST = 6;
+const COLUMNS_MAX = 8;
+const NESTING_MAX = 6;
 /** The minimum width of a table column fits words of up to this length. Longer words may break. */
-const WORD_MOST = 14;
+const WORD_MAX = 14;
 /** White space and the punctuation of ASCII, which Markdown uses as markup. */
 const MARKS = /[\s!-/:-@[-`{-~]/g;
 /** The only HTML that takes effect. It is the only way to break a line in a table. */
@@ -78,22 +78,22 @@ const COSTLY = /[*_~]{1,2}|[\]<]|[!"'),.:;?]{4}|&\w+;/g;
  * The parser's time grows with the square of the number of marks in a block. Ordinary texts stay
  * far below these limits.
  */
-const MARKS_MOST = 1000;
+const MARKS_MAX = 1000;
 /** The most characters that the parser may scan in all blocks together (see searchedIn). */
-const SEARCHED_MOST = 16_000_000;
+const SEARCHED_MAX = 16_000_000;
 /**
  * The most pictures in a block, because nested pictures cost the parser much more than other
  * markup.
  */
-const PICTURES_MOST = 30;
+const PICTURES_MAX = 30;
 /**
  * The parser's time also grows with the square of the number of lines, list items and quotation
  * marks in a text.
  */
-const STARTS_MOST = 4000;
+const STARTS_MAX = 4000;
 /** The marks of lists, quotations and footnotes at the start of a line. */
 const PREFIX = /^(?:[ \t]*(?:>|\[\^[^\]\s]+]:|(?:[-*+]|\d{1,9}[.)])(?=\s)))+/gm;
-const DEPTH_MOST = 15;
+const DEPTH_MAX = 15;
 const FAR_INDENTED = /^(?:\t{16,}|[ \t]{60,})(?:[-*+>]|\d{1,9}[.)])/m;
 
 const countOf = (pattern: RegExp, text: string) => text.match(pattern)?.length ?? 0;
@@ -114,12 +114,12 @@ export function isTooComplex(text: string) {
   const blocks = text.split(/\n[ \t]*\n/);
   return (
     FAR_INDENTED.test(text) ||
-    depths.some((depth) => depth > DEPTH_MOST) ||
-    countOf(/\n/g, text) + sumOf(depths) > STARTS_MOST ||
+    depths.some((depth) => depth > DEPTH_MAX) ||
+    countOf(/\n/g, text) + sumOf(depths) > STARTS_MAX ||
     blocks.some(
-      (block) => countOf(COSTLY, block) > MARKS_MOST || countOf(/!\[/g, block) > PICTURES_MOST,
+      (block) => countOf(COSTLY, block) > MARKS_MAX || countOf(/!\[/g, block) > PICTURES_MAX,
     ) ||
-    sumOf(blocks.map(searchedIn)) > SEARCHED_MOST
+    sumOf(blocks.map(searchedIn)) > SEARCHED_MAX
   );
 }
 
@@ -173,7 +173,7 @@ const htmlOf = (html: string) =>
 function headingLevel(depth: number, { level, outline }: State) {
   while (outline.length > 0 && outline[outline.length - 1] >= depth) outline.pop();
   outline.push(depth);
-  return Math.min(level + outline.length - 1, HEADING_MOST);
+  return Math.min(level + outline.length - 1, HEADING_MAX);
 }
 
 const childrenOf = ({ children }: { children: Node[] }, state: State) =>
@@ -296,7 +296,7 @@ function widthsOf(rows: ComponentChildren[][]) {
     row.forEach((cell, i) => {
       letters[i] = textOf(cell)
         .split(/[ \n]/)
-        .reduce((most, word) => Math.max(most, Math.min(word.length, WORD_MOST)), letters[i] ?? 1);
+        .reduce((most, word) => Math.max(most, Math.min(word.length, WORD_MAX)), letters[i] ?? 1);
     });
   }
   const widths = letters.map((count) => count + 2); // with the gap to the next column
@@ -342,7 +342,7 @@ function textWithMentions(text: string, { Mention, mentioned }: State) {
   if (!Mention) return text;
   return splitMentions(text).map((part, at) => {
     if (at % 2 === 0) return part;
-    if (mentioned.size < MENTIONS_MOST) mentioned.add(part);
+    if (mentioned.size < MENTIONS_MAX) mentioned.add(part);
     const mark = `@${part}`;
     return mentioned.has(part) ? h('span', { 'data-mark': mark }, h(Mention, { id: part })) : mark;
   });
@@ -393,7 +393,7 @@ function element(node: Node, state: State): ComponentChildren {
 }
 
 function isTooWide(node: Node, nesting = 0): boolean {
-  if (nesting > NESTING_MOST || (node.type === 'tableRow' && node.children.length > COLUMNS_MOST))
+  if (nesting > NESTING_MAX || (node.type === 'tableRow' && node.children.length > COLUMNS_MAX))
     return true;
   const inner = nesting + Number(['list', 'blockquote', 'footnoteDefinition'].includes(node.type));
   return 'children' in node && node.children.some((child) => isTooWide(child, inner));

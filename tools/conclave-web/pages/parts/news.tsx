@@ -5,7 +5,7 @@ import { useAnswer } from '../lib/answer.ts';
 import { keep, readKept } from '../lib/kept.ts';
 import { t } from '../lib/language.tsx';
 
-const COUNTED_MOST = 100;
+const COUNTED_MAX = 100;
 
 export function News({
   proposal,
@@ -24,7 +24,7 @@ export function News({
   const comments = useAnswer(seen ? 'comments' : null, {
     on,
     since: seen && seen.time + 1,
-    limit: COUNTED_MOST,
+    limit: COUNTED_MAX,
   });
   const last = useAnswer(
     'comments',

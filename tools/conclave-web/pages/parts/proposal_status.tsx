@@ -17,7 +17,7 @@ import { Status } from './parts.tsx';
 import { Name } from './person.tsx';
 import { LastRoute } from './way.tsx';
 
-const NAMED_MOST = 6;
+const NAMED_MAX = 6;
 
 type Props = { proposal: Api.ProposalGetAnswer; reviews: Api.Review[]; reader: Reader };
 
@@ -149,7 +149,7 @@ function InReview({ proposal, reviews, reader, step }: Props & { step: Api.Step 
       </Status>
     );
   }
-  const names = awaited && awaited.length > 0 && awaited.length <= NAMED_MOST && (
+  const names = awaited && awaited.length > 0 && awaited.length <= NAMED_MAX && (
     <Listed
       items={awaited.map((id) => (
         <Name id={id} />

@@ -7,7 +7,7 @@ import type { ClusterEvent } from '../lib/live.ts';
 import { Quoted } from './comment.tsx';
 import { Status } from './parts.tsx';
 
-const OPEN_MOST = 5;
+const OPEN_MAX = 5;
 const LATEST = 2;
 
 type Subject = { id: string; title: string };
@@ -48,7 +48,7 @@ export function ProposalTalk({ id, title, isNamed }: Subject & { isNamed: boolea
   const on = `proposal/${id}`;
   const count = Number(useCount(on)?.comments ?? 0);
   const route = count > 0 ? 'comments' : null;
-  const open = useAnswer(route, { on, open: true, limit: OPEN_MOST }, about(on)).value?.items ?? [];
+  const open = useAnswer(route, { on, open: true, limit: OPEN_MAX }, about(on)).value?.items ?? [];
   const last = useAnswer(route, { on, last: LATEST }, about(on)).value?.items ?? [];
   const others = last.filter((comment) => !comment.open && !comment.hidden);
   return (

@@ -10,7 +10,7 @@ import {
   mayReview,
   mayVeto,
   meansVeto,
-  MOST_BYTES,
+  BYTES_MAX,
   mostBytes,
 } from '../lib/entries.ts';
 import { locale, t, tx } from '../lib/language.tsx';
@@ -27,7 +27,7 @@ import { Field, Loaded } from './parts.tsx';
 import { Face, Name } from './person.tsx';
 
 /** A longer text is folded, because it would push the ballot off the screen of a phone. */
-const UNFOLDED_MOST = 500;
+const UNFOLDED_MAX = 500;
 
 /** Shows the proposal of a question, in the revision under vote. */
 function ProposalOf({ id, revision, isWhole }: { id: string; revision: string; isWhole: boolean }) {
@@ -40,7 +40,7 @@ function ProposalOf({ id, revision, isWhole }: { id: string; revision: string; i
         return (
           <div class="stack tight">
             <AmendedBy proposal={found} />
-            {isWhole || (body ?? '').length <= UNFOLDED_MOST ? (
+            {isWhole || (body ?? '').length <= UNFOLDED_MAX ? (
               text
             ) : (
               <details>
@@ -142,7 +142,7 @@ export const VetoWarning = ({ question }: { question: Api.Tally }) => (
   <p class="note warn">{question.words?.veto_warning}</p>
 );
 
-const MOST_BUTTONS = 11;
+const BUTTONS_MAX = 11;
 
 type AnswerProps = {
   name: string;
@@ -156,7 +156,7 @@ type AnswerProps = {
 function Score({ rule, ...props }: AnswerProps) {
   const { name, value, choose, wrong } = props;
   const [min, max] = [Number(rule.min), Number(rule.max)];
-  if (max - min < MOST_BUTTONS) {
+  if (max - min < BUTTONS_MAX) {
     const scores = Array.from({ length: max - min + 1 }, (_, i): Offer => [
       String(min + i),
       (min + i).toLocaleString(locale),
@@ -217,7 +217,7 @@ function reasonHelp(question: Api.Tally, entry: Entry) {
         { one: 'At least {count} character.', other: 'At least {count} characters.' },
         { count: least },
       ),
-    most < MOST_BYTES &&
+    most < BYTES_MAX &&
       t(
         { one: 'At most {count} character.', other: 'At most {count} characters.' },
         { count: most },

@@ -15,7 +15,7 @@ import { Face, Name } from './person.tsx';
 import { Withhold } from './withhold.tsx';
 import { bytesOf, Writing } from './writing.tsx';
 
-const REASON_MOST = 4096;
+const REASON_MAX = 4096;
 
 /** Shows the form for a review. `former` is the reader's earlier review in this step. */
 export function ReviewForm({
@@ -44,7 +44,7 @@ export function ReviewForm({
       sending ||
       lacksPlan ||
       draft.verdict === '' ||
-      bytesOf(draft.reason) > REASON_MOST
+      bytesOf(draft.reason) > REASON_MAX
     )
       return;
     setSending(true);
@@ -95,7 +95,7 @@ export function ReviewForm({
         label={draft.verdict === 'object' ? t('Your reason') : t('Your reason (optional)')}
         value={draft.reason}
         change={(reason) => setDraft({ ...draft, reason })}
-        most={REASON_MOST}
+        most={REASON_MAX}
         rows={3}
         wrong={wrong}
       />

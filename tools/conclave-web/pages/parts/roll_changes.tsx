@@ -11,9 +11,9 @@ type Change = Api.Decision['roll_changes'][number];
 type Kind = Change['what'];
 
 /** The cluster records this many joins and new links, and this many other changes. */
-const JOINS_MOST = 1000;
-const OTHERS_MOST = 100;
-const NAMED_MOST = 8;
+const JOINS_MAX = 1000;
+const OTHERS_MAX = 100;
+const NAMED_MAX = 8;
 
 const isJoin = (kind: Kind) => kind === 'joined' || kind === 'reinvited';
 
@@ -43,7 +43,7 @@ function OfKind({ kind, changes }: { kind: Kind; changes: Change[] }) {
       ))}
     />
   );
-  if (members.length <= NAMED_MOST || !isJoin(kind)) return <small>{sentences(names)[kind]}</small>;
+  if (members.length <= NAMED_MAX || !isJoin(kind)) return <small>{sentences(names)[kind]}</small>;
   const count = members.length;
   return (
     <details class="printed">
@@ -69,7 +69,7 @@ export function RollChanges({ changes }: { changes: Change[] }) {
       {kinds.map(([kind, ofKind]) => (
         <OfKind key={kind} kind={kind} changes={ofKind} />
       ))}
-      {(joins >= JOINS_MOST || changes.length - joins >= OTHERS_MOST) && (
+      {(joins >= JOINS_MAX || changes.length - joins >= OTHERS_MAX) && (
         <small>{t('There may have been more changes than the record can hold.')}</small>
       )}
       <small>{t('The list of voters stayed as it was at the beginning.')}</small>

@@ -1,7 +1,7 @@
 // Pictures of turnout and of votes, with a seat for each member. Seats differ in shape as well as
 // in colour.
 import type * as Api from 'conclave-client/answers.ts';
-import { apportion, hemicycle, SEATS_MOST } from '../lib/hemicycle.ts';
+import { apportion, hemicycle, SEATS_MAX } from '../lib/hemicycle.ts';
 import { locale, t } from '../lib/language.tsx';
 import { votesOn } from '../lib/tally.ts';
 
@@ -31,7 +31,7 @@ export function Seats({
 }) {
   const sizes = groups.map(([, size]) => Math.max(0, size));
   const members = sizes.reduce((sum, size) => sum + size, 0);
-  const kinds = apportion(sizes, Math.min(members, SEATS_MOST)).flatMap((count, i) =>
+  const kinds = apportion(sizes, Math.min(members, SEATS_MAX)).flatMap((count, i) =>
     Array.from({ length: count }, () => groups[i][0]),
   );
   const { seats, radius } = hemicycle(kinds.length);

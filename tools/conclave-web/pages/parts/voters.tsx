@@ -12,10 +12,10 @@ import { Loaded, More, Section } from './parts.tsx';
 import { Face, Name } from './person.tsx';
 import { Withhold } from './withhold.tsx';
 
-const WHOLE_MOST = 200; // voters of a poll whose lists are loaded whole
+const WHOLE_MAX = 200; // voters of a poll whose lists are loaded whole
 const PAGE = 50; // of a larger poll
 const SHOWN = 10;
-const UNFOLDED_MOST = 6; // different answers
+const UNFOLDED_MAX = 6; // different answers
 
 /** Shows the member who cast a ballot, and the AI model if the ballot names one. */
 const Voter = ({ ballot: { member, by } }: { ballot: Api.Ballot }) => (
@@ -30,7 +30,7 @@ const Voter = ({ ballot: { member, by } }: { ballot: Api.Ballot }) => (
   </>
 );
 
-const stepOf = ({ roll }: Api.Poll) => (Number(roll.heads) <= WHOLE_MOST ? WHOLE_MOST : PAGE);
+const stepOf = ({ roll }: Api.Poll) => (Number(roll.heads) <= WHOLE_MAX ? WHOLE_MAX : PAGE);
 const about = (poll: Api.Poll) => (event: ClusterEvent) => event.poll === poll.id;
 
 /** Returns the poll with only the questions that a ballot answers. */
@@ -68,7 +68,7 @@ function Silent({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] }) {
         ))}
     </ul>
   );
-  if (groups.length <= UNFOLDED_MOST) return list;
+  if (groups.length <= UNFOLDED_MAX) return list;
   const count = ballots.length;
   return (
     <details class="printed">

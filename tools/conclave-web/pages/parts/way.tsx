@@ -15,7 +15,7 @@ type Props = { proposal: Api.Proposal };
 type Leg = { name: string; note?: string | false; state: 'done' | 'now' | 'later' | 'missed' };
 
 /** Routes can repeat steps, so the line of steps shows only this many past ones. */
-const PAST_MOST = 5;
+const PAST_MAX = 5;
 
 const ICONS: Record<TrackStep['kind'], IconName> = {
   review: 'eye',
@@ -68,7 +68,7 @@ const legAhead = (each: TrackStep, step: Api.Step, isNow: boolean): Leg => ({
 function legsByRoutes(step: Api.Step, steps: TrackStep[], history: Api.PastStep[]): Leg[] {
   const past = history
     .filter(({ end }) => end !== '' && end !== 'restarted')
-    .slice(-PAST_MOST)
+    .slice(-PAST_MAX)
     .map(({ step: name, end, outcome }): Leg => {
       const isDone = end === 'done' || outcome === 'done' || outcome === 'passed';
       const notes: Record<string, string> = {

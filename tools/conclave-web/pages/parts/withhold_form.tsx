@@ -8,9 +8,9 @@ import { submitOnce } from '../lib/submit_once.ts';
 import { Choice, Input } from './input.tsx';
 import { Action } from './parts.tsx';
 
-const TEXTS_MOST = 100; // of one command
-const EXCERPT_MOST = 120;
-const REASON_MOST = 256;
+const TEXTS_MAX = 100; // of one command
+const EXCERPT_MAX = 120;
+const REASON_MAX = 256;
 
 type Ground = Api.Withholding['ground'];
 
@@ -26,8 +26,8 @@ export const grounds = (): [Ground, string][] => [
 ];
 
 function excerptOf(text: string) {
-  const letters = [...text.slice(0, 4 * EXCERPT_MOST)];
-  return letters.length > EXCERPT_MOST ? `${letters.slice(0, EXCERPT_MOST).join('')} …` : text;
+  const letters = [...text.slice(0, 4 * EXCERPT_MAX)];
+  return letters.length > EXCERPT_MAX ? `${letters.slice(0, EXCERPT_MAX).join('')} …` : text;
 }
 
 export function WithholdForm({
@@ -51,11 +51,11 @@ export function WithholdForm({
       spared.includes(whole) ? spared.filter((each) => each !== whole) : [...spared, whole],
     );
   const sendFrom = async (at: number): Promise<void> => {
-    const some = chosen.slice(at, at + TEXTS_MOST);
+    const some = chosen.slice(at, at + TEXTS_MAX);
     if (some.length === 0) return close();
     const digests = join(...(await Promise.all(some.map(({ whole }) => sha256(whole)))));
     await submitOnce('text.withhold', { digests, ground, of, reason: reason.trim() || undefined });
-    return sendFrom(at + TEXTS_MOST);
+    return sendFrom(at + TEXTS_MAX);
   };
   const send = async () => {
     if (chosen.length === 0) throw new Error(t('Choose at least one text.'));
@@ -78,7 +78,7 @@ export function WithholdForm({
         help={t("Everybody can read this, so don't repeat the text.")}
         value={reason}
         change={setReason}
-        maxlength={REASON_MOST}
+        maxlength={REASON_MAX}
       />
       <p>
         {t(

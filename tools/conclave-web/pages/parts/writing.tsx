@@ -6,7 +6,7 @@ import { t } from '../lib/language.tsx';
 import { findMember } from '../lib/member_id.ts';
 import {
   findMembers,
-  MENTIONS_MOST,
+  MENTIONS_MAX,
   splitMentions,
   startedMention,
   withIds,
@@ -34,7 +34,7 @@ function useNamedText(value: string, change: (text: string) => void) {
   useEffect(() => {
     const ids = [...new Set(splitMentions(value).filter((_, at) => at % 2 === 1))];
     // A member who cannot be loaded keeps the id, which mentions them all the same.
-    Promise.allSettled(ids.slice(0, MENTIONS_MOST).map(findMember)).then((results) => {
+    Promise.allSettled(ids.slice(0, MENTIONS_MAX).map(findMember)).then((results) => {
       if (isTouched.current) return;
       for (const result of results)
         if (result.status === 'fulfilled' && result.value) nameOf(result.value);

@@ -9,7 +9,7 @@ import { useLoaded } from '../lib/answer.ts';
 import { checkCode, proofOf, readRequest, type DeviceRequest } from '../lib/device.ts';
 import { identityOf, markSeen, useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
-import { NAME_MOST } from '../lib/people.ts';
+import { NAME_MAX } from '../lib/people.ts';
 import { errorOf } from '../lib/problem.ts';
 import { useFragment } from '../lib/router.ts';
 import { Act } from '../parts/act.tsx';
@@ -29,7 +29,7 @@ function Confirm({ member, body }: { member: string; body: Api.MemberAddKeyBody 
   return (
     <>
       {/* The sender of the link chose the name, so it must not look like text of this page. */}
-      {name && <p>{tx('It calls itself “{name}”.', { name: name.slice(0, NAME_MOST) })}</p>}
+      {name && <p>{tx('It calls itself “{name}”.', { name: name.slice(0, NAME_MAX) })}</p>}
       <p>{t('Go on only if you hold the new device, and it shows these letters:')}</p>
       <p class="letters" dir="ltr">
         {checkCode(key)}

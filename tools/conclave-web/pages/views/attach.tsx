@@ -13,7 +13,7 @@ import { ProposalLink } from '../parts/links.tsx';
 import { Failure, Heading, Loaded } from '../parts/parts.tsx';
 import { useTrack } from '../parts/way.tsx';
 import { Writing } from '../parts/writing.tsx';
-import { BODY_MOST, faultsOf, Preview, SignIn, useForm, type Draft } from './submit.tsx';
+import { BODY_MAX, faultsOf, Preview, SignIn, useForm, type Draft } from './submit.tsx';
 import { Rows } from './submit_effects.tsx';
 
 function Form({ main, taken }: { main: Api.ProposalGetAnswer; taken: Api.TakenTrack }) {
@@ -61,7 +61,7 @@ function Form({ main, taken }: { main: Api.ProposalGetAnswer; taken: Api.TakenTr
         label={t('The text as it should be')}
         value={draft.body}
         change={(body) => set({ body })}
-        most={BODY_MOST}
+        most={BODY_MAX}
         rows={12}
         wrong={faults.body}
       />

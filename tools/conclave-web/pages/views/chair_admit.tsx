@@ -7,7 +7,7 @@ import { useLoaded } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { findMember } from '../lib/member_id.ts';
-import { kindWords, NAME_MOST, storedGroups, wrongId } from '../lib/people.ts';
+import { kindWords, NAME_MAX, storedGroups, wrongId } from '../lib/people.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
@@ -43,7 +43,7 @@ function Form({ id, name: proposed, publicKey }: Newcomer) {
       <p>
         {t('Whoever has made this link gets the membership. Do you trust the way that it came?')}
       </p>
-      <Input label={t('Name')} value={name} change={setName} maxlength={NAME_MOST} />
+      <Input label={t('Name')} value={name} change={setName} maxlength={NAME_MAX} />
       {admits && (
         <Choice
           label={t('Status')}
@@ -115,7 +115,7 @@ export function AdmitMember({ search }: { search: URLSearchParams }) {
       <Heading title={t('Admit a member')} />
       <ChairsOnly powers={['membership', 'register']}>
         {key && !wrongId(id) ? (
-          <Admit id={id} name={(search.get('name') ?? '').slice(0, NAME_MOST)} publicKey={key} />
+          <Admit id={id} name={(search.get('name') ?? '').slice(0, NAME_MAX)} publicKey={key} />
         ) : (
           <Failure
             problem={new Error(t('A part of this link is missing. Copy all of it, and try again.'))}

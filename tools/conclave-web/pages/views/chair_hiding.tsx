@@ -13,7 +13,7 @@ const DAY_MS = 24 * HOUR_MS;
 const SECOND_ROUNDS_MS = [HOUR_MS / 6, HOUR_MS, DAY_MS, 3 * DAY_MS, 7 * DAY_MS];
 // As in include/conclave/limits.h
 const HIDDEN_ROLL = 10_000;
-const SECRET_LEAST = 3;
+const SECRET_MIN = 3;
 const SECRET_CELLS = 128;
 const SECRET_RANKED = 30;
 const SECRET_RANKED_ROLL = 400;
@@ -54,7 +54,7 @@ function againstSecret({ questions, roll, hasDelegates }: Planned) {
   if (questions.some(({ policy }) => namesVoters(policy)))
     return t('Its rule needs to know who answered what, for a veto, a review or a reason.');
   if (hasDelegates) return t('Members can let others vote for them.');
-  if (roll && roll.heads < SECRET_LEAST) return t('It has fewer than three voters.');
+  if (roll && roll.heads < SECRET_MIN) return t('It has fewer than three voters.');
   if (roll?.isEven === false) return t('Its voters have different weights.');
   if (rankings.length > 0 && roll && roll.heads > SECRET_RANKED_ROLL)
     return t('It has too many voters.');

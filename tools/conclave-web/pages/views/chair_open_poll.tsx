@@ -40,8 +40,8 @@ import {
 } from './chair_options.tsx';
 
 const WEEK_MS = 7 * 86_400_000;
-const NAMES_MOST = 12;
-const DESCRIPTION_MOST = 16_384;
+const NAMES_MAX = 12;
+const DESCRIPTION_MAX = 16_384;
 
 type Question = Options & { title: string; proposal: string; policy: string };
 type Draft = HidingDraft & {
@@ -214,11 +214,11 @@ function Ties({ question, context }: { question: Question; context: Context }) {
 
 function Voting({ roll: { selection, heads, weight } }: { roll: Roll }) {
   const first = useLoaded(`roll ${JSON.stringify(selection)} ${heads}`, () =>
-    readList('members', selection, 'id', NAMES_MOST),
+    readList('members', selection, 'id', NAMES_MAX),
   );
   const names = first.value?.items.map(({ name, id }) => name || id) ?? [];
-  if (first.value && heads > NAMES_MOST)
-    names.push(t('{count} more', { count: heads - NAMES_MOST }));
+  if (first.value && heads > NAMES_MAX)
+    names.push(t('{count} more', { count: heads - NAMES_MAX }));
   return (
     <Fact
       icon="people"
@@ -378,7 +378,7 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
           help={t('What voters should know. It stands above the ballot.')}
           value={draft.description}
           change={(description) => change({ description })}
-          most={DESCRIPTION_MOST}
+          most={DESCRIPTION_MAX}
         />
         <Input
           type="datetime-local"

@@ -10,7 +10,7 @@ import { askToJoin, joinWith, submitBy, whose } from '../lib/enrol.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { hasWebAuthn } from '../lib/passkey.ts';
-import { callingName, NAME_MOST } from '../lib/people.ts';
+import { callingName, NAME_MAX } from '../lib/people.ts';
 import { navigate, useFragment } from '../lib/router.ts';
 import { dateTime, deadlineOf, longDate } from '../lib/time.tsx';
 import { Capable } from '../parts/capable.tsx';
@@ -132,7 +132,7 @@ function Invitation({ link, found, other, reload }: Props) {
               label={t('If only the spelling is wrong, correct it')}
               value={name}
               change={setName}
-              maxlength={NAME_MOST}
+              maxlength={NAME_MAX}
               autocomplete="name"
             />
           </div>
@@ -182,7 +182,7 @@ function OpenLink({ link, found, other, reload }: Props) {
           help={t('It stays on the group’s record for good. An officer will answer you.')}
           value={name}
           change={setName}
-          maxlength={NAME_MOST}
+          maxlength={NAME_MAX}
           autocomplete="name"
           required
         />

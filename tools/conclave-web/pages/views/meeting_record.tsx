@@ -25,7 +25,7 @@ import { isSubject, Subject, titleOf } from '../parts/subject.tsx';
 
 const PEOPLE_STEP = 50;
 /** Minutes name this many people, because they must fit into a comment. */
-const NAMED_MOST = 200;
+const NAMED_MAX = 200;
 
 /** A topic of the agenda, with the vote that belongs to it. */
 type Topic = { topic: string; title: string; poll: string | null; decisions: Api.Decision[] };
@@ -138,13 +138,13 @@ function Minutes({
   countAll: () => Promise<number>;
 }) {
   const [text, setText] = useKept<string | null>(`minutes ${useReader().id} ${on}`, null);
-  const named = present.length > NAMED_MOST ? [] : present;
+  const named = present.length > NAMED_MAX ? [] : present;
   const nameOf = useNames(named);
   const draft = async () =>
     setText(
       [
         `## ${t('Minutes of {time}', { time: fullTime(span.since) })}`,
-        present.length > NAMED_MOST
+        present.length > NAMED_MAX
           ? t(
               { one: '{count} member took part.', other: '{count} members took part.' },
               { count: await countAll() },
@@ -200,7 +200,7 @@ export function Attendance({ meeting, span }: { meeting: Api.Meeting; span: Span
     isRunning && (event.on === on || polls.includes(event.poll ?? ''));
   const [hasNoted, setNoted] = useState(false); // a long list may end before the reader
   const [shown, setShown] = useState(PEOPLE_STEP);
-  const most = Math.ceil(shown / NAMED_MOST) * NAMED_MOST;
+  const most = Math.ceil(shown / NAMED_MAX) * NAMED_MAX;
   const present = useLoaded(
     topics ? `present ${on} ${span.since} ${polls.join()} ${most}` : null,
     () => loadPresent(on, polls, span, most),

@@ -18,7 +18,7 @@ import { Name, Person } from '../parts/person.tsx';
 
 type Props = { sitting: Api.Sitting };
 
-const READ_MOST = 2000;
+const READ_MAX = 2000;
 const PEOPLE_STEP = 50;
 
 const proposalPage = (id: string) => `/${pathOf('proposals', id)}`;
@@ -117,9 +117,9 @@ const needsMeeting = (file: Api.Paths['constitution']['file'], { track }: Api.Pr
 
 async function loadBusiness({ meeting: id, at }: Api.Sitting): Promise<Business> {
   const [business, underway, decided, { file }] = await Promise.all([
-    readList('meetings/{id}/business', { id, at }, 'id', READ_MOST),
-    readList('proposals', { underway: true }, 'id', READ_MOST),
-    readList('decisions', { since: at }, 'id', READ_MOST),
+    readList('meetings/{id}/business', { id, at }, 'id', READ_MAX),
+    readList('proposals', { underway: true }, 'id', READ_MAX),
+    readList('decisions', { since: at }, 'id', READ_MAX),
     get('constitution', { words: undefined }),
   ]);
   const taken = new Set(business.items.map(({ proposal }) => proposal));

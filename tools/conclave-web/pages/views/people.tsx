@@ -8,7 +8,7 @@ import { useGroups, useGroupTitles } from '../lib/groups.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { changesMembers, countOf, searchWords, useCount, useTotals } from '../lib/members.ts';
 import { usePages } from '../lib/pages.ts';
-import { foldedName, kindWords, NAME_MOST, standingWords, statusWords } from '../lib/people.ts';
+import { foldedName, kindWords, NAME_MAX, standingWords, statusWords } from '../lib/people.ts';
 import { useConstitution, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { useSettled } from '../lib/settled.ts';
@@ -24,7 +24,7 @@ import { GroupCards } from './groups.tsx';
 import { Waiting } from './people_waiting.tsx';
 
 /** A group of this size is loaded whole. */
-const WHOLE_MOST = 500;
+const WHOLE_MAX = 500;
 const PAGE = 100;
 
 const labels = (member: Api.Member) => [...member.roles, ...member.classes];
@@ -130,14 +130,14 @@ function useSelection(search: URLSearchParams) {
  */
 function useListed(search: URLSearchParams) {
   const cluster = useAnswer('cluster', {}, changesMembers);
-  const isLarge = Number(cluster.value?.counts.members) > WHOLE_MOST;
+  const isLarge = Number(cluster.value?.counts.members) > WHOLE_MAX;
   const selection = useSelection(search);
   const { loaded, showMore } = usePages(
     'members',
     cluster.value ? { ...(isLarge && selection), by_admission: true } : null,
     'id',
     changesMembers,
-    isLarge ? PAGE : WHOLE_MOST,
+    isLarge ? PAGE : WHOLE_MAX,
   );
   const { items, more = false } = loaded.value ?? {};
   const isByName = !isLarge || (!more && Number(items?.length) <= PAGE);
@@ -282,7 +282,7 @@ export function People({ search }: { search: URLSearchParams }) {
             aria-label={t('Find somebody')}
             placeholder={t('Find somebody')}
             value={search.get('q') ?? ''}
-            maxlength={NAME_MOST}
+            maxlength={NAME_MAX}
             onInput={(event) => change('q', event.currentTarget.value)}
           />
         </div>

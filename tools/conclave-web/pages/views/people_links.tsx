@@ -8,7 +8,7 @@ import { linkOf } from '../lib/enrol.ts';
 import { useKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
 import { usePages } from '../lib/pages.ts';
-import { NAME_MOST } from '../lib/people.ts';
+import { NAME_MAX } from '../lib/people.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateOf } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
@@ -111,7 +111,7 @@ function Links() {
           help={t('Such as “poster”')}
           value={name}
           change={setName}
-          maxlength={NAME_MOST}
+          maxlength={NAME_MAX}
         />
         <div class="filters">
           <Input

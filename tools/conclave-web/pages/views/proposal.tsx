@@ -31,7 +31,7 @@ import { Thread } from '../parts/thread.tsx';
 import { Steps, useTrack, Way } from '../parts/way.tsx';
 import { Withhold } from '../parts/withhold.tsx';
 
-const VERSIONS_MOST = 50; // that one click takes down: one command names 100 texts
+const VERSIONS_MAX = 50; // that one click takes down: one command names 100 texts
 
 type Props = { proposal: Api.ProposalGetAnswer };
 
@@ -179,7 +179,7 @@ function Actions({ proposal, reader }: Props & { reader: Reader }) {
   const earlierTexts = async () => {
     const earlier = await Promise.all(
       proposal.history
-        .slice(-VERSIONS_MOST, -1)
+        .slice(-VERSIONS_MAX, -1)
         .map(({ revision }) => get('proposals/{id}', { id, revision })),
     );
     return earlier.flatMap((each) => [each.title, each.body]);

@@ -25,7 +25,7 @@ const selections = (): [string, string, Params][] => [
   ['all', t('All##proposals or decisions'), { recent: true }],
 ];
 const SEARCH_MS = 250;
-const EXPORT_MOST = 100_000;
+const EXPORT_MAX = 100_000;
 
 const addressOf = (show: string, search: string) => {
   const query = new URLSearchParams(
@@ -138,7 +138,7 @@ export function Proposals({ search }: { search: URLSearchParams }) {
     event.type.startsWith('proposal.'),
   );
   const save = async () => {
-    const { items } = await readList('proposals', query, 'id', EXPORT_MOST);
+    const { items } = await readList('proposals', query, 'id', EXPORT_MAX);
     await saveTable(
       'proposals.csv',
       [

@@ -9,7 +9,7 @@ import { outcomeTone } from '../lib/tone.ts';
 import { Bar, type Part } from '../parts/chart.tsx';
 import { Badge, Empty, Section } from '../parts/parts.tsx';
 
-const SHOWN_MOST = 10;
+const SHOWN_MAX = 10;
 
 /**
  * Returns the least support that passes a question: the rule's share of `base`, as a whole number.
@@ -65,7 +65,7 @@ function Binding({ decision }: { decision: Api.ReportDecision }) {
 }
 
 export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
-  const shown = decided.slice(-SHOWN_MOST).reverse();
+  const shown = decided.slice(-SHOWN_MAX).reverse();
   const ids = shown.map(({ id }) => id);
   const decisions = useLoaded(
     ids.length === 0 ? null : `decisions of report ${ids.join(' ')}`,
@@ -106,9 +106,9 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
           );
         })}
       </ul>
-      {decided.length > SHOWN_MOST && (
+      {decided.length > SHOWN_MAX && (
         <p class="soft">
-          {t('and {count} more, in the CSV file', { count: decided.length - SHOWN_MOST })}
+          {t('and {count} more, in the CSV file', { count: decided.length - SHOWN_MAX })}
         </p>
       )}
     </Section>

@@ -4,7 +4,7 @@ import { t } from '../lib/language.tsx';
 import { dateTime } from '../lib/time.tsx';
 import { Empty, Section } from '../parts/parts.tsx';
 
-const SHOWN_MOST = 20;
+const SHOWN_MAX = 20;
 const topics = () =>
   [
     ['rules', t('Rules')],
@@ -17,7 +17,7 @@ const topics = () =>
 function Topic({ title, lines }: { title: string; lines: Api.ReportProcess['lines'] }) {
   const shown = [...lines]
     .sort((a, b) => b.weight - a.weight || b.acts - a.acts)
-    .slice(0, SHOWN_MOST)
+    .slice(0, SHOWN_MAX)
     .sort((a, b) => a.first - b.first);
   if (lines.length === 0) return null;
   return (
@@ -36,9 +36,9 @@ function Topic({ title, lines }: { title: string; lines: Api.ReportProcess['line
           </li>
         ))}
       </ul>
-      {lines.length > SHOWN_MOST && (
+      {lines.length > SHOWN_MAX && (
         <p class="soft">
-          {t('and {count} more, in the CSV file', { count: lines.length - SHOWN_MOST })}
+          {t('and {count} more, in the CSV file', { count: lines.length - SHOWN_MAX })}
         </p>
       )}
     </>

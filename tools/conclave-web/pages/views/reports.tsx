@@ -29,7 +29,7 @@ import { ActivityChart, AgreementChart, DurationChart, TurnoutChart } from './re
 import { Decided } from './report_decided.tsx';
 import { Process } from './report_process.tsx';
 
-const SHOWN_MOST = 20;
+const SHOWN_MAX = 20;
 const measureNames = (): Record<string, string> => ({
   decisions: t('Decisions'),
   passed: t('Passed'),
@@ -234,12 +234,12 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
     })),
   ];
   items.sort((a, b) => (a.due || Infinity) - (b.due || Infinity));
-  const more = items.length + (open.more ?? 0) - SHOWN_MOST;
+  const more = items.length + (open.more ?? 0) - SHOWN_MAX;
   return (
     <Section title={t('On its way now')}>
       {items.length === 0 && <Empty>{t('Nothing is open.')}</Empty>}
       <ul class="list">
-        {items.slice(0, SHOWN_MOST).map(({ href, title, due, text }) => (
+        {items.slice(0, SHOWN_MAX).map(({ href, title, due, text }) => (
           <Item href={href} title={title}>
             {text}
             {due > 0 && <> · {tx('Due {time}', { time: <Time at={due} /> })}</>}
@@ -281,7 +281,7 @@ function People({ report: { people, more_people: more = 0 } }: { report: Api.Rep
               number(t('Tasks')),
             ]}
             rows={sorted
-              .slice(0, SHOWN_MOST)
+              .slice(0, SHOWN_MAX)
               .map((person) => [
                 <Name id={person.id} link />,
                 t('{part} of {whole}', { part: person.ballots, whole: person.of }),
@@ -292,9 +292,9 @@ function People({ report: { people, more_people: more = 0 } }: { report: Api.Rep
                 person.tasks,
               ])}
           />
-          {people.length > SHOWN_MOST && (
+          {people.length > SHOWN_MAX && (
             <p class="soft">
-              {t('and {count} more, in the CSV file', { count: people.length + more - SHOWN_MOST })}
+              {t('and {count} more, in the CSV file', { count: people.length + more - SHOWN_MAX })}
             </p>
           )}
         </>

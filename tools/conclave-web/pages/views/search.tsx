@@ -12,9 +12,9 @@ import { Empty, Heading, Item, Loaded } from '../parts/parts.tsx';
 import { Face, Name } from '../parts/person.tsx';
 
 const PAGE = 25;
-const WORDS_MOST = 8;
+const WORDS_MAX = 8;
 /** A node reads only a part of a large cluster for each request. After this many, we ask first. */
-const REQUESTS_MOST = 20;
+const REQUESTS_MAX = 20;
 
 const kinds = (): Record<Api.Found['kind'], [IconName, string]> => ({
   proposal: ['pencil', t('Proposal')],
@@ -28,7 +28,7 @@ const kinds = (): Record<Api.Found['kind'], [IconName, string]> => ({
 async function find(words: string[], from?: string) {
   const items: Api.Found[] = [];
   let [after, archived] = [from, false];
-  for (let requests = 0; requests < REQUESTS_MOST && items.length < PAGE; requests++) {
+  for (let requests = 0; requests < REQUESTS_MAX && items.length < PAGE; requests++) {
     const page = await get('search', { q: words.join(' '), after, limit: PAGE });
     items.push(...page.items);
     archived ||= page.archived;
@@ -110,7 +110,7 @@ function Results({ words, after }: { words: string[]; after?: string }) {
 
 export function Search({ search }: { search: URLSearchParams }) {
   const text = search.get('q') ?? '';
-  const words = text.split(/\s+/).filter(Boolean).slice(0, WORDS_MOST);
+  const words = text.split(/\s+/).filter(Boolean).slice(0, WORDS_MAX);
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const q = String(new FormData(event.currentTarget).get('q')).trim();

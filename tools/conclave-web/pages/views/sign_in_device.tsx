@@ -15,7 +15,7 @@ import { deviceName, writeRequest } from '../lib/device.ts';
 import { joinWith } from '../lib/enrol.ts';
 import { identityOf, keepWaiting } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
-import { NAME_MOST } from '../lib/people.ts';
+import { NAME_MAX } from '../lib/people.ts';
 import { storedName, urlOf } from '../lib/root.ts';
 import { useHello } from '../parts/brand.tsx';
 import { Input } from '../parts/input.tsx';
@@ -42,7 +42,7 @@ function Request() {
         value={name}
         change={setName}
         required
-        maxlength={NAME_MOST}
+        maxlength={NAME_MAX}
       />
     </Step>
   );

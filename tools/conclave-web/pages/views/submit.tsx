@@ -28,8 +28,8 @@ import { Failure, Field, Heading, Loaded } from '../parts/parts.tsx';
 import { bytesOf, Writing } from '../parts/writing.tsx';
 import { chosenTrack, effectFields, Placement, type Placed } from './submit_effects.tsx';
 
-export const BODY_MOST = 65_536;
-const TITLE_MOST = 256;
+export const BODY_MAX = 65_536;
+const TITLE_MAX = 256;
 const NO_EFFECTS: string[] = [];
 
 export type Draft = Placed & { id: string; title: string; replaces: string; body: string };
@@ -41,7 +41,7 @@ export function faultsOf({ id, title, body }: Draft): Faults {
   if (id && wrongId(id))
     faults.id = t('The short name may have only Latin letters, digits and hyphens.');
   if (title.trim() === '') faults.title = t('Give it a title.');
-  else if (bytesOf(title) > TITLE_MOST)
+  else if (bytesOf(title) > TITLE_MAX)
     faults.title = t('The title is too long. Say it in one sentence.');
   if (body.trim() === '') faults.body = t('Say what you propose, and why.');
   return faults;
@@ -193,7 +193,7 @@ const Fields = ({
       label={t('What do you propose, and why?')}
       value={draft.body}
       change={(body) => set({ body })}
-      most={BODY_MOST}
+      most={BODY_MAX}
       rows={12}
       help={t('You can use Markdown: **bold**, and - for lists.')}
       wrong={faults.body}

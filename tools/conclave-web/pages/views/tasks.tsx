@@ -8,7 +8,7 @@ import { saveTable } from '../lib/save.ts';
 import { Action, Empty, Heading, Loaded, Section, Tabs } from '../parts/parts.tsx';
 import { isOverdue, isUnfinished, TaskList } from '../parts/tasks.tsx';
 
-const EXPORT_MOST = 100_000;
+const EXPORT_MAX = 100_000;
 
 export function AllTasks({ search }: { search: URLSearchParams }) {
   const reader = useReader();
@@ -23,7 +23,7 @@ export function AllTasks({ search }: { search: URLSearchParams }) {
     event.type.startsWith('task.'),
   );
   const save = async () => {
-    const { items } = await readList('tasks', params, 'place', EXPORT_MOST);
+    const { items } = await readList('tasks', params, 'place', EXPORT_MAX);
     const time = (ms: string) => (ms === '0' ? '' : new Date(Number(ms)).toISOString());
     await saveTable(
       'tasks.csv',

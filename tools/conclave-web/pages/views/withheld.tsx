@@ -16,8 +16,8 @@ import { Action, Badge, Empty, Heading, Loaded, Section } from '../parts/parts.t
 import { Name } from '../parts/person.tsx';
 import { grounds, WithholdForm, type Found } from '../parts/withhold_form.tsx';
 
-const ENTRIES_MOST = 1000; // of one request
-const FOUND_MOST = 1000;
+const ENTRIES_MAX = 1000; // of one request
+const FOUND_MAX = 1000;
 const CONTEXT = 40;
 
 const isList = (value: unknown): value is unknown[] => Array.isArray(value);
@@ -47,10 +47,10 @@ function foundIn(command: Api.Entry['commands'][number], words: string): Found[]
 
 /** Searches the log, because only it has earlier versions and refused commands. */
 async function search(words: string, from = 1, found = new Map<unknown, Found>()) {
-  const { items, more } = await get('log/entries', { from, limit: ENTRIES_MOST });
+  const { items, more } = await get('log/entries', { from, limit: ENTRIES_MAX });
   for (const command of items.flatMap(({ commands }) => commands))
     for (const text of foundIn(command, words)) found.set(text.whole, text);
-  if (found.size > FOUND_MOST) throw new Error(t('Too many texts have these words. Add more.'));
+  if (found.size > FOUND_MAX) throw new Error(t('Too many texts have these words. Add more.'));
   if (more) await search(words, from + items.length, found);
   return [...found.values()];
 }

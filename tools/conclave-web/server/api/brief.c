@@ -5,8 +5,8 @@
 
 #include "client/report/compose.h"
 
-#define PEOPLE_MOST 100u
-#define OPEN_MOST   100u /* polls, and as many proposals */
+#define PEOPLE_MAX 100u
+#define OPEN_MAX   100u /* polls, and as many proposals */
 
 struct rank {
     uint64_t contributions;
@@ -44,7 +44,7 @@ static void keep_most_active(struct answer report)
     struct scope *scope = report.scope;
     struct answer people = answer_at(report, "people");
     size_t count = long_list_count(people, "");
-    size_t kept = count < PEOPLE_MOST ? count : PEOPLE_MOST;
+    size_t kept = count < PEOPLE_MAX ? count : PEOPLE_MAX;
     struct rank *ranks = scope_allocate(scope, count + 1, sizeof *ranks);
     if (ranks == NULL) {
         return;
@@ -76,12 +76,12 @@ static size_t keep_soonest(struct answer open, const char *name)
     struct answer kept = compose_array(open.scope);
     size_t count = 0;
     long_list_foreach (item, open, name) {
-        if (!is_under_vote(item) && ++count <= OPEN_MOST) {
+        if (!is_under_vote(item) && ++count <= OPEN_MAX) {
             compose_add_value(kept, item);
         }
     }
     compose_set(open, PARAMS(compose_value(name, kept)));
-    return count > OPEN_MOST ? count - OPEN_MOST : 0;
+    return count > OPEN_MAX ? count - OPEN_MAX : 0;
 }
 
 void brief_report(struct answer report)

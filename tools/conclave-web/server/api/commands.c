@@ -304,7 +304,7 @@ static bool try_pipeline(struct command *command)
                                                .returned = ballot_returned,
                                                .context = command};
     if (!command->may_pipeline ||
-        deadline_ms < now_ms + LIMIT_WEB_PIPELINE_MS + LIMIT_WEB_RPC_LEAST_MS ||
+        deadline_ms < now_ms + LIMIT_WEB_PIPELINE_MS + LIMIT_WEB_RPC_MIN_MS ||
         !pipeline_send(gateway->pipeline, &command->ballot)) {
         return false;
     }

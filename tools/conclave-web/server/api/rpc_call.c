@@ -36,8 +36,8 @@ static enum conclave_code decode_params(const msgpack_object *params, struct rpc
     call->params = &params->via.map;
     call->timeout_ms = LIMIT_WEB_RPC_DEFAULT_MS;
     enum conclave_code code = codec_decode_map(params, first, 2, false, call, error);
-    if (call->timeout_ms < LIMIT_WEB_RPC_LEAST_MS) {
-        call->timeout_ms = LIMIT_WEB_RPC_LEAST_MS;
+    if (call->timeout_ms < LIMIT_WEB_RPC_MIN_MS) {
+        call->timeout_ms = LIMIT_WEB_RPC_MIN_MS;
     } else if (call->timeout_ms > LIMIT_WEB_CLUSTER_MS) {
         call->timeout_ms = LIMIT_WEB_CLUSTER_MS;
     }

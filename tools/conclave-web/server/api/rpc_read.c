@@ -78,9 +78,9 @@ static void ask(struct rpc_read *read, struct conclave_client *client)
         code = conclave_query(client, read->method, job->params.data, job->params.size, &result);
         left_ms = job_time_left_ms(read->caller.deadline_ms);
         /* If the node has not waited, asking again would only make a busy loop. */
-        left_ms = before_ms - left_ms < LIMIT_WEB_RPC_LEAST_MS / 4 ? 0 : left_ms;
+        left_ms = before_ms - left_ms < LIMIT_WEB_RPC_MIN_MS / 4 ? 0 : left_ms;
         conclave_set_timeout(client, left_ms);
-    } while (code == CONCLAVE_NOT_FINAL && left_ms >= LIMIT_WEB_RPC_LEAST_MS);
+    } while (code == CONCLAVE_NOT_FINAL && left_ms >= LIMIT_WEB_RPC_MIN_MS);
     if (code == CONCLAVE_OK) {
         keep_result(read, slice_of(result.data, result.size));
     } else {

@@ -18,8 +18,8 @@
 
 #define RENEW_EVERY_S (12 * 3600)
 #define RETRY_FIRST_S 120
-#define RETRY_MOST_S  (2 * 3600)
-#define RUN_MOST_S    600
+#define RETRY_MAX_S   (2 * 3600)
+#define RUN_MAX_S     600
 #define REASON_BYTES  400u
 
 struct certbot {
@@ -45,7 +45,7 @@ static void retry_later(struct certbot *certbot, const char *reason)
               FIELD_TEXT("reason", reason), FIELD_TEXT("logs", certbot->options.directory),
               FIELD_U64("retry_s", (uint64_t)certbot->retry_s));
     wake_after(certbot, certbot->retry_s);
-    certbot->retry_s = 2 * certbot->retry_s < RETRY_MOST_S ? 2 * certbot->retry_s : RETRY_MOST_S;
+    certbot->retry_s = 2 * certbot->retry_s < RETRY_MAX_S ? 2 * certbot->retry_s : RETRY_MAX_S;
 }
 
 /* Starts the child. Returns 0 or an errno. */
@@ -90,7 +90,7 @@ void certbot_run_now(struct certbot *certbot)
     }
     int cause = spawn(certbot);
     if (cause == 0) {
-        wake_after(certbot, RUN_MOST_S);
+        wake_after(certbot, RUN_MAX_S);
         return;
     }
     certbot->child = 0;

@@ -3,7 +3,7 @@
 
 #include "common/base/memory.h"
 
-#define SLOTS_LEAST 1024u
+#define SLOTS_MIN 1024u
 
 void bag_init(struct bag *bag)
 {
@@ -76,7 +76,7 @@ static bool grow(struct bag *bag)
     if (2 * (count + 1) <= bag->slot_count) {
         return true;
     }
-    size_t wanted = bag->slot_count == 0 ? SLOTS_LEAST : 2 * bag->slot_count;
+    size_t wanted = bag->slot_count == 0 ? SLOTS_MIN : 2 * bag->slot_count;
     uint32_t *slots = memory_allocate_zeroed(wanted, sizeof *slots);
     if (slots == NULL) {
         return false;

@@ -11,8 +11,8 @@ import { Rule, RuleSection } from './row.tsx';
 import { useEditing, Value } from './value.tsx';
 import { allOf } from './words.ts';
 
-const TRUSTEES_LEAST = 3;
-const TRUSTEES_MOST = 7;
+const TRUSTEES_MIN = 3;
+const TRUSTEES_MAX = 7;
 
 type Mode = [value: string | undefined, sentence: string];
 
@@ -123,7 +123,7 @@ function Choosing({ chosen, set }: { chosen: string[]; set: (chosen: string[]) =
 function Naming({ named }: { named: string[] }) {
   const [chosen, set] = useState(named);
   const command = () => {
-    if (chosen.length < TRUSTEES_LEAST || chosen.length > TRUSTEES_MOST)
+    if (chosen.length < TRUSTEES_MIN || chosen.length > TRUSTEES_MAX)
       throw new Error(t('Choose three to seven, which different members run.'));
     return { kind: 'cluster.set' as const, body: { trustees: chosen } };
   };
