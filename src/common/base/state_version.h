@@ -9,7 +9,7 @@
  *    - only a question on the same matter that passes supersedes a decision; imported minutes
  *      correct imported ones with any outcome (governance/poll/supersede.h)
  *    - a proposal can replace others (governance/poll/replace.h)
- *    - settings that can never work are refused (governance/policy/possible.h)
+ *    - settings that can never work are refused (governance/policy/policy_feasibility.h)
  *    - proposals move through the steps of a track (governance/track/track.h), with deadlines
  *      on log time (governance/state/timer.h)
  *    - comments (governance/discussion/comment.h) and tasks (governance/task/task.h)

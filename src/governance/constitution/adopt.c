@@ -19,7 +19,7 @@
 #include "governance/member/invitation.h"
 #include "governance/notice/notice.h"
 #include "governance/policy/policy_store.h"
-#include "governance/policy/possible.h"
+#include "governance/policy/policy_feasibility.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/state/trial.h"
@@ -65,7 +65,7 @@ static enum conclave_code adopt_policy(struct machine_context *context, struct a
                    : refuse(context, REFUSAL_FIELD_NOT_MAP, .field = id);
     }
     if (code == CONCLAVE_OK) {
-        code = possible_policy(context, id, &policy);
+        code = policy_check_feasibility(context, id, &policy);
     }
     if (code == CONCLAVE_OK && policy.rule.has_veto &&
         !slice_is_text(policy.veto_class, GROUP_MEMBERS) &&

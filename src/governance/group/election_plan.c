@@ -134,7 +134,7 @@ static enum conclave_code move_timer(struct machine_context *context, const stru
     return code == CONCLAVE_OK ? election_plan_save(context, group->number, plan) : code;
 }
 
-enum conclave_code election_plan_follow(struct machine_context *context, const struct group *group,
+enum conclave_code election_plan_update(struct machine_context *context, const struct group *group,
                                         const struct seats *seats)
 {
     struct election_plan plan;
@@ -188,7 +188,7 @@ enum conclave_code election_plan_adopt(struct machine_context *context, struct s
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) {
         code = election_plan_save(context, group.number, &plan);
     }
-    return code == CONCLAVE_OK ? election_plan_follow(context, &group, NULL) : code;
+    return code == CONCLAVE_OK ? election_plan_update(context, &group, NULL) : code;
 }
 
 struct slice election_id(char id[LIMIT_ID_BYTES + 1], const char *group, uint32_t number)

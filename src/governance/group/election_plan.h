@@ -44,7 +44,7 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
 
 /* Moves the timer after a change of the group. `seats` must be sorted, as seats_save leaves them.
  * If `seats` is NULL, the function loads them. */
-enum conclave_code election_plan_follow(struct machine_context *context, const struct group *group,
+enum conclave_code election_plan_update(struct machine_context *context, const struct group *group,
                                         const struct seats *seats) MUST_USE;
 
 /* The ids of elections are this prefix, the group, a full stop and a number. */

@@ -41,7 +41,7 @@ static enum conclave_code recount_group(struct machine_context *context, struct 
                : CONCLAVE_OK;
     /* A new status can decide whether the group can vote. holders_end follows other changes. */
     return code == CONCLAVE_OK && before->status != after->status
-               ? election_plan_follow(context, &group, NULL)
+               ? election_plan_update(context, &group, NULL)
                : code;
 }
 

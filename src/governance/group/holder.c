@@ -31,7 +31,7 @@ enum conclave_code holders_end(struct holders *holders, enum conclave_code code)
         code = seats_save(holders->context, &holders->group, &holders->seats);
     }
     return code == CONCLAVE_OK
-               ? election_plan_follow(holders->context, &holders->group, &holders->seats)
+               ? election_plan_update(holders->context, &holders->group, &holders->seats)
                : code;
 }
 

@@ -1,7 +1,7 @@
 /* See policy_store.h. */
 #include "governance/policy/policy_store.h"
 
-#include "governance/policy/possible.h"
+#include "governance/policy/policy_feasibility.h"
 #include "governance/state/events.h"
 #include "governance/state/in_file.h"
 
@@ -152,7 +152,7 @@ enum conclave_code policy_apply_put(struct machine_context *context, const struc
         code = policy_parse(context, body.policy, &policy);
     }
     if (code == CONCLAVE_OK) {
-        code = possible_policy(context, body.id, &policy);
+        code = policy_check_feasibility(context, body.id, &policy);
     }
     if (code == CONCLAVE_OK) {
         code = policy_insert(context, body.id, command->envelope->author, &policy, &version);

@@ -131,7 +131,7 @@ struct poll {
     bool delegation_quorum; /* votes by delegates count for the quorum */
     /* `asked` is set; false if the poll opened under state machine version 2 or 3. */
     bool has_asked;
-    uint8_t asked[POLL_SHA256_BYTES]; /* hash of the questions (poll_asked.c) */
+    uint8_t asked[POLL_SHA256_BYTES]; /* hash of the questions (poll_text_hash.c) */
     /* The poll may close once it is settled: all its questions' policies allow that, by
      * `early_close` or `close_when`. */
     bool early_close;

@@ -7,7 +7,7 @@
 #include "governance/policy/policy_conditions.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/draft_options.h"
-#include "governance/poll/poll_asked.h"
+#include "governance/poll/poll_text_hash.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_meter.h"
 #include "governance/poll/poll_pool.h"
@@ -305,7 +305,7 @@ static enum conclave_code write_records(struct machine_context *context, struct 
     poll->state = POLL_STATE_OPEN;
     poll->due_ms = poll_regular_due(poll);
     context->head.open_polls++;
-    enum conclave_code code = poll_hash_asked(context, poll);
+    enum conclave_code code = poll_set_text_hash(context, poll);
     if (code == CONCLAVE_OK) {
         code = poll_clear_sums(poll);
     }

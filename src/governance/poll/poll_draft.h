@@ -45,7 +45,8 @@ enum conclave_code poll_draft_roll(struct machine_context *context, struct poll 
                                    struct roll_draft *roll) MUST_USE;
 
 /* Writes the poll and its links to proposals and decisions, and sends the event. The poll must have
- * its id, title and author, and have passed hidden_draft and possible_poll. Returns only failures.
+ * its id, title and author, and have passed hidden_draft and poll_check_feasibility. Returns only
+ * failures.
  */
 enum conclave_code poll_draft_write(struct machine_context *context, struct poll *poll,
                                     const struct roll_draft *roll) MUST_USE;

@@ -5,7 +5,7 @@
 #include "governance/hidden/hidden.h"
 #include "governance/poll/poll_draft.h"
 #include "governance/poll/poll_note.h"
-#include "governance/poll/poll_possible.h"
+#include "governance/poll/poll_feasibility.h"
 #include "governance/poll/poll_request.h"
 #include "governance/poll/replace.h"
 #include "governance/poll/straw.h"
@@ -317,7 +317,7 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
     poll->id = body.id;
     poll->title = body.title;
     poll->author = command->envelope->author;
-    return code == CONCLAVE_OK ? possible_poll(context, poll) : code;
+    return code == CONCLAVE_OK ? poll_check_feasibility(context, poll) : code;
 }
 
 static void write_result(struct machine_context *context, const struct poll *poll)

@@ -11,7 +11,7 @@
 #include "governance/poll/poll_draft.h"
 #include "governance/poll/poll_note.h"
 #include "governance/poll/poll_pool.h"
-#include "governance/poll/poll_possible.h"
+#include "governance/poll/poll_feasibility.h"
 #include "governance/poll/replace.h"
 
 #define ID_TRIES 1000u /* limit for N in the poll id PROPOSAL-vote-N */
@@ -82,7 +82,7 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     if (code == CONCLAVE_OK) {
         code = hidden_draft(context, poll, roll, &request->hiding);
     }
-    return code == CONCLAVE_OK ? possible_poll(context, poll) : code;
+    return code == CONCLAVE_OK ? poll_check_feasibility(context, poll) : code;
 }
 
 static enum conclave_code note_candidates(struct machine_context *context,

@@ -1,9 +1,9 @@
 /* The steps of `conclave login`, which login.c puts together:
  *
- *     reach.c    finds the address and its certificates, and checks which cluster answers
- *     trust.c    asks about certificates that no known CA has signed
- *     place.c    chooses the context and its key file, and stores the context
- *     ways.c     talks to the user: the ways to sign in, waiting, and the result
+ *     reach.c          finds the address and its certificates, and checks which cluster answers
+ *     trust.c          asks about certificates that no known CA has signed
+ *     place.c          chooses the context and its key file, and stores the context
+ *     login_methods.c  talks to the user: the ways to sign in, waiting, and the result
  *
  * Functions that return `int` return 0, or the exit status of an error that they have reported. */
 #ifndef CONCLAVE_CONTEXT_LOGIN_H
@@ -67,7 +67,7 @@ int login_store(struct cli *cli, struct login *login) MUST_USE;
 /* Makes the context the current one, unless the user has declined that. */
 int login_make_current(struct cli *cli, struct login *login) MUST_USE;
 
-/* --- ways.c --- */
+/* --- login_methods.c --- */
 
 /* Returns true if a person can answer questions. */
 bool login_can_ask(const struct cli *cli);

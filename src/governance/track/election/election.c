@@ -168,7 +168,7 @@ static enum conclave_code begin_if_due(struct machine_context *context, const st
         ASSERT(due.seats > 0);
         code = begin(context, group, plan, &due);
     }
-    return code == CONCLAVE_OK ? election_plan_follow(context, group, &seats) : code;
+    return code == CONCLAVE_OK ? election_plan_update(context, group, &seats) : code;
 }
 
 /* --- Ending an election --- */
@@ -238,7 +238,7 @@ enum conclave_code election_timer(struct machine_context *context, uint32_t numb
     }
     timer_add_load(context, TIMER_LOAD_MAX / 16);
     if (code == CONCLAVE_OK) {
-        code = was_running ? election_plan_follow(context, &group, NULL)
+        code = was_running ? election_plan_update(context, &group, NULL)
                            : begin_if_due(context, &group, &plan);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;

@@ -297,7 +297,7 @@ void audit_votes_settle(struct audit *audit, const struct audit_poll *poll)
 {
     struct audit_constitution *constitution = &audit->constitution;
     if (poll->straw) {
-        /* An effect can close a straw poll in a timer, in which other effects have their force. */
+        /* A straw poll binds nobody. A timer that closes one may still run binding effects. */
         constitution->powerless = constitution->part.kind != PART_TIMER;
         return;
     }

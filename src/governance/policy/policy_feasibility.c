@@ -1,5 +1,5 @@
-/* See possible.h. */
-#include "governance/policy/possible.h"
+/* See policy_feasibility.h. */
+#include "governance/policy/policy_feasibility.h"
 
 #include "common/base/state_version.h"
 #include "governance/state/labels.h"
@@ -21,7 +21,7 @@ static bool section_is_contained(const struct policy *policy, uint32_t section)
     return false;
 }
 
-uint32_t possible_sections_bytes(const struct policy *policy)
+uint32_t policy_sections_bytes(const struct policy *policy)
 {
     size_t size = 0;
     for (uint32_t i = 0; i < policy->section_count; i++) {
@@ -30,8 +30,8 @@ uint32_t possible_sections_bytes(const struct policy *policy)
     return (uint32_t)size;
 }
 
-enum conclave_code possible_policy(struct machine_context *context, struct slice id,
-                                   const struct policy *policy)
+enum conclave_code policy_check_feasibility(struct machine_context *context, struct slice id,
+                                            const struct policy *policy)
 {
     const struct tally_rule *rule = &policy->rule;
     bool takes_rationale = policy->rationale != RATIONALE_NONE;
@@ -47,9 +47,9 @@ enum conclave_code possible_policy(struct machine_context *context, struct slice
     if (takes_rationale && policy->rationale_max == 0) {
         return refuse(context, REFUSAL_POLICY_RATIONALE_MAX, .policy = id);
     }
-    if (takes_rationale && possible_sections_bytes(policy) > policy->rationale_max) {
+    if (takes_rationale && policy_sections_bytes(policy) > policy->rationale_max) {
         return refuse(context, REFUSAL_POLICY_SECTIONS_LONG, .policy = id,
-                      .got = possible_sections_bytes(policy), .limit = policy->rationale_max);
+                      .got = policy_sections_bytes(policy), .limit = policy->rationale_max);
     }
     if (rule->has_veto && rule->trigger == TALLY_TRIGGER_SCORE &&
         rule->trigger_score >= rule->score_max) {

@@ -1,9 +1,9 @@
-/* See poll_possible.h. */
-#include "governance/poll/poll_possible.h"
+/* See poll_feasibility.h. */
+#include "governance/poll/poll_feasibility.h"
 
 #include "common/base/state_version.h"
 #include "common/hidden/sealed_ballot.h"
-#include "governance/policy/possible.h"
+#include "governance/policy/policy_feasibility.h"
 #include "governance/state/labels.h"
 
 /* Checks the policies again, because those from before state machine version 4 were not checked
@@ -13,7 +13,7 @@ static enum conclave_code check_policies(struct machine_context *context, const 
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
-        code = possible_policy(context, question->policy_id, &question->policy);
+        code = policy_check_feasibility(context, question->policy_id, &question->policy);
     }
     return code;
 }
@@ -53,7 +53,7 @@ static uint32_t least_rationale_bytes(const struct policy *policy)
         return justification;
     }
     uint32_t least = policy->rationale_min > 0 ? policy->rationale_min : 1;
-    uint32_t sections = possible_sections_bytes(policy);
+    uint32_t sections = policy_sections_bytes(policy);
     least = sections > least ? sections : least;
     return justification > least ? justification : least;
 }
@@ -159,7 +159,7 @@ static enum conclave_code check_ballot(struct machine_context *context, const st
     return code;
 }
 
-enum conclave_code possible_poll(struct machine_context *context, const struct poll *poll)
+enum conclave_code poll_check_feasibility(struct machine_context *context, const struct poll *poll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;

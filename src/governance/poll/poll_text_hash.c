@@ -1,5 +1,5 @@
-/* See poll_asked.h. */
-#include "governance/poll/poll_asked.h"
+/* See poll_text_hash.h. */
+#include "governance/poll/poll_text_hash.h"
 
 #include "common/auth/auth.h"
 #include "common/base/state_version.h"
@@ -47,7 +47,7 @@ static enum conclave_code write_question(struct machine_context *context, const 
     return code;
 }
 
-enum conclave_code poll_hash_asked(struct machine_context *context, struct poll *poll)
+enum conclave_code poll_set_text_hash(struct machine_context *context, struct poll *poll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
