@@ -66,9 +66,9 @@ conclave_layer(common/schema DEPENDS conclave_auth conclave_codec conclave_base)
 conclave_layer(governance EXCEPT tally
     DEPENDS conclave_schema conclave_kv conclave_tally conclave_auth conclave_codec conclave_base
             conclave_ballot conclave_hidden PkgConfig::SODIUM PkgConfig::UTF8PROC)
-conclave_layer(proof/record DEPENDS conclave_kv conclave_codec conclave_base PkgConfig::SODIUM)
+conclave_layer(proof/tlog DEPENDS conclave_kv conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(proof/audit
-    DEPENDS conclave_governance conclave_hidden conclave_record conclave_auth conclave_kv conclave_codec conclave_base
+    DEPENDS conclave_governance conclave_hidden conclave_tlog conclave_auth conclave_kv conclave_codec conclave_base
             PkgConfig::SODIUM)
 conclave_layer(proof/trustee DEPENDS conclave_hidden conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
@@ -80,7 +80,7 @@ add_custom_command(OUTPUT catalogues.c
     DEPENDS ${CATALOGUES} tools/cmake/Catalogue.cmake)
 target_sources(conclave_words PRIVATE catalogues.c)
 conclave_layer(client/history
-    DEPENDS conclave_answer conclave_audit conclave_record conclave_json conclave_library conclave_codec conclave_base
+    DEPENDS conclave_answer conclave_audit conclave_tlog conclave_json conclave_library conclave_codec conclave_base
             PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(client/mcp DEPENDS conclave_answer conclave_json conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(client/fetch DEPENDS conclave_answer conclave_library conclave_base ${CMAKE_DL_LIBS})
@@ -102,19 +102,19 @@ endif()
 
 conclave_layer(node/log DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
 conclave_layer(node/consensus # includes net.h for its vtable; the caller brings the network
-    DEPENDS conclave_log conclave_kv conclave_governance conclave_record conclave_auth conclave_codec
+    DEPENDS conclave_log conclave_kv conclave_governance conclave_tlog conclave_auth conclave_codec
             conclave_base PkgConfig::RAFT PkgConfig::SODIUM)
 conclave_layer(common/net DEPENDS conclave_tls conclave_auth conclave_codec conclave_base PkgConfig::UV
                PkgConfig::URING)
 conclave_layer(node/rpc
-    DEPENDS conclave_consensus conclave_governance conclave_schema conclave_record conclave_auth
+    DEPENDS conclave_consensus conclave_governance conclave_schema conclave_tlog conclave_auth
             conclave_codec conclave_base)
 conclave_layer(node/monitoring
     DEPENDS conclave_service conclave_rpc conclave_consensus conclave_governance conclave_log conclave_kv conclave_base
             PkgConfig::MICROHTTPD)
 conclave_layer(node/daemon EXCEPT main.c
     DEPENDS conclave_audit conclave_backup conclave_monitoring conclave_service conclave_rpc conclave_net conclave_tls conclave_consensus conclave_log conclave_kv conclave_governance
-            conclave_record conclave_tally conclave_auth conclave_codec conclave_base PkgConfig::UV
+            conclave_tlog conclave_tally conclave_auth conclave_codec conclave_base PkgConfig::UV
             PkgConfig::RAFT PkgConfig::LMDB PkgConfig::SODIUM)
 
 include(Programs) # conclaved, conclave

@@ -1,7 +1,7 @@
 /* The load for bench/record, which measures how long a node needs for a receipt if the transparency
  * log has many leaves.
  *
- * The cluster has one node, with its state in LMDB. Before the node starts, src/proof/record/tree.h
+ * The cluster has one node, with its state in LMDB. Before the node starts, src/proof/tlog/tree.h
  * grows the tree in the state to the wanted number of leaves, with the wanted number of commands in
  * each entry. These entries are in no log. Then the node starts, ballots are cast, and a final
  * checkpoint covers all leaves. The program asks for receipts of the ballots and for proofs of
@@ -19,8 +19,8 @@
 #include "node/consensus/replica.h"
 #include "common/kv/kv_lmdb.h"
 #include "support/log_memory.h"
-#include "proof/record/receipt.h"
-#include "proof/record/tree.h"
+#include "proof/tlog/receipt.h"
+#include "proof/tlog/tree.h"
 #include "support/actors.h"
 
 #define VOTERS             1000u

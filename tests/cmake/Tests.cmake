@@ -91,7 +91,7 @@ endforeach()
 
 # Writes samples of the transparency log for an independent verifier, tests/process/record/verify.go.
 add_executable(record-samples "${TEST_DIR}/process/record/samples.c")
-target_link_libraries(record-samples PRIVATE conclave_record conclave_auth)
+target_link_libraries(record-samples PRIVATE conclave_tlog conclave_auth)
 
 # Rewrites stored logs, for test_forgery.mjs. Not installed.
 add_executable(forge "${TEST_DIR}/process/forgery/forge.c")

@@ -1,9 +1,9 @@
-/* Fuzzes src/proof/record/leaf.h: a leaf has exactly one encoding, and the decoder accepts no
+/* Fuzzes src/proof/tlog/leaf.h: a leaf has exactly one encoding, and the decoder accepts no
  * other. The parts of a command that a leaf contains can be found in any bytes.
  *
  * fuzz: -max_len=600
  */
-#include "proof/record/leaf.h"
+#include "proof/tlog/leaf.h"
 
 #include <conclave/limits.h>
 #include <sodium.h>

@@ -1,17 +1,17 @@
-/* Fuzzes src/proof/record/note.h and checkpoint.h: signed notes, checkpoints, verifier keys, base64
+/* Fuzzes src/proof/tlog/note.h and checkpoint.h: signed notes, checkpoints, verifier keys, base64
  * and numbers. Each has exactly one text: a value that is read and written again gives the same
  * bytes.
  *
  * fuzz: -max_len=900
  */
-#include "proof/record/note.h"
+#include "proof/tlog/note.h"
 
 #include <sodium.h>
 #include <stdlib.h>
 
 #include "common/codec/utf8.h"
 #include "fuzz/harness.h"
-#include "proof/record/checkpoint.h"
+#include "proof/tlog/checkpoint.h"
 #include "support/note_key.h"
 
 static struct buffer written;

@@ -1,4 +1,4 @@
-/* Fuzzes the verification of proofs in src/proof/record/merkle.h. For every tree of up to 24
+/* Fuzzes the verification of proofs in src/proof/tlog/merkle.h. For every tree of up to 24
  * leaves, the true proof is accepted. A proof with one changed hash, length, leaf or size is
  * refused. No value fails an assertion.
  *
@@ -7,7 +7,7 @@
 #include <sodium.h>
 
 #include "fuzz/harness.h"
-#include "proof/record/merkle.h"
+#include "proof/tlog/merkle.h"
 
 #define LEAVES 24u
 

@@ -1,4 +1,4 @@
-/* Fuzzes src/proof/record/receipt.h and src/proof/audit/receipt.h: a receipt that is written again
+/* Fuzzes src/proof/tlog/receipt.h and src/proof/audit/receipt.h: a receipt that is written again
  * is read as the same receipt, and an altered receipt proves nothing.
  *
  * fuzz: -max_len=2048

@@ -15,7 +15,7 @@
 #include "common/auth/key_file.h"
 #include "node/daemon/genesis_file.h"
 #include "common/json/convert.h"
-#include "proof/record/note.h"
+#include "proof/tlog/note.h"
 #include "support/scratch.h"
 
 /* A public key with the byte 0xc1 in the place of an A. */

@@ -10,7 +10,7 @@
 #include "sim/sim_lost.h"
 #include "sim/sim_progress.h"
 #include "sim/sim_queue.h"
-#include "sim/sim_record.h"
+#include "sim/sim_tlog.h"
 #include "sim/sim_refused.h"
 #include "sim/sim_signatures.h"
 #include "sim/sim_terms.h"
@@ -173,7 +173,7 @@ static void host_send(void *context, uint64_t node_id, struct slice message)
     if (sim_doom(node, SIM_crash_before_send)) {
         return;
     }
-    sim_record_sent(node, message);
+    sim_tlog_sent(node, message);
     sim_lost_sent(node, message);
     sim_progress_sent(node->sim, node->id, (unsigned)node_id, message);
     sim_terms_sent(node, (unsigned)node_id, message);
@@ -246,7 +246,7 @@ static void host_readable(void *context, uint64_t token, enum conclave_code code
 {
     struct sim_node *node = context;
     if (token == RECEIPT_TOKEN) {
-        return; /* sim_record.c checks the checkpoints themselves */
+        return; /* sim_tlog.c checks the checkpoints themselves */
     }
     if (token < SIM_DOOR_TOKENS) {
         host_decided(context, token, code, (struct slice){0});
@@ -276,7 +276,7 @@ static void host_roles_changed(void *context, const struct replica_node_role *ro
 
 static void host_save(void *context, struct slice bytes)
 {
-    sim_record_keep(context, bytes);
+    sim_tlog_keep(context, bytes);
 }
 
 static void host_repaired(void *context, uint64_t index)
@@ -383,7 +383,7 @@ static enum conclave_code await_receipt(struct sim_node *node, uint64_t timeout_
 {
     struct replica_status status;
     replica_status(node->replica, &status);
-    return replica_await_final(node->replica, status.record_size, RECEIPT_TOKEN, timeout_ms);
+    return replica_await_final(node->replica, status.tlog_size, RECEIPT_TOKEN, timeout_ms);
 }
 
 uint64_t sim_read(struct sim *sim, unsigned id, uint64_t timeout_ms)

@@ -20,7 +20,7 @@
 #include "sim/sim_options.h"
 #include "sim/sim_policy.h"
 #include "sim/sim_proposals.h"
-#include "sim/sim_record.h"
+#include "sim/sim_tlog.h"
 #include "sim/sim_replay.h"
 #include "sim/sim_rules.h"
 #include "sim/sim_subjects.h"
@@ -616,7 +616,7 @@ void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *en
         return;
     }
     if (entry->type != LOG_ENTRY_COMMAND) {
-        sim_record_entry(sim, index, 0, 0);
+        sim_tlog_entry(sim, index, 0, 0);
         return;
     }
     msgpack_unpacked batch;
@@ -634,7 +634,7 @@ void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *en
     const msgpack_object *internal_commands = unpack_item(&batch.data, 4);
     for (uint32_t i = 0; i < unpack_size(internal_commands); i++) {
         sim_membership_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
-        sim_record_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
+        sim_tlog_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
         if (!sim_is_bound(sim)) {
             sim_tracks_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
         }
@@ -646,10 +646,10 @@ void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *en
         command(sim, i, unpack_bytes(unpack_item(commands, i)));
         sim_constitution_follow(sim, i + 1);
     }
-    sim_record_entry(sim, index,
-                     (unpack_size(closes) > 0 ? 1u : 0u) +
-                         (unpack_size(internal_commands) > 0 ? 1u : 0u),
-                     unpack_size(commands));
+    sim_tlog_entry(sim, index,
+                   (unpack_size(closes) > 0 ? 1u : 0u) +
+                       (unpack_size(internal_commands) > 0 ? 1u : 0u),
+                   unpack_size(commands));
     sim->report.counts[SIM_batch_of_many] += unpack_size(commands) >= 5;
     for (unsigned i = 0; i < model->poll_count; i++) {
         if (model->polls[i]->changed) {

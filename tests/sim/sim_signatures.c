@@ -12,7 +12,7 @@
 #include "sim/sim_host.h"
 #include "sim/sim_joining.h"
 #include "sim/sim_queue.h"
-#include "sim/sim_record.h"
+#include "sim/sim_tlog.h"
 #include "sim/sim_unpack.h"
 
 #define CHECKS_FROM 5u /* the first state machine version in which every node checks */
@@ -251,7 +251,7 @@ static void repair(struct sim *sim, struct sim_node *node)
             sim_node_crash(sim, node->id);
         }
         sim_disk_wipe_state(node->disk);
-        sim_record_forget(node);
+        sim_tlog_forget(node);
         node->restart_ms = sim->now_ms;
     }
     sim->signatures->repaired = true;
@@ -271,7 +271,7 @@ void sim_signatures_run(struct sim *sim)
         signatures->careless = draw(sim, 2) == 0 ? leader : 1 + leader % sim->node_count;
     }
     /* A node that makes final checkpoints alone is no minority. */
-    if (sim->faults_over || sim_record_signs_alone(sim, signatures->careless)) {
+    if (sim->faults_over || sim_tlog_signs_alone(sim, signatures->careless)) {
         repair(sim, &sim->nodes[signatures->careless]);
     } else if (sim->now_ms >= signatures->next_ms && signatures->forgery_count < FORGERIES) {
         signatures->next_ms = sim->now_ms + 200 + draw(sim, 3000);

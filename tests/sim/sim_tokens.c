@@ -10,7 +10,7 @@
 #include "sim/sim_members.h"
 #include "sim/sim_membership.h"
 #include "sim/sim_op.h"
-#include "sim/sim_record.h"
+#include "sim/sim_tlog.h"
 #include "sim/sim_replay.h"
 #include "sim/sim_unpack.h"
 #include "sim/sim_write.h"
@@ -183,7 +183,7 @@ static void follow_join(struct sim *sim, const struct errand *errand)
     tokens->nodes[id] = (struct joined_node){.key = errand->key,
                                              .place = errand->place,
                                              .host = old != 0 ? tokens->nodes[old].host : id};
-    sim_record_set_key(&sim->nodes[id], &errand->key);
+    sim_tlog_set_key(&sim->nodes[id], &errand->key);
     sim_membership_join(sim, id, old);
     sim_say(sim, "node %u has joined in place of node %u", id, old);
     sim->nodes[id].restart_ms = sim->now_ms + draw(sim, 1000);
@@ -412,7 +412,7 @@ static void choose(struct sim *sim)
 {
     struct sim_tokens *tokens = sim->tokens;
     const bool is_settled = sim_membership_settled(sim) && sim_tokens_settled(sim) &&
-                            sim_record_signers(sim) == tokens->voters;
+                            sim_tlog_signers(sim) == tokens->voters;
     const uint64_t choice = draw(sim, 4);
     unsigned serving = 0;
     for (unsigned id = 1; id <= tokens->last_id; id++) {

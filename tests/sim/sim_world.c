@@ -12,7 +12,7 @@
 #include "sim/sim_host.h"
 #include "sim/sim_lost.h"
 #include "sim/sim_queue.h"
-#include "sim/sim_record.h"
+#include "sim/sim_tlog.h"
 #include "sim/sim_signatures.h"
 #include "sim/sim_rules.h"
 #include "sim/sim_votes.h"
@@ -237,8 +237,8 @@ void sim_node_start(struct sim *sim, unsigned id)
                                     .clock = &node->clock,
                                     .random = &node->random,
                                     .host = &node->host,
-                                    .signer = sim_record_signer(node),
-                                    .saved = sim_record_kept(node),
+                                    .signer = sim_tlog_signer(node),
+                                    .saved = sim_tlog_kept(node),
                                     .catchup = sim->catchup};
     sim_signatures_start(node, &config);
     node->life++;
@@ -264,7 +264,7 @@ void sim_node_start(struct sim *sim, unsigned id)
     node->up = true;
     sim_door_open(node);
     sim_check_started(sim, id);
-    sim_record_started(node);
+    sim_tlog_started(node);
     sim_node_settle(node);
 }
 
@@ -295,7 +295,7 @@ void sim_node_crash(struct sim *sim, unsigned id)
     }
     node->write = NULL;
     node->write_waits = false;
-    sim_record_interrupt(node);
+    sim_tlog_interrupt(node);
     sim_door_close(node);
     replica_close(node->replica);
     node->replica = NULL;
@@ -447,7 +447,7 @@ static void finish_keeping(struct sim *sim, const struct sim_event *event)
     if (!node->up || node->life != event->life) {
         return;
     }
-    enum conclave_code rv = sim_record_finish(node);
+    enum conclave_code rv = sim_tlog_finish(node);
     sim_host_enter(node);
     replica_saved(node->replica, rv);
     sim_host_leave(node);

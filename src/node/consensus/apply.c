@@ -69,9 +69,9 @@ static _Thread_local const struct applying *volatile running;
 /* False only in conclaved-without-record, a build that bench/record uses to measure the cost of the
  * transparency log. */
 #ifdef CONCLAVE_WITHOUT_RECORD
-#define KEEPS_RECORD false
+#define KEEPS_TLOG false
 #else
-#define KEEPS_RECORD true
+#define KEEPS_TLOG true
 #endif
 
 static void sink_begin(void *context, uint64_t time_ms, const struct batch *batch)
@@ -79,7 +79,7 @@ static void sink_begin(void *context, uint64_t time_ms, const struct batch *batc
     struct applying *applying = context;
     applying->batch = batch;
     applying->has_internal |= batch->internal_count > 0;
-    if (!KEEPS_RECORD) {
+    if (!KEEPS_TLOG) {
         return;
     }
     struct tree_append *append = &applying->replica->tree_append;
@@ -150,7 +150,7 @@ static void sink_reply(void *context, const struct machine_decided *decided)
         applying->failure =
             codec_get_bytes(&applying->batch->commands[decided->position], &command);
     }
-    if (applying->failure == CONCLAVE_OK && KEEPS_RECORD) {
+    if (applying->failure == CONCLAVE_OK && KEEPS_TLOG) {
         applying->failure = add_leaf(applying, decided, command);
     }
     if (applying->failure == CONCLAVE_OK) {
@@ -217,7 +217,7 @@ static enum conclave_code run_batch(void *context)
     if (rv == CONCLAVE_OK) {
         rv = applying->failure;
     }
-    if (rv == CONCLAVE_OK && KEEPS_RECORD) {
+    if (rv == CONCLAVE_OK && KEEPS_TLOG) {
         rv = tree_append_finish(&applying->replica->tree_append, &applying->digest.base);
     }
     return rv;

@@ -33,7 +33,7 @@
 #include "node/consensus/signature/signatures.h"
 #include "node/consensus/state.h"
 #include "governance/machine.h"
-#include "proof/record/tree.h"
+#include "proof/tlog/tree.h"
 
 /* Records which attempts of a peer to forward a command have arrived, as a sliding window over the
  * attempts' numbers (RFC 4303, section 3.4.3). So an attempt that was answered with `busy` is never

@@ -472,9 +472,9 @@ struct replica_status {
     bool ready;         /* leads and knows what is committed, or follows a known leader */
     unsigned peer_count;
     struct replica_peer peers[LIMIT_NODES];
-    uint64_t record_size;    /* number of leaves of the Merkle tree */
-    uint8_t record_root[32]; /* root of the Merkle tree */
-    uint64_t final_size;     /* size of the newest final checkpoint known here; 0: none */
+    uint64_t tlog_size;    /* number of leaves of the Merkle tree */
+    uint8_t tlog_root[32]; /* root of the Merkle tree */
+    uint64_t final_size;   /* size of the newest final checkpoint known here; 0: none */
     /* no checkpoint has become final for a long time, although the tree has grown */
     bool final_stuck;
     /* The tree size at which this node's root differs from one that another node signed; the node

@@ -74,8 +74,8 @@ static void fill_record(struct replica *replica, struct replica_status *status)
         checkpoints->shown.size = replica->tree.size;
         merkle_root(&replica->tree, &checkpoints->shown.root);
     }
-    status->record_size = checkpoints->shown.size;
-    memcpy(status->record_root, checkpoints->shown.root.bytes, sizeof status->record_root);
+    status->tlog_size = checkpoints->shown.size;
+    memcpy(status->tlog_root, checkpoints->shown.root.bytes, sizeof status->tlog_root);
     status->final_size = checkpoints->final.size;
     status->final_stuck = checkpoint_stuck(replica);
     status->disagreements = checkpoints->disagreements;

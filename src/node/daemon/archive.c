@@ -33,7 +33,7 @@
 #include "common/kv/kv_lmdb.h"
 #include "node/log/log_archive.h"
 #include "node/log/log_journal.h"
-#include "proof/record/tree.h"
+#include "proof/tlog/tree.h"
 #include "common/service/settings_file.h"
 
 #define SAVED_BYTES_MAX ((size_t)1024 * 1024)

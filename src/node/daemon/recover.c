@@ -5,7 +5,7 @@
  * report -> write the backup, unless this is a dry run. The backup is used like any other: a chair
  * signs for it with `conclave restore`. The entry that founds the new cluster records that its
  * history was recovered, and from where on it is not known to have been decided. The failure modes
- * are those of recover_survivor.c and recover_record.c, an output file that exists, and a known
+ * are those of recover_survivor.c and recover_tlog.c, an output file that exists, and a known
  * loss, which needs --accept-loss. The survivors' directories are never changed. */
 #include "node/daemon/recover.h"
 
@@ -28,7 +28,7 @@
 #include "common/base/logger.h"
 #include "common/base/memory.h"
 #include "common/base/whole_file.h"
-#include "node/daemon/recover_record.h"
+#include "node/daemon/recover_tlog.h"
 #include "node/daemon/settings.h"
 #include "common/service/settings_file.h"
 
@@ -46,7 +46,7 @@ struct recover {
     unsigned count;
     struct recover_survivor survivors[LIMIT_NODES];
     const struct recover_survivor *longest;
-    struct recover_record record;
+    struct recover_tlog record;
     struct settings_error error;
 };
 
@@ -244,7 +244,7 @@ static enum conclave_code open_survivors(struct recover *recover, int count, cha
 
 static void close_all(struct recover *recover)
 {
-    recover_record_close(&recover->record);
+    recover_tlog_close(&recover->record);
     for (unsigned i = 0; i < recover->count; i++) {
         recover_survivor_close(&recover->survivors[i]);
     }
@@ -290,7 +290,7 @@ static void make_harmless(char *text)
 
 static void print_survivors(const struct recover *recover)
 {
-    const struct recover_record *record = &recover->record;
+    const struct recover_tlog *record = &recover->record;
     const struct recover_survivor *longest = recover->longest;
     char cluster[33], name[sizeof record->name], time[32];
     memcpy(name, record->name, sizeof name);
@@ -323,7 +323,7 @@ static void print_survivors(const struct recover *recover)
     }
 }
 
-static void print_tail(const struct recover_record *record)
+static void print_tail(const struct recover_tlog *record)
 {
     const struct recover_tail *tail = &record->tail;
     field("decided", "up to entry %" PRIu64 ", as this node knew", record->decided_index);
@@ -380,7 +380,7 @@ static enum conclave_code write_backup(struct recover *recover)
         whole_file_close(&whole);
         return CONCLAVE_IO;
     }
-    enum conclave_code code = recover_record_write(&recover->record, file, &recover->error);
+    enum conclave_code code = recover_tlog_write(&recover->record, file, &recover->error);
     bool closed = fclose(file) == 0;
     if (code == CONCLAVE_OK && (!closed || !whole_file_commit(&whole, WHOLE_FILE_NEW))) {
         settings_error_set(&recover->error, "%s: cannot be written: %s", recover->out,
@@ -398,7 +398,7 @@ static enum conclave_code write_backup(struct recover *recover)
 static int finish(struct recover *recover)
 {
     char what[RECOVER_LINE_BYTES];
-    bool lacks = recover_record_lacks(&recover->record, what);
+    bool lacks = recover_tlog_lacks(&recover->record, what);
     print_report(recover, lacks ? what : NULL);
     if (recover->dry_run) {
         field("dry run", "nothing was written");
@@ -436,14 +436,14 @@ static int run(struct recover *recover, int argc, char **argv)
         return refuse(recover, code);
     }
     const struct recover_survivor *longest = recover->longest;
-    struct recover_record *record = &recover->record;
+    struct recover_tlog *record = &recover->record;
     record->survivor = longest;
     record->survivors = recover->survivors;
     record->survivor_count = recover->count;
     record->last_index = recover->up_to > 0 && recover->up_to < longest->last_index
                              ? recover->up_to
                              : longest->last_index;
-    code = recover_record_read(record, &recover->error);
+    code = recover_tlog_read(record, &recover->error);
     return code == CONCLAVE_OK ? finish(recover) : refuse(recover, code);
 }
 

@@ -198,8 +198,8 @@ static void write_record(struct buffer *answer, const struct replica_status *sta
 {
     codec_write_text(answer, "record");
     codec_write_map(answer, 5);
-    write_u64(answer, "size", status->record_size);
-    write_root(answer, "root", status->record_root);
+    write_u64(answer, "size", status->tlog_size);
+    write_root(answer, "root", status->tlog_root);
     write_u64(answer, "final", status->final_size);
     write_u64(answer, "disagreements", status->disagreements);
     codec_write_text(answer, "diverged");

@@ -5,7 +5,7 @@
 
 #include <conclave/codes.h>
 
-#include "proof/record/merkle.h"
+#include "proof/tlog/merkle.h"
 
 #define AUDIT_EXPECT_MAX        65536u
 #define AUDIT_EXPECT_NAME_BYTES 128u

@@ -1,12 +1,12 @@
 /* Verifies a receipt or a checkpoint, given only the cluster's id. docs/reference/RECORD.md,
- * "Receipts", is the contract; proof/record/receipt.h has the calculations. This code uses neither
+ * "Receipts", is the contract; proof/tlog/receipt.h has the calculations. This code uses neither
  * files nor the network. */
 #ifndef AUDIT_RECEIPT_H
 #define AUDIT_RECEIPT_H
 
 #include "common/auth/signers.h"
 #include "common/codec/envelope.h"
-#include "proof/record/receipt.h"
+#include "proof/tlog/receipt.h"
 
 /* Reads the nodes and the cluster id from a genesis command. Errors: BAD_REQUEST, TOO_LARGE,
  * BAD_VERSION or BAD_SIGNATURE, with `error` set; NO_MEMORY. */

@@ -14,8 +14,8 @@
 #include "common/codec/part.h"
 #include "common/kv/kv.h"
 #include "common/kv/kv_digest.h"
-#include "proof/record/leaf.h"
-#include "proof/record/tree.h"
+#include "proof/tlog/leaf.h"
+#include "proof/tlog/tree.h"
 
 /* A poll that an entry opened. `position` is the number of the entry's commands that were decided
  * before the poll opened. */

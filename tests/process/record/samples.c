@@ -5,8 +5,8 @@
 #include <stdlib.h>
 
 #include "common/auth/auth.h"
-#include "proof/record/merkle.h"
-#include "proof/record/note.h"
+#include "proof/tlog/merkle.h"
+#include "proof/tlog/note.h"
 
 #define SMALL_TREES UINT64_C(1000)
 #define WHOLE_TREES UINT64_C(64) /* up to this size, every leaf and every older tree are tested */

@@ -133,8 +133,7 @@ static inline void end(void)
     halt_expect_audit(world, 1);
     expect_lists();
     assert_int_equal(ask("record.leaves", "from", NULL, 0), CONCLAVE_OK);
-    assert_int_equal(packed_count(buffer_slice(&answer), "items"),
-                     halt_status(world, 1).record_size);
+    assert_int_equal(packed_count(buffer_slice(&answer), "items"), halt_status(world, 1).tlog_size);
     buffer_close(&answer);
     world_close(world);
 }

@@ -80,7 +80,7 @@ static bool are_equal(struct world *world, void *context)
     for (unsigned node = 1; node <= WORLD_NODES && world->nodes[node].up; node++) {
         const struct replica_status status = halt_status(world, node);
         if (status.last_index != last_index || status.applied_index != last_index ||
-            status.final_size != status.record_size) {
+            status.final_size != status.tlog_size) {
             return false;
         }
     }
@@ -99,7 +99,7 @@ void halt_expect_equal(struct world *world)
         assert_int_equal(status.halt.place.entry, 0);
         assert_int_equal(status.diverged_size, 0);
         assert_memory_equal(status.digest, first.digest, sizeof first.digest);
-        assert_memory_equal(status.record_root, first.record_root, sizeof first.record_root);
+        assert_memory_equal(status.tlog_root, first.tlog_root, sizeof first.tlog_root);
     }
     assert_true(equal);
 }
@@ -164,7 +164,7 @@ void halt_expect_audit(struct world *world, unsigned node)
         audit_summary(audit, &summary);
     }
     assert_memory_equal(summary.digest, status.digest, sizeof status.digest);
-    assert_memory_equal(summary.root.bytes, status.record_root, sizeof status.record_root);
+    assert_memory_equal(summary.root.bytes, status.tlog_root, sizeof status.tlog_root);
     audit_close(audit);
     buffer_close(&params);
     buffer_close(&answer);

@@ -162,7 +162,7 @@ void reading_receipt_verify(struct agent *agent, const struct agent_tool *tool,
     if (poll[0] != '\0' && !reading_may_see(agent, poll, result)) {
         return;
     }
-    if (record_cluster(agent->cli, cluster_id) != 0) {
+    if (tlog_cluster(agent->cli, cluster_id) != 0) {
         agent_read_error(agent, result);
         return;
     }

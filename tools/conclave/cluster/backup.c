@@ -8,7 +8,7 @@
 #include "frame/commands.h"
 #include "files/out_file.h"
 #include "terminal/progress.h"
-#include "proof/record_ask.h"
+#include "proof/tlog_ask.h"
 #include "proof/verify_export.h"
 
 int backup_check(struct cli *cli, const char *path)
@@ -66,7 +66,7 @@ static int run_verify(struct cli *cli)
     if (assembly != NULL && !envelope_id_valid(slice_of_text(assembly))) {
         return cli_usage(cli, "--assembly: '%s' is not the name of an assembly", assembly);
     }
-    int status = record_named_cluster(cli, cluster_id, &named);
+    int status = tlog_named_cluster(cli, cluster_id, &named);
     if (status == 0) {
         status = backup_check(cli, wish.path);
     }

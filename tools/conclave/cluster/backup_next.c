@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "proof/export_lines.h"
-#include "proof/record_ask.h"
+#include "proof/tlog_ask.h"
 
 #define HINT_ANEW "keep this directory, and start a new backup in another one"
 
@@ -102,8 +102,8 @@ void backup_next_close(struct backup_next *next)
 /* Asks for the root of the first `leaves` leaves. Sets it to "" if the log has fewer. */
 static int ask_root(struct cli *cli, uint64_t leaves, const char **root)
 {
-    struct record_proof proof;
-    enum conclave_code code = record_prove(cli, UINT64_MAX, leaves, leaves, &proof);
+    struct tlog_proof proof;
+    enum conclave_code code = tlog_prove(cli, UINT64_MAX, leaves, leaves, &proof);
     *root = code == CONCLAVE_OK
                 ? scope_hex(&cli->scope, slice_of(proof.root.bytes, MERKLE_HASH_BYTES))
                 : "";

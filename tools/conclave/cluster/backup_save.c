@@ -22,7 +22,7 @@
 #include "cluster/cluster_view.h"
 #include "common/json/convert.h"
 #include "proof/export_decisions.h"
-#include "proof/record_ask.h"
+#include "proof/tlog_ask.h"
 
 #define CHECKPOINT_LOOK_MS 50
 
@@ -167,8 +167,8 @@ static int write_entries(struct save *save)
     return status;
 }
 
-static int write_proof(struct save *save, const struct record_checkpoint *checkpoint,
-                       const struct record_proof *proof)
+static int write_proof(struct save *save, const struct tlog_checkpoint *checkpoint,
+                       const struct tlog_proof *proof)
 {
     json_t *hashes = json_array();
     for (unsigned i = 0; i < proof->proof.count; i++) {
@@ -194,19 +194,19 @@ static int write_proof(struct save *save, const struct record_checkpoint *checkp
 static int cover(struct save *save)
 {
     struct audit_signers signers;
-    struct record_checkpoint checkpoint;
-    struct record_proof proof;
+    struct tlog_checkpoint checkpoint;
+    struct tlog_proof proof;
     struct codec_error error = {.text = ""};
     uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + save->cli->timeout_ms;
-    int status = record_nodes(save->cli, save->cluster_id, &signers, NULL);
+    int status = tlog_nodes(save->cli, save->cluster_id, &signers, NULL);
     status = status == 0 ? export_hurry_checkpoint(save->cli, save->leaves) : status;
     if (status != 0) {
         return status;
     }
-    record_checkpoint_init(&checkpoint);
+    tlog_checkpoint_init(&checkpoint);
     enum conclave_code code;
     for (;;) {
-        code = record_newest(save->cli, &signers, &checkpoint, &error);
+        code = tlog_newest(save->cli, &signers, &checkpoint, &error);
         bool covers = code == CONCLAVE_OK && checkpoint.verdict.checkpoint.size >= save->leaves;
         if (covers || (code != CONCLAVE_OK && code != CONCLAVE_NOT_FINAL) ||
             clock_monotonic_ms(&clock_system) >= give_up_ms) {
@@ -216,8 +216,8 @@ static int cover(struct save *save)
         (void)poll(NULL, 0, CHECKPOINT_LOOK_MS);
     }
     if (code == CONCLAVE_OK) {
-        code = record_prove(save->cli, UINT64_MAX, save->leaves, checkpoint.verdict.checkpoint.size,
-                            &proof);
+        code = tlog_prove(save->cli, UINT64_MAX, save->leaves, checkpoint.verdict.checkpoint.size,
+                          &proof);
         codec_error_set(&error, "the proof: %s", conclave_code_text(code));
     }
     if (code == CONCLAVE_OK) {
@@ -226,7 +226,7 @@ static int cover(struct save *save)
     } else if (code != CONCLAVE_NOT_FINAL) {
         status = cli_error(save->cli, code, NULL, "cannot get a checkpoint: %s", error.text);
     }
-    record_checkpoint_close(&checkpoint);
+    tlog_checkpoint_close(&checkpoint);
     return status;
 }
 

@@ -24,7 +24,7 @@
 #include "terminal/progress.h"
 #include "frame/session.h"
 #include "people/key.h"
-#include "proof/record_ask.h"
+#include "proof/tlog_ask.h"
 #include "proof/verify_export.h"
 
 struct restoring {
@@ -323,7 +323,7 @@ static int restore(struct cli *cli, struct restoring *restoring, const char *pat
         status = check_backup(cli, restoring, path);
     }
     if (status == 0) {
-        status = record_named_cluster(cli, cluster_id, &named);
+        status = tlog_named_cluster(cli, cluster_id, &named);
     }
     if (status == 0) {
         status = read_head(cli, restoring);

@@ -31,7 +31,7 @@ struct auditing {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     struct audit_signers signers; /* the signers in genesis */
     struct buffer founding;       /* the genesis command */
-    struct record_checkpoint now; /* the cluster's newest final checkpoint */
+    struct tlog_checkpoint now;   /* the cluster's newest final checkpoint */
     size_t held, contradicted;
     const char *first; /* the message about the first contradiction */
     json_t *list;
@@ -175,7 +175,7 @@ static bool check_size(struct auditing *auditing, const struct audit_receipt *pr
         struct codec_error error = {.text = "out of memory"};
         (void)poll(NULL, 0, BEHIND_AGAIN_MS);
         enum conclave_code code =
-            record_newest(auditing->cli, &auditing->signers, &auditing->now, &error);
+            tlog_newest(auditing->cli, &auditing->signers, &auditing->now, &error);
         if (code != CONCLAVE_OK) {
             return give_up(auditing, code);
         }
@@ -183,7 +183,7 @@ static bool check_size(struct auditing *auditing, const struct audit_receipt *pr
     if (auditing->now.verdict.checkpoint.size >= size) {
         return true;
     }
-    const char *signers = record_signers(&auditing->scope, &proven->verdict);
+    const char *signers = tlog_signers(&auditing->scope, &proven->verdict);
     return fault(auditing,
                  "nodes %s signed a log of %" PRIu64
                  " leaves, and the cluster now has only %" PRIu64 ": its end was cut off",
@@ -191,11 +191,11 @@ static bool check_size(struct auditing *auditing, const struct audit_receipt *pr
 }
 
 static bool check_consistency(struct auditing *auditing, const struct audit_receipt *proven,
-                              bool *consistent, struct record_proof *proof)
+                              bool *consistent, struct tlog_proof *proof)
 {
     const struct checkpoint *then = &proven->verdict.checkpoint;
     const struct checkpoint *now = &auditing->now.verdict.checkpoint;
-    enum conclave_code code = record_prove(auditing->cli, UINT64_MAX, then->size, now->size, proof);
+    enum conclave_code code = tlog_prove(auditing->cli, UINT64_MAX, then->size, now->size, proof);
     if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
         return give_up(auditing, code);
     }
@@ -209,10 +209,10 @@ static bool check_inclusion(struct auditing *auditing, const struct audit_receip
                             bool *included)
 {
     const struct checkpoint *now = &auditing->now.verdict.checkpoint;
-    struct record_proof proof;
+    struct tlog_proof proof;
     struct merkle_hash hash;
     enum conclave_code code =
-        record_prove(auditing->cli, proven->receipt.number, 0, now->size, &proof);
+        tlog_prove(auditing->cli, proven->receipt.number, 0, now->size, &proof);
     if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
         return give_up(auditing, code);
     }
@@ -223,7 +223,7 @@ static bool check_inclusion(struct auditing *auditing, const struct audit_receip
 }
 
 static void explain_fork(struct auditing *auditing, const struct audit_receipt *proven,
-                         const struct record_proof *proof)
+                         const struct tlog_proof *proof)
 {
     const struct checkpoint *then = &proven->verdict.checkpoint;
     struct scope *scope = &auditing->scope;
@@ -232,8 +232,8 @@ static void explain_fork(struct auditing *auditing, const struct audit_receipt *
         "nodes %s signed the root %s... of %" PRIu64 " leaves, and the cluster's log of %" PRIu64
         " leaves does not continue from it (its root there is %s...): the log was rewritten, or "
         "the receipt is from another cluster",
-        record_signers(scope, &proven->verdict), record_root(scope, &then->root), then->size,
-        auditing->now.verdict.checkpoint.size, record_root(scope, &proof->from_root));
+        tlog_signers(scope, &proven->verdict), tlog_root(scope, &then->root), then->size,
+        auditing->now.verdict.checkpoint.size, tlog_root(scope, &proof->from_root));
 }
 
 /* Returns true if the ballot of an answer is that of the leaf, or a later one. */
@@ -296,7 +296,7 @@ static bool check(struct auditing *auditing, const struct audit_receipt *proven)
 {
     bool consistent = false;
     bool included = false;
-    struct record_proof proof = {.proof = {.count = 0}};
+    struct tlog_proof proof = {.proof = {.count = 0}};
     if (!check_size(auditing, proven) || !check_inclusion(auditing, proven, &included) ||
         !check_consistency(auditing, proven, &consistent, &proof)) {
         return false;
@@ -437,7 +437,7 @@ static int conclude(struct auditing *auditing)
 {
     const struct output *output = &auditing->cli->output;
     const struct checkpoint *now = &auditing->now.verdict.checkpoint;
-    const char *signers = record_signers(&auditing->cli->scope, &auditing->now.verdict);
+    const char *signers = tlog_signers(&auditing->cli->scope, &auditing->now.verdict);
     if (output->json) {
         const char *cluster =
             scope_hex(&auditing->cli->scope, slice_of(auditing->cluster_id, AUTH_CLUSTER_ID_BYTES));
@@ -462,7 +462,7 @@ static int conclude(struct auditing *auditing)
                      "%zu receipt%s, all in the log of %" PRIu64
                      " leaves with the root %s..., signed by nodes %s\n",
                      auditing->held, auditing->held == 1 ? "" : "s", now->size,
-                     record_root(&auditing->cli->scope, &now->root), signers);
+                     tlog_root(&auditing->cli->scope, &now->root), signers);
     }
     return 0;
 }
@@ -470,19 +470,19 @@ static int conclude(struct auditing *auditing)
 static int run(struct auditing *auditing)
 {
     struct codec_error error = {.text = "out of memory"};
-    int status = record_cluster(auditing->cli, auditing->cluster_id);
+    int status = tlog_cluster(auditing->cli, auditing->cluster_id);
     if (status == 0) {
         status = choose_directory(auditing);
     }
     if (status == 0) {
-        status = record_nodes(auditing->cli, auditing->cluster_id, &auditing->signers,
-                              &auditing->founding);
+        status = tlog_nodes(auditing->cli, auditing->cluster_id, &auditing->signers,
+                            &auditing->founding);
     }
     if (status != 0) {
         return status;
     }
     enum conclave_code code =
-        record_newest(auditing->cli, &auditing->signers, &auditing->now, &error);
+        tlog_newest(auditing->cli, &auditing->signers, &auditing->now, &error);
     if (code != CONCLAVE_OK) {
         return cli_error(auditing->cli, code, NULL, "%s", error.text);
     }
@@ -508,11 +508,11 @@ static int run_audit(struct cli *cli)
     auditing->cli = cli;
     auditing->scope.parent = &cli->scope;
     auditing->list = scope_json(&cli->scope, json_array());
-    record_checkpoint_init(&auditing->now);
+    tlog_checkpoint_init(&auditing->now);
     buffer_init(&auditing->founding, LIMIT_FRAME_BYTES);
     int status = run(auditing);
     scope_clear(&auditing->scope);
-    record_checkpoint_close(&auditing->now);
+    tlog_checkpoint_close(&auditing->now);
     buffer_close(&auditing->founding);
     return status;
 }

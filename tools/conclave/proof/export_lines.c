@@ -14,7 +14,7 @@
 #include "common/json/convert.h"
 #include "proof/export_decisions.h"
 #include "proof/original.h"
-#include "proof/record/leaf.h"
+#include "proof/tlog/leaf.h"
 
 #define COVER_WAIT_MS 5000u
 #define COVER_LOOK_MS 50

@@ -35,7 +35,7 @@ int proven_state_open(struct proven_state *state, struct cli *cli)
 {
     ASSERT(state != NULL && cli != NULL);
     *state = (struct proven_state){.cli = cli};
-    record_checkpoint_init(&state->checkpoint);
+    tlog_checkpoint_init(&state->checkpoint);
     buffer_init(&state->challenge, LIMIT_COMMAND_BYTES);
     buffer_init(&state->answer, LIMIT_ANSWER_BYTES);
     enum conclave_code code = replay_open(&state->replay, scratch_directory());
@@ -43,13 +43,13 @@ int proven_state_open(struct proven_state *state, struct cli *cli)
         return cli_error(cli, code, "set TMPDIR to a directory with free space",
                          "a temporary file cannot be created in %s", scratch_directory());
     }
-    int status = record_named_cluster(cli, state->cluster_id, &state->is_pinned);
+    int status = tlog_named_cluster(cli, state->cluster_id, &state->is_pinned);
     state->is_pinned = state->is_pinned || cli->context != NULL;
     if (status == 0) {
-        status = record_cluster(cli, state->cluster_id);
+        status = tlog_cluster(cli, state->cluster_id);
     }
     if (status == 0) {
-        status = record_nodes(cli, state->cluster_id, &state->founders, NULL);
+        status = tlog_nodes(cli, state->cluster_id, &state->founders, NULL);
     }
     if (status == 0) {
         distrust_first_chair(&state->founders);
@@ -60,7 +60,7 @@ int proven_state_open(struct proven_state *state, struct cli *cli)
 void proven_state_close(struct proven_state *state)
 {
     replay_close(&state->replay);
-    record_checkpoint_close(&state->checkpoint);
+    tlog_checkpoint_close(&state->checkpoint);
     buffer_close(&state->challenge);
     buffer_close(&state->answer);
 }
@@ -130,7 +130,7 @@ static enum conclave_code await_checkpoint(struct proven_state *state, struct sc
     enum conclave_code code = ask_size(state->cli, scope, deadline_ms, &size);
     leaves = most(leaves, size);
     while (code == CONCLAVE_OK) {
-        code = record_newest(state->cli, &state->founders, &state->checkpoint, &state->error);
+        code = tlog_newest(state->cli, &state->founders, &state->checkpoint, &state->error);
         if (code == CONCLAVE_OK && state->checkpoint.verdict.checkpoint.size >= leaves) {
             return CONCLAVE_OK;
         }

@@ -12,7 +12,7 @@
 #ifndef CONCLAVE_PROVEN_STATE_H
 #define CONCLAVE_PROVEN_STATE_H
 
-#include "proof/record_ask.h"
+#include "proof/tlog_ask.h"
 #include "proof/replay.h"
 
 struct proven_state {
@@ -20,7 +20,7 @@ struct proven_state {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool is_pinned; /* the id comes from the user, and not from the endpoint */
     struct audit_signers founders;
-    struct record_checkpoint checkpoint; /* the one that covers the replay */
+    struct tlog_checkpoint checkpoint; /* the one that covers the replay */
     struct replay replay;
     struct buffer challenge; /* a signed command that the log must have; empty: none */
     bool has_challenge;      /* the replay has passed that command */

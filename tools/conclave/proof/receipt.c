@@ -171,9 +171,9 @@ static int get_one(struct cli *cli, const struct body *params)
     bool named;
     struct buffer text;
     struct codec_error error = {.text = ""};
-    int status = record_named_cluster(cli, named_id, &named);
+    int status = tlog_named_cluster(cli, named_id, &named);
     if (status == 0) {
-        status = record_cluster(cli, cluster_id);
+        status = tlog_cluster(cli, cluster_id);
     }
     if (status != 0) {
         return status;
@@ -240,7 +240,7 @@ static int get_pending(struct cli *cli)
 {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     struct pending_counts tally = {.kept = 0};
-    int status = record_cluster(cli, cluster_id);
+    int status = tlog_cluster(cli, cluster_id);
     if (status != 0) {
         return status;
     }

@@ -17,7 +17,7 @@
 #define CONCLAVE_RECEIPTS_H
 
 #include "client/history/known.h"
-#include "proof/record_ask.h"
+#include "proof/tlog_ask.h"
 
 #define RECEIPTS_SUFFIX         KNOWN_RECEIPT_SUFFIX
 #define RECEIPTS_PENDING_SUFFIX ".pending"

@@ -6,7 +6,7 @@
 #include "common/base/memory.h"
 #include "common/kv/kv_scratch.h"
 #include "proof/audit/value.h"
-#include "proof/record/tree.h"
+#include "proof/tlog/tree.h"
 
 #define MAPPED_BYTES (32u * 1024u * 1024u)
 

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "frame/commands.h"
-#include "proof/record_ask.h"
+#include "proof/tlog_ask.h"
 #include "proof/verify_export.h"
 #include "proof/verify_receipt.h"
 
@@ -14,7 +14,7 @@ static int run_verify(struct cli *cli)
     if (path == NULL && cli->args.word_count == 0) {
         return cli_usage(cli, "name the receipts to verify, or an export with --export FILE");
     }
-    int status = record_named_cluster(cli, cluster_id, &given);
+    int status = tlog_named_cluster(cli, cluster_id, &given);
     if (status != 0) {
         return status;
     }

@@ -1,5 +1,5 @@
 /* Shared by the files of `conclave verify --export`. verify_export.c reads the file and reports
- * errors, verify_frame.c verifies the lines around the log, verify_record.c verifies entries and
+ * errors, verify_frame.c verifies the lines around the log, verify_tlog.c verifies entries and
  * decisions, and verify_print.c prints the result. */
 #ifndef CONCLAVE_VERIFY_LINES_H
 #define CONCLAVE_VERIFY_LINES_H

@@ -20,7 +20,7 @@
 struct witnessing {
     struct cli *cli;
     struct witness_state state;
-    struct record_checkpoint now;
+    struct tlog_checkpoint now;
     bool once;
     /* the pause between checks, and the monotonic time at which to stop */
     uint64_t interval_ms, until_ms;
@@ -45,7 +45,7 @@ static int print_cosigned(struct witnessing *witnessing, const char *path)
     const struct checkpoint *checkpoint = &witnessing->now.verdict.checkpoint;
     struct scope scope = {.parent = &witnessing->cli->scope};
     const char *root = scope_hex(&scope, slice_of(checkpoint->root.bytes, MERKLE_HASH_BYTES));
-    const char *signers = record_signers(&scope, &witnessing->now.verdict);
+    const char *signers = tlog_signers(&scope, &witnessing->now.verdict);
     if (output->json) {
         output_json_line(output, "witnessed",
                          json_pack("{s:s, s:o, s:s, s:s, s:s}", "witness",
@@ -62,7 +62,7 @@ static int print_cosigned(struct witnessing *witnessing, const char *path)
     return scope.failed ? cli_no_memory(witnessing->cli) : 0;
 }
 
-static int stop_at_fork(struct witnessing *witnessing, const struct record_proof *proof,
+static int stop_at_fork(struct witnessing *witnessing, const struct tlog_proof *proof,
                         const char *sentence)
 {
     const char *path = "";
@@ -94,13 +94,13 @@ static int compare(struct witnessing *witnessing, enum conclave_code *code)
 {
     const struct checkpoint *last = &witnessing->state.last.verdict.checkpoint;
     const struct checkpoint *now = &witnessing->now.verdict.checkpoint;
-    struct record_proof proof = {.proof = {.count = 0}};
+    struct tlog_proof proof = {.proof = {.count = 0}};
     bool newer = now->size > last->size;
     const char *sentence = "";
     *code = CONCLAVE_OK;
     if (now->size != last->size && now->size > 0) {
-        *code = record_prove(witnessing->cli, UINT64_MAX, newer ? last->size : now->size,
-                             newer ? now->size : last->size, &proof);
+        *code = tlog_prove(witnessing->cli, UINT64_MAX, newer ? last->size : now->size,
+                           newer ? now->size : last->size, &proof);
     }
     bool none = *code == CONCLAVE_NOT_FOUND;
     if (*code != CONCLAVE_OK && !none) {
@@ -144,7 +144,7 @@ static int look(struct witnessing *witnessing, enum conclave_code *code, struct 
     struct cli *cli = witnessing->cli;
     int status = check_cluster(witnessing, code);
     if (status == 0 && *code == CONCLAVE_OK) {
-        *code = record_newest(cli, &witnessing->state.signers, &witnessing->now, error);
+        *code = tlog_newest(cli, &witnessing->state.signers, &witnessing->now, error);
         if (*code == CONCLAVE_OK) {
             status = witnessing->state.has_last ? compare(witnessing, code) : cosign(witnessing);
         } else if (*code == CONCLAVE_NOT_PROVEN) {
@@ -247,7 +247,7 @@ static int run_witness(struct cli *cli)
     }
     witnessing->cli = cli;
     cli->stale = false; /* disable stale reads, because a node that lags proves nothing */
-    record_checkpoint_init(&witnessing->now);
+    tlog_checkpoint_init(&witnessing->now);
     int status = parse_options(witnessing);
     if (status == 0) {
         status = session_connect(cli);
@@ -260,7 +260,7 @@ static int run_witness(struct cli *cli)
         }
         witness_state_close(&witnessing->state);
     }
-    record_checkpoint_close(&witnessing->now);
+    tlog_checkpoint_close(&witnessing->now);
     return status;
 }
 

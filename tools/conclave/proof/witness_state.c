@@ -166,13 +166,13 @@ static int fetch_genesis(struct cli *cli, struct witness_state *state, const cha
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     struct buffer command;
     struct buffer text;
-    int status = record_cluster(cli, cluster_id);
+    int status = tlog_cluster(cli, cluster_id);
     if (status != 0) {
         return status;
     }
     buffer_init(&command, GENESIS_BYTES_MAX);
     buffer_init(&text, 2u * GENESIS_BYTES_MAX);
-    status = record_nodes(cli, cluster_id, &state->signers, &command);
+    status = tlog_nodes(cli, cluster_id, &state->signers, &command);
     if (status == 0) {
         char *base64 = convert_base64(buffer_slice(&command));
         buffer_append(&text, GENESIS_HEAD, sizeof GENESIS_HEAD - 1);
@@ -196,7 +196,7 @@ static int load_cluster(struct cli *cli, struct witness_state *state)
     struct buffer text;
     int status = join(cli, state, &path, "genesis");
     if (status == 0) {
-        status = record_named_cluster(cli, named_id, &named);
+        status = tlog_named_cluster(cli, named_id, &named);
     }
     if (status != 0) {
         return status;
@@ -226,7 +226,7 @@ static int signers_path(struct cli *cli, struct witness_state *state, uint64_t s
 
 /* Stores the links to a checkpoint's signers, before the checkpoint itself. */
 static int save_links(struct cli *cli, struct witness_state *state,
-                      const struct record_checkpoint *checkpoint)
+                      const struct tlog_checkpoint *checkpoint)
 {
     const char *path = "";
     struct buffer text;
@@ -299,8 +299,8 @@ static int load_last(struct cli *cli, struct witness_state *state)
         status = load_links(cli, state, buffer_slice(&text), links);
     }
     if (status == 0 && text.size > 0) {
-        enum conclave_code code = record_checkpoint_verify(&state->last, buffer_slice(&text), links,
-                                                           &state->signers, &error);
+        enum conclave_code code = tlog_checkpoint_verify(&state->last, buffer_slice(&text), links,
+                                                         &state->signers, &error);
         state->has_last = code == CONCLAVE_OK;
         if (code != CONCLAVE_OK) {
             status = cli_error(cli, CONCLAVE_CONFIG,
@@ -317,7 +317,7 @@ int witness_state_open(struct cli *cli, const char *directory, struct witness_st
 {
     ASSERT(cli != NULL && directory != NULL && state != NULL);
     *state = (struct witness_state){.paths = {.parent = &cli->scope}, .lock = -1};
-    record_checkpoint_init(&state->last);
+    tlog_checkpoint_init(&state->last);
     state->directory = directory;
     if (directory[0] == '\0' || strlen(directory) >= CLI_PATH_BYTES) {
         return cli_usage(cli, "the path of the directory is empty or too long");
@@ -343,7 +343,7 @@ void witness_state_close(struct witness_state *state)
     }
     auth_key_wipe(&state->key);
     scope_clear(&state->paths);
-    record_checkpoint_close(&state->last);
+    tlog_checkpoint_close(&state->last);
 }
 
 /* --- Cosigning --- */
@@ -371,7 +371,7 @@ void witness_write_cosigned(struct buffer *buffer, struct slice note, const stru
 }
 
 int witness_state_cosign(struct cli *cli, struct witness_state *state,
-                         const struct record_checkpoint *checkpoint, const char **path)
+                         const struct tlog_checkpoint *checkpoint, const char **path)
 {
     ASSERT(cli != NULL && state != NULL && checkpoint != NULL && path != NULL);
     const char *last_path = "";
@@ -404,7 +404,7 @@ int witness_state_cosign(struct cli *cli, struct witness_state *state,
         status = write_file(cli, *path, buffer_slice(&text));
     }
     if (status == 0) {
-        enum conclave_code code = record_checkpoint_verify(
+        enum conclave_code code = tlog_checkpoint_verify(
             &state->last, buffer_slice(&text), checkpoint->links, &state->signers, &error);
         state->has_last = code == CONCLAVE_OK;
         status = code == CONCLAVE_OK ? 0 : cli_error(cli, code, "", "%s", error.text);
@@ -429,7 +429,7 @@ enum witness_verdict witness_compare(struct scope *scope, const struct checkpoin
         }
         *sentence = scope_format(
             scope, "fork: the nodes signed two roots for %" PRIu64 " leaves: %s... and now %s...",
-            now->size, record_root(scope, &last->root), record_root(scope, &now->root));
+            now->size, tlog_root(scope, &last->root), tlog_root(scope, &now->root));
         return WITNESS_FORK;
     }
     if (low->size > 0 && proof != NULL &&
@@ -440,7 +440,7 @@ enum witness_verdict witness_compare(struct scope *scope, const struct checkpoin
         scope,
         "fork: the nodes signed %" PRIu64 " leaves with the root %s..., and now %" PRIu64
         " leaves with the root %s..., and %s",
-        last->size, record_root(scope, &last->root), now->size, record_root(scope, &now->root),
+        last->size, tlog_root(scope, &last->root), now->size, tlog_root(scope, &now->root),
         proof == NULL ? "the cluster has no proof that the longer log continues the shorter one"
                       : "the longer log does not continue the shorter one");
     return WITNESS_FORK;
@@ -454,7 +454,7 @@ static void add_text(struct buffer *text, const char *words)
 }
 
 /* Includes the links to the signers, for readers who know only the cluster's id. */
-static void add_checkpoint(struct buffer *text, const struct record_checkpoint *checkpoint)
+static void add_checkpoint(struct buffer *text, const struct tlog_checkpoint *checkpoint)
 {
     buffer_append(text, checkpoint->note.data, checkpoint->note.size);
     for (size_t i = 0; i < json_array_size(checkpoint->links); i++) {
@@ -468,8 +468,8 @@ static void add_checkpoint(struct buffer *text, const struct record_checkpoint *
 }
 
 static void write_evidence(struct scope *scope, struct buffer *text,
-                           const struct witness_state *state, const struct record_checkpoint *now,
-                           const struct record_proof *proof, const char *sentence)
+                           const struct witness_state *state, const struct tlog_checkpoint *now,
+                           const struct tlog_proof *proof, const char *sentence)
 {
     add_text(text, scope_format(scope,
                                 "conclave-fork-evidence-v1\nfound %s by %s\n%s\n\nseen before:\n\n",
@@ -490,9 +490,8 @@ static void write_evidence(struct scope *scope, struct buffer *text,
 }
 
 int witness_state_keep_evidence(struct cli *cli, struct witness_state *state,
-                                const struct record_checkpoint *now,
-                                const struct record_proof *proof, const char *sentence,
-                                const char **path)
+                                const struct tlog_checkpoint *now, const struct tlog_proof *proof,
+                                const char *sentence, const char **path)
 {
     ASSERT(cli != NULL && state != NULL && state->has_last && now != NULL && sentence != NULL);
     struct buffer text;
@@ -505,7 +504,7 @@ int witness_state_keep_evidence(struct cli *cli, struct witness_state *state,
     if (status == 0) {
         status = join(cli, state, path, "evidence/%" PRIu64 "-%" PRIu64 "-%s",
                       state->last.verdict.checkpoint.size, now->verdict.checkpoint.size,
-                      record_root(&cli->scope, &now->verdict.checkpoint.root));
+                      tlog_root(&cli->scope, &now->verdict.checkpoint.root));
     }
     if (status == 0) {
         status = text.status == CONCLAVE_OK

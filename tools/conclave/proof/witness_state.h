@@ -15,7 +15,7 @@
 #ifndef CONCLAVE_WITNESS_STATE_H
 #define CONCLAVE_WITNESS_STATE_H
 
-#include "proof/record_ask.h"
+#include "proof/tlog_ask.h"
 
 struct witness_state {
     const char *directory;
@@ -25,7 +25,7 @@ struct witness_state {
     struct note_key name;         /* the witness's name and public key, as signed notes have them */
     struct audit_signers signers; /* the signers in genesis */
     bool has_last;
-    struct record_checkpoint last;
+    struct tlog_checkpoint last;
 };
 
 /* Opens the directory, or creates it with a key. At the first start the nodes determine the
@@ -38,7 +38,7 @@ void witness_state_close(struct witness_state *state);
 /* Cosigns and stores a checkpoint. `path` gets the name of the file in cosigned/. Returns 0, or the
  * exit status. */
 int witness_state_cosign(struct cli *cli, struct witness_state *state,
-                         const struct record_checkpoint *checkpoint, const char **path) MUST_USE;
+                         const struct tlog_checkpoint *checkpoint, const char **path) MUST_USE;
 
 /* Appends the note with a cosignature by `key` at `time_s`. */
 void witness_write_cosigned(struct buffer *buffer, struct slice note, const struct note_key *name,
@@ -47,9 +47,8 @@ void witness_write_cosigned(struct buffer *buffer, struct slice note, const stru
 /* Stores both checkpoints, the description of the fork, and the cluster's proof (NULL: none).
  * `path` gets the name of the file. Returns 0, or the exit status. */
 int witness_state_keep_evidence(struct cli *cli, struct witness_state *state,
-                                const struct record_checkpoint *now,
-                                const struct record_proof *proof, const char *sentence,
-                                const char **path) MUST_USE;
+                                const struct tlog_checkpoint *now, const struct tlog_proof *proof,
+                                const char *sentence, const char **path) MUST_USE;
 
 /* How a new checkpoint relates to the last one that the witness accepted. */
 enum witness_verdict {

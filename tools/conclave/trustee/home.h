@@ -16,7 +16,7 @@
 #define CONCLAVE_TRUSTEE_HOME_H
 
 #include "frame/session.h"
-#include "proof/record/merkle.h"
+#include "proof/tlog/merkle.h"
 #include "proof/trustee/turn.h"
 
 /* The notes on a poll, and the verified state of the log in which they were last changed. */

@@ -4,7 +4,7 @@
 #include "frame/endpoint_kind.h"
 #include "frame/commands.h"
 #include "people/key.h"
-#include "proof/record_ask.h"
+#include "proof/tlog_ask.h"
 #include "trustee/service.h"
 
 static int run_trustee(struct cli *cli)
@@ -33,7 +33,7 @@ static int run_point(struct cli *cli)
     struct home home;
     int status = home_open(cli, args_word(&cli->args, 0), &home);
     status = status == 0 ? endpoint_kind_require_nodes(cli, HOME_NEEDS_NODES) : status;
-    status = status == 0 ? record_cluster(cli, cluster) : status;
+    status = status == 0 ? tlog_cluster(cli, cluster) : status;
     status = status == 0 ? point(cli, home.directory, cluster) : status;
     if (status == 0) {
         const char *hex = scope_hex(&cli->scope, slice_of(cluster, sizeof cluster));
@@ -79,7 +79,7 @@ static int run_new(struct cli *cli)
     }
     int status = endpoint_kind_require_nodes(cli, HOME_NEEDS_NODES);
     status = status == 0 && adds ? session_load_key(cli) : status;
-    status = status == 0 ? record_cluster(cli, cluster) : status;
+    status = status == 0 ? tlog_cluster(cli, cluster) : status;
     status = status == 0 ? home_make(cli, directory, id, key) : status;
     status = status == 0 ? point(cli, directory, cluster) : status;
     status = status == 0 && adds ? add(cli, id, key) : status;

@@ -234,7 +234,7 @@ static int print_verdict(struct check *check)
                      scope_format(verdict.scope, "%s, signed by nodes %s",
                                   answer_format(verdict, "up to log {checkpoint.index} of "
                                                          "{checkpoint.time:time}"),
-                                  record_signers(verdict.scope, &check->state.checkpoint.verdict)));
+                                  tlog_signers(verdict.scope, &check->state.checkpoint.verdict)));
         output_field(output, "cluster",
                      answer_format(verdict, check->state.is_pinned
                                                 ? "{cluster}"

@@ -16,7 +16,7 @@ int trustees_known_open(struct trustees_known *known, struct cli *cli)
 {
     const char *why;
     *known = (struct trustees_known){.cli = cli};
-    int status = record_cluster(cli, known->cluster);
+    int status = tlog_cluster(cli, known->cluster);
     if (status == 0) {
         known->directory = receipts_directory(&cli->scope, known->cluster, &why);
     }

@@ -27,7 +27,7 @@
 #include "node/consensus/checkpoint/checkpoint_pace.h"
 #include "node/consensus/raft/message.h"
 #include "node/consensus/replica.h"
-#include "proof/record/checkpoint.h"
+#include "proof/tlog/checkpoint.h"
 
 /* A tree size and the root claimed for it. Size 0: none. */
 struct checkpoint_claim {

@@ -9,7 +9,7 @@
 #include "common/base/memory.h"
 #include "common/codec/utf8.h"
 #include "node/consensus/raft/configuration.h"
-#include "proof/record/checkpoint.h"
+#include "proof/tlog/checkpoint.h"
 
 /* The library's versions of its messages, as release 0.22 sets them. The library uses them to see
  * which fields are present. */

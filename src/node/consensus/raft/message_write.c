@@ -3,7 +3,7 @@
 
 #include "common/codec/writer.h"
 #include "node/consensus/raft/message.h"
-#include "proof/record/checkpoint.h"
+#include "proof/tlog/checkpoint.h"
 
 static void write_head(struct buffer *buffer, enum message_type type, uint32_t body_count)
 {

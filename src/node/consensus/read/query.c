@@ -13,7 +13,7 @@
 #include "node/consensus/propose/batch.h"
 #include "node/consensus/read/command_reader.h"
 #include "node/consensus/read/entry_read.h"
-#include "node/consensus/read/record.h"
+#include "node/consensus/read/tlog.h"
 #include "governance/machine.h"
 #include "governance/text/withheld.h"
 
@@ -336,9 +336,9 @@ static enum conclave_code answer_query(void *context)
                         slice_is_text(method, LOG_ORIGINAL_METHOD), answering->answer,
                         answering->error);
     }
-    if (record_is_query(method)) {
-        return record_query(replica, transaction, method, answering->params, answering->answer,
-                            answering->error);
+    if (tlog_is_query(method)) {
+        return tlog_query(replica, transaction, method, answering->params, answering->answer,
+                          answering->error);
     }
     const struct machine_log log = {.context = &answering->reader,
                                     .read_command = command_reader_read,
@@ -427,7 +427,7 @@ enum conclave_code replica_query(struct replica *replica, struct slice method,
 {
     ASSERT(replica != NULL && params != NULL && answer != NULL && error != NULL);
     error->text[0] = 0;
-    if (!reads_log(method) && !record_is_query(method) && !machine_is_query(method)) {
+    if (!reads_log(method) && !tlog_is_query(method) && !machine_is_query(method)) {
         return CONCLAVE_UNKNOWN_METHOD;
     }
     struct answering answering = {

@@ -402,8 +402,8 @@ static void who_has_signed_does_not_endorse(void **state)
     mended[leader] = true;
     seed("command", SEEDED_ERROR, "poison");
     EXPECT("ok", SEND(&ann, "proposal.submit", POISON));
-    (void)world_await(
-        world, world_await_final(world, leader, halt_status(world, leader).record_size, 400));
+    (void)world_await(world,
+                      world_await_final(world, leader, halt_status(world, leader).tlog_size, 400));
     mended[leader] = false;
     restart(leader, true);
     const struct replica_place place = expect_halt("command:0");

@@ -50,8 +50,8 @@ static struct replica_place halt_all_but(unsigned node)
     }
     (void)world_await(world, SEND(&ann, "proposal.submit", POISON));
     if (node == world_leader(world)) { /* makes it sign its root */
-        (void)world_await(
-            world, world_await_final(world, node, halt_status(world, node).record_size, 400));
+        (void)world_await(world,
+                          world_await_final(world, node, halt_status(world, node).tlog_size, 400));
     }
     return expect_halt("entry");
 }
@@ -78,7 +78,7 @@ static void an_outdated_root_stays_excused_after_a_restart(void **state)
             world_run(world, 500); /* it saves the checkpoint */
         }
         assert_true(world->nodes[node].replica->checkpoints.signed_last.size >
-                    halt_status(world, node).record_size);
+                    halt_status(world, node).tlog_size);
         restart(node, late);
         EXPECT("ok", token);
         for (unsigned i = 0; i < 8; i++) {

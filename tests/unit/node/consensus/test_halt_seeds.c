@@ -139,7 +139,7 @@ static void play_round(struct world *world)
                     "{'id': '%s-%u', 'title': 'T', 'body': ''}",
                     world_random(world, 8) == 0 ? "poison" : "fine", run.proposals++);
     if (world->nodes[node].up) {
-        (void)world_await_final(world, node, halt_status(world, node).record_size + 1, 500);
+        (void)world_await_final(world, node, halt_status(world, node).tlog_size + 1, 500);
     }
     if (world_random(world, 2) == 0) {
         set_aside_at(world, any_node(world));

@@ -190,7 +190,7 @@ static void a_stuck_cluster_gets_out(void **state)
     uint64_t size = 0;
     struct replica_status status;
     replica_status(world->nodes[world_leader(world)].replica, &status);
-    size = status.record_size;
+    size = status.tlog_size;
     world_run(world, PATIENT_MS);
     replica_status(world->nodes[world_leader(world)].replica, &status);
     assert_true(status.final_size < size);
@@ -548,7 +548,7 @@ static void renewed_while_all_sign(void **state)
         struct replica_status status;
         unsigned leader = world_leader(world);
         replica_status(world->nodes[leader].replica, &status);
-        uint64_t size = status.record_size;
+        uint64_t size = status.tlog_size;
         buffer_init(&answer, LIMIT_ANSWER_BYTES);
         while (status.final_size < size) {
             assert_true(world_step(world));

@@ -1,5 +1,5 @@
-/* Queries the transparency log and verifies the answers. See record_ask.h. */
-#include "proof/record_ask.h"
+/* Queries the transparency log and verifies the answers. See tlog_ask.h. */
+#include "proof/tlog_ask.h"
 
 #include <inttypes.h>
 #include <poll.h>
@@ -16,7 +16,7 @@
 /* The longest wait for a node to catch up. A node can lag only if reads are stale. */
 #define BEHIND_MAX_MS 1000u
 
-int record_named_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES], bool *named)
+int tlog_named_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES], bool *named)
 {
     ASSERT(cli != NULL && id != NULL && named != NULL);
     const char *text = args_text(&cli->args, "cluster");
@@ -33,12 +33,12 @@ int record_named_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES], boo
     return 0;
 }
 
-int record_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES])
+int tlog_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES])
 {
     ASSERT(cli != NULL && id != NULL);
     uint8_t reported[AUTH_CLUSTER_ID_BYTES];
     bool named;
-    int status = record_named_cluster(cli, id, &named);
+    int status = tlog_named_cluster(cli, id, &named);
     if (status == 0) {
         status = session_connect(cli);
     }
@@ -107,8 +107,8 @@ static int restored_at(struct cli *cli, uint64_t *index)
     return 0;
 }
 
-int record_nodes(struct cli *cli, const uint8_t id[AUTH_CLUSTER_ID_BYTES],
-                 struct audit_signers *signers, struct buffer *genesis)
+int tlog_nodes(struct cli *cli, const uint8_t id[AUTH_CLUSTER_ID_BYTES],
+               struct audit_signers *signers, struct buffer *genesis)
 {
     ASSERT(cli != NULL && id != NULL && signers != NULL);
     struct buffer command;
@@ -133,14 +133,14 @@ int record_nodes(struct cli *cli, const uint8_t id[AUTH_CLUSTER_ID_BYTES],
 
 /* --- Checkpoints --- */
 
-void record_checkpoint_init(struct record_checkpoint *checkpoint)
+void tlog_checkpoint_init(struct tlog_checkpoint *checkpoint)
 {
     ASSERT(checkpoint != NULL);
-    *checkpoint = (struct record_checkpoint){.verdict = {.final = false}};
+    *checkpoint = (struct tlog_checkpoint){.verdict = {.final = false}};
     buffer_init(&checkpoint->note, NOTE_BYTES_MAX);
 }
 
-void record_checkpoint_close(struct record_checkpoint *checkpoint)
+void tlog_checkpoint_close(struct tlog_checkpoint *checkpoint)
 {
     ASSERT(checkpoint != NULL);
     buffer_close(&checkpoint->note);
@@ -168,9 +168,9 @@ static enum conclave_code follow_links(struct audit_signers *signers, const json
     return code;
 }
 
-enum conclave_code record_checkpoint_verify(struct record_checkpoint *checkpoint, struct slice note,
-                                            json_t *links, const struct audit_signers *genesis,
-                                            struct codec_error *error)
+enum conclave_code tlog_checkpoint_verify(struct tlog_checkpoint *checkpoint, struct slice note,
+                                          json_t *links, const struct audit_signers *genesis,
+                                          struct codec_error *error)
 {
     ASSERT(checkpoint != NULL && genesis != NULL && error != NULL);
     struct audit_signers signers = *genesis;
@@ -190,8 +190,8 @@ enum conclave_code record_checkpoint_verify(struct record_checkpoint *checkpoint
                                : code;
 }
 
-enum conclave_code record_newest(struct cli *cli, const struct audit_signers *genesis,
-                                 struct record_checkpoint *checkpoint, struct codec_error *error)
+enum conclave_code tlog_newest(struct cli *cli, const struct audit_signers *genesis,
+                               struct tlog_checkpoint *checkpoint, struct codec_error *error)
 {
     ASSERT(cli != NULL && genesis != NULL && checkpoint != NULL && error != NULL);
     struct scope scope = {.parent = &cli->scope};
@@ -207,9 +207,9 @@ enum conclave_code record_newest(struct cli *cli, const struct audit_signers *ge
     const json_t *note = answer_at(answer, "note").json;
     if (json_is_string(note)) {
         struct codec_error inner = {.text = "out of memory"};
-        code = record_checkpoint_verify(checkpoint,
-                                        slice_of(json_string_value(note), json_string_length(note)),
-                                        answer_at(answer, "links").json, genesis, &inner);
+        code = tlog_checkpoint_verify(checkpoint,
+                                      slice_of(json_string_value(note), json_string_length(note)),
+                                      answer_at(answer, "links").json, genesis, &inner);
         if (code != CONCLAVE_OK) {
             codec_error_set(error, "the cluster's newest checkpoint is not valid: %.130s",
                             inner.text);
@@ -222,7 +222,7 @@ enum conclave_code record_newest(struct cli *cli, const struct audit_signers *ge
     return code;
 }
 
-const char *record_signers(struct scope *scope, const struct checkpoint_verdict *verdict)
+const char *tlog_signers(struct scope *scope, const struct checkpoint_verdict *verdict)
 {
     ASSERT(verdict != NULL);
     struct builder text = builder_begin(scope);
@@ -233,7 +233,7 @@ const char *record_signers(struct scope *scope, const struct checkpoint_verdict 
     return text.text;
 }
 
-const char *record_root(struct scope *scope, const struct merkle_hash *root)
+const char *tlog_root(struct scope *scope, const struct merkle_hash *root)
 {
     ASSERT(root != NULL);
     return scope_hex(scope, slice_of(root->bytes, 8));
@@ -246,10 +246,10 @@ static bool parse_hash(const char *hex, struct merkle_hash *hash)
     return convert_hex_parse(hex, hash->bytes, MERKLE_HASH_BYTES);
 }
 
-static bool parse_proof(struct answer answer, bool inclusion, struct record_proof *proof)
+static bool parse_proof(struct answer answer, bool inclusion, struct tlog_proof *proof)
 {
     struct answer hashes = answer_at(answer, "hashes");
-    *proof = (struct record_proof){.proof = {.count = (unsigned)answer_count(hashes, "")}};
+    *proof = (struct tlog_proof){.proof = {.count = (unsigned)answer_count(hashes, "")}};
     if (!json_is_array(hashes.json) || answer_count(hashes, "") > MERKLE_PROOF_HASHES ||
         !parse_hash(answer_text(answer, "root"), &proof->root) ||
         (!inclusion && !parse_hash(answer_text(answer, "from_root"), &proof->from_root))) {
@@ -263,8 +263,8 @@ static bool parse_proof(struct answer answer, bool inclusion, struct record_proo
     return true;
 }
 
-enum conclave_code record_prove(struct cli *cli, uint64_t leaf, uint64_t from, uint64_t to,
-                                struct record_proof *proof)
+enum conclave_code tlog_prove(struct cli *cli, uint64_t leaf, uint64_t from, uint64_t to,
+                              struct tlog_proof *proof)
 {
     ASSERT(cli != NULL && proof != NULL);
     bool inclusion = leaf != UINT64_MAX;

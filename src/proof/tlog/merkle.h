@@ -11,8 +11,8 @@
  *
  * Proofs are verified by the algorithms of RFC 9162, sections 2.1.3.2 and 2.1.4.2.
  */
-#ifndef RECORD_MERKLE_H
-#define RECORD_MERKLE_H
+#ifndef TLOG_MERKLE_H
+#define TLOG_MERKLE_H
 
 #include <conclave/codes.h>
 #include <stdbool.h>

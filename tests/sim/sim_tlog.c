@@ -1,5 +1,5 @@
 /* Keys, signatures, and checks of the transparency log. */
-#include "sim/sim_record.h"
+#include "sim/sim_tlog.h"
 
 #include <inttypes.h>
 #include <sodium.h>
@@ -44,7 +44,7 @@ struct signing_node {
     uint64_t final_size;      /* latest final size that the node has shown since its start */
 };
 
-struct sim_record {
+struct sim_tlog {
     struct known_root *roots; /* index: size */
     size_t roots_capacity;
     uint64_t *leaves; /* number of leaves up to each entry */
@@ -64,7 +64,7 @@ static struct signing_node *signing(struct sim_node *node)
 
 /* --- Roots --- */
 
-static struct known_root *root_at(struct sim_record *record, uint64_t size)
+static struct known_root *root_at(struct sim_tlog *record, uint64_t size)
 {
     if (size >= record->roots_capacity) {
         size_t grown = (size_t)size * 2 + 64;
@@ -152,12 +152,12 @@ static void sign(void *context, struct slice message, uint8_t signature[64])
     sim_count(node->sim, SIM_checkpoint_signed);
 }
 
-const struct replica_signer *sim_record_signer(struct sim_node *node)
+const struct replica_signer *sim_tlog_signer(struct sim_node *node)
 {
     return node->id == node->sim->record->keyless ? NULL : &signing(node)->signer;
 }
 
-void sim_record_set_key(struct sim_node *node, const struct auth_key *key)
+void sim_tlog_set_key(struct sim_node *node, const struct auth_key *key)
 {
     struct signing_node *signer = signing(node);
     signer->key = *key;
@@ -166,7 +166,7 @@ void sim_record_set_key(struct sim_node *node, const struct auth_key *key)
 
 /* --- Writing the file --- */
 
-struct slice sim_record_kept(const struct sim_node *node)
+struct slice sim_tlog_kept(const struct sim_node *node)
 {
     const struct signing_node *signer = &node->sim->record->nodes[node->id];
     return slice_of(signer->kept, signer->kept_size);
@@ -196,7 +196,7 @@ static bool read_kept(struct slice bytes, struct claim *claim)
     return read;
 }
 
-void sim_record_keep(struct sim_node *node, struct slice bytes)
+void sim_tlog_keep(struct sim_node *node, struct slice bytes)
 {
     struct sim *sim = node->sim;
     struct signing_node *signer = signing(node);
@@ -236,7 +236,7 @@ static void end_keeping(struct sim_node *node, bool done)
     signer->keeping = NULL;
 }
 
-enum conclave_code sim_record_finish(struct sim_node *node)
+enum conclave_code sim_tlog_finish(struct sim_node *node)
 {
     struct sim *sim = node->sim;
     enum conclave_code rv = CONCLAVE_OK;
@@ -255,7 +255,7 @@ enum conclave_code sim_record_finish(struct sim_node *node)
     return rv;
 }
 
-void sim_record_interrupt(struct sim_node *node)
+void sim_tlog_interrupt(struct sim_node *node)
 {
     if (signing(node)->keeping != NULL) {
         sim_count(node->sim, SIM_keep_interrupted);
@@ -263,7 +263,7 @@ void sim_record_interrupt(struct sim_node *node)
     }
 }
 
-void sim_record_forget(struct sim_node *node)
+void sim_tlog_forget(struct sim_node *node)
 {
     struct signing_node *signer = signing(node);
     ASSERT(!node->up && signer->keeping == NULL);
@@ -297,7 +297,7 @@ static void check_durable(struct sim_node *node, const msgpack_object *message)
     }
 }
 
-void sim_record_sent(struct sim_node *node, struct slice message)
+void sim_tlog_sent(struct sim_node *node, struct slice message)
 {
     if (message.size < 4 || message.data[1] != 1 ||
         (message.data[2] != 13 && message.data[2] != 14)) {
@@ -321,7 +321,7 @@ static bool has_majority(unsigned set, unsigned nodes)
     return __builtin_popcount(set & nodes) * 2 > __builtin_popcount(set);
 }
 
-static void add_set(struct sim_record *record, unsigned set)
+static void add_set(struct sim_tlog *record, unsigned set)
 {
     record->sets =
         sim_checked(realloc(record->sets, (record->set_count + 1) * sizeof *record->sets));
@@ -339,9 +339,9 @@ static unsigned nodes_of(const msgpack_object *list)
 }
 
 /* Checks only the form, because running nodes verify the signatures. */
-void sim_record_internal_command(struct sim *sim, struct slice bytes)
+void sim_tlog_internal_command(struct sim *sim, struct slice bytes)
 {
-    struct sim_record *record = sim->record;
+    struct sim_tlog *record = sim->record;
     msgpack_unpacked internal_command;
     msgpack_unpacked_init(&internal_command);
     ASSERT(msgpack_unpack_next(&internal_command, (const char *)bytes.data, bytes.size, NULL) ==
@@ -360,18 +360,18 @@ void sim_record_internal_command(struct sim *sim, struct slice bytes)
     msgpack_unpacked_destroy(&internal_command);
 }
 
-unsigned sim_record_signers(const struct sim *sim)
+unsigned sim_tlog_signers(const struct sim *sim)
 {
     return sim->record->sets[sim->record->set_count - 1];
 }
 
-bool sim_record_signs_alone(const struct sim *sim, unsigned node)
+bool sim_tlog_signs_alone(const struct sim *sim, unsigned node)
 {
-    return has_majority(sim_record_signers(sim), 1u << node);
+    return has_majority(sim_tlog_signers(sim), 1u << node);
 }
 
 /* Returns true if the cosigners are a majority of a signer set that is or was in force. */
-static bool is_majority(const struct sim_record *record, unsigned cosigners)
+static bool is_majority(const struct sim_tlog *record, unsigned cosigners)
 {
     for (size_t i = 0; i < record->set_count; i++) {
         if (has_majority(record->sets[i], cosigners)) {
@@ -381,9 +381,9 @@ static bool is_majority(const struct sim_record *record, unsigned cosigners)
     return false;
 }
 
-void sim_record_entry(struct sim *sim, uint64_t index, unsigned leads, uint32_t commands)
+void sim_tlog_entry(struct sim *sim, uint64_t index, unsigned leads, uint32_t commands)
 {
-    struct sim_record *record = sim->record;
+    struct sim_tlog *record = sim->record;
     ASSERT(index == record->last_index + 1);
     if (index >= record->leaves_capacity) {
         record->leaves_capacity = (size_t)index * 2 + 64;
@@ -397,7 +397,7 @@ void sim_record_entry(struct sim *sim, uint64_t index, unsigned leads, uint32_t 
 
 static uint64_t committed(const struct sim *sim)
 {
-    const struct sim_record *record = sim->record;
+    const struct sim_tlog *record = sim->record;
     return record->last_index == 0 ? 0 : record->leaves[record->last_index];
 }
 
@@ -424,16 +424,16 @@ static void check_final(struct sim_node *node, uint64_t size)
     sim_say(sim, "%" PRIu64 " leaves are final at node %u", size, node->id);
 }
 
-void sim_record_started(struct sim_node *node)
+void sim_tlog_started(struct sim_node *node)
 {
     signing(node)->final_size = 0;
     signing(node)->signed_greatest = 0;
 }
 
-void sim_record_check(struct sim_node *node, const struct replica_status *status)
+void sim_tlog_check(struct sim_node *node, const struct replica_status *status)
 {
     struct sim *sim = node->sim;
-    struct sim_record *record = sim->record;
+    struct sim_tlog *record = sim->record;
     struct signing_node *signer = signing(node);
     if (status->halt.place.entry != 0 || status->failed_queries > 0) {
         sim_break(sim, "node %u has met a bug in %s %s", node->id,
@@ -446,15 +446,15 @@ void sim_record_check(struct sim_node *node, const struct replica_status *status
         return;
     }
     if (status->applied_index <= record->last_index && status->applied_index > 0 &&
-        status->record_size != record->leaves[status->applied_index]) {
+        status->tlog_size != record->leaves[status->applied_index]) {
         sim_break(sim,
                   "record: node %u has %" PRIu64 " leaves at %" PRIu64 ": the log has %" PRIu64,
-                  node->id, status->record_size, status->applied_index,
+                  node->id, status->tlog_size, status->applied_index,
                   record->leaves[status->applied_index]);
         return;
     }
-    if (status->record_size > 0) {
-        (void)see_root(node, status->record_size, status->record_root, "has");
+    if (status->tlog_size > 0) {
+        (void)see_root(node, status->tlog_size, status->tlog_root, "has");
     }
     if (signer->signed_greatest > committed(sim)) {
         sim_break(sim, "record: node %u signs %" PRIu64 " leaves, %" PRIu64 " are committed",
@@ -466,7 +466,7 @@ void sim_record_check(struct sim_node *node, const struct replica_status *status
 
 /* --- The end of a run --- */
 
-bool sim_record_final(struct sim *sim)
+bool sim_tlog_final(struct sim *sim)
 {
     unsigned members = 0;
     bool final = true;
@@ -483,7 +483,7 @@ bool sim_record_final(struct sim *sim)
             final = false;
         }
     }
-    unsigned signers = sim_record_signers(sim);
+    unsigned signers = sim_tlog_signers(sim);
     /* No officer removes signers in runs with tokens, so a majority of them must remain. */
     bool possible = has_majority(signers, members) || sim->options.tokens;
     SOMETIMES(sim, possible && final && (signers >> sim_leader(sim) & 1) == 0, leader_is_no_signer);
@@ -492,7 +492,7 @@ bool sim_record_final(struct sim *sim)
     return final || !possible;
 }
 
-void sim_record_check_end(struct sim *sim)
+void sim_tlog_check_end(struct sim *sim)
 {
     unsigned node = 1 + (unsigned)sim_random_below(&sim->network_random, sim->node_count);
     while (!sim_is_member(sim, node)) {
@@ -507,7 +507,7 @@ void sim_record_check_end(struct sim *sim)
 
 /* --- Opening and closing --- */
 
-void sim_record_open(struct sim *sim)
+void sim_tlog_open(struct sim *sim)
 {
     sim->record = sim_checked(calloc(1, sizeof *sim->record));
     add_set(sim->record, ((1u << sim->genesis_count) - 1) << 1);
@@ -525,7 +525,7 @@ void sim_record_open(struct sim *sim)
     }
 }
 
-void sim_record_close(struct sim *sim)
+void sim_tlog_close(struct sim *sim)
 {
     for (unsigned id = 1; id <= sim->node_count; id++) {
         free(sim->record->nodes[id].kept);

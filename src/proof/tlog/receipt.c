@@ -1,5 +1,5 @@
 /* See receipt.h. */
-#include "proof/record/receipt.h"
+#include "proof/tlog/receipt.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -9,8 +9,8 @@
  * Every integer, text and array has its shortest MessagePack form. So each leaf has exactly one
  * encoding, and the decoder refuses any other.
  */
-#ifndef RECORD_LEAF_H
-#define RECORD_LEAF_H
+#ifndef TLOG_LEAF_H
+#define TLOG_LEAF_H
 
 #include "common/base/buffer.h"
 #include "common/codec/reader.h"

@@ -3,7 +3,7 @@
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "node/consensus/read/entry_read.h"
-#include "node/consensus/read/record.h"
+#include "node/consensus/read/tlog.h"
 #include "governance/machine.h"
 
 struct reading {
@@ -12,7 +12,7 @@ struct reading {
     struct tree_entry entry;
     uint32_t offset; /* position of the first wanted leaf in the entry */
     uint32_t count;
-    record_on_leaf on_leaf;
+    tlog_on_leaf on_leaf;
     void *context;
     enum conclave_code *codes; /* room for LIMIT_BATCH_COMMANDS codes */
     struct buffer leaf;
@@ -64,7 +64,7 @@ static enum conclave_code pass_leaf(struct reading *reading, const struct batch 
                                     uint32_t offset)
 {
     const struct tree_entry *entry = &reading->entry;
-    struct record_leaf leaf = {.number = entry->first + offset, .index = entry->index};
+    struct tlog_leaf leaf = {.number = entry->first + offset, .index = entry->index};
     enum conclave_code rv = CONCLAVE_OK;
     buffer_clear(&reading->leaf);
     if (entry->closing && offset == 0) {
@@ -130,9 +130,9 @@ static enum conclave_code read_entry(void *context, uint64_t index, const struct
     return rv;
 }
 
-enum conclave_code record_read_leaves(struct replica *replica, struct kv_transaction *transaction,
-                                      uint64_t number, uint64_t limit, record_on_leaf on_leaf,
-                                      void *context, uint64_t *count)
+enum conclave_code tlog_read_leaves(struct replica *replica, struct kv_transaction *transaction,
+                                    uint64_t number, uint64_t limit, tlog_on_leaf on_leaf,
+                                    void *context, uint64_t *count)
 {
     ASSERT(on_leaf != NULL && count != NULL && limit > 0);
     struct reading reading = {

@@ -1,5 +1,5 @@
 /* See checkpoint.h. */
-#include "proof/record/checkpoint.h"
+#include "proof/tlog/checkpoint.h"
 
 #include <inttypes.h>
 #include <sodium.h>

@@ -1,5 +1,5 @@
 /* See note.h. */
-#include "proof/record/note.h"
+#include "proof/tlog/note.h"
 
 #include <inttypes.h>
 #include <sodium.h>

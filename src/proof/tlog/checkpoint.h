@@ -10,14 +10,14 @@
  * is final when it has the log's signature and the cosignatures of a majority of one signer set.
  * docs/reference/RECORD.md, "Checkpoints", is the contract.
  */
-#ifndef RECORD_CHECKPOINT_H
-#define RECORD_CHECKPOINT_H
+#ifndef TLOG_CHECKPOINT_H
+#define TLOG_CHECKPOINT_H
 
 #include <conclave/limits.h>
 
 #include "common/codec/reader.h"
-#include "proof/record/merkle.h"
-#include "proof/record/note.h"
+#include "proof/tlog/merkle.h"
+#include "proof/tlog/note.h"
 
 #define CHECKPOINT_CLUSTER_BYTES   16u
 #define CHECKPOINT_ORIGIN_BYTES    (9u + 32u + 1u)                 /* with its NUL */

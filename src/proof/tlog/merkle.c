@@ -1,5 +1,5 @@
 /* See merkle.h. */
-#include "proof/record/merkle.h"
+#include "proof/tlog/merkle.h"
 
 #include "common/base/sha256.h"
 

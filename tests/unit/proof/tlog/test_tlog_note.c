@@ -9,7 +9,7 @@
 #include <sodium.h>
 
 #include "common/base/memory.h"
-#include "proof/record/note.h"
+#include "proof/tlog/note.h"
 #include "support/note_key.h"
 
 /* From the documentation of Go's package note. The seed is its secret key without the first

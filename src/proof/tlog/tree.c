@@ -1,5 +1,5 @@
 /* See tree.h. */
-#include "proof/record/tree.h"
+#include "proof/tlog/tree.h"
 
 #include <conclave/limits.h>
 

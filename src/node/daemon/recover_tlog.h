@@ -1,6 +1,6 @@
 /* Reads the transparency log of a surviving node, and writes a backup of it. */
-#ifndef DAEMON_RECOVER_RECORD_H
-#define DAEMON_RECOVER_RECORD_H
+#ifndef DAEMON_RECOVER_TLOG_H
+#define DAEMON_RECOVER_TLOG_H
 
 #include <stdio.h>
 
@@ -26,7 +26,7 @@ struct recover_tail {
     char shown[RECOVER_SHOWN][RECOVER_LINE_BYTES];
 };
 
-struct recover_record {
+struct recover_tlog {
     const struct recover_survivor *survivor;
     uint64_t last_index; /* last entry to read */
     /* All surviving nodes, including this one. Their signatures and stored checkpoints are compared
@@ -44,19 +44,19 @@ struct recover_record {
 
 /* Replays the survivor's log up to `last_index`. Compares the result with the survivor's state and
  * with what nodes have signed. Errors, with `error` set: NOT_PROVEN if they differ; CORRUPT if an
- * entry is damaged; NO_MEMORY; IO. Call recover_record_close in any case. */
-enum conclave_code recover_record_read(struct recover_record *record, struct settings_error *error)
+ * entry is damaged; NO_MEMORY; IO. Call recover_tlog_close in any case. */
+enum conclave_code recover_tlog_read(struct recover_tlog *record, struct settings_error *error)
     MUST_USE;
 
 /* Returns true if this log lacks entries that are known to have been decided. `what` gets the
  * evidence. */
-bool recover_record_lacks(const struct recover_record *record, char what[RECOVER_LINE_BYTES]);
+bool recover_tlog_lacks(const struct recover_tlog *record, char what[RECOVER_LINE_BYTES]);
 
 /* Writes the entries that were read as a backup, with its checksum, and syncs the file. Errors,
  * with `error` set: IO, NO_MEMORY, CORRUPT. */
-enum conclave_code recover_record_write(struct recover_record *record, FILE *file,
-                                        struct settings_error *error) MUST_USE;
+enum conclave_code recover_tlog_write(struct recover_tlog *record, FILE *file,
+                                      struct settings_error *error) MUST_USE;
 
-void recover_record_close(struct recover_record *record);
+void recover_tlog_close(struct recover_tlog *record);
 
 #endif

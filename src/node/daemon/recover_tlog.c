@@ -9,7 +9,7 @@
  *
  * Signatures are not verified here. `conclave restore` verifies them, with everything else in the
  * backup. */
-#include "node/daemon/recover_record.h"
+#include "node/daemon/recover_tlog.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -24,7 +24,7 @@
 #include "node/consensus/checkpoint/signer_set.h"
 #include "node/daemon/recover_amend.h"
 #include "governance/machine.h"
-#include "proof/record/tree.h"
+#include "proof/tlog/tree.h"
 
 #define LINE_BYTES_MAX (4u * LIMIT_FRAME_BYTES)
 
@@ -89,7 +89,7 @@ static void add_command(struct recover_tail *tail, uint64_t index, struct slice 
 
 /* --- Replaying --- */
 
-static enum conclave_code expect_root(struct recover_record *record,
+static enum conclave_code expect_root(struct recover_tlog *record,
                                       const struct checkpoint_claim *claim, const char *name)
 {
     if (claim->size == 0) {
@@ -104,13 +104,13 @@ static enum conclave_code expect_root(struct recover_record *record,
 }
 
 struct reading {
-    struct recover_record *record;
+    struct recover_tlog *record;
     struct settings_error *error;
     uint64_t index; /* index of the last entry read */
     struct warrants warrants;
 };
 
-static enum conclave_code other_record(struct reading *reading, const char *what)
+static enum conclave_code other_tlog(struct reading *reading, const char *what)
 {
     settings_error_set(reading->error,
                        "%s: its log is another than %s, at entry %" PRIu64
@@ -121,7 +121,7 @@ static enum conclave_code other_record(struct reading *reading, const char *what
 }
 
 /* Marks the entries up to `index` as decided, and begins a new tail. */
-static void set_decided(struct recover_record *record, uint64_t index)
+static void set_decided(struct recover_tlog *record, uint64_t index)
 {
     if (index > record->decided_index) {
         record->decided_index = index;
@@ -131,7 +131,7 @@ static void set_decided(struct recover_record *record, uint64_t index)
 
 static enum conclave_code replay_batch(struct reading *reading, uint64_t index, struct slice data)
 {
-    struct recover_record *record = reading->record;
+    struct recover_tlog *record = reading->record;
     struct audit_replay *replay = &record->replay;
     struct batch batch;
     uint64_t leaves_before = replay->tree.size;
@@ -159,7 +159,7 @@ static enum conclave_code replay_batch(struct reading *reading, uint64_t index, 
     }
     batch_close(&batch);
     if (replay->broken != NULL) {
-        return other_record(reading, replay->broken->name);
+        return other_tlog(reading, replay->broken->name);
     }
     for (size_t i = 0; i < replay->expect.count; i++) {
         uint64_t size = replay->expect.items[i].at;
@@ -173,7 +173,7 @@ static enum conclave_code replay_batch(struct reading *reading, uint64_t index, 
 static enum conclave_code replay_entry(void *context, uint64_t index, const struct log_entry *entry)
 {
     struct reading *reading = context;
-    struct recover_record *record = reading->record;
+    struct recover_tlog *record = reading->record;
     const struct recover_survivor *survivor = record->survivor;
     reading->index = index;
     record->entries++;
@@ -192,12 +192,12 @@ static enum conclave_code replay_entry(void *context, uint64_t index, const stru
     }
     if (code == CONCLAVE_OK && index == survivor->applied_index &&
         memcmp(survivor->digest, record->replay.digest, sizeof survivor->digest) != 0) {
-        code = other_record(reading, "its state was made of");
+        code = other_tlog(reading, "its state was made of");
     }
     return code;
 }
 
-static enum conclave_code load_name(struct recover_record *record, struct settings_error *error)
+static enum conclave_code load_name(struct recover_tlog *record, struct settings_error *error)
 {
     struct kv_transaction *transaction;
     struct machine_cluster cluster;
@@ -226,7 +226,7 @@ static enum conclave_code load_name(struct recover_record *record, struct settin
     return code;
 }
 
-enum conclave_code recover_record_read(struct recover_record *record, struct settings_error *error)
+enum conclave_code recover_tlog_read(struct recover_tlog *record, struct settings_error *error)
 {
     ASSERT(record != NULL && record->survivor != NULL && record->last_index >= 1 && error != NULL);
     const struct recover_survivor *survivor = record->survivor;
@@ -274,7 +274,7 @@ enum conclave_code recover_record_read(struct recover_record *record, struct set
     return code;
 }
 
-bool recover_record_lacks(const struct recover_record *record, char what[RECOVER_LINE_BYTES])
+bool recover_tlog_lacks(const struct recover_tlog *record, char what[RECOVER_LINE_BYTES])
 {
     const struct recover_survivor *survivor = record->survivor;
     uint64_t leaves = record->replay.tree.size;
@@ -296,7 +296,7 @@ bool recover_record_lacks(const struct recover_record *record, char what[RECOVER
     return false;
 }
 
-void recover_record_close(struct recover_record *record)
+void recover_tlog_close(struct recover_tlog *record)
 {
     ASSERT(record != NULL);
     audit_replay_close(&record->replay);
@@ -305,7 +305,7 @@ void recover_record_close(struct recover_record *record)
 /* --- The backup --- */
 
 struct writing {
-    struct recover_record *record;
+    struct recover_tlog *record;
     FILE *file;
     struct kv_transaction *transaction; /* reads the state after the last entry */
     /* log time has been set back, so it may differ from the entries' timestamps */
@@ -345,7 +345,7 @@ static void pair_bytes(struct buffer *line, const char *name, struct slice value
 
 static enum conclave_code write_head(struct writing *writing)
 {
-    const struct recover_record *record = writing->record;
+    const struct recover_tlog *record = writing->record;
     const struct replica_identity *identity = &record->survivor->identity;
     const struct audit_replay *replay = &record->replay;
     struct buffer *line = &writing->line;
@@ -531,7 +531,7 @@ static enum conclave_code copy_command(void *context, uint64_t index, const stru
 static enum conclave_code read_command(void *context, uint64_t index, uint32_t position,
                                        struct buffer *command)
 {
-    const struct recover_record *record = context;
+    const struct recover_tlog *record = context;
     struct command_reading reading = {.position = position, .command = command};
     if (index < 1 || index > record->last_index) {
         return CONCLAVE_NOT_FOUND;
@@ -569,7 +569,7 @@ static enum conclave_code write_page(struct writing *writing, const struct page 
 static enum conclave_code ask_page(struct writing *writing, struct slice after,
                                    struct buffer *answer)
 {
-    struct recover_record *record = writing->record;
+    struct recover_tlog *record = writing->record;
     const struct machine_log log = {.context = record, .read_command = read_command};
     struct codec_tree tree;
     struct codec_error why;
@@ -637,7 +637,7 @@ static enum conclave_code write_end(struct writing *writing)
 
 static enum conclave_code write_all(struct writing *writing)
 {
-    struct recover_record *record = writing->record;
+    struct recover_tlog *record = writing->record;
     struct machine_times times;
     enum conclave_code code = machine_times(writing->transaction, &times);
     if (code == CONCLAVE_OK) {
@@ -659,8 +659,8 @@ static enum conclave_code write_all(struct writing *writing)
     return code == CONCLAVE_OK ? backup_file_seal(writing->file) : code;
 }
 
-enum conclave_code recover_record_write(struct recover_record *record, FILE *file,
-                                        struct settings_error *error)
+enum conclave_code recover_tlog_write(struct recover_tlog *record, FILE *file,
+                                      struct settings_error *error)
 {
     ASSERT(record != NULL && record->replay.kv != NULL && file != NULL && error != NULL);
     struct writing writing = {.record = record, .file = file};

@@ -7,8 +7,8 @@
 #include <cmocka.h>
 
 #include "common/kv/kv_memory.h"
-#include "proof/record/leaf.h"
-#include "proof/record/tree.h"
+#include "proof/tlog/leaf.h"
+#include "proof/tlog/tree.h"
 
 /* [1, 2, 9, 5, ["p1"]] and [1, 4, 9, 5, [bin [7]]] */
 static const uint8_t packed_closing[] = {0x95, 0x01, 0x02, 0x09, 0x05, 0x91, 0xa2, 'p', '1'};

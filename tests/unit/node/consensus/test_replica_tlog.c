@@ -1,7 +1,7 @@
 /* Tests the transparency log of a virtual cluster: checkpoints become final despite failures, and a
  * node with another Merkle tree is detected. The notes are verified by the verifier of
- * src/proof/record, which is tested against published vectors (test_record_note.c,
- * test_record_merkle.c).
+ * src/proof/tlog, which is tested against published vectors (test_tlog_note.c,
+ * test_tlog_merkle.c).
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -14,8 +14,8 @@
 #include "common/auth/genesis.h"
 #include "common/codec/writer.h"
 #include "common/kv/kv_memory.h"
-#include "proof/record/checkpoint.h"
-#include "proof/record/tree.h"
+#include "proof/tlog/checkpoint.h"
+#include "proof/tlog/tree.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 10000u
@@ -125,11 +125,11 @@ static void assert_one_record(struct world *world, uint64_t size)
         }
         struct replica_status status = status_of(world, id);
         struct checkpoint_verdict verdict = final_of(world, id, note, &answer);
-        assert_int_equal(status.record_size, size);
+        assert_int_equal(status.tlog_size, size);
         assert_int_equal(status.final_size, size);
         assert_true(verdict.final);
         assert_int_equal(verdict.checkpoint.size, size);
-        assert_memory_equal(verdict.checkpoint.root.bytes, status.record_root, 32);
+        assert_memory_equal(verdict.checkpoint.root.bytes, status.tlog_root, 32);
         assert_true(verdict.cosigner_count >= nodes.count / 2 + 1);
         assert_int_equal(verdict.cosigned_s[0] / 60, world_wall_ms(world) / 60000);
     }

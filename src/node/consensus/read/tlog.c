@@ -1,6 +1,6 @@
 /* Answers the queries record.checkpoint, record.signers, record.proof, record.leaves and
  * record.receipt. */
-#include "node/consensus/read/record.h"
+#include "node/consensus/read/tlog.h"
 
 #include <inttypes.h>
 #include <msgpack.h>
@@ -15,7 +15,7 @@
 #include "governance/cluster/signers.h"
 #include "governance/machine.h"
 #include "governance/text/withheld.h"
-#include "proof/record/receipt.h"
+#include "proof/tlog/receipt.h"
 
 #define LEAVES_DEFAULT  100u
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
@@ -245,7 +245,7 @@ struct leaves_page {
 
 /* Adds a leaf to the page. Returns TOO_LARGE to end the page before a leaf that would exceed its
  * limit. */
-static enum conclave_code page_leaf(void *context, const struct record_leaf *leaf)
+static enum conclave_code page_leaf(void *context, const struct tlog_leaf *leaf)
 {
     struct leaves_page *page = context;
     if (page->count > 0 && page->items.size + leaf->bytes.size > LIMIT_PAGE_BYTES) {
@@ -272,8 +272,8 @@ static enum conclave_code answer_leaves(struct replica *replica, struct kv_trans
     while (rv == CONCLAVE_OK && page.count < params.limit && params.from < size &&
            page.count < size - params.from) {
         uint64_t count;
-        rv = record_read_leaves(replica, transaction, params.from + page.count,
-                                params.limit - page.count, page_leaf, &page, &count);
+        rv = tlog_read_leaves(replica, transaction, params.from + page.count,
+                              params.limit - page.count, page_leaf, &page, &count);
     }
     if (rv == CONCLAVE_TOO_LARGE && page.items.status == CONCLAVE_OK) {
         rv = CONCLAVE_OK; /* the page is full */
@@ -454,9 +454,9 @@ static enum conclave_code find_place(struct replica *replica, struct kv_transact
     return CONCLAVE_OK;
 }
 
-enum conclave_code record_locate(struct replica *replica, struct kv_transaction *transaction,
-                                 const msgpack_object *object, uint64_t *number,
-                                 struct codec_error *error)
+enum conclave_code tlog_locate(struct replica *replica, struct kv_transaction *transaction,
+                               const msgpack_object *object, uint64_t *number,
+                               struct codec_error *error)
 {
     struct receipt_params params = {.position = UINT64_MAX};
     struct place place;
@@ -490,7 +490,7 @@ struct receipt_making {
 };
 
 /* Adds the reply, if the table of replies still has the one whose hash is in the leaf. */
-static enum conclave_code add_reply(struct receipt_making *making, const struct record_leaf *leaf)
+static enum conclave_code add_reply(struct receipt_making *making, const struct tlog_leaf *leaf)
 {
     struct envelope envelope;
     struct leaf decoded;
@@ -519,7 +519,7 @@ static enum conclave_code add_reply(struct receipt_making *making, const struct 
 /* Finds the withholding because of which a receipt proves only the leaf, without command and reply.
  * Leaves `withholding` unchanged if nothing is withheld. */
 static enum conclave_code find_withheld(const struct receipt_making *making,
-                                        const struct record_leaf *leaf, uint32_t *withholding)
+                                        const struct tlog_leaf *leaf, uint32_t *withholding)
 {
     struct leaf decoded;
     if (!making->replica->times.withholds) {
@@ -534,7 +534,7 @@ static enum conclave_code find_withheld(const struct receipt_making *making,
     return rv;
 }
 
-static enum conclave_code make_receipt(void *context, const struct record_leaf *leaf)
+static enum conclave_code make_receipt(void *context, const struct tlog_leaf *leaf)
 {
     struct receipt_making *making = context;
     struct receipt *receipt = &making->receipt;
@@ -568,7 +568,7 @@ static enum conclave_code answer_receipt(struct replica *replica,
     making.receipt.genesis = buffer_slice(&checkpoints->genesis);
     making.receipt.checkpoint = buffer_slice(&checkpoints->final_note);
     enum conclave_code rv =
-        record_locate(replica, transaction, params, &making.receipt.number, error);
+        tlog_locate(replica, transaction, params, &making.receipt.number, error);
     if (rv != CONCLAVE_OK) {
         return rv;
     }
@@ -590,7 +590,7 @@ static enum conclave_code answer_receipt(struct replica *replica,
     buffer_init(&making.reply, LIMIT_ANSWER_BYTES);
     rv = merkle_prove_inclusion(&reader, number, checkpoints->final.size, &making.receipt.proof);
     if (rv == CONCLAVE_OK) {
-        rv = record_read_leaves(replica, transaction, number, 1, make_receipt, &making, &count);
+        rv = tlog_read_leaves(replica, transaction, number, 1, make_receipt, &making, &count);
     }
     if (rv == CONCLAVE_OK) {
         codec_write_map(answer, 4);
@@ -608,15 +608,15 @@ static enum conclave_code answer_receipt(struct replica *replica,
 
 /* --- Public functions --- */
 
-bool record_is_query(struct slice method)
+bool tlog_is_query(struct slice method)
 {
     static const char prefix[] = "record.";
     return method.size > sizeof prefix - 1 && memcmp(method.data, prefix, sizeof prefix - 1) == 0;
 }
 
-enum conclave_code record_query(struct replica *replica, struct kv_transaction *transaction,
-                                struct slice method, const msgpack_object *params,
-                                struct buffer *answer, struct codec_error *error)
+enum conclave_code tlog_query(struct replica *replica, struct kv_transaction *transaction,
+                              struct slice method, const msgpack_object *params,
+                              struct buffer *answer, struct codec_error *error)
 {
     if (slice_is_text(method, "record.checkpoint")) {
         return answer_checkpoint(replica, transaction, params, answer, error);
@@ -648,7 +648,7 @@ enum conclave_code replica_await_receipt(struct replica *replica, const msgpack_
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    rv = record_locate(replica, transaction, params, &number, error);
+    rv = tlog_locate(replica, transaction, params, &number, error);
     kv_abort(transaction);
     return rv == CONCLAVE_OK ? replica_await_final(replica, number + 1, token, timeout_ms) : rv;
 }

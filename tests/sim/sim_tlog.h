@@ -1,7 +1,7 @@
 /* The transparency log in the simulator: what nodes sign and store, and its invariants.
  *
  * Each node has a key and a small file (replica_host's `save`). The checks are written
- * independently from docs/reference/RECORD.md and share no code with src/proof/record. They compute
+ * independently from docs/reference/RECORD.md and share no code with src/proof/tlog. They compute
  * the number of leaves, the roots and the required signers.
  *
  * - All signatures for one size are for the same root.
@@ -10,52 +10,52 @@
  * - A majority of the signers has signed every final checkpoint.
  * - At the end, all leaves agree with the decisions.
  */
-#ifndef TESTS_SIM_RECORD_H
-#define TESTS_SIM_RECORD_H
+#ifndef TESTS_SIM_TLOG_H
+#define TESTS_SIM_TLOG_H
 
 #include "sim/sim.h"
 
-void sim_record_open(struct sim *sim);
-void sim_record_close(struct sim *sim);
+void sim_tlog_open(struct sim *sim);
+void sim_tlog_close(struct sim *sim);
 
 /* Returns the signer for a replica's configuration, or NULL if the node has lost its key. */
-const struct replica_signer *sim_record_signer(struct sim_node *node);
-struct slice sim_record_kept(const struct sim_node *node);
+const struct replica_signer *sim_tlog_signer(struct sim_node *node);
+struct slice sim_tlog_kept(const struct sim_node *node);
 
 /* The first function implements the host's `save`. The second one completes a write, and the third
  * one ends a write that a crash has interrupted. */
-void sim_record_keep(struct sim_node *node, struct slice bytes);
-enum conclave_code sim_record_finish(struct sim_node *node);
-void sim_record_interrupt(struct sim_node *node);
+void sim_tlog_keep(struct sim_node *node, struct slice bytes);
+enum conclave_code sim_tlog_finish(struct sim_node *node);
+void sim_tlog_interrupt(struct sim_node *node);
 
 /* Deletes the file with the roots that a stopped node has signed. */
-void sim_record_forget(struct sim_node *node);
+void sim_tlog_forget(struct sim_node *node);
 
 /* Returns true if the node alone is a majority of the signers. */
-bool sim_record_signs_alone(const struct sim *sim, unsigned node);
+bool sim_tlog_signs_alone(const struct sim *sim, unsigned node);
 
 /* Called for each committed entry, with its number of leaves. */
-void sim_record_entry(struct sim *sim, uint64_t index, unsigned leads, uint32_t commands);
+void sim_tlog_entry(struct sim *sim, uint64_t index, unsigned leads, uint32_t commands);
 
 /* Called for each internal command of a batch, which may put another signer set in force. */
-void sim_record_internal_command(struct sim *sim, struct slice bytes);
+void sim_tlog_internal_command(struct sim *sim, struct slice bytes);
 
 /* Called for each message that a node sends. */
-void sim_record_sent(struct sim_node *node, struct slice message);
+void sim_tlog_sent(struct sim_node *node, struct slice message);
 
 /* Called after a node has started, and after each event once its entries were noted. */
-void sim_record_started(struct sim_node *node);
-void sim_record_check(struct sim_node *node, const struct replica_status *status);
+void sim_tlog_started(struct sim_node *node);
+void sim_tlog_check(struct sim_node *node, const struct replica_status *status);
 
 /* The first function returns true if all leaves are final on all nodes. Both are called at the end
  * of a run. */
-bool sim_record_final(struct sim *sim);
-void sim_record_check_end(struct sim *sim);
+bool sim_tlog_final(struct sim *sim);
+void sim_tlog_check_end(struct sim *sim);
 
 /* Gives a node that has not started yet the key that its node.join has named. */
-void sim_record_set_key(struct sim_node *node, const struct auth_key *key);
+void sim_tlog_set_key(struct sim_node *node, const struct auth_key *key);
 
 /* Returns the signer set in force, as bits: 1 << id. */
-unsigned sim_record_signers(const struct sim *sim);
+unsigned sim_tlog_signers(const struct sim *sim);
 
 #endif

@@ -1,5 +1,5 @@
 /* See leaf.h. */
-#include "proof/record/leaf.h"
+#include "proof/tlog/leaf.h"
 
 #include <conclave/limits.h>
 

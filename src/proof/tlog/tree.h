@@ -12,13 +12,13 @@
  * follows it. So appending an entry needs one write, reading a node one read, and a proof O(log n)
  * reads. An entry is found by binary search, without an index.
  */
-#ifndef RECORD_TREE_H
-#define RECORD_TREE_H
+#ifndef TLOG_TREE_H
+#define TLOG_TREE_H
 
 #include "common/base/buffer.h"
 #include "common/kv/kv.h"
-#include "proof/record/leaf.h"
-#include "proof/record/merkle.h"
+#include "proof/tlog/leaf.h"
+#include "proof/tlog/merkle.h"
 
 /* --- Appending the leaves of a log entry --- */
 

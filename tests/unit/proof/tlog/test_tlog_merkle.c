@@ -10,7 +10,7 @@
 #include <sodium.h>
 #include <stdlib.h>
 
-#include "proof/record/merkle.h"
+#include "proof/tlog/merkle.h"
 
 #define REFERENCE_LEAVES 8u
 #define MANY_LEAVES      70u

@@ -8,8 +8,8 @@
  * A key is identified by its name and id. The id is the start of SHA-256(name || "\n" || type ||
  * public key). Signatures by other keys are ignored, whatever they contain.
  */
-#ifndef RECORD_NOTE_H
-#define RECORD_NOTE_H
+#ifndef TLOG_NOTE_H
+#define TLOG_NOTE_H
 
 #include <conclave/codes.h>
 #include <stdbool.h>

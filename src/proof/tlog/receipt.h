@@ -9,11 +9,11 @@
  * the genesis command to the set that signed the checkpoint, and are verified by their signatures
  * (common/auth/signers.h). docs/reference/RECORD.md, "Receipts", is the contract.
  */
-#ifndef RECORD_RECEIPT_H
-#define RECORD_RECEIPT_H
+#ifndef TLOG_RECEIPT_H
+#define TLOG_RECEIPT_H
 
-#include "proof/record/checkpoint.h"
-#include "proof/record/leaf.h"
+#include "proof/tlog/checkpoint.h"
+#include "proof/tlog/leaf.h"
 
 #define RECEIPT_BYTES_MAX (1024u * 1024u)
 
