@@ -14,7 +14,7 @@
 #include "voting/count.h"
 #include "voting/decision_check.h"
 #include "voting/force.h"
-#include "voting/record.h"
+#include "voting/decision_document.h"
 
 static const char *outcome_of(struct answer decision, void *context)
 {
@@ -254,7 +254,7 @@ static int run_show(struct cli *cli)
         return cli->status;
     }
     if (format != NULL) {
-        return record_show(cli, decision);
+        return decision_document_show(cli, decision);
     }
     int status = cli->output.json ? add_force(cli, decision) : 0;
     if (status != 0) {
@@ -343,7 +343,7 @@ static const struct command decision_commands[] = {
      .examples = "conclave decision export docs/decisions\n",
      .words_min = 1,
      .words_max = 1,
-     .run = record_run_export},
+     .run = decision_document_run_export},
 };
 
 const struct command_group cli_group_decision = {"decision", "Show decisions and their reasons",

@@ -1,12 +1,12 @@
-/* Finds the context of a decision in the text of its proposal. See record.h. */
+/* Finds the context of a decision in the text of its proposal. See decision_document.h. */
 #include <string.h>
 #include <strings.h>
 
 #include "common/base/memory.h"
 #include "common/codec/text.h"
 #include "proposals/proposal_list.h"
-#include "voting/record.h"
-#include "voting/record_blocks.h"
+#include "voting/decision_document.h"
+#include "voting/markdown_blocks.h"
 
 #define HEADING_MAX 127u /* only this many bytes of a heading are searched for keywords */
 
@@ -134,7 +134,7 @@ static cmark_node *move_section(cmark_node *parent, cmark_node *block)
     return block;
 }
 
-void record_add_context(cmark_node *parent, const char *body)
+void decision_document_add_context(cmark_node *parent, const char *body)
 {
     size_t start = proposal_markdown_start(slice_of_text(body));
     cmark_node *document =

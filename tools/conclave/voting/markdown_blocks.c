@@ -1,5 +1,5 @@
-/* See record_blocks.h. */
-#include "voting/record_blocks.h"
+/* See markdown_blocks.h. */
+#include "voting/markdown_blocks.h"
 
 #include <stdarg.h>
 

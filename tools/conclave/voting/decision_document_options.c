@@ -1,12 +1,13 @@
-/* Writes the options of a decision record, and which of them was chosen. See record.h. */
+/* Writes the options of a decision record, and which of them was chosen. See decision_document.h.
+ */
 #include <inttypes.h>
 
 #include "client/words/count.h"
 #include "client/words/figures.h"
 #include "client/words/hidden.h"
 #include "client/words/result.h"
-#include "voting/record.h"
-#include "voting/record_blocks.h"
+#include "voting/decision_document.h"
+#include "voting/markdown_blocks.h"
 
 /* Adds an option with its votes: "Yes: 3 votes, weight 5". */
 static void add_option(cmark_node *list, const char *name, struct answer votes)
@@ -32,7 +33,7 @@ static void add_results(cmark_node *list, struct answer tally)
     }
 }
 
-void record_add_options(cmark_node *document, struct answer tally)
+void decision_document_add_options(cmark_node *document, struct answer tally)
 {
     block_heading(document, 2, "Considered Options");
     cmark_node *list = block_list(document);
@@ -48,7 +49,7 @@ void record_add_options(cmark_node *document, struct answer tally)
     }
 }
 
-void record_add_winners(cmark_node *line, struct answer tally)
+void decision_document_add_winners(cmark_node *line, struct answer tally)
 {
     size_t count = answer_count(tally, "result.winners");
     block_text(line, count == 0   ? "No option was chosen"
@@ -58,7 +59,7 @@ void record_add_winners(cmark_node *line, struct answer tally)
     block_text(line, ", because ");
 }
 
-void record_add_count(cmark_node *document, struct answer tally)
+void decision_document_add_count(cmark_node *document, struct answer tally)
 {
     struct words_question question = words_question(tally, true);
     struct answer texts = words_result(question);

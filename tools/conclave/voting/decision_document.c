@@ -1,5 +1,5 @@
-/* Writes a decision as a MADR record. See record.h. */
-#include "voting/record.h"
+/* Writes a decision as a MADR record. See decision_document.h. */
+#include "voting/decision_document.h"
 
 #include <string.h>
 #include <yaml.h>
@@ -12,7 +12,7 @@
 #include "common/codec/utf8.h"
 #include "client/report/layout/escape.h"
 #include "voting/option_answer.h"
-#include "voting/record_blocks.h"
+#include "voting/markdown_blocks.h"
 
 #define REASON_BYTES 500u /* a longer reason is cut to this size */
 #define REASONS_MAX  20u
@@ -24,7 +24,7 @@ static void add_record_link(cmark_node *document, const char *before, struct ans
     cmark_node *line = block_add(document, CMARK_NODE_PARAGRAPH);
     block_text(line, before);
     cmark_node *link = block_add(line, CMARK_NODE_LINK);
-    (void)cmark_node_set_url(link, record_name(id.scope, answer_text(id, "")));
+    (void)cmark_node_set_url(link, decision_document_name(id.scope, answer_text(id, "")));
     block_text(link, answer_text(id, ""));
     block_text(line, ".");
 }
@@ -89,7 +89,7 @@ static bool emit_pair(yaml_emitter_t *emitter, const char *name, const char *val
 
 /* Writes the members who voted, or only their number if they are many. Quotes the names, because a
  * member may be called "no" or "007". */
-static bool emit_deciders(yaml_emitter_t *emitter, const struct record *record)
+static bool emit_deciders(yaml_emitter_t *emitter, const struct decision_document *record)
 {
     yaml_event_t event;
     struct answer items = answer_at(record->ballots, "items");
@@ -111,7 +111,7 @@ static bool emit_deciders(yaml_emitter_t *emitter, const struct record *record)
     return ok && yaml_sequence_end_event_initialize(&event) && yaml_emitter_emit(emitter, &event);
 }
 
-static bool emit_front_matter(yaml_emitter_t *emitter, const struct record *record)
+static bool emit_front_matter(yaml_emitter_t *emitter, const struct decision_document *record)
 {
     yaml_event_t event;
     return yaml_stream_start_event_initialize(&event, YAML_UTF8_ENCODING) &&
@@ -129,7 +129,8 @@ static bool emit_front_matter(yaml_emitter_t *emitter, const struct record *reco
            yaml_emitter_emit(emitter, &event);
 }
 
-static enum conclave_code write_front_matter(const struct record *record, struct buffer *markdown)
+static enum conclave_code write_front_matter(const struct decision_document *record,
+                                             struct buffer *markdown)
 {
     yaml_emitter_t emitter;
     if (!yaml_emitter_initialize(&emitter)) {
@@ -146,7 +147,7 @@ static enum conclave_code write_front_matter(const struct record *record, struct
 
 /* --- Context, options and outcome --- */
 
-static void add_context(cmark_node *document, const struct record *record)
+static void add_context(cmark_node *document, const struct decision_document *record)
 {
     struct answer tally = answer_at(record->decision, "tally");
     block_heading(document, 2, "Context and Problem Statement");
@@ -155,7 +156,7 @@ static void add_context(cmark_node *document, const struct record *record)
                    answer_text(tally, "title"));
         return;
     }
-    record_add_context(document, answer_text(record->proposal, "body"));
+    decision_document_add_context(document, answer_text(record->proposal, "body"));
     cmark_node *line = block_add(document, CMARK_NODE_PARAGRAPH);
     block_line(line, "Proposal %s, revision %s%s: ", answer_text(tally, "proposal"),
                answer_text(tally, "proposal_revision"),
@@ -172,7 +173,7 @@ static void add_outcome(cmark_node *document, struct answer decision)
     block_heading(document, 2, "Decision Outcome");
     cmark_node *line = block_add(document, CMARK_NODE_PARAGRAPH);
     if (result_has_options(tally)) {
-        record_add_winners(line, tally);
+        decision_document_add_winners(line, tally);
     } else if (strcmp(outcome, "passed") == 0) {
         block_text(line, "Chosen option: \"Yes\", because ");
     } else if (strcmp(outcome, "failed") == 0 || strcmp(outcome, "rejected_by_veto") == 0) {
@@ -190,7 +191,7 @@ static void add_outcome(cmark_node *document, struct answer decision)
         block_line(line, " Abstained: %s.", answer_text(tally, "abstain.0"));
     }
     if (result_has_options(tally)) {
-        record_add_count(document, tally);
+        decision_document_add_count(document, tally);
     }
     if (answer_has(decision, "hidden")) {
         line = block_add(document, CMARK_NODE_PARAGRAPH);
@@ -324,7 +325,7 @@ static void add_reason(cmark_node *item, const char *why)
 }
 
 /* Adds the reasons in the ballots, and how to see the others. */
-static void add_reasons(cmark_node *document, const struct record *record)
+static void add_reasons(cmark_node *document, const struct decision_document *record)
 {
     const char *question = answer_text(record->decision, "question");
     bool has_options = result_has_options(answer_at(record->decision, "tally"));
@@ -360,7 +361,7 @@ static void add_reasons(cmark_node *document, const struct record *record)
 
 /* --- The record --- */
 
-const char *record_name(struct scope *scope, const char *decision)
+const char *decision_document_name(struct scope *scope, const char *decision)
 {
     struct builder name = builder_begin(scope);
     for (const char *at = decision; *at != '\0'; at++) {
@@ -371,7 +372,8 @@ const char *record_name(struct scope *scope, const char *decision)
     return name.text;
 }
 
-enum conclave_code record_write(const struct record *record, struct buffer *markdown)
+enum conclave_code decision_document_write(const struct decision_document *record,
+                                           struct buffer *markdown)
 {
     ASSERT(record->decision.json != NULL && markdown != NULL);
     struct answer tally = answer_at(record->decision, "tally");
@@ -382,7 +384,7 @@ enum conclave_code record_write(const struct record *record, struct buffer *mark
     cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
     block_heading(document, 1, answer_text(tally, "title"));
     add_context(document, record);
-    record_add_options(document, tally);
+    decision_document_add_options(document, tally);
     add_outcome(document, record->decision);
     add_voters(document, record->decision);
     add_effects(document, record->decision);

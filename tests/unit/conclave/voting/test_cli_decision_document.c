@@ -10,7 +10,7 @@
 #include <string.h>
 #include <yaml.h>
 
-#include "tools/conclave/voting/record.h"
+#include "tools/conclave/voting/decision_document.h"
 #include "unit/support/machine_json.h"
 
 /* A title with the characters that have a meaning in Markdown, HTML and YAML. */
@@ -38,10 +38,11 @@ static const char *write_record(struct buffer *markdown, json_t *decision, json_
                                 json_t *ballots)
 {
     struct scope scope = {0};
-    const struct record record = {answer_borrow(&scope, decision), answer_borrow(&scope, proposal),
-                                  answer_borrow(&scope, ballots)};
-    buffer_init(markdown, RECORD_BYTES);
-    assert_int_equal(record_write(&record, markdown), CONCLAVE_OK);
+    const struct decision_document record = {answer_borrow(&scope, decision),
+                                             answer_borrow(&scope, proposal),
+                                             answer_borrow(&scope, ballots)};
+    buffer_init(markdown, DECISION_DOCUMENT_BYTES);
+    assert_int_equal(decision_document_write(&record, markdown), CONCLAVE_OK);
     buffer_append(markdown, "", 1);
     scope_clear(&scope);
     json_decref(decision);
@@ -258,7 +259,7 @@ static void statuses(void **state)
 static void expect_context(const char *body, const char *expected)
 {
     cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
-    record_add_context(document, body);
+    decision_document_add_context(document, body);
     char *text = cmark_render_commonmark(document, CMARK_OPT_DEFAULT, 0);
     assert_string_equal(text, expected);
     free(text);
@@ -289,7 +290,7 @@ static void context_hides_no_words(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
-        record_add_context(document, cases[i][0]);
+        decision_document_add_context(document, cases[i][0]);
         char *markdown = cmark_render_commonmark(document, CMARK_OPT_DEFAULT, 0);
         char *html = cmark_markdown_to_html(markdown, strlen(markdown), CMARK_OPT_DEFAULT);
         assert_string_equal(html, cases[i][1]);

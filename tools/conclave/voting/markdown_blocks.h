@@ -1,7 +1,7 @@
 /* Adds blocks and texts to a Markdown document of libcmark, which escapes the texts. Used by the
- * decision records (record.h). */
-#ifndef CONCLAVE_RECORD_BLOCKS_H
-#define CONCLAVE_RECORD_BLOCKS_H
+ * decision records (decision_document.h). */
+#ifndef CONCLAVE_MARKDOWN_BLOCKS_H
+#define CONCLAVE_MARKDOWN_BLOCKS_H
 
 #include <cmark.h>
 
