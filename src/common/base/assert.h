@@ -5,7 +5,7 @@
 #ifndef BASE_ASSERT_H
 #define BASE_ASSERT_H
 
-#define MUST_USE __attribute__((warn_unused_result))
+#include "common/base/try.h"
 
 /* Prints the place and the condition to standard error, and aborts. */
 _Noreturn void assert_failed(const char *file, int line, const char *function, const char *what);
