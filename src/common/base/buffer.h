@@ -16,7 +16,7 @@ struct buffer {
     size_t size;
     size_t capacity;
     size_t limit;              /* the largest allowed `size` */
-    enum conclave_code status; /* OK, NO_MEMORY, or TOO_LARGE if the limit was exceeded */
+    enum conclave_code status; /* the first failure, such as NO_MEMORY or TOO_LARGE */
 };
 
 /* Initialises an empty buffer, without allocating memory. */

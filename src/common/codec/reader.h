@@ -37,6 +37,10 @@ enum codec_scan_result {
  * which none of our formats use. */
 enum codec_scan_result codec_scan(struct codec_scan *scan, struct slice input) MUST_USE;
 
+/* Counts the values that follow each other in `input`. An array or a map counts as one. Returns
+ * false if the input is malformed, or ends within a value. */
+bool codec_count_values(struct slice input, size_t *count) MUST_USE;
+
 /* A parsed value and the memory of its arrays and maps. */
 struct codec_tree {
     msgpack_zone *zone; /* msgpack-c's allocation arena; NULL: not allocated */

@@ -190,3 +190,28 @@ enum codec_scan_result codec_scan(struct codec_scan *scan, struct slice input)
         }
     }
 }
+
+bool codec_count_values(struct slice input, size_t *count)
+{
+    size_t offset = 0, values = 0, nested = 0;
+    while (offset < input.size) {
+        size_t bytes = short_value_bytes(input.data[offset]);
+        struct scan_head head = {.children = 0};
+        if (bytes == 0) {
+            struct slice rest = slice_of(input.data + offset, input.size - offset);
+            if (read_head(rest, &head) != CODEC_SCAN_COMPLETE) {
+                return false;
+            }
+            bytes = head.head_bytes + head.payload_bytes;
+        }
+        if (nested > 0) {
+            nested--;
+        } else {
+            values++;
+        }
+        nested += head.children;
+        offset += bytes;
+    }
+    *count = values;
+    return offset == input.size && nested == 0;
+}

@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "common/codec/reader.h"
+
 #define HEAD_BYTES 9u /* the longest header: a format byte and a 64-bit number */
 
 /* The MessagePack format bytes of one type, by the size of the number (a value or a length) that
@@ -139,6 +141,38 @@ void codec_write_array(struct buffer *buffer, uint32_t count)
 void codec_write_map(struct buffer *buffer, uint32_t count)
 {
     write_value(buffer, &formats_map, count, (struct slice){0});
+}
+
+struct codec_map codec_map_begin(struct buffer *buffer)
+{
+    struct codec_map map = {buffer, buffer->size};
+    write_byte(buffer, formats_map.fixed);
+    return map;
+}
+
+void codec_map_end(struct codec_map map)
+{
+    struct buffer *buffer = map.buffer;
+    if (buffer->status != CONCLAVE_OK) {
+        return;
+    }
+    ASSERT(map.start < buffer->size && buffer->data[map.start] == formats_map.fixed);
+    size_t pairs_bytes = buffer->size - map.start - 1, values;
+    if (!codec_count_values(slice_of(buffer->data + map.start + 1, pairs_bytes), &values) ||
+        values % 2 != 0) {
+        buffer->status = CONCLAVE_CORRUPT;
+        return;
+    }
+    uint8_t head[HEAD_BYTES];
+    size_t head_bytes = put_head(head, &formats_map, values / 2);
+    if (head_bytes == 1) {
+        buffer->data[map.start] = head[0];
+    } else if (buffer_reserve(buffer, head_bytes - 1) != NULL) {
+        uint8_t *at = buffer->data + map.start;
+        memmove(at + head_bytes, at + 1, pairs_bytes);
+        memcpy(at, head, head_bytes);
+        buffer->size += head_bytes - 1;
+    }
 }
 
 void codec_write_raw(struct buffer *buffer, struct slice packed)

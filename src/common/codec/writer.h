@@ -16,8 +16,29 @@ void codec_write_i64(struct buffer *buffer, int64_t value);
 void codec_write_string(struct buffer *buffer, struct slice text); /* str */
 void codec_write_bytes(struct buffer *buffer, struct slice bytes); /* bin */
 void codec_write_array(struct buffer *buffer, uint32_t count);     /* then `count` values */
-void codec_write_map(struct buffer *buffer, uint32_t count);      /* then `count` keys and values */
-void codec_write_raw(struct buffer *buffer, struct slice packed); /* already MessagePack */
+void codec_write_raw(struct buffer *buffer, struct slice packed);  /* already MessagePack */
+
+/* Writes the header of a map whose size is that of a collection. `count` keys and values follow.
+ * For a map of fields, use codec_map_begin. */
+void codec_write_map(struct buffer *buffer, uint32_t count);
+
+/* A map that is being written, and counts its own pairs:
+ *
+ *     struct codec_map map = codec_map_begin(buffer);
+ *     ... write keys and values to the buffer ...
+ *     codec_map_end(map);
+ */
+struct codec_map {
+    struct buffer *buffer;
+    size_t start; /* offset of the header */
+};
+
+struct codec_map codec_map_begin(struct buffer *buffer) MUST_USE;
+
+/* Counts the pairs written since codec_map_begin, and completes the header. The bytes are the same
+ * as with codec_write_map, because replies are stored and hashed. So the pairs move if there are
+ * more than 15. Fails the buffer with CORRUPT if the last pair is incomplete. */
+void codec_map_end(struct codec_map map);
 
 #define CODEC_SHORT_TEXT_BYTES 31u /* longest text whose head is one byte */
 

@@ -228,6 +228,89 @@ static void test_allocation_failures(void **state)
     assert_true(n > 2 && n < 100);
 }
 
+/* Expects the shortest header at both ends of each of a map's three formats, and the pairs after
+ * it. */
+static void test_map_counts_its_pairs(void **state)
+{
+    (void)state;
+    static const struct {
+        size_t pairs, head_bytes;
+        uint8_t head[5];
+    } cases[] = {{0, 1, {0x80}},
+                 {15, 1, {0x8f}},
+                 {16, 3, {0xde, 0x00, 0x10}},
+                 {65535, 3, {0xde, 0xff, 0xff}},
+                 {65536, 5, {0xdf, 0x00, 0x01, 0x00, 0x00}}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        buffer_clear(&buffer);
+        codec_write_bool(&buffer, true);
+        struct codec_map map = codec_map_begin(&buffer);
+        for (size_t pair = 0; pair < cases[i].pairs; pair++) {
+            codec_write_u64(&buffer, pair % 128);
+            codec_write_nil(&buffer);
+        }
+        codec_map_end(map);
+        assert_int_equal(buffer.status, CONCLAVE_OK);
+        assert_int_equal(buffer.size, 1 + cases[i].head_bytes + 2 * cases[i].pairs);
+        assert_int_equal(buffer.data[0], 0xc3);
+        assert_memory_equal(buffer.data + 1, cases[i].head, cases[i].head_bytes);
+        const uint8_t *pairs = buffer.data + 1 + cases[i].head_bytes;
+        for (size_t pair = 0; pair < cases[i].pairs; pair++) {
+            assert_int_equal(pairs[2 * pair], pair % 128);
+            assert_int_equal(pairs[2 * pair + 1], 0xc0);
+        }
+    }
+}
+
+/* Expects a nested value to count once, and bytes that look like values not to count. */
+static void test_map_of_nested_values(void **state)
+{
+    (void)state;
+    struct codec_map outer = codec_map_begin(&buffer);
+    codec_write_text(&buffer, "a");
+    codec_write_array(&buffer, 2);
+    codec_write_u64(&buffer, 256);
+    struct codec_map inner = codec_map_begin(&buffer);
+    codec_write_text(&buffer, "b");
+    codec_write_bytes(&buffer, slice_of("\x81\xc1", 2));
+    codec_map_end(inner);
+    codec_write_raw(&buffer, slice_of("\x01\x90\x02\xff", 4));
+    codec_map_end(outer);
+    EXPECT_BYTES(0x83, 0xa1, 'a', 0x92, 0xcd, 0x01, 0x00, 0x81, 0xa1, 'b', 0xc4, 0x02, 0x81, 0xc1,
+                 0x01, 0x90, 0x02, 0xff);
+}
+
+static void test_map_with_an_incomplete_pair(void **state)
+{
+    (void)state;
+    static const char *const contents[] = {"\x01", "\x01\x92\x02", "\x01\xa3z", "\x01\xcd\x01",
+                                           "\x01\xc1"};
+    for (size_t i = 0; i < sizeof contents / sizeof *contents; i++) {
+        buffer_clear(&buffer);
+        struct codec_map map = codec_map_begin(&buffer);
+        codec_write_raw(&buffer, slice_of_text(contents[i]));
+        codec_map_end(map);
+        assert_int_equal(buffer.status, CONCLAVE_CORRUPT);
+    }
+}
+
+/* Expects the longer header to count against the limit: 16 pairs of two bytes need 35 bytes. */
+static void test_map_at_the_limit(void **state)
+{
+    (void)state;
+    for (size_t limit = 1; limit <= 35; limit++) {
+        struct buffer small;
+        buffer_init(&small, limit);
+        struct codec_map map = codec_map_begin(&small);
+        for (uint64_t value = 0; value < 32; value++) {
+            codec_write_u64(&small, value);
+        }
+        codec_map_end(map);
+        assert_int_equal(small.status, limit == 35 ? CONCLAVE_OK : CONCLAVE_TOO_LARGE);
+        buffer_close(&small);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -236,6 +319,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_strings_and_bytes, setup, teardown),
         cmocka_unit_test_setup_teardown(test_containers, setup, teardown),
         cmocka_unit_test_setup_teardown(test_example, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_map_counts_its_pairs, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_map_of_nested_values, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_map_with_an_incomplete_pair, setup, teardown),
+        cmocka_unit_test(test_map_at_the_limit),
         cmocka_unit_test(test_limit),
         cmocka_unit_test(test_allocation_failures),
     };
