@@ -394,10 +394,8 @@ enum conclave_code auth_key_load(const char *path, char *member_id, struct auth_
 {
     ASSERT(path != NULL && member_id != NULL && key != NULL);
     struct key_file file;
-    enum conclave_code code = key_file_read(path, &file);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(key_file_read(path, &file));
+    enum conclave_code code = CONCLAVE_OK;
     if (file.locked) {
         code = CONCLAVE_KEY_LOCKED;
     } else {

@@ -98,9 +98,11 @@ static enum conclave_code check_expert(struct check *check)
 static enum conclave_code check_review(struct check *check)
 {
     struct slice review = check->body->review;
-    enum conclave_code code = review.data == NULL ? CONCLAVE_OK : check_expert(check);
-    if (review.data == NULL || code != CONCLAVE_OK) {
-        return code;
+    if (review.data != NULL) {
+        TRY(check_expert(check));
+    }
+    if (review.data == NULL) {
+        return CONCLAVE_OK;
     }
     if (slice_is_text(review, "approve")) {
         check->answer.review = FORM_APPROVE;
@@ -212,14 +214,10 @@ static enum conclave_code check_given(struct check *check)
 
 static enum conclave_code check_answer(struct check *check)
 {
-    enum conclave_code code = check_choice(check);
-    if (code == CONCLAVE_OK) {
-        code = check_review(check);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_veto(check);
-    }
-    return code == CONCLAVE_OK ? check_given(check) : code;
+    TRY(check_choice(check));
+    TRY(check_review(check));
+    TRY(check_veto(check));
+    return check_given(check);
 }
 
 /* --- Questions with options --- */
@@ -263,9 +261,9 @@ static enum conclave_code check_option_vetoes(struct check *check,
     if (check->body->any_veto == NULL) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = options_read_vetoes(options, check->body->any_veto);
-    if (code != CONCLAVE_OK || check->answer.vetoes == 0) {
-        return code;
+    TRY(options_read_vetoes(options, check->body->any_veto));
+    if (check->answer.vetoes == 0) {
+        return CONCLAVE_OK;
     }
     return check_explicit_veto(
         check, check->answer.choice == FORM_NO_CHOICE ? REFUSAL_VETO_WITHOUT_ANSWER : REFUSAL_NONE);
@@ -274,14 +272,10 @@ static enum conclave_code check_option_vetoes(struct check *check,
 static enum conclave_code check_options(struct check *check)
 {
     const struct options_check options = {check->error, check->question, &check->answer};
-    enum conclave_code code = check_chosen(check, &options);
-    if (code == CONCLAVE_OK) {
-        code = check_option_reviews(check, &options);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_option_vetoes(check, &options);
-    }
-    return code == CONCLAVE_OK ? check_given(check) : code;
+    TRY(check_chosen(check, &options));
+    TRY(check_option_reviews(check, &options));
+    TRY(check_option_vetoes(check, &options));
+    return check_given(check);
 }
 
 /* --- Ballots --- */
@@ -327,10 +321,7 @@ static enum conclave_code parse_answer(const struct form *form, const msgpack_ob
 {
     struct answer_body body = {0};
     uint32_t place;
-    enum conclave_code code = read_body(error, form, map, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(read_body(error, form, map, &body));
     const struct form_question *question = form->find(form->context, body.question, nth, &place);
     if (question == NULL) {
         return form_refuse(error, REFUSAL_QUESTION_UNKNOWN, .poll = form->poll,
@@ -341,6 +332,7 @@ static enum conclave_code parse_answer(const struct form *form, const msgpack_ob
         return form_refuse(error, REFUSAL_QUESTION_ANSWERED_TWICE, .question = body.question);
     }
     struct check check = {.error = error, .question = question, .body = &body};
+    enum conclave_code code;
     if (question->option_count > 0) {
         code = check_options(&check);
     } else {
@@ -367,9 +359,8 @@ enum conclave_code form_check_answers(const struct form *form, const msgpack_obj
     if (count == 0) {
         return form_refuse(error, REFUSAL_BALLOT_EMPTY);
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
-        code = parse_answer(form, &items[i], i, &answered, error);
+    for (uint32_t i = 0; i < count; i++) {
+        TRY(parse_answer(form, &items[i], i, &answered, error));
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -65,19 +65,12 @@ enum conclave_code form_check_by(const struct form_by *facts, const msgpack_obje
         {"question", CODEC_BYTES, true, offsetof(struct by_body, question), 0, 0},
     };
     struct by_body body = {0};
-    enum conclave_code code =
-        codec_decode_map(by, fields, sizeof fields / sizeof fields[0], true, &body, error);
-    if (code == CONCLAVE_OK) {
-        code = form_check_text(error, "by.model", body.model, 1, LIMIT_MODEL_BYTES);
+    TRY(codec_decode_map(by, fields, sizeof fields / sizeof fields[0], true, &body, error));
+    TRY(form_check_text(error, "by.model", body.model, 1, LIMIT_MODEL_BYTES));
+    if (body.version.data != NULL) {
+        TRY(form_check_text(error, "by.version", body.version, 1, LIMIT_MODEL_BYTES));
     }
-    if (code == CONCLAVE_OK && body.version.data != NULL) {
-        code = form_check_text(error, "by.version", body.version, 1, LIMIT_MODEL_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_hash(error, "prompt", body.prompt);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_hash(error, "question", body.question);
-    }
-    return code == CONCLAVE_OK ? check_facts(facts, &body, error) : code;
+    TRY(check_hash(error, "prompt", body.prompt));
+    TRY(check_hash(error, "question", body.question));
+    return check_facts(facts, &body, error);
 }

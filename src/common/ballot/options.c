@@ -46,15 +46,13 @@ static enum conclave_code set_rank(const struct options_check *check, const msgp
                                    uint16_t rank)
 {
     uint32_t place;
-    enum conclave_code code = find_place(check, value, &place);
-    if (code == CONCLAVE_OK && check->answer->values[place] != 0) {
+    TRY(find_place(check, value, &place));
+    if (check->answer->values[place] != 0) {
         return form_refuse(check->error, REFUSAL_OPTION_TWICE, .value = id_of(check, place),
                            .question = check->question->id);
     }
-    if (code == CONCLAVE_OK) {
-        check->answer->values[place] = rank;
-    }
-    return code;
+    check->answer->values[place] = rank;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code read_approvals(const struct options_check *check,
@@ -65,11 +63,10 @@ static enum conclave_code read_approvals(const struct options_check *check,
         return form_refuse(check->error, REFUSAL_OPTIONS_OVER_MOST, .got = count, .limit = most,
                            .question = check->question->id);
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
-        code = set_rank(check, &items[i], 1);
+    for (uint32_t i = 0; i < count; i++) {
+        TRY(set_rank(check, &items[i], 1));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Gives the same rank to each option of an array. */
@@ -98,20 +95,16 @@ static enum conclave_code read_ranking(const struct options_check *check,
 {
     const struct form_question *question = check->question;
     uint32_t ranked = 0;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         /* Cap the rank so that it fits. A ranking that reaches the cap must name some option twice,
          * so set_rank refuses it anyway. */
         uint16_t rank = (uint16_t)(i < FORM_PLACES ? i + 1 : FORM_PLACES);
         if (items[i].type == MSGPACK_OBJECT_ARRAY) {
-            code = read_equals(check, &items[i], rank, &ranked);
+            TRY(read_equals(check, &items[i], rank, &ranked));
         } else {
-            code = set_rank(check, &items[i], rank);
+            TRY(set_rank(check, &items[i], rank));
             ranked++;
         }
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
     }
     bool skips = question->method == FORM_RANKED && question->skips_unranked;
     if (ranked < (skips ? 2u : 1u)) {
@@ -128,10 +121,7 @@ static enum conclave_code read_score(const struct options_check *check,
     const struct form_question *question = check->question;
     uint32_t place;
     uint64_t score;
-    enum conclave_code code = find_place(check, &pair->key, &place);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_place(check, &pair->key, &place));
     ASSERT(place < question->option_count); /* `none` cannot be scored */
     if ((*scored >> place & 1u) != 0) {
         return form_refuse(check->error, REFUSAL_OPTION_TWICE, .value = id_of(check, place),
@@ -156,10 +146,7 @@ static enum conclave_code read_scores(const struct options_check *check,
     const struct form_question *question = check->question;
     uint32_t scored = 0;
     for (uint32_t i = 0; i < map->size; i++) {
-        enum conclave_code code = read_score(check, &map->ptr[i], &scored);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(read_score(check, &map->ptr[i], &scored));
     }
     for (uint32_t i = 0; i < question->option_count; i++) {
         if ((scored >> i & 1u) == 0) {
@@ -203,10 +190,7 @@ enum conclave_code options_read_vetoes(const struct options_check *check,
     }
     for (uint32_t i = 0; i < count; i++) {
         uint32_t place;
-        enum conclave_code code = find_place(check, &items[i], &place);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(find_place(check, &items[i], &place));
         bool approves = question->method == FORM_APPROVAL && check->answer->values[place] > 0;
         if (place == question->option_count || approves) {
             return form_refuse(check->error, REFUSAL_VETO_OF_OPTION, .value = id_of(check, place),
@@ -228,10 +212,7 @@ enum conclave_code options_read_reviews(const struct options_check *check,
         const msgpack_object_kv *pair = &value->via.map.ptr[i];
         uint32_t place;
         struct slice review = slice_of("", 0);
-        enum conclave_code code = find_place(check, &pair->key, &place);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(find_place(check, &pair->key, &place));
         bool is_text = codec_get_string(&pair->val, &review) == CONCLAVE_OK;
         bool approves = is_text && slice_is_text(review, "approve");
         uint32_t bit = place < question->option_count ? 1u << place : 0;

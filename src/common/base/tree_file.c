@@ -112,10 +112,7 @@ static enum conclave_code prepare_file(int folder, int file)
     bool has_large = false;
     off_t young_deaths = count_early_exits(folder, &status);
     bool skips = is_of_this_boot(&status) && young_deaths < EARLY_EXITS;
-    enum conclave_code code = walk(file, skips, &has_large);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(walk(file, skips, &has_large));
     if (!has_large) {
         /* Remove a marker left from when the file was larger, or was wrongly suspected of
          * damage. */

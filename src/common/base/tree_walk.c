@@ -468,20 +468,20 @@ unsigned tree_walk_percent(void)
 static enum conclave_code load_snapshot(const struct tree_store *store, struct tree_meta *meta)
 {
     uint64_t before, now;
-    enum conclave_code code = store->renew(store->context, &now);
-    for (unsigned tries = 0; code == CONCLAVE_OK && tries < SNAPSHOT_TRIES; tries++) {
+    TRY(store->renew(store->context, &now));
+    for (unsigned tries = 0; tries < SNAPSHOT_TRIES; tries++) {
         struct tree_meta metas[2];
         enum conclave_code loaded = tree_meta_load(store->file, metas);
         before = now;
-        code = store->renew(store->context, &now);
-        if (code == CONCLAVE_OK && now == before) {
+        TRY(store->renew(store->context, &now));
+        if (now == before) {
             *meta = metas[now % 2];
             return loaded != CONCLAVE_OK      ? loaded
                    : meta->transaction == now ? CONCLAVE_OK
                                               : CONCLAVE_CORRUPT;
         }
     }
-    return code == CONCLAVE_OK ? CONCLAVE_BUSY : code;
+    return CONCLAVE_BUSY;
 }
 
 enum conclave_code tree_walk_part(const struct tree_store *store, struct tree_place *place,

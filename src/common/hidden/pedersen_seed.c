@@ -126,10 +126,7 @@ static enum conclave_code make_confirm(const struct pedersen *ceremony, uint32_t
 {
     struct scalar share;
     uint32_t liar;
-    enum conclave_code code = open_boxes(ceremony, seat, seed, &share, &liar);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(open_boxes(ceremony, seat, seed, &share, &liar));
     struct point share_key = curve_base(share);
     const struct pedersen_confirm confirm = {
         .share_key = share_key,

@@ -127,10 +127,7 @@ enum conclave_code secret_result_read(struct secret_result *result, const struct
 {
     memset(result, 0, sizeof *result);
     struct codec_tree tree = {0};
-    enum conclave_code code = canonical_parse(&tree, packed, SECRET_RESULT_BYTES_MAX);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(canonical_parse(&tree, packed, SECRET_RESULT_BYTES_MAX));
     msgpack_object_array fields;
     bool valid =
         canonical_array(&tree.root, FIELDS, FIELDS, &fields) &&

@@ -190,10 +190,7 @@ enum conclave_code terms_read(struct terms *terms, struct slice packed)
 {
     memset(terms, 0, sizeof *terms);
     struct codec_tree tree = {0};
-    enum conclave_code code = canonical_parse(&tree, packed, TERMS_BYTES_MAX);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(canonical_parse(&tree, packed, TERMS_BYTES_MAX));
     msgpack_object_array fields;
     bool valid = canonical_array(&tree.root, FIELDS, FIELDS, &fields) &&
                  read_fields(terms, fields.ptr);

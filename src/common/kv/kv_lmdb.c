@@ -525,12 +525,9 @@ static enum conclave_code lmdb_check_trees(struct kv *kv, struct tree_place *pla
         /* After a lost write, pages may have reverted to old contents that pass every check. */
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = lmdb_begin(kv, false, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(lmdb_begin(kv, false, &transaction));
     store.context = transaction_of(transaction);
-    code = tree_file_check_part(directory, &store, place, bytes);
+    enum conclave_code code = tree_file_check_part(directory, &store, place, bytes);
     lmdb_abort(transaction);
     return code;
 }

@@ -96,14 +96,10 @@ static enum conclave_code overlay_put(struct kv_transaction *transaction, struct
 static enum conclave_code overlay_remove(struct kv_transaction *transaction, struct slice key)
 {
     struct kv_overlay *overlay = overlay_of(transaction);
-    enum conclave_code code = overlay_get(transaction, key, NULL);
-    if (code == CONCLAVE_OK) {
-        code = kv_put(overlay->removed, key, slice_of("", 0));
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = kv_remove(overlay->written, key); /* last, because `key` may point into this pair */
+    TRY(overlay_get(transaction, key, NULL));
+    TRY(kv_put(overlay->removed, key, slice_of("", 0)));
+    enum conclave_code code =
+        kv_remove(overlay->written, key); /* last, because `key` may point into this pair */
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
@@ -127,17 +123,15 @@ static enum conclave_code write_layer(struct kv_transaction *layer, struct kv_tr
         if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) { /* only the overlay had the key */
             code = kv_remove(layer, pair.key);
         }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(code);
     }
     return pair.code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : pair.code;
 }
 
 enum conclave_code kv_overlay_write_down(struct kv_overlay *overlay)
 {
-    enum conclave_code code = write_layer(overlay->removed, overlay->below, true);
-    return code == CONCLAVE_OK ? write_layer(overlay->written, overlay->below, false) : code;
+    TRY(write_layer(overlay->removed, overlay->below, true));
+    return write_layer(overlay->written, overlay->below, false);
 }
 
 /* --- Opening and closing --- */
@@ -169,11 +163,8 @@ enum conclave_code kv_overlay_open(struct kv_overlay *overlay, struct kv_transac
     *overlay = (struct kv_overlay){
         .base = {.kv = below->kv, .operations = &overlay_operations, .write = true},
         .below = below};
-    enum conclave_code code = layer_open(&overlay->written);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = layer_open(&overlay->removed);
+    TRY(layer_open(&overlay->written));
+    enum conclave_code code = layer_open(&overlay->removed);
     if (code != CONCLAVE_OK) {
         layer_close(overlay->written);
     }

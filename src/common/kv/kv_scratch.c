@@ -144,10 +144,7 @@ static enum conclave_code move(struct kv_scratch *scratch, MDB_cursor_op step, s
     MDB_val found_key = val_of(to);
     MDB_val found_value = {0};
     MDB_cursor *cursor;
-    enum conclave_code code = find_cursor(scratch, to, &cursor);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_cursor(scratch, to, &cursor));
     int rv = mdb_cursor_get(cursor, &found_key, &found_value, step);
     if (rv == 0 && key != NULL) {
         *key = slice_of(found_key.mv_data, found_key.mv_size);
@@ -191,10 +188,7 @@ static enum conclave_code scratch_put(struct kv_transaction *transaction, struct
     struct kv_scratch *scratch = scratch_of(transaction->kv);
     struct buffer *pair = &scratch->pair;
     MDB_cursor *cursor;
-    enum conclave_code code = find_cursor(scratch, key, &cursor);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_cursor(scratch, key, &cursor));
     buffer_clear(pair);
     buffer_append(pair, key.data, key.size);
     buffer_append(pair, value.data, value.size);
@@ -211,13 +205,8 @@ static enum conclave_code scratch_remove(struct kv_transaction *transaction, str
 {
     struct kv_scratch *scratch = scratch_of(transaction->kv);
     MDB_cursor *cursor;
-    enum conclave_code code = find_cursor(scratch, key, &cursor);
-    if (code == CONCLAVE_OK) {
-        code = scratch_get(transaction, key, NULL);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_cursor(scratch, key, &cursor));
+    TRY(scratch_get(transaction, key, NULL));
     int rv = mdb_cursor_del(cursor, 0);
     return rv == 0 ? after_write(scratch, 0) : result_of(scratch, rv);
 }

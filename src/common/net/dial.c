@@ -110,10 +110,7 @@ enum conclave_code net_dial(struct net *net, const char *address, size_t output_
     ASSERT(net != NULL && !net->closing && connection != NULL && timeout_ms > 0);
     ASSERT(events != NULL && events->received != NULL && events->closed != NULL);
     struct net_endpoint endpoint;
-    enum conclave_code code = net_endpoint_check(address, net->tls != NULL, &endpoint, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(net_endpoint_check(address, net->tls != NULL, &endpoint, error));
     struct dial *dial = memory_allocate_zeroed(1, sizeof *dial);
     struct net_connection *made = dial == NULL ? NULL : connection_create(net, output_limit_bytes);
     if (made == NULL) {

@@ -30,10 +30,7 @@ static enum conclave_code parse_ip(const char *text, struct net_endpoint *endpoi
                                    struct codec_error *error)
 {
     union net_address *address = &endpoint->address;
-    enum conclave_code code = net_address_parse(text, false, address, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(net_address_parse(text, false, address, error));
     bool four = address->any.sa_family == AF_INET;
     const void *ip = four ? (const void *)&address->v4.sin_addr : &address->v6.sin6_addr;
     const char *written =
@@ -102,9 +99,9 @@ bool net_endpoint_is_wildcard(const struct net_endpoint *endpoint)
 enum conclave_code net_endpoint_check(const char *text, bool tls, struct net_endpoint *endpoint,
                                       struct codec_error *error)
 {
-    enum conclave_code code = net_endpoint_parse(text, endpoint, error);
-    if (code != CONCLAVE_OK || tls || net_endpoint_is_loopback(endpoint)) {
-        return code;
+    TRY(net_endpoint_parse(text, endpoint, error));
+    if (tls || net_endpoint_is_loopback(endpoint)) {
+        return CONCLAVE_OK;
     }
     return net_address_refuse_unencrypted(text, error);
 }

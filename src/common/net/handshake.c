@@ -225,11 +225,8 @@ static enum conclave_code read_items(struct codec_tree *tree, struct slice bytes
 {
     uint64_t version;
     uint32_t count;
-    enum conclave_code code = codec_parse(tree, bytes);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = codec_get_array(&tree->root, 1, HANDSHAKE_BYTES_MAX, items, &count);
+    TRY(codec_parse(tree, bytes));
+    enum conclave_code code = codec_get_array(&tree->root, 1, HANDSHAKE_BYTES_MAX, items, &count);
     if (code == CONCLAVE_OK) {
         code = codec_get_u64(*items, &version);
     }
@@ -248,14 +245,12 @@ static enum conclave_code read_items(struct codec_tree *tree, struct slice bytes
 static enum conclave_code read_id(const msgpack_object *item, uint8_t id[HANDSHAKE_ID_BYTES])
 {
     struct slice bytes;
-    enum conclave_code code = codec_get_bytes(item, &bytes);
-    if (code == CONCLAVE_OK && bytes.size != HANDSHAKE_ID_BYTES) {
-        code = CONCLAVE_BAD_REQUEST;
+    TRY(codec_get_bytes(item, &bytes));
+    if (bytes.size != HANDSHAKE_ID_BYTES) {
+        return CONCLAVE_BAD_REQUEST;
     }
-    if (code == CONCLAVE_OK) {
-        memcpy(id, bytes.data, HANDSHAKE_ID_BYTES);
-    }
-    return code;
+    memcpy(id, bytes.data, HANDSHAKE_ID_BYTES);
+    return CONCLAVE_OK;
 }
 
 /* Reads the disk identity. It has one start number for each generation, but at most DISK_STARTS. */
@@ -280,17 +275,15 @@ static enum conclave_code read_disk(const msgpack_object *items, struct disk_sho
 static enum conclave_code read_token(const msgpack_object *item, struct handshake *handshake)
 {
     struct slice token;
-    enum conclave_code code = codec_get_bytes(item, &token);
-    if (code == CONCLAVE_OK && token.size > HANDSHAKE_TOKEN_BYTES) {
-        code = CONCLAVE_BAD_REQUEST;
+    TRY(codec_get_bytes(item, &token));
+    if (token.size > HANDSHAKE_TOKEN_BYTES) {
+        return CONCLAVE_BAD_REQUEST;
     }
-    if (code == CONCLAVE_OK) {
-        handshake->token_size = token.size;
-        if (token.size > 0) {
-            memcpy(handshake->token, token.data, token.size);
-        }
+    handshake->token_size = token.size;
+    if (token.size > 0) {
+        memcpy(handshake->token, token.data, token.size);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code read_fields(const msgpack_object *items, struct handshake *handshake)
@@ -318,11 +311,8 @@ enum conclave_code handshake_read(struct slice bytes, struct handshake *handshak
     ASSERT(handshake != NULL);
     struct codec_tree tree;
     const msgpack_object *items;
-    enum conclave_code code = read_items(&tree, bytes, HANDSHAKE_ITEMS, &items);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = read_fields(items, handshake);
+    TRY(read_items(&tree, bytes, HANDSHAKE_ITEMS, &items));
+    enum conclave_code code = read_fields(items, handshake);
     codec_tree_close(&tree);
     return code;
 }
@@ -332,12 +322,9 @@ enum conclave_code handshake_answer_read(struct slice bytes, struct handshake_an
     ASSERT(answer != NULL);
     struct codec_tree tree;
     const msgpack_object *items;
-    enum conclave_code code = read_items(&tree, bytes, HANDSHAKE_ANSWER_ITEMS, &items);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(read_items(&tree, bytes, HANDSHAKE_ANSWER_ITEMS, &items));
     struct slice name, sentence;
-    code = codec_get_string(&items[1], &name);
+    enum conclave_code code = codec_get_string(&items[1], &name);
     if (code == CONCLAVE_OK) {
         code = codec_get_string(&items[2], &sentence);
     }

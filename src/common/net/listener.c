@@ -276,10 +276,7 @@ enum conclave_code net_listen(struct net *net, const char *address, size_t outpu
     ASSERT(net != NULL && !net->closing && accepted != NULL && listener != NULL);
     union net_address parsed;
     struct net_endpoint endpoint;
-    enum conclave_code code = parse_listen_address(net, address, &endpoint, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(parse_listen_address(net, address, &endpoint, error));
     int file = -1;
     int rv = open_endpoint(&endpoint, &parsed, &file);
     if (rv != 0) {

@@ -217,13 +217,11 @@ enum conclave_code peers_open(const struct peers_config *config, struct peers **
 enum conclave_code peers_listen(struct peers *peers, const char *address, struct codec_error *error)
 {
     ASSERT(peers != NULL && peers->listener == NULL && !peers->closing);
-    enum conclave_code code = net_listen(peers->config.net, address, PEERS_OUTPUT_BYTES,
-                                         peers_accepted, peers, &peers->listener, error);
-    if (code == CONCLAVE_OK) {
-        net_listener_require_certificates(peers->listener, true);
-        peers_learn_own_address(peers, address);
-    }
-    return code;
+    TRY(net_listen(peers->config.net, address, PEERS_OUTPUT_BYTES, peers_accepted, peers,
+                   &peers->listener, error));
+    net_listener_require_certificates(peers->listener, true);
+    peers_learn_own_address(peers, address);
+    return CONCLAVE_OK;
 }
 
 const char *peers_check_certificate(const struct peers *peers,

@@ -163,9 +163,7 @@ static enum conclave_code found(const struct search *search, msgpack_object *val
 static enum conclave_code in_plain_fields(struct search *search, const struct schema_field *fields,
                                           const struct shape *parts, struct texts_place *place)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (const struct schema_field *field = fields; code == CONCLAVE_OK && field->name != NULL;
-         field++) {
+    for (const struct schema_field *field = fields; field->name != NULL; field++) {
         const struct shape_field *part = shape_find_field(parts, field->name);
         bool is_text =
             field->type == SCHEMA_TEXT || field->type == SCHEMA_PROSE ||
@@ -173,11 +171,11 @@ static enum conclave_code in_plain_fields(struct search *search, const struct sc
         msgpack_object *value = is_text || part != NULL ? value_of(place->map, field->name) : NULL;
         place->field = field->name;
         if (value != NULL) {
-            code = part != NULL ? in_value(search, part->type, value, place->shape, place)
-                                : found(search, value, place->shape, place);
+            TRY(part != NULL ? in_value(search, part->type, value, place->shape, place)
+                             : found(search, value, place->shape, place));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static bool is_simple(const struct shape_type *type)
@@ -197,20 +195,18 @@ static enum conclave_code in_fields(struct search *search, const struct shape_ty
     if (type->form == SHAPE_NAMED) {
         return in_fields(search, named(search, type)->type, type->text, place);
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (const struct shape_field *field = type->fields; code == CONCLAVE_OK && field->type != NULL;
-         field++) {
+    for (const struct shape_field *field = type->fields; field->type != NULL; field++) {
         if (field->presence == SHAPE_INCLUDED) {
-            code = in_fields(search, field->type, shape, place);
+            TRY(in_fields(search, field->type, shape, place));
             continue;
         }
         msgpack_object *value = is_simple(field->type) ? NULL : value_of(place->map, field->name);
         place->field = field->name;
         if (value != NULL) {
-            code = in_value(search, field->type, value, shape, place);
+            TRY(in_value(search, field->type, value, shape, place));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code in_map(struct search *search, const struct shape_type *type,
@@ -255,15 +251,14 @@ static enum conclave_code in_items(struct search *search, const struct shape_typ
     }
     const struct shape_field *item = type->fields;
     uint32_t count = by_key ? value->via.map.size : value->via.array.size;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count && item->type != NULL; i++) {
+    for (uint32_t i = 0; i < count && item->type != NULL; i++) {
         msgpack_object *inner = by_key ? &value->via.map.ptr[i].val : &value->via.array.ptr[i];
         struct texts_place named_item = *place;
         named_item.field = type->form == SHAPE_TUPLE ? item->name : place->field;
-        code = in_value(search, item->type, inner, shape, &named_item);
+        TRY(in_value(search, item->type, inner, shape, &named_item));
         item += type->form == SHAPE_TUPLE ? 1 : 0;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code in_value(struct search *search, const struct shape_type *type,

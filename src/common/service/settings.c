@@ -136,9 +136,9 @@ enum conclave_code settings_set(struct settings *settings, unsigned setting, con
                            SETTINGS_VALUE_BYTES - 1);
         return CONCLAVE_CONFIG;
     }
-    enum conclave_code code = check_value(info, text, where, error);
-    if (code != CONCLAVE_OK || value->set) {
-        return code;
+    TRY(check_value(info, text, where, error));
+    if (value->set) {
+        return CONCLAVE_OK;
     }
     value->set = true;
     memcpy(value->text, text, strlen(text) + 1);

@@ -144,9 +144,9 @@ static enum conclave_code read_flags(const struct loading *loading, int argc, ch
             return refuse_flag(loading, argv[place]);
         }
         unsigned flag = option == 'h' ? FLAG_HELP : (unsigned)(option - FLAG_VALUE);
-        enum conclave_code code = apply_flag(loading, flag, optarg);
-        if (code != CONCLAVE_OK || loading->request->action >= SETTINGS_HELP) {
-            return code;
+        TRY(apply_flag(loading, flag, optarg));
+        if (loading->request->action >= SETTINGS_HELP) {
+            return CONCLAVE_OK;
         }
     }
     if (optind < argc) {
@@ -206,10 +206,7 @@ static enum conclave_code read_environment(const struct loading *loading, char *
         }
         memcpy(name, environment[i], size);
         name[size] = '\0';
-        enum conclave_code code = read_variable(loading, name, environment[i] + size + 1);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(read_variable(loading, name, environment[i] + size + 1));
     }
     return CONCLAVE_OK;
 }
@@ -221,15 +218,15 @@ enum conclave_code settings_load(struct settings *settings, struct settings_requ
     ASSERT(settings != NULL && settings->table != NULL && request != NULL && argv != NULL);
     ASSERT(environment != NULL && error != NULL && request->flag_count <= SETTINGS_FLAGS_MAX);
     const struct loading loading = {.settings = settings, .request = request, .error = error};
-    enum conclave_code code = read_flags(&loading, argc, argv);
-    if (code != CONCLAVE_OK || request->action >= SETTINGS_HELP) {
-        return code;
+    TRY(read_flags(&loading, argc, argv));
+    if (request->action >= SETTINGS_HELP) {
+        return CONCLAVE_OK;
     }
-    code = read_environment(&loading, environment);
-    if (code == CONCLAVE_OK && request->file != NULL) {
-        code = settings_read_file(request->file, settings, error);
+    TRY(read_environment(&loading, environment));
+    if (request->file != NULL) {
+        TRY(settings_read_file(request->file, settings, error));
     }
-    return code == CONCLAVE_OK ? settings_finish(settings, error) : code;
+    return settings_finish(settings, error);
 }
 
 void settings_print_help(const struct setting_table *table)

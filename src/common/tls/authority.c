@@ -28,13 +28,8 @@ static enum conclave_code refuse_memory(struct tls_error *error)
 static enum conclave_code load(const struct tls_issuer *issuer, struct loaded *loaded,
                                struct tls_error *error)
 {
-    enum conclave_code code = certificate_load(issuer->ca, &loaded->certificates, error);
-    if (code == CONCLAVE_OK) {
-        code = certificate_load_key(issuer->ca_key, &loaded->key, error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(certificate_load(issuer->ca, &loaded->certificates, error));
+    TRY(certificate_load_key(issuer->ca_key, &loaded->key, error));
     loaded->ca = certificate_find_by_key(loaded->certificates, loaded->key);
     if (loaded->ca == NULL) {
         tls_error_set(error, "%s is the key of no certificate in %s", issuer->ca_key, issuer->ca);
@@ -84,10 +79,7 @@ static enum conclave_code show_own(struct tls_context *context, const struct tls
 {
     const struct tls_files files = {.certificate = issuer->ca, .any_time = issuer->any_time};
     struct issue_request request;
-    enum conclave_code code = describe(issuer, loaded->ca, &request, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(describe(issuer, loaded->ca, &request, error));
     EVP_PKEY *key =
         EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, NULL, issuer->seed, CERTIFICATE_KEY_BYTES);
     if (key == NULL) {
@@ -95,6 +87,7 @@ static enum conclave_code show_own(struct tls_context *context, const struct tls
     }
     X509 *own = issue_in_memory(&request, key, loaded->ca, loaded->key, error);
     STACK_OF(X509) *chain = sk_X509_new_null();
+    enum conclave_code code;
     if (own == NULL) {
         code = CONCLAVE_INTERNAL;
     } else if (chain == NULL || sk_X509_push(chain, own) <= 0 ||
@@ -195,11 +188,9 @@ enum conclave_code tls_context_open_by_hash(const uint8_t ca_hash[CERTIFICATE_KE
                                             struct tls_context **context, struct tls_error *error)
 {
     ASSERT(ca_hash != NULL && context != NULL && error != NULL);
-    enum conclave_code code = tls_context_open_empty(context, error);
-    if (code == CONCLAVE_OK) {
-        uint8_t *wanted = (*context)->authority.key_hash;
-        memcpy(wanted, ca_hash, CERTIFICATE_KEY_BYTES);
-        SSL_CTX_set_cert_verify_callback((*context)->ssl, verify_by_hash, wanted);
-    }
-    return code;
+    TRY(tls_context_open_empty(context, error));
+    uint8_t *wanted = (*context)->authority.key_hash;
+    memcpy(wanted, ca_hash, CERTIFICATE_KEY_BYTES);
+    SSL_CTX_set_cert_verify_callback((*context)->ssl, verify_by_hash, wanted);
+    return CONCLAVE_OK;
 }

@@ -363,11 +363,9 @@ enum conclave_code certificate_read(const char *path, struct certificate *certif
 {
     ASSERT(certificates != NULL && count != NULL);
     STACK_OF(X509) *found = NULL;
-    enum conclave_code code = certificate_load(path, &found, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(certificate_load(path, &found, error));
     *count = (size_t)sk_X509_num(found);
+    enum conclave_code code = CONCLAVE_OK;
     if (*count > max) {
         tls_error_set(error, "%s has %zu certificates, more than %zu", path, *count, max);
         code = CONCLAVE_CONFIG;

@@ -152,10 +152,8 @@ static enum conclave_code use_key(struct tls_context *context, const struct tls_
                                   struct tls_error *error)
 {
     EVP_PKEY *key = NULL;
-    enum conclave_code code = certificate_load_key(files->key, &key, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(certificate_load_key(files->key, &key, error));
+    enum conclave_code code = CONCLAVE_OK;
     if (SSL_CTX_use_PrivateKey(context->ssl, key) != 1 ||
         SSL_CTX_check_private_key(context->ssl) != 1) {
         /* Name the first certificate, because the file may wrongly begin with the CA. */
@@ -173,19 +171,16 @@ enum conclave_code tls_context_show(struct tls_context *context, const struct tl
 {
     certificate_of(sk_X509_value(chain, 0), &context->certificate);
     context->shows = true;
-    enum conclave_code code = check_own(context, files, chain, error);
-    return code == CONCLAVE_OK ? use_chain(context, files->certificate, chain, error) : code;
+    TRY(check_own(context, files, chain, error));
+    return use_chain(context, files->certificate, chain, error);
 }
 
 static enum conclave_code show(struct tls_context *context, const struct tls_files *files,
                                struct tls_error *error)
 {
     STACK_OF(X509) *chain = NULL;
-    enum conclave_code code = certificate_load(files->certificate, &chain, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = tls_context_show(context, files, chain, error);
+    TRY(certificate_load(files->certificate, &chain, error));
+    enum conclave_code code = tls_context_show(context, files, chain, error);
     sk_X509_pop_free(chain, X509_free);
     return code == CONCLAVE_OK ? use_key(context, files, error) : code;
 }

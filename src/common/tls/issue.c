@@ -286,10 +286,7 @@ enum conclave_code issue_self_signed(const struct issue_request *request, X509 *
 {
     ASSERT(request->kind == CERTIFICATE_OTHER && request->host_count > 0);
     char alt[ALT_BYTES];
-    enum conclave_code code = write_alt(request, alt, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(write_alt(request, alt, error));
     *key = generate_key(request->algorithm);
     *x509 = *key == NULL ? NULL : make_self_signed(request, *key, alt);
     return *x509 == NULL ? fail_openssl(error) : CONCLAVE_OK;
@@ -300,10 +297,8 @@ static enum conclave_code write_beside(const struct issue_files *files, X509 *x5
                                        struct tls_error *error)
 {
     STACK_OF(X509) *all = NULL;
-    enum conclave_code code = certificate_load(files->certificate, &all, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(certificate_load(files->certificate, &all, error));
+    enum conclave_code code = CONCLAVE_OK;
     if (sk_X509_num(all) >= (int)CERTIFICATE_BUNDLE_MAX) {
         tls_error_set(error, "%s has %u certificates already: drop the old ones first",
                       files->certificate, CERTIFICATE_BUNDLE_MAX);
@@ -325,15 +320,13 @@ enum conclave_code issue_ca(const struct issue_request *request, const struct is
     ASSERT(request != NULL && request->kind == CERTIFICATE_CA && request->name != NULL);
     ASSERT(files != NULL && error != NULL && request->host_count == 0);
     char alt[ALT_BYTES];
-    enum conclave_code code = beside_the_old ? CONCLAVE_OK : issue_refuse_present(files, error);
-    if (code == CONCLAVE_OK) {
-        code = write_alt(request, alt, error);
+    if (!beside_the_old) {
+        TRY(issue_refuse_present(files, error));
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(write_alt(request, alt, error));
     EVP_PKEY *key = generate_key(request->algorithm);
     X509 *x509 = key == NULL ? NULL : make_self_signed(request, key, alt);
+    enum conclave_code code;
     if (x509 == NULL) {
         code = fail_openssl(error);
     } else {
@@ -350,11 +343,9 @@ enum conclave_code issue_drop_old_ca(const struct issue_files *files, unsigned *
 {
     ASSERT(files != NULL && dropped != NULL && error != NULL);
     struct ca ca;
-    enum conclave_code code = ca_load(files, &ca, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(ca_load(files, &ca, error));
     *dropped = (unsigned)sk_X509_num(ca.certificates) - 1;
+    enum conclave_code code = CONCLAVE_OK;
     if (*dropped > 0) {
         code = issue_write_one(files, ca.current, NULL, error);
     }
@@ -385,19 +376,13 @@ enum conclave_code issue_certificate(const struct issue_request *request,
     ASSERT(request->host_count <= ISSUE_HOSTS_MAX);
     char alt[ALT_BYTES];
     struct ca ca;
-    enum conclave_code code = issue_refuse_present(files, error);
-    if (code == CONCLAVE_OK) {
-        code = write_alt(request, alt, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = ca_load(ca_files, &ca, error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(issue_refuse_present(files, error));
+    TRY(write_alt(request, alt, error));
+    TRY(ca_load(ca_files, &ca, error));
     EVP_PKEY *key = generate_key(request->algorithm);
     X509 *x509 = key == NULL ? NULL : make(request, &ca, key, alt);
-    code = x509 == NULL ? fail_openssl(error) : issue_write_one(files, x509, key, error);
+    enum conclave_code code = x509 == NULL ? fail_openssl(error)
+                                           : issue_write_one(files, x509, key, error);
     X509_free(x509);
     EVP_PKEY_free(key);
     ca_close(&ca);
@@ -453,17 +438,17 @@ static enum conclave_code renewal_key(const struct issue_files *files, X509 *old
         *key = generate_key(algorithm_of(X509_get0_pubkey(old)));
         return *key == NULL ? fail_openssl(error) : CONCLAVE_OK;
     }
-    enum conclave_code code = certificate_load_key(files->key, key, error);
-    if (code == CONCLAVE_OK && X509_check_private_key(old, *key) != 1) {
+    TRY(certificate_load_key(files->key, key, error));
+    if (X509_check_private_key(old, *key) != 1) {
         tls_error_set(error,
                       "%s is not the key of the certificate %s: make a new one with `conclave "
                       "certs renew --new-key`",
                       files->key, files->certificate);
         ERR_clear_error();
         EVP_PKEY_free(*key);
-        code = CONCLAVE_CONFIG;
+        return CONCLAVE_CONFIG;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code issue_renewal(const struct issue_files *ca_files,

@@ -85,14 +85,10 @@ enum conclave_code issue_write(const struct issue_files *files, STACK_OF(X509) *
     if (key == NULL) {
         return write_file(files->certificate, certificates, NULL, error);
     }
-    enum conclave_code code = issue_key_beside(files->key, beside, error);
-    if (code == CONCLAVE_OK) {
-        code = write_file(beside, NULL, key, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = write_file(files->certificate, certificates, NULL, error);
-    }
-    return code == CONCLAVE_OK ? place_key(beside, files->key, error) : code;
+    TRY(issue_key_beside(files->key, beside, error));
+    TRY(write_file(beside, NULL, key, error));
+    TRY(write_file(files->certificate, certificates, NULL, error));
+    return place_key(beside, files->key, error);
 }
 
 enum conclave_code issue_write_one(const struct issue_files *files, X509 *x509, EVP_PKEY *key,
@@ -118,14 +114,12 @@ enum conclave_code issue_finish(const struct issue_files *files, bool *finished,
     char beside[ISSUE_PATH_BYTES];
     STACK_OF(X509) *certificates = NULL;
     *finished = false;
-    enum conclave_code code = issue_key_beside(files->key, beside, error);
-    if (code != CONCLAVE_OK || access(beside, F_OK) != 0) {
-        return code;
+    TRY(issue_key_beside(files->key, beside, error));
+    if (access(beside, F_OK) != 0) {
+        return CONCLAVE_OK;
     }
-    code = certificate_load(files->certificate, &certificates, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(certificate_load(files->certificate, &certificates, error));
+    enum conclave_code code = CONCLAVE_OK;
     if (issue_is_key_of(beside, sk_X509_value(certificates, 0))) {
         code = place_key(beside, files->key, error);
         *finished = code == CONCLAVE_OK;
@@ -140,12 +134,12 @@ static enum conclave_code undo(const struct issue_files *files, struct tls_error
 {
     char beside[ISSUE_PATH_BYTES];
     STACK_OF(X509) *certificates = NULL;
-    enum conclave_code code = issue_key_beside(files->key, beside, error);
-    if (code != CONCLAVE_OK || access(files->key, F_OK) == 0 || access(beside, F_OK) != 0 ||
+    TRY(issue_key_beside(files->key, beside, error));
+    if (access(files->key, F_OK) == 0 || access(beside, F_OK) != 0 ||
         access(files->certificate, F_OK) != 0) {
-        return code;
+        return CONCLAVE_OK;
     }
-    code = certificate_load(files->certificate, &certificates, error);
+    enum conclave_code code = certificate_load(files->certificate, &certificates, error);
     if (code == CONCLAVE_OK && sk_X509_num(certificates) == 1 &&
         issue_is_key_of(beside, sk_X509_value(certificates, 0)) &&
         unlink(files->certificate) != 0) {
@@ -159,12 +153,12 @@ static enum conclave_code undo(const struct issue_files *files, struct tls_error
 enum conclave_code issue_refuse_present(const struct issue_files *files, struct tls_error *error)
 {
     const char *const paths[] = {files->certificate, files->key};
-    enum conclave_code code = undo(files, error);
-    for (size_t i = 0; code == CONCLAVE_OK && i < 2; i++) {
+    TRY(undo(files, error));
+    for (size_t i = 0; i < 2; i++) {
         if (access(paths[i], F_OK) == 0) {
             tls_error_set(error, "there is a file %s already", paths[i]);
-            code = CONCLAVE_USAGE;
+            return CONCLAVE_USAGE;
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
