@@ -57,10 +57,7 @@ enum conclave_code cluster_load(struct kv_transaction *transaction, struct clust
     struct key key;
     key_begin(&key, KEY_CLUSTER);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     decode_bytes(&decoder, cluster->id, ENVELOPE_CLUSTER_BYTES);
@@ -140,17 +137,12 @@ static enum conclave_code parse_chair(struct machine_context *context,
         {"name", CODEC_STRING, false, offsetof(struct chair_body, name), 0, 0},
     };
     struct chair_body body = {0};
-    enum conclave_code code = codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true,
-                                               &body, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_id(context, "chair.id", body.id);
-    }
-    if (code == CONCLAVE_OK && body.name.size > LIMIT_NAME_BYTES) {
+    TRY(codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true, &body,
+                         &context->error));
+    TRY(check_id(context, "chair.id", body.id));
+    if (body.name.size > LIMIT_NAME_BYTES) {
         return refuse(context, REFUSAL_CHAIR_NAME_SIZE, .got = body.name.size,
                       .limit = LIMIT_NAME_BYTES);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
     }
     if (body.key.size != MEMBER_KEY_BYTES) {
         return refuse(context, REFUSAL_CHAIR_KEY_SIZE, .got = body.key.size);
@@ -206,9 +198,8 @@ static enum conclave_code enter_version(struct machine_context *context, struct 
     bool had_tables = context->head.state_version >= STATE_VERSION_4;
     bool begins_packs = context->head.state_version < STATE_VERSION_5 && version >= STATE_VERSION_5;
     context->head.state_version = version;
-    enum conclave_code code = begins_packs ? set_packs_begin(context) : CONCLAVE_OK;
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (begins_packs) {
+        TRY(set_packs_begin(context));
     }
     if (had_tables) {
         return reviews_changed(context); /* reviewers may have left unnoticed */
@@ -216,26 +207,14 @@ static enum conclave_code enter_version(struct machine_context *context, struct 
     if (version < STATE_VERSION_4) {
         return CONCLAVE_OK;
     }
-    code = member_table_begin(context);
-    if (code == CONCLAVE_OK) {
-        code = roll_open_begin(context);
-    }
-    if (code == CONCLAVE_OK) {
-        code = events_begin(context);
-    }
-    if (code == CONCLAVE_OK) {
-        code = in_force_begin(context);
-    }
-    if (code == CONCLAVE_OK) {
-        code = poll_recent_begin(context);
-    }
-    if (code == CONCLAVE_OK) {
-        code = proposal_recent_begin(context);
-    }
-    if (code == CONCLAVE_OK) {
-        code = track_begin_presets(context, author);
-    }
-    return code == CONCLAVE_OK ? policy_begin_presets(context, author) : code;
+    TRY(member_table_begin(context));
+    TRY(roll_open_begin(context));
+    TRY(events_begin(context));
+    TRY(in_force_begin(context));
+    TRY(poll_recent_begin(context));
+    TRY(proposal_recent_begin(context));
+    TRY(track_begin_presets(context, author));
+    return policy_begin_presets(context, author);
 }
 
 enum conclave_code cluster_apply_genesis(struct machine_context *context, struct command *command)
@@ -294,22 +273,15 @@ enum conclave_code cluster_apply_upgrade(struct machine_context *context,
         {"rules", CODEC_U64, true, offsetof(struct upgrade_body, rules), STATE_VERSION_2,
          UINT32_MAX},
     };
-    enum conclave_code code =
-        codec_decode_map(command->envelope->body, fields, 1, true, &body, &context->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(command->envelope->body, fields, 1, true, &body, &context->error));
     if (body.rules <= context->head.state_version) {
         return refuse(context, REFUSAL_VERSION_NOT_LATER, .got = body.rules,
                       .current = context->head.state_version);
     }
     bool had_repairs = context->head.state_version >= STATE_VERSION_5;
-    code = enter_version(context, command->envelope->author, (uint32_t)body.rules);
-    if (code == CONCLAVE_OK && !had_repairs && body.rules >= STATE_VERSION_5) {
-        code = events_begin_repairs(context);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(enter_version(context, command->envelope->author, (uint32_t)body.rules));
+    if (!had_repairs && body.rules >= STATE_VERSION_5) {
+        TRY(events_begin_repairs(context));
     }
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "rules");
@@ -322,10 +294,7 @@ enum conclave_code cluster_set_reads(struct machine_context *context, enum clust
     struct key key;
     key_begin(&key, KEY_CLUSTER);
     struct slice value;
-    enum conclave_code code = store_get_known(context->transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(context->transaction, &key, &value));
     /* `reads` is the last byte of the record. Everything else stays as genesis set it. */
     struct buffer *record = &context->record;
     buffer_clear(record);

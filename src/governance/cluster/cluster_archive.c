@@ -37,13 +37,8 @@ enum conclave_code cluster_apply_archive(struct machine_context *context,
 {
     struct cluster_archive_body body = {0};
     uint64_t former;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = machine_archive_before(context->transaction, &former);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(machine_archive_before(context->transaction, &former));
     if (body.before > context->index) {
         return refuse(context, REFUSAL_ARCHIVE_AHEAD, .got = body.before, .entry = context->index);
     }
@@ -52,10 +47,7 @@ enum conclave_code cluster_apply_archive(struct machine_context *context,
                    ? CONCLAVE_OK
                    : refuse(context, REFUSAL_ARCHIVE_BEHIND, .entry = former);
     }
-    code = save(context, body.before);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(save(context, body.before));
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "before");
     codec_write_u64(&context->result, body.before);

@@ -48,30 +48,26 @@ static enum conclave_code parse(struct machine_context *context, const struct co
     enum conclave_code code =
         codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
     body->sets_joining = query_map_value(command->envelope->body, "confirm_joins") != NULL;
-    if (code == CONCLAVE_OK && !body->sets_joining && body->reads.data == NULL &&
-        body->auto_replace_s == NOT_GIVEN && body->ballot_checks.data == NULL &&
-        body->trustees == NULL) {
+    TRY(code);
+    if (!body->sets_joining && body->reads.data == NULL && body->auto_replace_s == NOT_GIVEN &&
+        body->ballot_checks.data == NULL && body->trustees == NULL) {
         return refuse(context, REFUSAL_SETTING_MISSING);
     }
-    if (code == CONCLAVE_OK && body->ballot_checks.data != NULL &&
-        !slice_is_text(body->ballot_checks, "every_node") &&
+    if (body->ballot_checks.data != NULL && !slice_is_text(body->ballot_checks, "every_node") &&
         !slice_is_text(body->ballot_checks, "receiver")) {
         return refuse(context, REFUSAL_BALLOT_CHECKS_UNKNOWN, .value = body->ballot_checks);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code cluster_report_settings(struct machine_context *context)
 {
     struct cluster_record cluster;
     struct replacement_record replacement = {.auto_replace_s = 0};
-    enum conclave_code code = cluster_load(context->transaction, &cluster);
-    if (code == CONCLAVE_OK) {
-        code = replacement_load(context->transaction, &replacement);
-    }
-    return code == CONCLAVE_OK ? event_cluster_changed(context, cluster_reads_name(cluster.reads),
-                                                       replacement.auto_replace_s)
-                               : code;
+    TRY(cluster_load(context->transaction, &cluster));
+    TRY(replacement_load(context->transaction, &replacement));
+    return event_cluster_changed(context, cluster_reads_name(cluster.reads),
+                                 replacement.auto_replace_s);
 }
 
 /* Sets `ballot_checks`. It has an event of its own, because the event of the other settings belongs
@@ -96,46 +92,44 @@ enum conclave_code cluster_apply_set(struct machine_context *context, const stru
     enum cluster_reads reads = CLUSTER_READS_PUBLIC;
     bool sets_reads = false;
     bool sets_replacement = false;
-    enum conclave_code code = parse(context, command, &body);
-    if (code == CONCLAVE_OK && !has_constitution(context) && !is_for_operators(&body) &&
+    TRY(parse(context, command, &body));
+    if (!has_constitution(context) && !is_for_operators(&body) &&
         (command->author_roles & ROLES_CHAIRS) == 0) {
         return refuse(context, REFUSAL_AUTHOR_NOT_CHAIR, .kind = command->envelope->kind,
                       .member = command->envelope->author);
     }
-    if (code == CONCLAVE_OK && (body.reads.data != NULL || body.sets_joining) &&
-        has_constitution(context)) {
+    if ((body.reads.data != NULL || body.sets_joining) && has_constitution(context)) {
         return refuse(context, REFUSAL_POWER_ONLY_IN_FILE,
                       .field = slice_of_text(body.sets_joining ? "confirm_joins" : "reads"));
     }
-    if (code == CONCLAVE_OK && body.trustees != NULL) {
-        code = has_constitution(context)
-                   ? refuse(context, REFUSAL_POWER_ONLY_IN_FILE, .field = slice_of_text("trustees"))
-                   : trustees_parse(context, body.trustees, &trustees);
+    if (body.trustees != NULL) {
+        if (has_constitution(context)) {
+            return refuse(context, REFUSAL_POWER_ONLY_IN_FILE, .field = slice_of_text("trustees"));
+        }
+        TRY(trustees_parse(context, body.trustees, &trustees));
     }
-    if (code == CONCLAVE_OK && body.reads.data != NULL) {
+    if (body.reads.data != NULL) {
         sets_reads = true;
-        code = cluster_parse_reads(context, body.reads, &reads);
+        TRY(cluster_parse_reads(context, body.reads, &reads));
     }
-    if (code == CONCLAVE_OK && body.auto_replace_s != NOT_GIVEN) {
+    if (body.auto_replace_s != NOT_GIVEN) {
         sets_replacement = true;
-        code = replacement_check(context, body.auto_replace_s);
+        TRY(replacement_check(context, body.auto_replace_s));
     }
-    if (code == CONCLAVE_OK && sets_reads) {
-        code = cluster_set_reads(context, reads);
+    if (sets_reads) {
+        TRY(cluster_set_reads(context, reads));
     }
-    if (code == CONCLAVE_OK && sets_replacement) {
-        code = replacement_set(context, (uint32_t)body.auto_replace_s);
+    if (sets_replacement) {
+        TRY(replacement_set(context, (uint32_t)body.auto_replace_s));
     }
-    if (code == CONCLAVE_OK && body.ballot_checks.data != NULL) {
-        code = set_ballot_checks(context, body.ballot_checks);
+    if (body.ballot_checks.data != NULL) {
+        TRY(set_ballot_checks(context, body.ballot_checks));
     }
-    if (code == CONCLAVE_OK && body.sets_joining) {
-        code = joining_set_confirm(context, body.confirm_joins, command->author);
+    if (body.sets_joining) {
+        TRY(joining_set_confirm(context, body.confirm_joins, command->author));
     }
-    if (code == CONCLAVE_OK && body.trustees != NULL) {
-        code = trustees_set(context, &trustees);
+    if (body.trustees != NULL) {
+        TRY(trustees_set(context, &trustees));
     }
-    return code == CONCLAVE_OK && (sets_reads || sets_replacement)
-               ? cluster_report_settings(context)
-               : code;
+    return sets_reads || sets_replacement ? cluster_report_settings(context) : CONCLAVE_OK;
 }

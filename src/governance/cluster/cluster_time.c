@@ -39,11 +39,7 @@ enum conclave_code cluster_apply_time(struct machine_context *context,
         {"time", CODEC_U64, true, offsetof(struct time_body, time_ms), 1, UINT64_MAX},
     };
     struct machine_head *head = &context->head;
-    enum conclave_code code =
-        codec_decode_map(command->envelope->body, fields, 1, true, &body, &context->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(command->envelope->body, fields, 1, true, &body, &context->error));
     /* head->time_ms would be wrong, because an earlier command of this batch may have set log time
      * back. */
     uint64_t time_ms = head->stamp_ms - head->offset_ms;

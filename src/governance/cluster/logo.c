@@ -80,8 +80,8 @@ static enum conclave_code save_name(struct machine_context *context, struct slic
     const struct cluster_described_event event = {.name = name.size > 0 ? name : cluster.name,
                                                   .by = by};
     cluster.name = event.name;
-    code = event_emit(context, "cluster.described", &event);
-    return code == CONCLAVE_OK && name.size > 0 ? cluster_save(context, &cluster) : code;
+    TRY(event_emit(context, "cluster.described", &event));
+    return name.size > 0 ? cluster_save(context, &cluster) : CONCLAVE_OK;
 }
 
 /* Adds the notice in place of command.c, whose notice would keep a copy of the picture. */
@@ -109,25 +109,22 @@ enum conclave_code cluster_apply_describe(struct machine_context *context,
                                           const struct command *command)
 {
     struct cluster_describe_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     if (body.name.data == NULL && body.logo.data == NULL && body.site.data == NULL) {
         return refuse(context, REFUSAL_DESCRIBE_NOTHING);
     }
     if (body.logo.size > 0 && media_type(body.logo) == NULL) {
         return refuse(context, REFUSAL_LOGO_FORMAT);
     }
-    code = site_check(context, body.site);
-    code = code == CONCLAVE_OK ? save_name(context, command->envelope->author, body.name) : code;
-    if (code == CONCLAVE_OK && body.site.data != NULL) {
-        code = site_save(context, body.site);
+    TRY(site_check(context, body.site));
+    TRY(save_name(context, command->envelope->author, body.name));
+    if (body.site.data != NULL) {
+        TRY(site_save(context, body.site));
     }
-    if (code == CONCLAVE_OK && body.logo.data != NULL) {
-        code = save_logo(context, body.logo);
+    if (body.logo.data != NULL) {
+        TRY(save_logo(context, body.logo));
     }
-    return code == CONCLAVE_OK ? add_notice(context, command->envelope) : code;
+    return add_notice(context, command->envelope);
 }
 
 enum conclave_code logo_load_shown(const struct query *query, struct logo *logo)
@@ -144,10 +141,7 @@ enum conclave_code logo_load_shown(const struct query *query, struct logo *logo)
 enum conclave_code query_cluster_logo(const struct query *query)
 {
     struct logo logo;
-    enum conclave_code code = logo_load_shown(query, &logo);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(logo_load_shown(query, &logo));
     const char *type = media_type(logo.picture);
     query_begin(query, 2);
     pair_string_or_nil(query->answer, "type", slice_of_text(type == NULL ? "" : type));

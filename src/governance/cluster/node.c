@@ -137,21 +137,14 @@ enum conclave_code node_list_load(struct kv_transaction *transaction, struct nod
     struct slice rest;
     struct slice value;
     list->count = 0;
-    enum conclave_code code = load_genesis(transaction, list);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(load_genesis(transaction, list));
     key_begin(&prefix, KEY_NODE);
     scan_begin(&scan, &prefix);
+    enum conclave_code code;
     while ((code = scan_next(transaction, &scan, &rest, &value)) == CONCLAVE_OK) {
         struct node_record node;
-        code = decode(rest, value, &node);
-        if (code == CONCLAVE_OK) {
-            code = place(list, &node);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(decode(rest, value, &node));
+        TRY(place(list, &node));
     }
     code = code == CONCLAVE_NOT_FOUND ? signers_load_keys(transaction, list) : code;
     for (uint32_t i = 0; i < list->count; i++) {
@@ -223,10 +216,8 @@ enum conclave_code node_change(struct machine_context *context, const struct nod
     memcpy(client, node->client.data, node->client.size);
     saved.peer.data = peer;
     saved.client.data = client;
-    enum conclave_code code = node_save(context, &saved);
-    code = code == CONCLAVE_OK ? event_node_changed(context, saved.id, node_role_name(saved.role))
-                               : code;
-    return code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_5
-               ? node_trustees_update(context, saved.id)
-               : code;
+    TRY(node_save(context, &saved));
+    TRY(event_node_changed(context, saved.id, node_role_name(saved.role)));
+    return context->head.state_version >= STATE_VERSION_5 ? node_trustees_update(context, saved.id)
+                                                          : CONCLAVE_OK;
 }

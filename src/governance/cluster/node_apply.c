@@ -36,9 +36,9 @@ static enum conclave_code begin(struct change *change, struct machine_context *c
 {
     change->context = context;
     change->body = (struct node_body){0};
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields, field_count, true,
-                                               &change->body, &context->error);
-    return code == CONCLAVE_OK ? node_list_load(context->transaction, &change->list) : code;
+    TRY(codec_decode_map(command->envelope->body, fields, field_count, true, &change->body,
+                         &context->error));
+    return node_list_load(context->transaction, &change->list);
 }
 
 enum conclave_code node_role_parse(struct machine_context *context, struct slice text,
@@ -126,14 +126,11 @@ enum conclave_code node_check_replaced(struct machine_context *context,
 enum conclave_code node_insert(struct machine_context *context, struct node_list *list,
                                const struct node_record *node, uint64_t old_id)
 {
-    enum conclave_code code = node_change(context, node);
-    if (code != CONCLAVE_OK || old_id == 0) {
-        return code;
+    TRY(node_change(context, node));
+    if (old_id == 0) {
+        return CONCLAVE_OK;
     }
-    code = node_list_load(context->transaction, list);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(node_list_load(context->transaction, list));
     const struct node_record *found = node_list_find(list, old_id);
     ASSERT(found != NULL); /* checked before the first write */
     struct node_record old = *found;
@@ -145,18 +142,11 @@ static enum conclave_code read_new(struct change *change, struct node_record *no
 {
     struct machine_context *context = change->context;
     const struct node_body *body = &change->body;
-    enum conclave_code code = node_role_parse(context, body->role, &node->role);
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "peer", body->peer, 1, LIMIT_ADDRESS_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "client", body->client, 1, LIMIT_ADDRESS_BYTES);
-    }
-    if (code == CONCLAVE_OK && body->replaces != 0 && node->role != NODE_VOTER) {
-        code = refuse(context, REFUSAL_REPLACES_NOT_VOTER);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(node_role_parse(context, body->role, &node->role));
+    TRY(check_text(context, "peer", body->peer, 1, LIMIT_ADDRESS_BYTES));
+    TRY(check_text(context, "client", body->client, 1, LIMIT_ADDRESS_BYTES));
+    if (body->replaces != 0 && node->role != NODE_VOTER) {
+        return refuse(context, REFUSAL_REPLACES_NOT_VOTER);
     }
     node->id = body->id;
     node->peer = body->peer;
@@ -180,17 +170,14 @@ enum conclave_code node_apply_add(struct machine_context *context, const struct 
     struct change change;
     struct node_record node = {
         .index = context->index, .has_token = true, .admitted_by = command->author};
-    enum conclave_code code =
-        begin(&change, context, command, fields, sizeof fields / sizeof fields[0]);
-    if (code == CONCLAVE_OK) {
-        code = read_new(&change, &node);
-    }
-    if (code == CONCLAVE_OK && node.replaces != 0) {
+    TRY(begin(&change, context, command, fields, sizeof fields / sizeof fields[0]));
+    TRY(read_new(&change, &node));
+    if (node.replaces != 0) {
         struct node_record old = {0};
-        code = find_present(&change, node.replaces, &old);
-        code = code == CONCLAVE_OK ? node_check_replaced(context, &change.list, &old) : code;
+        TRY(find_present(&change, node.replaces, &old));
+        TRY(node_check_replaced(context, &change.list, &old));
     }
-    return code == CONCLAVE_OK ? node_insert(context, &change.list, &node, node.replaces) : code;
+    return node_insert(context, &change.list, &node, node.replaces);
 }
 
 static enum conclave_code check_voters(struct change *change, const struct node_record *node,
@@ -226,18 +213,13 @@ static enum conclave_code change_role(struct change *change, struct node_record 
     struct machine_context *context = change->context;
     const struct node_body *body = &change->body;
     enum node_role role = NODE_VOTER;
-    enum conclave_code code = node_role_parse(context, body->role, &role);
-    if (code == CONCLAVE_OK && role == NODE_VOTER && body->spare) {
-        code = refuse(context, REFUSAL_SPARE_NOT_STANDBY);
+    TRY(node_role_parse(context, body->role, &role));
+    if (role == NODE_VOTER && body->spare) {
+        return refuse(context, REFUSAL_SPARE_NOT_STANDBY);
     }
-    if (code == CONCLAVE_OK) {
-        code = find_present(change, body->id, node);
-    }
-    if (code == CONCLAVE_OK && role == NODE_STANDBY) {
-        code = check_voters(change, node, VOTERS_MIN);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(find_present(change, body->id, node));
+    if (role == NODE_STANDBY) {
+        TRY(check_voters(change, node, VOTERS_MIN));
     }
     node->role = role;
     node->forced = body->force;
@@ -246,7 +228,7 @@ static enum conclave_code change_role(struct change *change, struct node_record 
         node->held_back = !body->spare;
         node->replaces = 0;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code node_apply_update(struct machine_context *context, const struct command *command)
@@ -263,21 +245,18 @@ enum conclave_code node_apply_update(struct machine_context *context, const stru
     size_t field_count = rules >= STATE_VERSION_4 ? 6 : rules >= STATE_VERSION_3 ? 4 : 3;
     struct change change;
     struct node_record node = {0};
-    enum conclave_code code = begin(&change, context, command, fields, field_count);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(begin(&change, context, command, fields, field_count));
     const struct node_body *body = &change.body;
     bool moves = body->peer.data != NULL || body->client.data != NULL;
     if (moves && body->role.data == NULL && (body->force || body->spare)) {
         return refuse(context, REFUSAL_ROLE_MISSING);
     }
-    code = moves && body->role.data == NULL ? find_present(&change, body->id, &node)
-                                            : change_role(&change, &node);
-    if (code == CONCLAVE_OK && moves) {
-        code = copy_addresses(&change, &node);
+    TRY(moves && body->role.data == NULL ? find_present(&change, body->id, &node)
+                                         : change_role(&change, &node));
+    if (moves) {
+        TRY(copy_addresses(&change, &node));
     }
-    return code == CONCLAVE_OK ? node_change(context, &node) : code;
+    return node_change(context, &node);
 }
 
 static bool is_removed(struct change *change)
@@ -294,24 +273,16 @@ enum conclave_code node_apply_remove(struct machine_context *context, const stru
     };
     struct change change;
     struct node_record node = {0};
-    enum conclave_code code =
-        begin(&change, context, command, fields, sizeof fields / sizeof fields[0]);
-    if (code == CONCLAVE_OK && command->enactment != NULL && is_removed(&change)) {
+    TRY(begin(&change, context, command, fields, sizeof fields / sizeof fields[0]));
+    if (command->enactment != NULL && is_removed(&change)) {
         return CONCLAVE_OK; /* the aim is reached */
     }
-    if (code == CONCLAVE_OK) {
-        code = find_present(&change, change.body.id, &node);
-    }
-    if (code == CONCLAVE_OK) {
-        /* With `force`, one remaining voter is enough. Without this exception, a second voter that
-         * was added but never joined could not be removed. A node that really is a voter in Raft
-         * keeps its vote until another node has one (node/consensus/membership/reconciler.c). */
-        bool forced = change.body.force && context->head.state_version >= STATE_VERSION_3;
-        code = check_voters(&change, &node, forced ? 1 : VOTERS_MIN);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_present(&change, change.body.id, &node));
+    /* With `force`, one remaining voter is enough. Without this exception, a second voter that
+     * was added but never joined could not be removed. A node that really is a voter in Raft
+     * keeps its vote until another node has one (node/consensus/membership/reconciler.c). */
+    bool forced = change.body.force && context->head.state_version >= STATE_VERSION_3;
+    TRY(check_voters(&change, &node, forced ? 1 : VOTERS_MIN));
     node.role = NODE_REMOVED;
     node.forced = change.body.force;
     return node_change(context, &node);
@@ -325,16 +296,10 @@ enum conclave_code node_apply_lead(struct machine_context *context, const struct
     };
     struct change change;
     struct node_record node = {0};
-    enum conclave_code code =
-        begin(&change, context, command, fields, sizeof fields / sizeof fields[0]);
-    if (code == CONCLAVE_OK) {
-        code = find_present(&change, change.body.id, &node);
-    }
-    if (code == CONCLAVE_OK && node.role != NODE_VOTER) {
-        code = refuse(context, REFUSAL_STANDBY_CANNOT_LEAD, .node = node.id);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(begin(&change, context, command, fields, sizeof fields / sizeof fields[0]));
+    TRY(find_present(&change, change.body.id, &node));
+    if (node.role != NODE_VOTER) {
+        return refuse(context, REFUSAL_STANDBY_CANNOT_LEAD, .node = node.id);
     }
     node.lead_index = context->index;
     return node_change(context, &node);

@@ -32,8 +32,8 @@ static enum conclave_code begin(struct machine_context *context, const struct co
     if (command->author != NODE_AUTHOR_NUMBER) {
         return refuse(context, REFUSAL_AUTHOR_NOT_NODE, .kind = command->envelope->kind);
     }
-    enum conclave_code code = body_decode(context, command, body);
-    return code == CONCLAVE_OK ? node_list_load(context->transaction, list) : code;
+    TRY(body_decode(context, command, body));
+    return node_list_load(context->transaction, list);
 }
 
 /* Returns a command by which daily.h counts for a node in place of a member. */
@@ -122,11 +122,11 @@ static enum conclave_code choose_role(struct join *join)
     struct node_record *node = &join->node;
     const struct node_record *old = join->old;
     node->role = old != NULL ? old->role : NODE_VOTER;
-    enum conclave_code code = join->body.role.data == NULL
-                                  ? CONCLAVE_OK
-                                  : node_role_parse(join->context, join->body.role, &node->role);
-    if (code != CONCLAVE_OK || old == NULL) {
-        return code;
+    if (join->body.role.data != NULL) {
+        TRY(node_role_parse(join->context, join->body.role, &node->role));
+    }
+    if (old == NULL) {
+        return CONCLAVE_OK;
     }
     if (join->signer != NULL) {
         node->role = old->role;
@@ -152,24 +152,21 @@ static enum conclave_code check_join(struct join *join)
     }
     join->signer = signer;
     /* The signer is checked before anything is refused, so that strangers learn nothing. */
-    enum conclave_code code =
-        signer != NULL ? CONCLAVE_OK
-                       : node_token_check(context, join->body.by.data, false, &join->token);
-    code = code == CONCLAVE_OK ? find_old(join) : code;
-    code = code == CONCLAVE_OK ? check_signer(join) : code;
-    code = code == CONCLAVE_OK ? choose_role(join) : code;
-    if (code == CONCLAVE_OK && holder != NULL) {
+    if (signer == NULL) {
+        TRY(node_token_check(context, join->body.by.data, false, &join->token));
+    }
+    TRY(find_old(join));
+    TRY(check_signer(join));
+    TRY(choose_role(join));
+    if (holder != NULL) {
         return refuse(context, REFUSAL_NODE_KEY_TAKEN, .node = holder->id);
     }
-    if (code == CONCLAVE_OK) {
-        code = member_key_check_holder(context, slice_of_text(NODE_AUTHOR), join->body.key,
-                                       join->body.proof);
+    TRY(member_key_check_holder(context, slice_of_text(NODE_AUTHOR), join->body.key,
+                                join->body.proof));
+    if (join->old != NULL) {
+        TRY(node_check_replaced(context, &join->list, join->old));
     }
-    if (code == CONCLAVE_OK && join->old != NULL) {
-        code = node_check_replaced(context, &join->list, join->old);
-    }
-    return code == CONCLAVE_OK ? node_check_new(context, &join->list, &join->node, join->old)
-                               : code;
+    return node_check_new(context, &join->list, &join->node, join->old);
 }
 
 /* Returns the id after the highest one. If an officer has chosen a very high id, returns the lowest
@@ -187,10 +184,7 @@ static uint64_t next_id(const struct node_list *list)
 enum conclave_code node_apply_join(struct machine_context *context, const struct command *command)
 {
     struct join join = {.context = context};
-    enum conclave_code code = begin(context, command, &join.body, &join.list);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(begin(context, command, &join.body, &join.list));
     const struct node_record *holder = node_list_find_key(&join.list, join.body.key);
     if (is_repeated(&join, holder)) {
         const struct command of_node = charged_to(command, holder->id);
@@ -206,16 +200,12 @@ enum conclave_code node_apply_join(struct machine_context *context, const struct
                                      .has_token = true,
                                      .index = context->index};
     memcpy(join.node.token, join.body.token.data, sizeof join.node.token);
-    code = check_join(&join);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_join(&join));
     const uint64_t old_id = join.old != NULL ? join.old->id : 0;
     write_result(context, join.node.id, old_id);
-    code = node_insert(context, &join.list, &join.node, old_id);
-    return code == CONCLAVE_OK && join.signer == NULL
-               ? node_token_used(context, command, &join.token, join.node.id)
-               : code;
+    TRY(node_insert(context, &join.list, &join.node, old_id));
+    return join.signer == NULL ? node_token_used(context, command, &join.token, join.node.id)
+                               : CONCLAVE_OK;
 }
 
 /* --- node.announce --- */
@@ -246,10 +236,7 @@ static enum conclave_code read_announcement(struct machine_context *context,
                                             struct node_record *node)
 {
     struct node_announce_body body = {0};
-    enum conclave_code code = begin(context, command, &body, list);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(begin(context, command, &body, list));
     const struct node_record *found = node_list_find_key(list, body.by);
     if (found == NULL) {
         return refuse(context, REFUSAL_NODE_KEY_UNKNOWN);
@@ -271,8 +258,8 @@ static enum conclave_code read_announcement(struct machine_context *context,
     if (slice_equal(node->peer, node->client)) {
         return refuse(context, REFUSAL_NODE_ADDRESSES_ALIKE);
     }
-    code = check_key_size(context, "reader", node->reader);
-    return code == CONCLAVE_OK ? check_key_size(context, "trustee", node->trustee) : code;
+    TRY(check_key_size(context, "reader", node->reader));
+    return check_key_size(context, "trustee", node->trustee);
 }
 
 enum conclave_code node_apply_announce(struct machine_context *context,
@@ -282,8 +269,9 @@ enum conclave_code node_apply_announce(struct machine_context *context,
     struct node_record node = {0};
     enum conclave_code code = read_announcement(context, command, &list, &node);
     const struct command of_node = charged_to(command, node.id);
-    code = code == CONCLAVE_OK ? daily_check(context, &of_node, DAILY_ANNOUNCEMENTS, 1) : code;
+    TRY(code);
+    TRY(daily_check(context, &of_node, DAILY_ANNOUNCEMENTS, 1));
     /* The node is written first, because its slices point into the store. */
-    code = code == CONCLAVE_OK ? node_change(context, &node) : code;
-    return code == CONCLAVE_OK ? daily_count(context, &of_node, DAILY_ANNOUNCEMENTS, 1) : code;
+    TRY(node_change(context, &node));
+    return daily_count(context, &of_node, DAILY_ANNOUNCEMENTS, 1);
 }

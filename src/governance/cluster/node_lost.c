@@ -25,10 +25,7 @@ enum conclave_code node_lost_apply(struct machine_context *context,
         hash.size != NODE_TOKEN_BYTES) {
         return CONCLAVE_BAD_VALUE;
     }
-    enum conclave_code code = node_list_load(context->transaction, &list);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(node_list_load(context->transaction, &list));
     const struct node_record *found = node_list_find(&list, id);
     if (found == NULL || found->role == NODE_REMOVED) {
         return CONCLAVE_UNKNOWN_NODE;

@@ -14,7 +14,8 @@ static enum conclave_code load_keys(struct kv_transaction *transaction, bool rea
     enum conclave_code code = node_list_load(transaction, &list);
     *out = (struct machine_author){.number = NODE_AUTHOR_NUMBER,
                                    .roles = ROLE_SET(readers ? ROLE_READER : ROLE_NODE)};
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < list.count && count < LIMIT_NODES; i++) {
+    TRY(code);
+    for (uint32_t i = 0; i < list.count && count < LIMIT_NODES; i++) {
         struct slice key = readers ? list.nodes[i].reader : list.nodes[i].identity;
         if (list.nodes[i].role != NODE_REMOVED && key.size == NODE_KEY_BYTES) {
             memcpy(count == 0 ? out->public_key : out->more_keys[count - 1], key.data, key.size);
@@ -23,7 +24,7 @@ static enum conclave_code load_keys(struct kv_transaction *transaction, bool rea
             out->key_index += load_be64(key.data);
         }
     }
-    return code == CONCLAVE_OK && count == 0 ? CONCLAVE_UNKNOWN_AUTHOR : code;
+    return count == 0 ? CONCLAVE_UNKNOWN_AUTHOR : CONCLAVE_OK;
 }
 
 enum conclave_code machine_session_author(struct kv_transaction *transaction, struct slice author,
@@ -34,9 +35,9 @@ enum conclave_code machine_session_author(struct kv_transaction *transaction, st
         return code;
     }
     uint32_t version;
-    code = machine_state_version(transaction, &version);
-    if (code != CONCLAVE_OK || version < STATE_VERSION_5) {
-        return code == CONCLAVE_OK ? CONCLAVE_UNKNOWN_AUTHOR : code;
+    TRY(machine_state_version(transaction, &version));
+    if (version < STATE_VERSION_5) {
+        return CONCLAVE_UNKNOWN_AUTHOR;
     }
     return load_keys(transaction, slice_is_text(author, READER_AUTHOR), out);
 }

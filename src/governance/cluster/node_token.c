@@ -129,12 +129,10 @@ enum conclave_code node_token_check(struct machine_context *context,
 {
     struct member maker;
     enum token_state state = TOKEN_OPEN;
-    enum conclave_code code = find(context, key, token);
-    if (code == CONCLAVE_OK) {
-        code = state_of(context->transaction, token, context->head.time_ms, &maker, &state);
-    }
-    if (code != CONCLAVE_OK || state == TOKEN_OPEN || (state == TOKEN_USED_UP && !needs_place)) {
-        return code;
+    TRY(find(context, key, token));
+    TRY(state_of(context->transaction, token, context->head.time_ms, &maker, &state));
+    if (state == TOKEN_OPEN || (state == TOKEN_USED_UP && !needs_place)) {
+        return CONCLAVE_OK;
     }
     return state == TOKEN_EXPIRED
                ? refuse(context, REFUSAL_TOKEN_EXPIRED, .time = token->expires_ms)
@@ -189,24 +187,22 @@ enum conclave_code node_apply_invite(struct machine_context *context, const stru
     const uint64_t now_ms = context->head.time_ms;
     struct node_invite_body body = {0};
     struct node_tokens tokens = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK &&
-        (body.expires <= now_ms || body.expires - now_ms > LIMIT_NODE_TOKEN_MS)) {
+    TRY(body_decode(context, command, &body));
+    if (body.expires <= now_ms || body.expires - now_ms > LIMIT_NODE_TOKEN_MS) {
         return refuse(context, REFUSAL_TOKEN_EXPIRES, .time = body.expires, .now = now_ms);
     }
-    code = code == CONCLAVE_OK ? load_all(context->transaction, &tokens) : code;
-    code = code == CONCLAVE_OK ? check_room(context, &tokens, body.key) : code;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < tokens.count; i++) {
-        code = is_spent(&tokens.items[i], now_ms) ? drop(context, &tokens.items[i]) : CONCLAVE_OK;
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(load_all(context->transaction, &tokens));
+    TRY(check_room(context, &tokens, body.key));
+    for (uint32_t i = 0; i < tokens.count; i++) {
+        if (is_spent(&tokens.items[i], now_ms)) {
+            TRY(drop(context, &tokens.items[i]));
+        }
     }
     struct node_token token = {
         .maker = command->author, .nodes_left = (uint32_t)body.nodes, .expires_ms = body.expires};
     memcpy(token.key, body.key.data, sizeof token.key);
-    code = save(context, &token);
-    return code == CONCLAVE_OK ? emit(context, &token, "made", command->envelope->author, 0) : code;
+    TRY(save(context, &token));
+    return emit(context, &token, "made", command->envelope->author, 0);
 }
 
 enum conclave_code node_apply_uninvite(struct machine_context *context,
@@ -214,11 +210,10 @@ enum conclave_code node_apply_uninvite(struct machine_context *context,
 {
     struct node_uninvite_body body = {0};
     struct node_token token = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    code = code == CONCLAVE_OK ? find(context, body.key.data, &token) : code;
-    code = code == CONCLAVE_OK ? drop(context, &token) : code;
-    return code == CONCLAVE_OK ? emit(context, &token, "ended", command->envelope->author, 0)
-                               : code;
+    TRY(body_decode(context, command, &body));
+    TRY(find(context, body.key.data, &token));
+    TRY(drop(context, &token));
+    return emit(context, &token, "ended", command->envelope->author, 0);
 }
 
 /* --- node.tokens --- */
@@ -228,16 +223,14 @@ static enum conclave_code write_token(const struct query *query, const struct no
 {
     struct member maker;
     enum token_state state;
-    enum conclave_code code = state_of(query->transaction, token, now_ms, &maker, &state);
-    if (code == CONCLAVE_OK) {
-        codec_write_map(query->answer, 5);
-        pair_bytes(query->answer, "key", slice_of(token->key, sizeof token->key));
-        pair_string(query->answer, "by", maker.id);
-        pair_u64(query->answer, "nodes", token->nodes_left);
-        pair_u64(query->answer, "expires", token->expires_ms);
-        pair_text(query->answer, "state", STATE_NAMES[state]);
-    }
-    return code;
+    TRY(state_of(query->transaction, token, now_ms, &maker, &state));
+    codec_write_map(query->answer, 5);
+    pair_bytes(query->answer, "key", slice_of(token->key, sizeof token->key));
+    pair_string(query->answer, "by", maker.id);
+    pair_u64(query->answer, "nodes", token->nodes_left);
+    pair_u64(query->answer, "expires", token->expires_ms);
+    pair_text(query->answer, "state", STATE_NAMES[state]);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_node_tokens(const struct query *query)
@@ -245,17 +238,14 @@ enum conclave_code query_node_tokens(const struct query *query)
     struct node_tokens_params params;
     struct node_tokens tokens = {0};
     uint64_t now_ms = 0;
-    enum conclave_code code = query_decode(query, &params);
-    code = code == CONCLAVE_OK ? query_now(query, &now_ms) : code;
-    code = code == CONCLAVE_OK ? load_all(query->transaction, &tokens) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_now(query, &now_ms));
+    TRY(load_all(query->transaction, &tokens));
     query_begin(query, 1);
     codec_write_text(query->answer, "items");
     codec_write_array(query->answer, tokens.count);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < tokens.count; i++) {
-        code = write_token(query, &tokens.items[i], now_ms);
+    for (uint32_t i = 0; i < tokens.count; i++) {
+        TRY(write_token(query, &tokens.items[i], now_ms));
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -54,21 +54,17 @@ static enum conclave_code follow_nodes(struct machine_context *context)
 {
     struct trustee_list list;
     uint64_t node_ids[LIMIT_TRUSTEES];
-    enum conclave_code code = trustees_named(context->transaction, &list);
-    if (code != CONCLAVE_OK || !list.follows_nodes) {
-        return code;
+    TRY(trustees_named(context->transaction, &list));
+    if (!list.follows_nodes) {
+        return CONCLAVE_OK;
     }
-    code = node_trustees_list(context->transaction, &list, node_ids);
-    return code == CONCLAVE_OK && list.count >= LIMIT_TRUSTEES_LEAST ? trustees_name(context, &list)
-                                                                     : code;
+    TRY(node_trustees_list(context->transaction, &list, node_ids));
+    return list.count >= LIMIT_TRUSTEES_LEAST ? trustees_name(context, &list) : CONCLAVE_OK;
 }
 
 enum conclave_code trustees_set(struct machine_context *context, const struct trustee_list *list)
 {
-    enum conclave_code code = trustees_set_following(context, list->follows_nodes);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(trustees_set_following(context, list->follows_nodes));
     return list->follows_nodes ? follow_nodes(context) : trustees_name(context, list);
 }
 
@@ -83,28 +79,23 @@ static enum conclave_code add_trustee(struct machine_context *context,
     trustee_id_of_key(key, id);
     share_key(&share, SHARE_NODE_TRUSTEES, 0);
     key_u64(&share, node->id);
-    enum conclave_code code =
-        share_is_full(context->transaction, &share, LIMIT_NODE_TRUSTEES, &full);
-    if (code != CONCLAVE_OK || full || context->head.members >= LIMIT_MEMBERS) {
-        return code;
+    TRY(share_is_full(context->transaction, &share, LIMIT_NODE_TRUSTEES, &full));
+    if (full || context->head.members >= LIMIT_MEMBERS) {
+        return CONCLAVE_OK;
     }
-    code = share_add(context, &share);
-    return code == CONCLAVE_OK
-               ? trustee_insert(context, slice_of_text(id), key,
-                                node->admitted_by != 0 ? node->admitted_by : FIRST_CHAIR)
-               : code;
+    TRY(share_add(context, &share));
+    return trustee_insert(context, slice_of_text(id), key,
+                          node->admitted_by != 0 ? node->admitted_by : FIRST_CHAIR);
 }
 
 enum conclave_code node_trustees_update(struct machine_context *context, uint64_t node_id)
 {
     struct node_list nodes;
     uint32_t number;
-    enum conclave_code code = node_list_load(context->transaction, &nodes);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(node_list_load(context->transaction, &nodes));
     const struct node_record *node = node_list_find(&nodes, node_id);
     ASSERT(node != NULL);
+    enum conclave_code code = CONCLAVE_OK;
     if (node->role != NODE_REMOVED && node->trustee.size == MEMBER_KEY_BYTES) {
         code = find_by_key(context->transaction, node->trustee.data, &number);
         code = code == CONCLAVE_NOT_FOUND ? add_trustee(context, node) : code;

@@ -49,11 +49,10 @@ static enum conclave_code count_open_polls(struct kv_transaction *transaction, u
     scan_begin(&scan, &prefix);
     enum conclave_code code;
     while ((code = scan_next(transaction, &scan, NULL, &value)) == CONCLAVE_OK) {
-        code = value.size == 4 ? poll_load(transaction, load_be32(value.data), poll)
-                               : CONCLAVE_CORRUPT;
-        if (code != CONCLAVE_OK) {
-            return code;
+        if (value.size != 4) {
+            return CONCLAVE_CORRUPT;
         }
+        TRY(poll_load(transaction, load_be32(value.data), poll));
         count_poll(poll, now_ms, overview);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -65,15 +64,10 @@ enum conclave_code machine_overview(struct kv_transaction *transaction, uint64_t
     ASSERT(transaction != NULL && overview != NULL);
     struct machine_head head;
     struct replacement_record replacement = {.taken = 0};
-    enum conclave_code code = head_load(transaction, &head);
-    if (code == CONCLAVE_OK) {
-        code = replacement_load(transaction, &replacement);
-    }
+    TRY(head_load(transaction, &head));
+    TRY(replacement_load(transaction, &replacement));
     uint32_t trustees = 0;
-    code = code == CONCLAVE_OK ? trustees_added(transaction, &trustees) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(trustees_added(transaction, &trustees));
     *overview = (struct machine_overview){.time_ms = head.time_ms,
                                           .members = head.members - trustees,
                                           .proposals = head.proposals,
@@ -87,7 +81,7 @@ enum conclave_code machine_overview(struct kv_transaction *transaction, uint64_t
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    code = count_open_polls(transaction, now_ms, poll, overview);
+    enum conclave_code code = count_open_polls(transaction, now_ms, poll, overview);
     poll_free(poll);
     return code;
 }

@@ -91,43 +91,30 @@ enum conclave_code query_cluster_get(const struct query *query)
     if (code == CONCLAVE_NOT_FOUND) {
         return query_refuse(query, code, "the cluster has no genesis yet");
     }
-    if (code == CONCLAVE_OK) {
-        code = head_load(query->transaction, &head);
-    }
+    TRY(code);
+    TRY(head_load(query->transaction, &head));
     struct node_list nodes;
-    if (code == CONCLAVE_OK) {
-        code = node_list_load(query->transaction, &nodes);
-    }
+    TRY(node_list_load(query->transaction, &nodes));
     struct replacement_record replacement = {.auto_replace_s = 0};
-    if (code == CONCLAVE_OK) {
-        code = replacement_load(query->transaction, &replacement);
-    }
+    TRY(replacement_load(query->transaction, &replacement));
     uint64_t archive_before = 0;
-    if (code == CONCLAVE_OK) {
-        code = machine_archive_before(query->transaction, &archive_before);
-    }
+    TRY(machine_archive_before(query->transaction, &archive_before));
     struct joining joining = {0};
-    if (code == CONCLAVE_OK) {
-        code = joining_load(query->transaction, &joining);
-    }
+    TRY(joining_load(query->transaction, &joining));
     struct restore_record restored = {.count = 0};
-    if (code == CONCLAVE_OK) {
-        code = restore_load(query->transaction, &restored);
-        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-    }
+    code = restore_load(query->transaction, &restored);
+    code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     struct logo logo;
-    code = code == CONCLAVE_OK ? logo_load_shown(query, &logo) : code;
+    TRY(code);
+    TRY(logo_load_shown(query, &logo));
     struct slice site = {0};
-    code = code == CONCLAVE_OK ? site_load(query->transaction, &site) : code;
+    TRY(site_load(query->transaction, &site));
     struct member off_by = {0};
-    if (code == CONCLAVE_OK && joining_needs_second_chair(&joining, &head)) {
-        code = member_load(query->transaction, joining.off_by, &off_by);
+    if (joining_needs_second_chair(&joining, &head)) {
+        TRY(member_load(query->transaction, joining.off_by, &off_by));
     }
     uint32_t trustees = 0;
-    code = code == CONCLAVE_OK ? trustees_added(query->transaction, &trustees) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(trustees_added(query->transaction, &trustees));
     struct buffer *answer = query->answer;
     query_begin(query, 17u + (logo.picture.size > 0) + (site.size > 0) + (off_by.number != 0));
     pair_string(answer, "name", cluster.name);
@@ -191,21 +178,16 @@ static bool table_reaches(const struct machine_head *head, struct slice nonce)
 enum conclave_code query_request(const struct query *query)
 {
     struct request_params params;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     if (params.nonce.size != ENVELOPE_NONCE_BYTES) {
         return query_refuse(query, CONCLAVE_BAD_REQUEST, "nonce has %zu bytes, not %u",
                             params.nonce.size, ENVELOPE_NONCE_BYTES);
     }
     struct machine_head head;
-    code = head_load(query->transaction, &head);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(head_load(query->transaction, &head));
     uint32_t author = 0;
     struct stored_reply reply;
+    enum conclave_code code = CONCLAVE_OK;
     if (!slice_is_text(params.author, NODE_AUTHOR)) {
         code = query_member_number(query, params.author, &author); /* refuses an unknown author */
     }

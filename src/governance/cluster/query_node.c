@@ -41,20 +41,11 @@ enum conclave_code query_node_list(const struct query *query)
     struct node_list_params params;
     struct node_list list;
     struct replacement_record replacement = {.auto_replace_s = 0};
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = node_list_load(query->transaction, &list);
-    }
-    if (code == CONCLAVE_OK) {
-        code = replacement_load(query->transaction, &replacement);
-    }
+    TRY(query_decode(query, &params));
+    TRY(node_list_load(query->transaction, &list));
+    TRY(replacement_load(query->transaction, &replacement));
     uint64_t archive_before = 0;
-    if (code == CONCLAVE_OK) {
-        code = machine_archive_before(query->transaction, &archive_before);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(machine_archive_before(query->transaction, &archive_before));
     query_begin(query, 3);
     pair_u64(query->answer, "auto_replace_s", replacement.auto_replace_s);
     pair_u64(query->answer, "archive_before", archive_before);

@@ -16,28 +16,24 @@ static enum conclave_code add_item(const struct query *query, const struct hoste
     struct trustee trustee;
     struct member member;
     struct member runs_it;
-    enum conclave_code code = trustee_load(query->transaction, number, &trustee);
-    if (code != CONCLAVE_OK || (trustee.named != 0) != named || page_full(page)) {
-        return code;
+    TRY(trustee_load(query->transaction, number, &trustee));
+    if ((trustee.named != 0) != named || page_full(page)) {
+        return CONCLAVE_OK;
     }
-    code = member_load(query->transaction, number, &member);
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, trustee.operator_member, &runs_it);
+    TRY(member_load(query->transaction, number, &member));
+    TRY(member_load(query->transaction, trustee.operator_member, &runs_it));
+    uint32_t place = trustee_list_place(&hosted->list, number);
+    codec_write_map(&page->item, place < hosted->list.count ? 6 : 5);
+    pair_string(&page->item, "id", member.id);
+    pair_bytes(&page->item, "key", slice_of(member.public_key, MEMBER_KEY_BYTES));
+    pair_string(&page->item, "operator", runs_it.id);
+    pair_bool(&page->item, "named", named);
+    pair_bool(&page->item, "in_service", trustee_in_service(&trustee));
+    if (place < hosted->list.count) {
+        pair_u64(&page->item, "node", hosted->node_ids[place]);
     }
-    if (code == CONCLAVE_OK) {
-        uint32_t place = trustee_list_place(&hosted->list, number);
-        codec_write_map(&page->item, place < hosted->list.count ? 6 : 5);
-        pair_string(&page->item, "id", member.id);
-        pair_bytes(&page->item, "key", slice_of(member.public_key, MEMBER_KEY_BYTES));
-        pair_string(&page->item, "operator", runs_it.id);
-        pair_bool(&page->item, "named", named);
-        pair_bool(&page->item, "in_service", trustee_in_service(&trustee));
-        if (place < hosted->list.count) {
-            pair_u64(&page->item, "node", hosted->node_ids[place]);
-        }
-        (void)page_claim_item(page); /* sets `more` if the item does not fit */
-    }
-    return code;
+    (void)page_claim_item(page); /* sets `more` if the item does not fit */
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code add_unnamed(const struct query *query, const struct hosted *hosted,
@@ -66,20 +62,16 @@ enum conclave_code query_trustee_list(const struct query *query)
     struct trustee_list named = {0};
     struct hosted hosted;
     uint32_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && params.after.size > 0) {
-        code = query_member_number(query, params.after, &after);
+    TRY(query_decode(query, &params));
+    if (params.after.size > 0) {
+        TRY(query_member_number(query, params.after, &after));
     }
-    code = code == CONCLAVE_OK ? trustees_named(query->transaction, &named) : code;
-    code = code == CONCLAVE_OK
-               ? node_trustees_list(query->transaction, &hosted.list, hosted.node_ids)
-               : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(trustees_named(query->transaction, &named));
+    TRY(node_trustees_list(query->transaction, &hosted.list, hosted.node_ids));
     struct page page;
     page_open(&page, params.limit);
     page.limit += after == 0 ? named.count : 0;
+    enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && after == 0 && i < named.count; i++) {
         code = add_item(query, &hosted, named.members[i], true, &page);
     }

@@ -39,9 +39,9 @@ static enum conclave_code save(struct machine_context *context,
 enum conclave_code replacement_set(struct machine_context *context, uint32_t auto_replace_s)
 {
     struct replacement_record record;
-    enum conclave_code code = replacement_load(context->transaction, &record);
+    TRY(replacement_load(context->transaction, &record));
     record.auto_replace_s = auto_replace_s;
-    return code == CONCLAVE_OK ? save(context, &record) : code;
+    return save(context, &record);
 }
 
 enum conclave_code replacement_check(struct machine_context *context, uint64_t auto_replace_s)
@@ -60,10 +60,7 @@ static enum conclave_code check_taken(struct machine_context *context, const str
                                       uint64_t voter_id, uint64_t standby_id)
 {
     struct replacement_record record;
-    enum conclave_code code = replacement_load(context->transaction, &record);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(replacement_load(context->transaction, &record));
     const struct node_record *voter = node_list_find(list, voter_id);
     const struct node_record *standby = node_list_find(list, standby_id);
     bool replaceable = voter != NULL && voter->role == NODE_VOTER;
@@ -77,10 +74,7 @@ static enum conclave_code change_role(struct machine_context *context, uint64_t 
                                       enum node_role role, uint64_t replaces)
 {
     struct node_list list;
-    enum conclave_code code = node_list_load(context->transaction, &list);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(node_list_load(context->transaction, &list));
     const struct node_record *found = node_list_find(&list, id);
     ASSERT(found != NULL); /* checked before */
     struct node_record node = *found;
@@ -94,9 +88,9 @@ static enum conclave_code change_role(struct machine_context *context, uint64_t 
 static enum conclave_code count_taken(struct machine_context *context)
 {
     struct replacement_record record;
-    enum conclave_code code = replacement_load(context->transaction, &record);
+    TRY(replacement_load(context->transaction, &record));
     record.taken++;
-    return code == CONCLAVE_OK ? save(context, &record) : code;
+    return save(context, &record);
 }
 
 enum conclave_code replacement_apply_internal_command(
@@ -110,20 +104,12 @@ enum conclave_code replacement_apply_internal_command(
         codec_get_u64(&internal_command->items[1], &standby_id) != CONCLAVE_OK) {
         return CONCLAVE_BAD_VALUE;
     }
-    enum conclave_code code = node_list_load(context->transaction, &list);
-    if (code == CONCLAVE_OK) {
-        code = check_taken(context, &list, voter_id, standby_id);
-    }
-    if (code == CONCLAVE_OK) {
-        code = change_role(context, voter_id, NODE_STANDBY, 0);
-    }
-    if (code == CONCLAVE_OK) {
-        code = change_role(context, standby_id, NODE_VOTER, voter_id);
-    }
-    if (code == CONCLAVE_OK) {
-        code = count_taken(context);
-    }
-    return code == CONCLAVE_OK ? event_seat_taken(context, voter_id, standby_id) : code;
+    TRY(node_list_load(context->transaction, &list));
+    TRY(check_taken(context, &list, voter_id, standby_id));
+    TRY(change_role(context, voter_id, NODE_STANDBY, 0));
+    TRY(change_role(context, standby_id, NODE_VOTER, voter_id));
+    TRY(count_taken(context));
+    return event_seat_taken(context, voter_id, standby_id);
 }
 
 void replacement_write_internal_command(struct buffer *buffer, uint64_t voter_id,

@@ -23,10 +23,7 @@ enum conclave_code restore_load(struct kv_transaction *transaction, struct resto
     struct key key;
     struct slice value;
     key_begin(&key, KEY_RESTORE);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     record->index = decode_u64(&decoder);
@@ -98,12 +95,11 @@ static enum conclave_code may_restore(struct kv_transaction *transaction,
     const struct slice all = slice_of("", 0);
     struct labels groups;
     uint32_t holders = 0;
-    enum conclave_code code =
-        power_holds(transaction, author, POWER_NODES, all, head->time_ms, may);
-    if (code != CONCLAVE_OK || *may || head->constitution == 0) {
-        return code;
+    TRY(power_holds(transaction, author, POWER_NODES, all, head->time_ms, may));
+    if (*may || head->constitution == 0) {
+        return CONCLAVE_OK;
     }
-    code = power_groups(transaction, POWER_NODES, all, &groups);
+    enum conclave_code code = power_groups(transaction, POWER_NODES, all, &groups);
     if (code == CONCLAVE_OK) {
         code = groups_count_joined(transaction, &groups, head->time_ms, 1, &holders);
     }
@@ -119,22 +115,18 @@ enum conclave_code machine_may_restore(struct kv_transaction *transaction, struc
     uint32_t number;
     bool key_ended;
     *may = false;
-    enum conclave_code code = head_load(transaction, &head);
-    if (code == CONCLAVE_OK) {
-        code = member_find(transaction, id, &number, &key_ended);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_load(transaction, number, &author);
-    }
-    return code == CONCLAVE_OK ? may_restore(transaction, &head, &author, may) : code;
+    TRY(head_load(transaction, &head));
+    TRY(member_find(transaction, id, &number, &key_ended));
+    TRY(member_load(transaction, number, &author));
+    return may_restore(transaction, &head, &author, may);
 }
 
 static enum conclave_code check_power(struct machine_context *context, const struct member *author)
 {
     bool may = false;
-    enum conclave_code code = may_restore(context->transaction, &context->head, author, &may);
-    if (code != CONCLAVE_OK || may) {
-        return code;
+    TRY(may_restore(context->transaction, &context->head, author, &may));
+    if (may) {
+        return CONCLAVE_OK;
     }
     return has_constitution(context)
                ? refuse(context, REFUSAL_RESTORE_NOT_HOLDER, .member = author->id)
@@ -152,20 +144,11 @@ static enum conclave_code check_chair(struct machine_context *context,
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_AUTHOR_UNKNOWN, .member = genesis->chair);
     }
-    if (code == CONCLAVE_OK) {
-        code = member_load(context->transaction, command->author, &chair);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_power(context, &chair);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(member_load(context->transaction, command->author, &chair));
+    TRY(check_power(context, &chair));
     struct member_keys keys;
-    code = member_keys_load(context->transaction, &chair, &keys);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_keys_load(context->transaction, &chair, &keys));
     return member_keys_find(&keys, genesis->chair_key.data) < keys.count
                ? CONCLAVE_OK
                : refuse(context, REFUSAL_RESTORE_KEY, .member = genesis->chair);
@@ -189,16 +172,16 @@ static void pack_nodes(struct buffer *packed, const struct genesis *genesis)
 static enum conclave_code forget_nodes(struct machine_context *context)
 {
     struct node_list list;
-    enum conclave_code code = node_list_load(context->transaction, &list);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < list.count; i++) {
+    TRY(node_list_load(context->transaction, &list));
+    for (uint32_t i = 0; i < list.count; i++) {
         if (list.nodes[i].commanded) {
             struct key key;
             key_of_u64(&key, KEY_NODE, list.nodes[i].id);
-            code = store_remove(context->transaction, &key);
+            TRY(store_remove(context->transaction, &key));
         }
     }
-    code = code == CONCLAVE_OK ? node_tokens_forget(context) : code;
-    return code == CONCLAVE_OK ? signers_forget(context) : code;
+    TRY(node_tokens_forget(context));
+    return signers_forget(context);
 }
 
 static enum conclave_code write_cluster(struct machine_context *context,
@@ -206,10 +189,7 @@ static enum conclave_code write_cluster(struct machine_context *context,
 {
     struct cluster_record cluster;
     struct buffer nodes;
-    enum conclave_code code = cluster_load(context->transaction, &cluster);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(cluster_load(context->transaction, &cluster));
     buffer_init(&nodes, UINT16_MAX);
     pack_nodes(&nodes, genesis);
     memcpy(cluster.id, genesis->cluster_id, sizeof cluster.id);
@@ -217,7 +197,8 @@ static enum conclave_code write_cluster(struct machine_context *context,
     cluster.chair = genesis->chair;
     cluster.nodes = buffer_slice(&nodes);
     cluster.created_ms = genesis->created_ms;
-    code = nodes.status == CONCLAVE_OK ? cluster_save(context, &cluster) : nodes.status;
+    enum conclave_code code = nodes.status == CONCLAVE_OK ? cluster_save(context, &cluster)
+                                                          : nodes.status;
     buffer_close(&nodes);
     return code;
 }
@@ -226,10 +207,7 @@ enum conclave_code restore_apply(struct machine_context *context, struct command
                                  struct slice bytes)
 {
     struct genesis genesis;
-    enum conclave_code code = genesis_decode(&genesis, bytes, &context->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(genesis_decode(&genesis, bytes, &context->error));
     if (genesis.former.count == 0) {
         return refuse(context, REFUSAL_GENESIS_AGAIN);
     }
@@ -238,28 +216,16 @@ enum conclave_code restore_apply(struct machine_context *context, struct command
          * releases must decide alike, so this release refuses it too. */
         return refuse(context, REFUSAL_FIELD_UNKNOWN, .field = slice_of_text("recovery"));
     }
-    code = check_former(context, &genesis.former);
-    if (code == CONCLAVE_OK) {
-        code = check_chair(context, &genesis, command);
+    TRY(check_former(context, &genesis.former));
+    TRY(check_chair(context, &genesis, command));
+    TRY(forget_nodes(context));
+    TRY(write_cluster(context, &genesis));
+    TRY(save_record(context, &genesis.former));
+    memcpy(context->cluster_id, genesis.cluster_id, ENVELOPE_CLUSTER_BYTES);
+    TRY(event_cluster_repaired(context, command));
+    TRY(notice_add(context, &(struct notice){.kind = NOTICE_RESTORE, .by = genesis.chair}));
+    if (has_constitution(context)) {
+        TRY(workflow_restored(context));
     }
-    if (code == CONCLAVE_OK) {
-        code = forget_nodes(context);
-    }
-    if (code == CONCLAVE_OK) {
-        code = write_cluster(context, &genesis);
-    }
-    if (code == CONCLAVE_OK) {
-        code = save_record(context, &genesis.former);
-    }
-    if (code == CONCLAVE_OK) {
-        memcpy(context->cluster_id, genesis.cluster_id, ENVELOPE_CLUSTER_BYTES);
-        code = event_cluster_repaired(context, command);
-    }
-    if (code == CONCLAVE_OK) {
-        code = notice_add(context, &(struct notice){.kind = NOTICE_RESTORE, .by = genesis.chair});
-    }
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = workflow_restored(context);
-    }
-    return code == CONCLAVE_OK ? hidden_restored(context) : code;
+    return hidden_restored(context);
 }

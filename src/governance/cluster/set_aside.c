@@ -26,13 +26,9 @@ static enum conclave_code holds_nodes(struct kv_transaction *transaction, uint32
 {
     struct member member;
     uint64_t now_ms;
-    enum conclave_code code = machine_time(transaction, &now_ms);
-    if (code == CONCLAVE_OK) {
-        code = member_load(transaction, number, &member);
-    }
-    return code == CONCLAVE_OK
-               ? power_holds(transaction, &member, POWER_NODES, slice_of("", 0), now_ms, holds)
-               : code;
+    TRY(machine_time(transaction, &now_ms));
+    TRY(member_load(transaction, number, &member));
+    return power_holds(transaction, &member, POWER_NODES, slice_of("", 0), now_ms, holds);
 }
 
 enum conclave_code set_aside_check_chair(struct kv_transaction *transaction,
@@ -66,13 +62,14 @@ enum conclave_code set_aside_signers(struct kv_transaction *transaction,
         code = signers_load(transaction, &signers->in_force);
     }
     signers->next.count = 0;
-    if (code == CONCLAVE_OK && version >= STATE_VERSION_4) {
-        code = signers_wanted(transaction, &signers->next);
+    TRY(code);
+    if (version >= STATE_VERSION_4) {
+        TRY(signers_wanted(transaction, &signers->next));
     }
-    if (code == CONCLAVE_OK && signers->next.count == 0) {
+    if (signers->next.count == 0) {
         signers->next = signers->in_force;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 bool set_aside_endorsed(const struct warrant *warrant, const struct set_aside_signers *signers)
@@ -111,11 +108,9 @@ static enum conclave_code add_warrant(struct kv_transaction *transaction, uint64
         (parts->aside_count == PARTS_ASIDE_MAX && !part_equal(warrant->part, whole))) {
         return store_failed(code) ? code : CONCLAVE_NOT_FOUND;
     }
-    code = set_aside_check(transaction, bytes, warrant);
-    if (code == CONCLAVE_OK) {
-        parts->aside[parts->aside_count++] = warrant->part;
-    }
-    return code;
+    TRY(set_aside_check(transaction, bytes, warrant));
+    parts->aside[parts->aside_count++] = warrant->part;
+    return CONCLAVE_OK;
 }
 
 static struct slice bytes_of(const msgpack_object *object)
@@ -277,11 +272,8 @@ enum conclave_code set_aside_apply(struct machine_context *context, const struct
     struct part part;
     struct key key;
     struct slice hash;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = CONCLAVE_NOT_FOUND;
+    TRY(body_decode(context, command, &body));
+    enum conclave_code code = CONCLAVE_NOT_FOUND;
     if (part_parse(body.part, &part)) {
         aside_key(&key, body.entry, part);
         code = store_get(context->transaction, &key, &hash);

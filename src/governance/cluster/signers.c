@@ -50,17 +50,14 @@ static enum conclave_code load_link(struct kv_transaction *transaction, uint64_t
     struct slice value;
     struct codec_error error;
     key_of_u64(&key, KEY_SIGNERS, number);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     *bytes = decode_slice(&decoder);
     if (!decoder_done(&decoder) || version != SIGNERS_VERSION) {
         return CONCLAVE_CORRUPT;
     }
-    code = signers_read_link(link, *bytes, cluster_id, &error);
+    enum conclave_code code = signers_read_link(link, *bytes, cluster_id, &error);
     return code == CONCLAVE_OK || code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_CORRUPT;
 }
 
@@ -100,14 +97,11 @@ enum conclave_code signers_load_number(struct kv_transaction *transaction, uint6
     struct cluster_record cluster;
     struct signers_link link;
     struct slice bytes;
-    enum conclave_code code = cluster_load(transaction, &cluster);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(cluster_load(transaction, &cluster));
     if (number == 0) {
         return load_genesis(&cluster, set);
     }
-    code = load_link(transaction, number, cluster.id, &link, &bytes);
+    enum conclave_code code = load_link(transaction, number, cluster.id, &link, &bytes);
     *set = link.set;
     return code;
 }
@@ -115,11 +109,8 @@ enum conclave_code signers_load_number(struct kv_transaction *transaction, uint6
 enum conclave_code signers_load(struct kv_transaction *transaction, struct signer_set *set)
 {
     uint64_t number;
-    enum conclave_code code = signers_number(transaction, &number);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = signers_load_number(transaction, number, set);
+    TRY(signers_number(transaction, &number));
+    enum conclave_code code = signers_load_number(transaction, number, set);
     return code == CONCLAVE_NOT_FOUND && number > 0 ? CONCLAVE_CORRUPT : code;
 }
 
@@ -141,13 +132,8 @@ enum conclave_code signers_wanted(struct kv_transaction *transaction, struct sig
 {
     struct node_list list;
     struct signer_set in_force;
-    enum conclave_code code = signers_load(transaction, &in_force);
-    if (code == CONCLAVE_OK) {
-        code = node_list_load(transaction, &list);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(signers_load(transaction, &in_force));
+    TRY(node_list_load(transaction, &list));
     *set = (struct signer_set){.number = in_force.number + 1};
     for (uint32_t i = 0; i < list.count; i++) {
         const struct node_record *node = &list.nodes[i];
@@ -173,10 +159,7 @@ static enum conclave_code put_in_force(struct machine_context *context, uint64_t
     struct buffer record;
     open_record(&record);
     encode_slice(&record, link);
-    enum conclave_code code = close_record(context->transaction, KEY_SIGNERS, number, &record);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(close_record(context->transaction, KEY_SIGNERS, number, &record));
     open_record(&record);
     encode_u64(&record, number);
     return close_record(context->transaction, KEY_SIGNERS, 0, &record);
@@ -204,10 +187,7 @@ static enum conclave_code find_earliest(struct kv_transaction *transaction,
     struct signer_set set;
     *from = link->by_chair ? 0 : link->set.number - 1;
     while (*from > 0) {
-        enum conclave_code code = signers_load_number(transaction, *from - 1, &set);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(signers_load_number(transaction, *from - 1, &set));
         if (!is_endorsed(link, &set)) {
             break;
         }
@@ -282,27 +262,24 @@ static enum conclave_code forget_space(struct machine_context *context, enum key
     struct key prefix;
     struct scan scan;
     struct slice rest;
-    enum conclave_code code;
     key_begin(&prefix, space);
     scan_begin(&scan, &prefix);
+    enum conclave_code code;
     while ((code = scan_next(context->transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
         struct key key;
         if (rest.size != sizeof(uint64_t)) {
             return CONCLAVE_CORRUPT;
         }
         key_of_u64(&key, space, load_be64(rest.data));
-        code = store_remove(context->transaction, &key);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(store_remove(context->transaction, &key));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code signers_forget(struct machine_context *context)
 {
-    enum conclave_code code = forget_space(context, KEY_NODE_KEY);
-    return code == CONCLAVE_OK ? forget_space(context, KEY_SIGNERS) : code;
+    TRY(forget_space(context, KEY_NODE_KEY));
+    return forget_space(context, KEY_SIGNERS);
 }
 
 void signers_write_key_internal_command(struct buffer *buffer, uint64_t node_id,
@@ -321,10 +298,7 @@ void signers_write_key_internal_command(struct buffer *buffer, uint64_t node_id,
 static enum conclave_code check_key(struct machine_context *context, uint64_t id, struct slice key)
 {
     struct node_list list;
-    enum conclave_code code = node_list_load(context->transaction, &list);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(node_list_load(context->transaction, &list));
     const struct node_record *node = node_list_find(&list, id);
     if (node == NULL || node->role == NODE_REMOVED) {
         return CONCLAVE_UNKNOWN_NODE;
@@ -364,13 +338,8 @@ enum conclave_code signers_apply_key(struct machine_context *context,
         proof.size != AUTH_SIGNATURE_BYTES) {
         return CONCLAVE_BAD_VALUE;
     }
-    enum conclave_code code = check_key(context, id, key);
-    if (code == CONCLAVE_OK) {
-        code = check_proof(context, id, key, proof);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_key(context, id, key));
+    TRY(check_proof(context, id, key, proof));
     open_record(&record);
     encode_slice(&record, key);
     return close_record(context->transaction, KEY_NODE_KEY, id, &record);
@@ -383,20 +352,13 @@ enum conclave_code signers_apply_set(struct machine_context *context,
 {
     struct signer_set in_force;
     struct signers_link link;
-    enum conclave_code code = signers_load(context->transaction, &in_force);
-    if (code == CONCLAVE_OK) {
-        code =
-            signers_read_link(&link, internal_command->bytes, context->cluster_id, &context->error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(signers_load(context->transaction, &in_force));
+    TRY(signers_read_link(&link, internal_command->bytes, context->cluster_id, &context->error));
     if (!signers_may_succeed(&link, &in_force)) {
         return CONCLAVE_BAD_VALUE;
     }
-    code = signers_check_endorsed(&link, &in_force, context->cluster_id, &context->error);
-    return code == CONCLAVE_OK ? put_in_force(context, link.set.number, internal_command->bytes)
-                               : code;
+    TRY(signers_check_endorsed(&link, &in_force, context->cluster_id, &context->error));
+    return put_in_force(context, link.set.number, internal_command->bytes);
 }
 
 /* Refuses a signer set that differs from the result of signers_wanted. */
@@ -404,10 +366,7 @@ static enum conclave_code check_wanted(struct machine_context *context,
                                        const struct signer_set *set)
 {
     struct signer_set wanted;
-    enum conclave_code code = signers_wanted(context->transaction, &wanted);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(signers_wanted(context->transaction, &wanted));
     if (set->number != wanted.number) {
         return refuse(context, REFUSAL_SIGNERS_NUMBER, .expected = wanted.number,
                       .got = set->number);
