@@ -58,41 +58,35 @@ static enum conclave_code adopt_policy(struct machine_context *context, struct a
     struct slice id = file_name(file->policies, index);
     struct policy policy = {0};
     place_entry(&file->place, "policies", id);
-    enum conclave_code code = check_id(context, "policies", id);
-    if (code == CONCLAVE_OK) {
-        code = map->type == MSGPACK_OBJECT_MAP
-                   ? policy_parse(context, map, &policy)
-                   : refuse(context, REFUSAL_FIELD_NOT_MAP, .field = id);
+    TRY(check_id(context, "policies", id));
+    if (map->type != MSGPACK_OBJECT_MAP) {
+        return refuse(context, REFUSAL_FIELD_NOT_MAP, .field = id);
     }
-    if (code == CONCLAVE_OK) {
-        code = policy_check_feasibility(context, id, &policy);
-    }
-    if (code == CONCLAVE_OK && policy.rule.has_veto &&
-        !slice_is_text(policy.veto_class, GROUP_MEMBERS) &&
+    TRY(policy_parse(context, map, &policy));
+    TRY(policy_check_feasibility(context, id, &policy));
+    if (policy.rule.has_veto && !slice_is_text(policy.veto_class, GROUP_MEMBERS) &&
         file_find(file->groups, policy.veto_class) == NULL) {
         place_text(&file->place, 2, "veto");
         return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = policy.veto_class);
     }
-    if (code == CONCLAVE_OK) {
-        code = file_check_conditions(context, file, id, &policy);
+    TRY(file_check_conditions(context, file, id, &policy));
+    if (policy.rule.has_experts) {
+        TRY(check_experts(context, file, &policy));
     }
-    if (code == CONCLAVE_OK && policy.rule.has_experts) {
-        code = check_experts(context, file, &policy);
-    }
-    if (code == CONCLAVE_OK && policy.hidden != HIDING_NONE) {
+    if (policy.hidden != HIDING_NONE) {
         place_text(&file->place, 2, "hidden");
-        code = trustees_require(context, hiding_name(policy.hidden));
+        TRY(trustees_require(context, hiding_name(policy.hidden)));
     }
-    return code == CONCLAVE_OK ? policy_adopt(context, id, adoption->author, &policy) : code;
+    return policy_adopt(context, id, adoption->author, &policy);
 }
 
 static enum conclave_code adopt_policies(struct machine_context *context, struct adoption *adoption)
 {
-    enum conclave_code code = policies_begin_file(context);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(adoption->file.policies); i++) {
-        code = adopt_policy(context, adoption, i);
+    TRY(policies_begin_file(context));
+    for (uint32_t i = 0; i < file_count(adoption->file.policies); i++) {
+        TRY(adopt_policy(context, adoption, i));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Tracks --- */
@@ -121,10 +115,7 @@ static enum conclave_code adopt_track(struct machine_context *context, struct ad
     struct slice *amending = &adoption->constitution.amending_track;
     struct slice id = file_name(file->tracks, index);
     struct track track;
-    enum conclave_code code = file_track_read(context, file, index, effects, &track);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(file_track_read(context, file, index, effects, &track));
     place_entry(&file->place, "tracks", id);
     if (track.category_count == 0 && track.effects.size == 0 && track.may.count == 0 &&
         track.elects_group.size == 0 && !repeals_others(file, id)) {
@@ -137,18 +128,15 @@ static enum conclave_code adopt_track(struct machine_context *context, struct ad
     if (track.amends) {
         *amending = id;
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track.may.count; i++) {
-        code = power_note_track(context, track.may.items[i], id);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    for (uint32_t i = 0; i < track.may.count; i++) {
+        TRY(power_note_track(context, track.may.items[i], id));
     }
     place_entry(&file->place, "tracks", id);
     place_text(&file->place, 2, "categories");
-    code = track_adopt(context, id, adoption->author, &track);
-    return code == CONCLAVE_OK && track.elects_group.size > 0
+    TRY(track_adopt(context, id, adoption->author, &track));
+    return track.elects_group.size > 0
                ? election_plan_adopt(context, track.elects_group, id, track.elects_before_ms)
-               : code;
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code check_default_category(struct machine_context *context, struct file *file)
@@ -177,14 +165,13 @@ static enum conclave_code adopt_tracks(struct machine_context *context, struct a
         code = adopt_track(context, adoption, i, &effects);
     }
     buffer_close(&effects);
-    if (code == CONCLAVE_OK && adoption->constitution.amending_track.size == 0) {
+    TRY(code);
+    if (adoption->constitution.amending_track.size == 0) {
         place_text(&file->place, 0, "tracks");
         return refuse(context, REFUSAL_AMENDING_MISSING);
     }
-    if (code == CONCLAVE_OK) {
-        code = file_links_check(context, file);
-    }
-    return code == CONCLAVE_OK ? check_default_category(context, file) : code;
+    TRY(file_links_check(context, file));
+    return check_default_category(context, file);
 }
 
 /* --- The whole file --- */
@@ -197,15 +184,13 @@ static enum conclave_code adopt_reads(struct machine_context *context, struct fi
         return CONCLAVE_OK;
     }
     place_text(&file->place, 0, "reads");
-    enum conclave_code code = cluster_parse_reads(context, file->reads, &reads);
-    if (code == CONCLAVE_OK) {
-        code = cluster_load(context->transaction, &cluster);
+    TRY(cluster_parse_reads(context, file->reads, &reads));
+    TRY(cluster_load(context->transaction, &cluster));
+    if (cluster.reads == reads) {
+        return CONCLAVE_OK;
     }
-    if (code != CONCLAVE_OK || cluster.reads == reads) {
-        return code;
-    }
-    code = cluster_set_reads(context, reads);
-    return code == CONCLAVE_OK ? cluster_report_settings(context) : code;
+    TRY(cluster_set_reads(context, reads));
+    return cluster_report_settings(context);
 }
 
 static enum conclave_code adopt_trustees(struct machine_context *context, struct file *file)
@@ -215,8 +200,8 @@ static enum conclave_code adopt_trustees(struct machine_context *context, struct
         return CONCLAVE_OK;
     }
     place_text(&file->place, 0, "trustees");
-    enum conclave_code code = trustees_parse(context, file->trustees, &list);
-    return code == CONCLAVE_OK ? trustees_set(context, &list) : code;
+    TRY(trustees_parse(context, file->trustees, &list));
+    return trustees_set(context, &list);
 }
 
 static enum conclave_code adopt_sections(struct machine_context *context, struct adoption *adoption)
@@ -233,25 +218,18 @@ static enum conclave_code adopt_sections(struct machine_context *context, struct
         place_entry(&file->place, "powers", refused);
         return code;
     }
-    code = adopt_policies(context, adoption);
-    if (code == CONCLAVE_OK) {
-        code = election_plans_reset(context);
-    }
-    if (code == CONCLAVE_OK) {
-        code = adopt_tracks(context, adoption);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(adopt_policies(context, adoption));
+    TRY(election_plans_reset(context));
+    TRY(adopt_tracks(context, adoption));
     code = meetings_adopt(context, adoption->author, file->meetings, &refused);
     if (code != CONCLAVE_OK) {
         place_entry(&file->place, "meetings", refused);
         return code;
     }
     if (query_map_value(file->map, "confirm_joins") != NULL) {
-        code = joining_set_confirm(context, file->confirm_joins, 0);
+        TRY(joining_set_confirm(context, file->confirm_joins, 0));
     }
-    return code == CONCLAVE_OK ? adopt_reads(context, file) : code;
+    return adopt_reads(context, file);
 }
 
 /* Stores the new version, and tells watchers, members and the undecided proposals. */
@@ -283,14 +261,10 @@ static enum conclave_code publish(struct machine_context *context, struct adopti
         .proposal = constitution->proposal,
         .version = constitution->version,
         .reason = adoption->reason};
-    enum conclave_code code = constitution_save(context, constitution, packed, adoption->source);
-    if (code == CONCLAVE_OK) {
-        code = event_emit(context, "constitution.adopted", &event);
-    }
-    if (code == CONCLAVE_OK) {
-        code = notice_add(context, &notice);
-    }
-    return code == CONCLAVE_OK ? workflow_constitution_changed(context) : code;
+    TRY(constitution_save(context, constitution, packed, adoption->source));
+    TRY(event_emit(context, "constitution.adopted", &event));
+    TRY(notice_add(context, &notice));
+    return workflow_constitution_changed(context);
 }
 
 static enum conclave_code adopt_packed(struct machine_context *context, struct adoption *adoption,
@@ -354,26 +328,18 @@ enum conclave_code constitution_apply(struct machine_context *context,
                                       const struct command *command)
 {
     struct constitution_apply_body body = {0};
-    enum conclave_code code = power_require(context, command, POWER_RULES, slice_of_text(""));
-    if (code == CONCLAVE_OK) {
-        code = body_decode(context, command, &body);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_replaces(context, body.replaces);
-    }
+    TRY(power_require(context, command, POWER_RULES, slice_of_text("")));
+    TRY(body_decode(context, command, &body));
+    TRY(check_replaces(context, body.replaces));
     struct adoption adoption = {.map = body.file,
                                 .source = body.source,
                                 .reason = body.reason,
                                 .author = command->envelope->author,
                                 .enactment = command->enactment};
-    if (code == CONCLAVE_OK) {
-        code = trial_all_or_none(context, constitution_adopt, &adoption);
-    }
-    if (code == CONCLAVE_OK) {
-        const struct constitution *adopted = &adoption.constitution;
-        codec_write_map(&context->result, 2);
-        pair_u64(&context->result, "version", adopted->version);
-        pair_bytes(&context->result, "sha256", slice_of(adopted->sha256, sizeof adopted->sha256));
-    }
-    return code;
+    TRY(trial_all_or_none(context, constitution_adopt, &adoption));
+    const struct constitution *adopted = &adoption.constitution;
+    codec_write_map(&context->result, 2);
+    pair_u64(&context->result, "version", adopted->version);
+    pair_bytes(&context->result, "sha256", slice_of(adopted->sha256, sizeof adopted->sha256));
+    return CONCLAVE_OK;
 }

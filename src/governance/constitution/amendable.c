@@ -141,11 +141,8 @@ static enum conclave_code check_step(struct machine_context *context, struct fil
         file_place_step(file, step, NULL);
         return refuse(context, REFUSAL_AMENDING_KEY, .field = slice_of_text(key));
     }
-    enum conclave_code code = require_way_on(context, file, track, index,
-                                             step->kind == STEP_VOTE ? ROUTE_PASSED : ROUTE_DONE);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(require_way_on(context, file, track, index,
+                       step->kind == STEP_VOTE ? ROUTE_PASSED : ROUTE_DONE));
     switch (step->kind) {
     case STEP_REVIEW:
         return check_review(context, file, track, index);
@@ -243,10 +240,9 @@ enum conclave_code amendable_check_taken(struct machine_context *context, const 
         return CONCLAVE_OK;
     }
     bool decides;
-    enum conclave_code code = majority_decides(context, &track->steps[vote], taken, &decides);
-    return code == CONCLAVE_OK && !decides
-               ? refuse(context, REFUSAL_AMENDING_REWRITTEN, .step = step, .value = id)
-               : code;
+    TRY(majority_decides(context, &track->steps[vote], taken, &decides));
+    return !decides ? refuse(context, REFUSAL_AMENDING_REWRITTEN, .step = step, .value = id)
+                    : CONCLAVE_OK;
 }
 
 /* --- The powers --- */
@@ -284,11 +280,10 @@ static enum conclave_code check_appointments(struct machine_context *context, st
                                              const struct labels *rulers,
                                              const struct labels *groups)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
-        code = check_power(context, file, rulers, POWER_GROUP, groups->items[i]);
+    for (uint32_t i = 0; i < groups->count; i++) {
+        TRY(check_power(context, file, rulers, POWER_GROUP, groups->items[i]));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Refuses a policy that needs experts, or that counts a group which an officer could fill by
@@ -297,24 +292,21 @@ static enum conclave_code check_policy(struct machine_context *context, struct f
                                        const struct labels *rulers, struct slice id)
 {
     struct policy_version found;
-    enum conclave_code code = policy_load(context->transaction, id, 0, &found);
-    if (code == CONCLAVE_OK && found.policy.rule.has_experts) {
+    TRY(policy_load(context->transaction, id, 0, &found));
+    if (found.policy.rule.has_experts) {
         /* `id` points into the store, which the place outlives. So use the key in the file. */
         place_entry(&file->place, "policies",
                     file_name(file->policies, file_position(file->policies, id)));
         place_text(&file->place, 2, "experts");
         return refuse(context, REFUSAL_AMENDING_EXPERTS, .policy = id);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
     const struct policy_needs needs = policy_needs_of(&found.policy);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < needs.group_count; i++) {
-        code = check_power(context, file, rulers, POWER_GROUP, needs.groups[i]);
+    for (uint32_t i = 0; i < needs.group_count; i++) {
+        TRY(check_power(context, file, rulers, POWER_GROUP, needs.groups[i]));
     }
-    return code == CONCLAVE_OK && found.policy.rule.has_veto
+    return found.policy.rule.has_veto
                ? check_power(context, file, rulers, POWER_GROUP, found.policy.veto_class)
-               : code;
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code check_powers(struct machine_context *context, struct file *file,
@@ -322,24 +314,18 @@ static enum conclave_code check_powers(struct machine_context *context, struct f
 {
     const struct slice none = slice_of_text("");
     struct labels rulers;
-    enum conclave_code code = power_groups(context->transaction, POWER_RULES, none, &rulers);
-    if (code == CONCLAVE_OK && labels_have(&rulers, slice_of_text(GROUP_APPLICANTS))) {
+    TRY(power_groups(context->transaction, POWER_RULES, none, &rulers));
+    if (labels_have(&rulers, slice_of_text(GROUP_APPLICANTS))) {
         place_entry(&file->place, "powers", slice_of_text("rules"));
         return refuse(context, REFUSAL_AMENDING_RULES_APPLICANTS);
     }
-    if (code == CONCLAVE_OK) {
-        code = check_power(context, file, &rulers, POWER_MEMBERSHIP, none);
+    TRY(check_power(context, file, &rulers, POWER_MEMBERSHIP, none));
+    TRY(check_appointments(context, file, &rulers, &vote->classes));
+    TRY(check_appointments(context, file, &rulers, &rulers));
+    for (uint32_t i = 0; i <= vote->policy_count; i++) {
+        TRY(check_policy(context, file, &rulers, file_step_policy(vote, i)));
     }
-    if (code == CONCLAVE_OK) {
-        code = check_appointments(context, file, &rulers, &vote->classes);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_appointments(context, file, &rulers, &rulers);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i <= vote->policy_count; i++) {
-        code = check_policy(context, file, &rulers, file_step_policy(vote, i));
-    }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code amendable_check(struct machine_context *context, struct file *file,
@@ -352,14 +338,14 @@ enum conclave_code amendable_check(struct machine_context *context, struct file 
         return refuse(context, REFUSAL_AMENDING_NO_VOTE, .track = id);
     }
     const struct labels voters = file_step_groups(&track->steps[track_find_vote(track)]);
-    enum conclave_code code = check_authors(context, file, id, track, &voters);
-    for (uint32_t i = 0; code == CONCLAVE_OK && track->steps[i].kind != STEP_ENACT; i++) {
-        code = check_step(context, file, track, i);
+    TRY(check_authors(context, file, id, track, &voters));
+    for (uint32_t i = 0; track->steps[i].kind != STEP_ENACT; i++) {
+        TRY(check_step(context, file, track, i));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
+    for (uint32_t i = 0; i < track->step_count; i++) {
         if (track->steps[i].kind == STEP_VOTE) {
-            code = check_powers(context, file, &track->steps[i]);
+            TRY(check_powers(context, file, &track->steps[i]));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -29,18 +29,12 @@ enum conclave_code constitution_load(struct kv_transaction *transaction, uint32_
 {
     struct key key;
     struct slice value;
-    enum conclave_code code = CONCLAVE_OK;
     if (version == 0) {
         key_begin(&key, KEY_CONSTITUTION);
-        code = store_get_u32(transaction, &key, &version);
+        TRY(store_get_u32(transaction, &key, &version));
     }
-    if (code == CONCLAVE_OK) {
-        key_of_u32(&key, KEY_CONSTITUTION, version);
-        code = store_get(transaction, &key, &value);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    key_of_u32(&key, KEY_CONSTITUTION, version);
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t record_version = decode_u8(&decoder);
     constitution->version = version;
@@ -55,10 +49,7 @@ enum conclave_code constitution_load_part(struct kv_transaction *transaction, ui
     struct key key;
     struct slice value;
     part_key(&key, version, part);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     if (value.size == 0 || value.data[0] != CONSTITUTION_VERSION) {
         return CONCLAVE_CORRUPT;
     }
@@ -83,16 +74,10 @@ enum conclave_code constitution_save(struct machine_context *context,
     ASSERT(constitution->version > 0);
     struct key key;
     key_begin(&key, KEY_CONSTITUTION);
-    enum conclave_code code = store_put_u32(context->transaction, &key, constitution->version);
-    if (code == CONCLAVE_OK) {
-        constitution_encode(record_begin(context, CONSTITUTION_VERSION), constitution);
-        key_of_u32(&key, KEY_CONSTITUTION, constitution->version);
-        code = store_put(context->transaction, &key, &context->record);
-    }
-    if (code == CONCLAVE_OK) {
-        code = save_part(context, constitution->version, CONSTITUTION_FILE, file);
-    }
-    return code == CONCLAVE_OK
-               ? save_part(context, constitution->version, CONSTITUTION_SOURCE, source)
-               : code;
+    TRY(store_put_u32(context->transaction, &key, constitution->version));
+    constitution_encode(record_begin(context, CONSTITUTION_VERSION), constitution);
+    key_of_u32(&key, KEY_CONSTITUTION, constitution->version);
+    TRY(store_put(context->transaction, &key, &context->record));
+    TRY(save_part(context, constitution->version, CONSTITUTION_FILE, file));
+    return save_part(context, constitution->version, CONSTITUTION_SOURCE, source);
 }

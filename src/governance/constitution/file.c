@@ -122,12 +122,10 @@ static enum conclave_code check_sections(struct machine_context *context, struct
         {"tracks", file->tracks, LIMIT_CONSTITUTION_ITEMS},
         {"meetings", file->meetings, LIMIT_CONSTITUTION_ITEMS},
     };
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; code == CONCLAVE_OK && i < COUNT_OF(sections); i++) {
-        code =
-            check_section(context, file, sections[i].name, sections[i].map, sections[i].count_max);
+    for (size_t i = 0; i < COUNT_OF(sections); i++) {
+        TRY(check_section(context, file, sections[i].name, sections[i].map, sections[i].count_max));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 #define FIELD(name_, type_, required_, member_)                                   \
@@ -147,11 +145,7 @@ static enum conclave_code read_recovery(struct machine_context *context, struct 
         return CONCLAVE_OK;
     }
     place_text(&file->place, 0, "recovery");
-    enum conclave_code code =
-        codec_decode_map(file->recovery, fields, COUNT_OF(fields), true, file, &context->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(file->recovery, fields, COUNT_OF(fields), true, file, &context->error));
     if (file->recovery_officers < 1 || file->recovery_officers > LIMIT_RECOVERY_OFFICERS) {
         place_text(&file->place, 1, "officers");
         return refuse(context, REFUSAL_FILE_RECOVERY_OFFICERS, .got = file->recovery_officers,
@@ -184,20 +178,15 @@ enum conclave_code file_read(struct machine_context *context, const msgpack_obje
         FIELD("meetings", MAP, false, meetings),
     };
     *file = (struct file){.map = map, .second_call_ms = DEFAULT_SECOND_CALL_MS};
-    enum conclave_code code =
-        codec_decode_map(map, fields, COUNT_OF(fields), true, file, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "title", file->title, 1, LIMIT_TITLE_BYTES);
-    }
-    if (code == CONCLAVE_OK && (file->second_call_ms < LIMIT_SECOND_CALL_LEAST_MS ||
-                                file->second_call_ms > LIMIT_SECOND_CALL_MOST_MS)) {
+    TRY(codec_decode_map(map, fields, COUNT_OF(fields), true, file, &context->error));
+    TRY(check_text(context, "title", file->title, 1, LIMIT_TITLE_BYTES));
+    if (file->second_call_ms < LIMIT_SECOND_CALL_LEAST_MS ||
+        file->second_call_ms > LIMIT_SECOND_CALL_MOST_MS) {
         place_text(&file->place, 0, "second_call");
         return refuse(context, REFUSAL_FILE_SECOND_CALL, .got_ms = file->second_call_ms);
     }
-    if (code == CONCLAVE_OK) {
-        code = read_recovery(context, file);
-    }
-    return code == CONCLAVE_OK ? check_sections(context, file) : code;
+    TRY(read_recovery(context, file));
+    return check_sections(context, file);
 }
 
 /* --- Refusals --- */

@@ -58,34 +58,32 @@ static enum conclave_code check_vote(struct machine_context *context, struct fil
     const struct tally_rule *rule = &found.policy.rule;
     enum conclave_code code = policy_load(context->transaction, step->policy, 0, &found);
     file_place_step(file, step, "policy");
-    if (code == CONCLAVE_OK && rule->method == TALLY_STV && file_get(group, "cap") != NULL) {
+    TRY(code);
+    if (rule->method == TALLY_STV && file_get(group, "cap") != NULL) {
         return refuse(context, REFUSAL_GROUP_CAP_WITH_STV, .group = track->elects_group);
     }
-    return code == CONCLAVE_OK && (rule->has_veto || rule->has_experts) &&
-                   file_seats(file, &elected) > 1
+    return (rule->has_veto || rule->has_experts) && file_seats(file, &elected) > 1
                ? refuse(context, REFUSAL_FILE_ELECTION_POLICY, .policy = step->policy,
                         .group = track->elects_group)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code file_election_check(struct machine_context *context, struct file *file,
                                        struct slice id, const struct track *track)
 {
-    enum conclave_code code = check_keys(context, file, id);
-    if (code == CONCLAVE_OK) {
-        code = check_group(context, file, id, track);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track_find_enact(track); i++) {
+    TRY(check_keys(context, file, id));
+    TRY(check_group(context, file, id, track));
+    for (uint32_t i = 0; i < track_find_enact(track); i++) {
         const struct track_step *step = &track->steps[i];
         uint32_t if_late = track_route(track, i, ROUTE_LATE);
         file_place_step(file, step, "late");
         if (step->kind == STEP_VOTE) {
-            code = check_vote(context, file, track, step);
+            TRY(check_vote(context, file, track, step));
         } else if (step->kind == STEP_DISCUSSION && if_late >= track->step_count) {
-            code = refuse(context, REFUSAL_ELECTION_DISCUSSION, .step = step->name);
+            return refuse(context, REFUSAL_ELECTION_DISCUSSION, .step = step->name);
         } else if (if_late == ROUTE_DEFAULT) {
-            code = refuse(context, REFUSAL_FILE_ELECTION_LATE, .step = step->name);
+            return refuse(context, REFUSAL_FILE_ELECTION_LATE, .step = step->name);
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }

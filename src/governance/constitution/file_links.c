@@ -140,10 +140,7 @@ static enum conclave_code read_taken(struct linking *linking, struct slice id, s
 {
     struct track_version found;
     const struct track *track = &found.track;
-    enum conclave_code code = load(linking->context, id, &found);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(load(linking->context, id, &found));
     *taken = (struct taken){.is_read = true,
                             .attaches = track->attaches,
                             .move_to = track->move_to,
@@ -206,12 +203,12 @@ static enum conclave_code check_main_vote(struct linking *linking, uint32_t from
     struct track_version found;
     enum conclave_code code = load(context, id, &found);
     linking->measures[vote] |= taken->measures;
-    if (code == CONCLAVE_OK && taken->measures != 0) {
-        code = check_measures(context, &track->steps[vote], &found.track);
+    TRY(code);
+    if (taken->measures != 0) {
+        TRY(check_measures(context, &track->steps[vote], &found.track));
     }
-    return code == CONCLAVE_OK && track->amends
-               ? amendable_check_taken(context, track, from, id, &found.track)
-               : code;
+    return track->amends ? amendable_check_taken(context, track, from, id, &found.track)
+                         : CONCLAVE_OK;
 }
 
 static enum conclave_code check_taken(struct linking *linking, uint32_t from, struct slice id)
@@ -220,9 +217,8 @@ static enum conclave_code check_taken(struct linking *linking, uint32_t from, st
     const struct track *track = linking->ways.track;
     const struct track_step *step = &track->steps[from];
     struct taken *taken = &linking->taken[file_position(linking->file->tracks, id)];
-    enum conclave_code code = taken->is_read ? CONCLAVE_OK : read_taken(linking, id, taken);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (!taken->is_read) {
+        TRY(read_taken(linking, id, taken));
     }
     if (taken->attaches == ATTACHES_NONE) {
         return refuse(context, REFUSAL_FILE_TAKES_PLAIN, .step = step->name, .value = id);
@@ -235,9 +231,9 @@ static enum conclave_code check_taken(struct linking *linking, uint32_t from, st
     }
     linking->ways.optioned |= taken->attaches == ATTACHES_OPTION ? WAYS_STEP(from) : 0;
     if (taken->attaches == ATTACHES_MOVE) {
-        code = add_move(linking, from, id, taken->move_to);
+        TRY(add_move(linking, from, id, taken->move_to));
     }
-    return code == CONCLAVE_OK ? check_main_vote(linking, from, id, taken) : code;
+    return check_main_vote(linking, from, id, taken);
 }
 
 static enum conclave_code check_takes(struct linking *linking, uint32_t from)
@@ -249,12 +245,11 @@ static enum conclave_code check_takes(struct linking *linking, uint32_t from)
         return refuse(linking->context, REFUSAL_FILE_TAKES_ENACTED, .step = step->name);
     }
     const uint32_t depth = place->depth;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < step->takes.count; i++) {
+    for (uint32_t i = 0; i < step->takes.count; i++) {
         place_index(place, depth, i);
-        code = check_taken(linking, from, step->takes.items[i]);
+        TRY(check_taken(linking, from, step->takes.items[i]));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- All tracks --- */
@@ -297,33 +292,31 @@ static enum conclave_code check_track(struct linking *linking, const struct trac
     ways_init(&linking->ways, track);
     memset(linking->measures, 0, sizeof linking->measures);
     place_entry(&file->place, "tracks", linking->id);
-    enum conclave_code code = check_own_keys(linking);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
-        code = track->steps[i].takes.count > 0 ? check_takes(linking, i) : CONCLAVE_OK;
+    TRY(check_own_keys(linking));
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        if (track->steps[i].takes.count > 0) {
+            TRY(check_takes(linking, i));
+        }
     }
-    if (code == CONCLAVE_OK && track->elects_group.size > 0 && linking->ways.optioned == 0) {
+    if (track->elects_group.size > 0 && linking->ways.optioned == 0) {
         place_text(&file->place, 2, "steps");
         return refuse(context, REFUSAL_FILE_ELECTION_CANDIDATES, .track = linking->id);
     }
-    if (code == CONCLAVE_OK) {
-        code = ways_check(context, file, &linking->ways);
-    }
-    return code == CONCLAVE_OK && track->amends ? amendable_check(context, file, linking->id, track)
-                                                : code;
+    TRY(ways_check(context, file, &linking->ways));
+    return track->amends ? amendable_check(context, file, linking->id, track) : CONCLAVE_OK;
 }
 
 enum conclave_code file_links_check(struct machine_context *context, struct file *file)
 {
     struct linking linking = {.context = context, .file = file};
-    enum conclave_code code = CONCLAVE_OK;
     ASSERT(file_count(file->tracks) <= LIMIT_CONSTITUTION_ITEMS);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(file->tracks); i++) {
+    for (uint32_t i = 0; i < file_count(file->tracks); i++) {
         struct track_version found;
         linking.id = file_name(file->tracks, i);
-        code = load(context, linking.id, &found);
-        code = code == CONCLAVE_OK ? check_track(&linking, &found.track) : code;
+        TRY(load(context, linking.id, &found));
+        TRY(check_track(&linking, &found.track));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(file->tracks); i++) {
+    for (uint32_t i = 0; i < file_count(file->tracks); i++) {
         struct slice move_to;
         if (!linking.taken[i].is_read &&
             file_track_attaches(&file->tracks->via.map.ptr[i].val, &move_to) != ATTACHES_NONE) {
@@ -332,5 +325,5 @@ enum conclave_code file_links_check(struct machine_context *context, struct file
                           .track = file_name(file->tracks, i));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -56,10 +56,7 @@ static enum conclave_code read_route(struct reading *reading, uint32_t index)
     enum route_end end;
     file_place_step(reading->file, step, "routes");
     place_key(&reading->file->place, reading->file->place.depth, name);
-    enum conclave_code code = read_end(reading, name, &end);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(read_end(reading, name, &end));
     if (step_route_written(step, end) != ROUTE_DEFAULT) {
         return refuse(context, REFUSAL_FILE_NAME_TWICE, .kind = slice_of_text("routes"),
                       .value = name);
@@ -132,17 +129,16 @@ static enum conclave_code read_discussion(struct reading *reading)
                       .field = slice_of_text("quiet"), .got_ms = step->quiet_ms,
                       .limit_ms = step->within_ms);
     }
-    enum conclave_code code = CONCLAVE_OK;
     if (keys->concerns != NULL) {
         file_place_step(reading->file, step, "concerns");
-        code = file_read_groups(context, reading->file, "concerns", keys->concerns, NULL,
-                                &step->concerns);
+        TRY(file_read_groups(context, reading->file, "concerns", keys->concerns, NULL,
+                             &step->concerns));
     }
-    if (code == CONCLAVE_OK && keys->takes != NULL) {
+    if (keys->takes != NULL) {
         file_place_step(reading->file, step, "takes");
-        code = file_read_tracks(context, reading->file, "takes", keys->takes, &step->takes);
+        TRY(file_read_tracks(context, reading->file, "takes", keys->takes, &step->takes));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- The step --- */
@@ -189,14 +185,15 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
                                           : codec_decode_map(map, fields, COUNT_OF(fields), false,
                                                              &reading.keys, &context->error);
     step->attempts = (uint32_t)reading.keys.attempts;
-    if (code == CONCLAVE_OK && step->kind == STEP_REVIEW) {
-        code = read_review(&reading);
+    TRY(code);
+    if (step->kind == STEP_REVIEW) {
+        TRY(read_review(&reading));
     }
-    if (code == CONCLAVE_OK && step->kind == STEP_DISCUSSION) {
-        code = read_discussion(&reading);
+    if (step->kind == STEP_DISCUSSION) {
+        TRY(read_discussion(&reading));
     }
-    if (code == CONCLAVE_OK && reading.keys.meeting != NULL) {
-        code = read_meeting(&reading);
+    if (reading.keys.meeting != NULL) {
+        TRY(read_meeting(&reading));
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(reading.keys.routes); i++) {
         code = read_route(&reading, i);

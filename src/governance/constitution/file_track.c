@@ -81,8 +81,8 @@ enum conclave_code file_read_groups(struct machine_context *context, const struc
                                     const char *key, const msgpack_object *array,
                                     const char *special, struct labels *groups)
 {
-    enum conclave_code code = labels_parse(context, key, array, LABELS_MAX, groups);
-    return code == CONCLAVE_OK ? check_groups(context, file, groups, special) : code;
+    TRY(labels_parse(context, key, array, LABELS_MAX, groups));
+    return check_groups(context, file, groups, special);
 }
 
 typedef enum conclave_code check_name(struct machine_context *context, const struct file *file,
@@ -94,9 +94,8 @@ static enum conclave_code read_names(struct machine_context *context, struct fil
                                      check_name *check, struct labels *names)
 {
     const uint32_t depth = file->place.depth;
-    enum conclave_code code = CONCLAVE_OK;
     ASSERT(names->count == 0 && array->via.array.size <= LABELS_MAX);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < array->via.array.size; i++) {
+    for (uint32_t i = 0; i < array->via.array.size; i++) {
         struct slice name;
         place_index(&file->place, depth, i);
         if (codec_get_string(&array->via.array.ptr[i], &name) != CONCLAVE_OK) {
@@ -106,9 +105,9 @@ static enum conclave_code read_names(struct machine_context *context, struct fil
             return refuse(context, REFUSAL_LABEL_TWICE, .field = slice_of_text(key), .label = name);
         }
         names->items[names->count++] = name;
-        code = check(context, file, name);
+        TRY(check(context, file, name));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code check_may(struct machine_context *context, const struct file *file,
@@ -151,30 +150,29 @@ static enum conclave_code read_lists(struct reading *reading)
     struct file *file = reading->file;
     struct track *track = reading->track;
     const struct track_map *map = &reading->map;
-    enum conclave_code code = CONCLAVE_OK;
     track->from =
         (struct labels){1, {slice_of_text(track->admits ? GROUP_APPLICANTS : GROUP_MEMBERS)}};
     if (map->from != NULL) {
         enter(reading, "from");
-        code = map->from->via.array.size == 0
-                   ? refuse(context, REFUSAL_FILE_NOBODY, .field = slice_of_text("from"))
-                   : file_read_groups(context, file, "from", map->from, GROUP_APPLICANTS,
-                                      &track->from);
+        if (map->from->via.array.size == 0) {
+            return refuse(context, REFUSAL_FILE_NOBODY, .field = slice_of_text("from"));
+        }
+        TRY(file_read_groups(context, file, "from", map->from, GROUP_APPLICANTS, &track->from));
     }
-    if (code == CONCLAVE_OK && map->managers != NULL) {
+    if (map->managers != NULL) {
         enter(reading, "managers");
-        code = file_read_groups(context, file, "managers", map->managers, GROUP_AUTHOR,
-                                &track->managers);
+        TRY(file_read_groups(context, file, "managers", map->managers, GROUP_AUTHOR,
+                             &track->managers));
     }
-    if (code == CONCLAVE_OK && map->may != NULL) {
+    if (map->may != NULL) {
         enter(reading, "may");
-        code = read_names(context, file, "may", map->may, check_may, &track->may);
+        TRY(read_names(context, file, "may", map->may, check_may, &track->may));
     }
-    if (code == CONCLAVE_OK && map->repeal != NULL) {
+    if (map->repeal != NULL) {
         enter(reading, "repeal");
-        code = file_read_tracks(context, file, "repeal", map->repeal, &track->repeal);
+        TRY(file_read_tracks(context, file, "repeal", map->repeal, &track->repeal));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Fixed effects --- */
@@ -311,10 +309,7 @@ static enum conclave_code check_policies(struct reading *reading, const struct t
 static enum conclave_code read_deciders(struct reading *reading, struct track_step *step)
 {
     file_place_step(reading->file, step, "by");
-    enum conclave_code code = check_groups(reading->context, reading->file, &step->classes, NULL);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_groups(reading->context, reading->file, &step->classes, NULL));
     if (labels_have(&step->classes, slice_of_text(GROUP_MEMBERS))) {
         step->classes.count = 0;
     }
@@ -333,9 +328,9 @@ static enum conclave_code read_deciders(struct reading *reading, struct track_st
     }
     if (step->kind == STEP_VOTE) {
         file_place_step(reading->file, step, NULL);
-        code = track_check_hiding(reading->context, step, seats - (reading->map.recuse ? 1 : 0));
+        TRY(track_check_hiding(reading->context, step, seats - (reading->map.recuse ? 1 : 0)));
     }
-    return code == CONCLAVE_OK ? check_policies(reading, step) : code;
+    return check_policies(reading, step);
 }
 
 /* Returns the index after the last step of a kind, or 0 if the track has none. */
@@ -405,26 +400,23 @@ static enum conclave_code complete_steps(struct reading *reading)
 static enum conclave_code read_steps(struct reading *reading, const msgpack_object *steps)
 {
     struct track *track = reading->track;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < steps->via.array.size; i++) {
+    for (uint32_t i = 0; i < steps->via.array.size; i++) {
         enter(reading, "steps");
         place_index(&reading->file->place, IN_TRACK + 1, i);
-        code = track_parse_step(reading->context, &steps->via.array.ptr[i], track);
+        TRY(track_parse_step(reading->context, &steps->via.array.ptr[i], track));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
-        code = read_deciders(reading, &track->steps[i]);
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        TRY(read_deciders(reading, &track->steps[i]));
     }
-    if (code == CONCLAVE_OK) {
-        code = complete_steps(reading);
-    }
+    TRY(complete_steps(reading));
     /* If complete_steps has added the step `enact`, the file has no map for it. */
     bool is_added = track->step_count > steps->via.array.size;
-    for (uint32_t i = 0, written = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
+    for (uint32_t i = 0, written = 0; i < track->step_count; i++) {
         bool has_map = !is_added || track->steps[i].kind != STEP_ENACT;
-        code = file_step_read(reading->context, reading->file,
-                              has_map ? &steps->via.array.ptr[written++] : NULL, track, i);
+        TRY(file_step_read(reading->context, reading->file,
+                           has_map ? &steps->via.array.ptr[written++] : NULL, track, i));
     }
-    return code == CONCLAVE_OK ? ways_check_routes(reading->context, reading->file, track) : code;
+    return ways_check_routes(reading->context, reading->file, track);
 }
 
 /* --- The track --- */
@@ -470,16 +462,15 @@ static enum conclave_code decode(struct reading *reading, const msgpack_object *
         FIELD("categories", ANY, other, 0, 0),
         FIELD("steps", ANY, other, 0, 0),
     };
-    enum conclave_code code = check_id(reading->context, "tracks", reading->id);
-    if (code == CONCLAVE_OK && slice_is_text(reading->id, TRACK_DIRECT)) {
+    TRY(check_id(reading->context, "tracks", reading->id));
+    if (slice_is_text(reading->id, TRACK_DIRECT)) {
         return refuse(reading->context, REFUSAL_TRACK_DIRECT);
     }
-    if (code == CONCLAVE_OK && map->type != MSGPACK_OBJECT_MAP) {
+    if (map->type != MSGPACK_OBJECT_MAP) {
         return refuse(reading->context, REFUSAL_FIELD_NOT_MAP, .field = reading->id);
     }
-    return code == CONCLAVE_OK ? codec_decode_map(map, fields, COUNT_OF(fields), true,
-                                                  &reading->map, &reading->context->error)
-                               : code;
+    return codec_decode_map(map, fields, COUNT_OF(fields), true, &reading->map,
+                            &reading->context->error);
 }
 
 enum conclave_code file_track_read(struct machine_context *context, struct file *file,

@@ -205,10 +205,7 @@ static enum conclave_code check_policy(struct machine_context *context, const st
 {
     struct policy_version found;
     const struct policy *policy = &found.policy;
-    enum conclave_code code = policy_load(context->transaction, id, 0, &found);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(policy_load(context->transaction, id, 0, &found));
     if (has_options && policy->rule.method == TALLY_YESNO) {
         return refuse(context, REFUSAL_FILE_POLICY_SINGLE, .step = step->name, .policy = id);
     }
@@ -248,16 +245,15 @@ enum conclave_code ways_check(struct machine_context *context, struct file *file
     if (walk.has_fault && track->attaches != ATTACHES_OPTION) {
         return refuse_way(context, file, track, &walk.fault);
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
+    for (uint32_t i = 0; i < track->step_count; i++) {
         const struct track_step *step = &track->steps[i];
         if ((walk.reached & WAYS_STEP(i)) == 0) {
             file_place_step(file, step, NULL);
             return refuse(context, REFUSAL_FILE_STEP_UNREACHED, .step = step->name);
         }
         if (step->kind == STEP_VOTE) {
-            code = check_vote(context, file, step, (walk.with_options & WAYS_STEP(i)) != 0);
+            TRY(check_vote(context, file, step, (walk.with_options & WAYS_STEP(i)) != 0));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -28,11 +28,8 @@ static enum conclave_code write_refusal(struct buffer *buffer, const struct refu
     char sentence[REFUSAL_SENTENCE_BYTES];
     struct refusal_details details;
     struct codec_tree tree;
-    enum conclave_code code = codec_parse(&tree, slice_of(refusal->details, refusal->size));
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = refusal_unpack(&tree.root, &details);
+    TRY(codec_parse(&tree, slice_of(refusal->details, refusal->size)));
+    enum conclave_code code = refusal_unpack(&tree.root, &details);
     ASSERT(code == CONCLAVE_OK); /* refusal_pack has packed the details */
     refusal_write_sentence(sentence, sizeof sentence, refusal->reason, &details);
     codec_tree_close(&tree);
@@ -49,12 +46,9 @@ enum conclave_code query_constitution_check(const struct query *query)
 {
     struct constitution_check_params params;
     struct codec_error error = {.text = ""};
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     struct adoption adoption = {.map = params.file, .author = slice_of_text("")};
-    code = trial_of_query(query, constitution_adopt, &adoption, &error);
+    enum conclave_code code = trial_of_query(query, constitution_adopt, &adoption, &error);
     if (store_failed(code)) {
         return code;
     }
@@ -110,12 +104,9 @@ enum conclave_code query_constitution_get(const struct query *query)
     struct constitution_get_params params;
     struct constitution constitution;
     struct slice file, source;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     uint32_t version = params.version > UINT32_MAX ? UINT32_MAX : (uint32_t)params.version;
-    code = constitution_load(query->transaction, version, &constitution);
+    enum conclave_code code = constitution_load(query->transaction, version, &constitution);
     if (code == CONCLAVE_NOT_FOUND && version > 0) {
         return query_refuse(query, code, "the constitution has no version %" PRIu64,
                             params.version);
@@ -123,17 +114,10 @@ enum conclave_code query_constitution_get(const struct query *query)
     if (code == CONCLAVE_NOT_FOUND) {
         return query_refuse(query, code, "the cluster has no constitution");
     }
-    if (code == CONCLAVE_OK) {
-        code = constitution_load_part(query->transaction, constitution.version, CONSTITUTION_FILE,
-                                      &file);
-    }
-    if (code == CONCLAVE_OK) {
-        code = constitution_load_part(query->transaction, constitution.version, CONSTITUTION_SOURCE,
-                                      &source);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(constitution_load_part(query->transaction, constitution.version, CONSTITUTION_FILE, &file));
+    TRY(constitution_load_part(query->transaction, constitution.version, CONSTITUTION_SOURCE,
+                               &source));
     query_begin_shape(query, VERSION_PAIRS + 2);
     code = write_pairs(query, &constitution, query->answer);
     codec_write_text(query->answer, "file");
@@ -152,9 +136,9 @@ static enum conclave_code fill_page(const struct query *query, uint32_t after, s
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
         }
         codec_write_map(&page->item, VERSION_PAIRS);
-        code = write_pairs(query, &constitution, &page->item);
-        if (code != CONCLAVE_OK || !page_claim_item(page)) {
-            return code;
+        TRY(write_pairs(query, &constitution, &page->item));
+        if (!page_claim_item(page)) {
+            return CONCLAVE_OK;
         }
     }
     return CONCLAVE_OK;
@@ -165,13 +149,10 @@ enum conclave_code query_constitution_list(const struct query *query)
     struct constitution_list_params params;
     struct page page;
     uint64_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    code = code == CONCLAVE_OK ? query_read_after(query, params.after, UINT32_MAX, &after) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_read_after(query, params.after, UINT32_MAX, &after));
     page_open(&page, params.limit);
-    code = fill_page(query, (uint32_t)after, &page);
+    enum conclave_code code = fill_page(query, (uint32_t)after, &page);
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);
     }
