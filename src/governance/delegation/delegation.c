@@ -102,8 +102,8 @@ enum conclave_code delegation_load(struct kv_transaction *transaction,
     struct slice value;
     delegation_key(&key, scope, member);
     delegation->member = member;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? decode(value, delegation) : code;
+    TRY(store_get(transaction, &key, &value));
+    return decode(value, delegation);
 }
 
 enum conclave_code delegation_find_from(struct kv_transaction *transaction,
@@ -117,10 +117,7 @@ enum conclave_code delegation_find_from(struct kv_transaction *transaction,
     delegation_key(&from, scope, member);
     key_begin(&prefix, KEY_DELEGATION);
     delegation_key_scope(&prefix, scope);
-    enum conclave_code code = kv_seek(transaction, key_slice(&from), &found, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(kv_seek(transaction, key_slice(&from), &found, &value));
     if (!key_starts(found, &prefix)) {
         return CONCLAVE_NOT_FOUND;
     }
@@ -163,10 +160,8 @@ enum conclave_code delegation_list_next(struct kv_transaction *transaction, stru
                                         struct delegation *delegation)
 {
     struct slice rest;
-    enum conclave_code code = scan_next(transaction, scan, &rest, NULL);
-    return code == CONCLAVE_OK
-               ? delegation_read(transaction, space, member, rest, scope, delegation)
-               : code;
+    TRY(scan_next(transaction, scan, &rest, NULL));
+    return delegation_read(transaction, space, member, rest, scope, delegation);
 }
 
 enum conclave_code delegation_has_effect(struct kv_transaction *transaction,
@@ -196,14 +191,12 @@ enum conclave_code delegation_remove(struct machine_context *context,
     }
     if (delegation.to != 0) {
         to_key(&key, scope, delegation.to, member);
-        code = store_remove(context->transaction, &key);
+        TRY(store_remove(context->transaction, &key));
     }
-    if (code == CONCLAVE_OK) {
-        of_key(&key, scope, member);
-        code = store_remove(context->transaction, &key);
-    }
+    of_key(&key, scope, member);
+    TRY(store_remove(context->transaction, &key));
     delegation_key(&key, scope, member);
-    return code == CONCLAVE_OK ? store_remove(context->transaction, &key) : code;
+    return store_remove(context->transaction, &key);
 }
 
 enum conclave_code delegation_save(struct machine_context *context,
@@ -219,22 +212,18 @@ enum conclave_code delegation_save(struct machine_context *context,
     } else if (code == CONCLAVE_NOT_FOUND) {
         code = CONCLAVE_OK;
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     struct buffer *record = record_begin(context, DELEGATION_VERSION);
     delegation_encode(record, delegation);
     delegation_key(&key, scope, delegation->member);
-    code = store_put(context->transaction, &key, record);
-    if (code == CONCLAVE_OK) {
-        of_key(&key, scope, delegation->member);
-        code = store_put_empty(context->transaction, &key);
-    }
-    if (code == CONCLAVE_OK && delegation->to != 0) {
+    TRY(store_put(context->transaction, &key, record));
+    of_key(&key, scope, delegation->member);
+    TRY(store_put_empty(context->transaction, &key));
+    if (delegation->to != 0) {
         to_key(&key, scope, delegation->to, delegation->member);
-        code = store_put_empty(context->transaction, &key);
+        TRY(store_put_empty(context->transaction, &key));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code delegation_end_all(struct machine_context *context, uint32_t member)

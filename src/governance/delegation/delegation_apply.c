@@ -78,10 +78,7 @@ static enum conclave_code check_due(struct machine_context *context, const struc
     while ((code = scan_next(context->transaction, &scan, &rest, &id)) == CONCLAVE_OK &&
            (waiting || load_be64(rest.data) <= now_ms)) {
         struct poll *poll;
-        code = poll_hold(context, id, &poll);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(poll_hold(context, id, &poll));
         /* A poll that is due before its deadline is settled, and does not prevent the change.
          * Nor does a hidden poll that has frozen its delegations. */
         if (now_ms > poll->closes_at_ms && !poll_awaits_trustees(poll) &&
@@ -146,11 +143,11 @@ static enum conclave_code make_room(struct machine_context *context,
     if (code != CONCLAVE_NOT_FOUND) {
         return code; /* the new delegation replaces `earlier`, so it needs no space */
     }
-    code = count_alive(context, member, false, &count);
-    if (code == CONCLAVE_OK && count >= LIMIT_DELEGATIONS) {
+    TRY(count_alive(context, member, false, &count));
+    if (count >= LIMIT_DELEGATIONS) {
         return refuse(context, REFUSAL_DELEGATIONS_FULL, .limit = LIMIT_DELEGATIONS);
     }
-    return code == CONCLAVE_OK ? count_alive(context, member, true, &count) : code;
+    return count_alive(context, member, true, &count);
 }
 
 /* Finds the delegate, who must be another active member. */
@@ -217,13 +214,10 @@ enum conclave_code delegation_apply_set(struct machine_context *context,
         code = find_delegate(context, command, to, &delegation.to);
     }
     delegation.until_ms = body.until_ms;
-    if (code == CONCLAVE_OK) {
-        code = make_room(context, &scope, command->author);
-    }
-    if (code == CONCLAVE_OK) {
-        code = delegation_save(context, &scope, &delegation);
-    }
-    return code == CONCLAVE_OK ? emit(context, command, &scope, to) : code;
+    TRY(code);
+    TRY(make_room(context, &scope, command->author));
+    TRY(delegation_save(context, &scope, &delegation));
+    return emit(context, command, &scope, to);
 }
 
 /* --- delegation.end --- */
@@ -234,13 +228,8 @@ enum conclave_code delegation_apply_end(struct machine_context *context,
     struct delegation_end_body body = {0};
     struct delegation_scope scope = {.kind = DELEGATION_ALL, .id = slice_of("", 0)};
     struct delegation delegation;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = check_closing(context);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(check_closing(context));
     if (body.poll.data != NULL && body.category.data != NULL) {
         return refuse(context, REFUSAL_DELEGATION_SCOPES);
     }
@@ -249,14 +238,14 @@ enum conclave_code delegation_apply_end(struct machine_context *context,
         scope = (struct delegation_scope){.kind = is_poll ? DELEGATION_POLL : DELEGATION_CATEGORY,
                                           .id = is_poll ? body.poll : body.category};
     }
-    code = scope.id.size > LIMIT_ID_BYTES
-               ? CONCLAVE_NOT_FOUND
-               : delegation_load(context->transaction, &scope, command->author, &delegation);
+    enum conclave_code code =
+        scope.id.size > LIMIT_ID_BYTES
+            ? CONCLAVE_NOT_FOUND
+            : delegation_load(context->transaction, &scope, command->author, &delegation);
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_DELEGATION_MISSING, .member = command->envelope->author);
     }
-    if (code == CONCLAVE_OK) {
-        code = delegation_remove(context, &scope, command->author);
-    }
-    return code == CONCLAVE_OK ? emit(context, command, &scope, slice_of("", 0)) : code;
+    TRY(code);
+    TRY(delegation_remove(context, &scope, command->author));
+    return emit(context, command, &scope, slice_of("", 0));
 }

@@ -38,22 +38,19 @@ static enum conclave_code write_delegation(const struct query *query, void *cont
     struct member member;
     struct slice none = slice_of("", 0);
     bool has_effect = false;
-    enum conclave_code code = delegation_read(query->transaction, listing->space, listing->member,
-                                              rest, &scope, &delegation);
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, delegation.member, &member);
-    }
-    if (code == CONCLAVE_OK) {
-        set_place(listing, member.id, &scope);
-        code = delegation_has_effect(query->transaction, &scope, &delegation, listing->now_ms,
-                                     &has_effect);
-    }
-    if (code != CONCLAVE_OK || !has_effect) {
-        return code;
+    TRY(delegation_read(query->transaction, listing->space, listing->member, rest, &scope,
+                        &delegation));
+    TRY(member_load(query->transaction, delegation.member, &member));
+    set_place(listing, member.id, &scope);
+    TRY(delegation_has_effect(query->transaction, &scope, &delegation, listing->now_ms,
+                              &has_effect));
+    if (!has_effect) {
+        return CONCLAVE_OK;
     }
     codec_write_map(item, DELEGATION_PAIRS);
     pair_string(item, "place", buffer_slice(&listing->place));
     pair_string(item, "member", member.id);
+    enum conclave_code code = CONCLAVE_OK;
     if (delegation.to != 0) {
         code = member_load(query->transaction, delegation.to, &member);
     }
@@ -83,16 +80,14 @@ static enum conclave_code start_after(const struct query *query, const struct li
                             "after \"%.*s\" is not the place of a delegation",
                             TEXT_ARGUMENTS(after));
     }
-    enum conclave_code code = query_member_number(query, slice_of(after.data, size), &member);
-    if (code == CONCLAVE_OK) {
-        struct key key = scan->prefix;
-        if (listing->space == KEY_DELEGATION_TO) {
-            key_u32(&key, member);
-        }
-        delegation_key_scope(&key, &scope);
-        scan_after(scan, &key);
+    TRY(query_member_number(query, slice_of(after.data, size), &member));
+    struct key key = scan->prefix;
+    if (listing->space == KEY_DELEGATION_TO) {
+        key_u32(&key, member);
     }
-    return code;
+    delegation_key_scope(&key, &scope);
+    scan_after(scan, &key);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_delegation_list(const struct query *query)
@@ -100,28 +95,21 @@ enum conclave_code query_delegation_list(const struct query *query)
     struct delegation_list_params params;
     struct listing listing = {.space = KEY_DELEGATION_OF};
     struct scan scan;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && (params.member.data == NULL) == (params.to.data == NULL)) {
+    TRY(query_decode(query, &params));
+    if ((params.member.data == NULL) == (params.to.data == NULL)) {
         return query_refuse(query, CONCLAVE_BAD_REQUEST, "use either member or to");
     }
-    if (code == CONCLAVE_OK && params.member.data == NULL) {
+    if (params.member.data == NULL) {
         listing.space = KEY_DELEGATION_TO;
-        code = query_member_number(query, params.to, &listing.member);
-    } else if (code == CONCLAVE_OK) {
-        code = query_member_number(query, params.member, &listing.member);
+        TRY(query_member_number(query, params.to, &listing.member));
+    } else {
+        TRY(query_member_number(query, params.member, &listing.member));
     }
-    if (code == CONCLAVE_OK) {
-        code = query_now(query, &listing.now_ms);
-    }
-    if (code == CONCLAVE_OK) {
-        delegation_list_begin(&scan, listing.space, listing.member);
-        code = start_after(query, &listing, params.after, &scan);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_now(query, &listing.now_ms));
+    delegation_list_begin(&scan, listing.space, listing.member);
+    TRY(start_after(query, &listing, params.after, &scan));
     buffer_init(&listing.place, PLACE_BYTES);
-    code =
+    enum conclave_code code =
         query_list_matching(query, params.limit, &scan, write_delegation, &listing, &listing.place);
     buffer_close(&listing.place);
     return code;
