@@ -88,8 +88,8 @@ enum conclave_code comment_load(struct kv_transaction *transaction, uint64_t num
     struct slice value;
     key_of_u64(&key, KEY_COMMENT, number);
     comment->number = number;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? decode_record(value, comment) : code;
+    TRY(store_get(transaction, &key, &value));
+    return decode_record(value, comment);
 }
 
 enum conclave_code comment_load_copy(struct kv_transaction *transaction, uint64_t number,
@@ -99,10 +99,7 @@ enum conclave_code comment_load_copy(struct kv_transaction *transaction, uint64_
     struct slice value;
     key_of_u64(&key, KEY_COMMENT, number);
     comment->number = number;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     buffer_append(copy, value.data, value.size);
     return copy->status == CONCLAVE_OK ? decode_record(buffer_slice(copy), comment) : copy->status;
 }
@@ -129,10 +126,7 @@ enum conclave_code comment_text_load(struct kv_transaction *transaction, uint64_
     struct key key;
     struct slice value;
     text_key(&key, number, version);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t record_version = decode_u8(&decoder);
     comment_text_decode(&decoder, text);

@@ -58,20 +58,18 @@ static enum conclave_code check_reply(struct machine_context *context, uint64_t 
 static enum conclave_code check_add(struct machine_context *context,
                                     const struct comment_add_body *body, struct subject *subject)
 {
-    enum conclave_code code = subject_check(context, "on", body->on, subject);
-    if (code == CONCLAVE_OK && body->kind.data != NULL && comment_kind_from_name(body->kind) == 0) {
+    TRY(subject_check(context, "on", body->on, subject));
+    if (body->kind.data != NULL && comment_kind_from_name(body->kind) == 0) {
         return refuse(context, REFUSAL_COMMENT_KIND, .value = body->kind);
     }
-    if (code == CONCLAVE_OK) {
-        code = comment_check_text(context, "body", body->body);
+    TRY(comment_check_text(context, "body", body->body));
+    if (body->reply_to != SCHEMA_ABSENT) {
+        TRY(check_reply(context, body->reply_to, body->on));
     }
-    if (code == CONCLAVE_OK && body->reply_to != SCHEMA_ABSENT) {
-        code = check_reply(context, body->reply_to, body->on);
+    if (body->voter.data != NULL) {
+        TRY(check_voter(context, subject, body->voter));
     }
-    if (code == CONCLAVE_OK && body->voter.data != NULL) {
-        code = check_voter(context, subject, body->voter);
-    }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code send_added(struct machine_context *context, const struct comment *comment)
@@ -98,28 +96,19 @@ static enum conclave_code insert(struct machine_context *context, const struct c
 {
     struct discussion_counts counts;
     struct key key;
-    enum conclave_code code = discussion_count(context->transaction, subject, &counts);
-    if (code == CONCLAVE_OK) {
-        struct comment placed = *comment;
-        placed.place = counts.comments + counts.hidden + 1;
-        counts.comments++;
-        thread_key(&key, KEY_THREAD_COMMENT, subject);
-        thread_key_number(&key, placed.place);
-        code = comment_save(context, &placed);
-    }
-    if (code == CONCLAVE_OK) {
-        uint8_t number[8];
-        store_be64(number, comment->number);
-        code = kv_put(context->transaction, key_slice(&key), slice_of(number, sizeof number));
-    }
-    if (code == CONCLAVE_OK) {
-        code =
-            waiting_answered(context, subject, command->author, comment->author, comment->reply_to);
-    }
-    if (code == CONCLAVE_OK) {
-        code = waiting_begin(context, comment, &counts);
-    }
-    return code == CONCLAVE_OK ? thread_save(context, subject, &counts) : code;
+    TRY(discussion_count(context->transaction, subject, &counts));
+    struct comment placed = *comment;
+    placed.place = counts.comments + counts.hidden + 1;
+    counts.comments++;
+    thread_key(&key, KEY_THREAD_COMMENT, subject);
+    thread_key_number(&key, placed.place);
+    TRY(comment_save(context, &placed));
+    uint8_t number[8];
+    store_be64(number, comment->number);
+    TRY(kv_put(context->transaction, key_slice(&key), slice_of(number, sizeof number)));
+    TRY(waiting_answered(context, subject, command->author, comment->author, comment->reply_to));
+    TRY(waiting_begin(context, comment, &counts));
+    return thread_save(context, subject, &counts);
 }
 
 enum conclave_code comment_apply_add(struct machine_context *context, const struct command *command)
@@ -128,19 +117,10 @@ enum conclave_code comment_apply_add(struct machine_context *context, const stru
     struct subject subject;
     struct mentioned mentioned;
     uint64_t last;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = check_add(context, &body, &subject);
-    }
-    if (code == CONCLAVE_OK) {
-        code = mentioned_find(context, body.body, body.voter, command->author, &mentioned);
-    }
-    if (code == CONCLAVE_OK) {
-        code = comment_last(context->transaction, &last);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(check_add(context, &body, &subject));
+    TRY(mentioned_find(context, body.body, body.voter, command->author, &mentioned));
+    TRY(comment_last(context->transaction, &last));
     const struct comment comment = {
         .number = last + 1,
         .kind = body.kind.data == NULL ? COMMENT_PLAIN : comment_kind_from_name(body.kind),
@@ -155,16 +135,12 @@ enum conclave_code comment_apply_add(struct machine_context *context, const stru
         .text_index = context->index,
         .text_position = context->position,
         .text_ms = context->head.time_ms};
-    code = insert(context, command, &subject, &comment);
-    if (code == CONCLAVE_OK && subject.kind == SUBJECT_PROPOSAL) {
-        code = workflow_commented(context, subject.id, command->author);
+    TRY(insert(context, command, &subject, &comment));
+    if (subject.kind == SUBJECT_PROPOSAL) {
+        TRY(workflow_commented(context, subject.id, command->author));
     }
-    if (code == CONCLAVE_OK && subject.kind == SUBJECT_PROPOSAL &&
-        comment.kind == COMMENT_CONCERN) {
-        code = workflow_concern_raised(context, subject.id, comment.number, command->author);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (subject.kind == SUBJECT_PROPOSAL && comment.kind == COMMENT_CONCERN) {
+        TRY(workflow_concern_raised(context, subject.id, comment.number, command->author));
     }
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "comment");
@@ -195,12 +171,8 @@ static enum conclave_code edit(struct machine_context *context, const struct com
     edited.text_index = context->index;
     edited.text_position = context->position;
     edited.text_ms = context->head.time_ms;
-    if (code == CONCLAVE_OK) {
-        code = comment_save(context, &edited);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(comment_save(context, &edited));
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "version");
     codec_write_u64(&context->result, edited.versions);
@@ -213,15 +185,10 @@ enum conclave_code comment_apply_edit(struct machine_context *context,
     struct comment_edit_body body = {0};
     struct comment comment;
     struct buffer copy;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = comment_check_text(context, "body", body.body);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(comment_check_text(context, "body", body.body));
     buffer_init(&copy, KV_VALUE_BYTES);
-    code = comment_named(context, body.comment, &copy, &comment);
+    enum conclave_code code = comment_named(context, body.comment, &copy, &comment);
     if (code == CONCLAVE_OK && !slice_equal(comment.author, command->envelope->author) &&
         !MUTANT(anybody_edits_comment)) {
         code = refuse(context, REFUSAL_COMMENT_EDIT_BY_OTHER, .comment = comment.number,

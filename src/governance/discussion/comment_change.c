@@ -23,7 +23,6 @@ static enum conclave_code check_resolver(struct machine_context *context,
 {
     const struct subject subject = comment_subject(comment);
     struct member member;
-    enum conclave_code code = CONCLAVE_OK;
     bool author = slice_equal(comment->author, command->envelope->author);
     role_set roles = (role_set)(command->author_roles | (author ? ROLE_SET(ROLE_AUTHOR) : 0u));
     if (role_allows(command->rule, roles, false)) {
@@ -31,14 +30,11 @@ static enum conclave_code check_resolver(struct machine_context *context,
     }
     if (has_constitution(context) && change == CHANGE_RESOLVE && comment->kind == COMMENT_CONCERN &&
         subject.kind == SUBJECT_PROPOSAL) {
-        code = member_load(context->transaction, command->author, &member);
-        if (code == CONCLAVE_OK) {
-            code = manager_is(context->transaction, subject.id, &member, context->head.time_ms,
-                              manages);
-        }
+        TRY(member_load(context->transaction, command->author, &member));
+        TRY(manager_is(context->transaction, subject.id, &member, context->head.time_ms, manages));
     }
-    if (code != CONCLAVE_OK || *manages) {
-        return code;
+    if (*manages) {
+        return CONCLAVE_OK;
     }
     return refuse(
         context, has_constitution(context) ? REFUSAL_COMMENT_NOT_MANAGED : REFUSAL_COMMENT_BY_OTHER,
@@ -60,10 +56,7 @@ static enum conclave_code check_change(struct machine_context *context,
 {
     static const char *const already[] = {"hidden", "visible", "resolved", "open"};
     if (change == CHANGE_RESOLVE || change == CHANGE_REOPEN) {
-        enum conclave_code code = check_resolver(context, command, comment, change, manages);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(check_resolver(context, command, comment, change, manages));
         if (!comment_can_be_open(comment)) {
             return refuse(context, REFUSAL_COMMENT_NEVER_OPEN, .comment = comment->number,
                           .state = slice_of_text(comment_kind_name(comment->kind)));
@@ -106,17 +99,19 @@ static enum conclave_code report_concern(struct machine_context *context,
                                          const struct comment *comment, bool was_open)
 {
     struct slice proposal = comment_subject(comment).id;
-    enum conclave_code code = CONCLAVE_OK;
     if (!comment_is_open(comment)) {
-        code = was_open ? workflow_concern_resolved(context, proposal, comment->number) : code;
-        return code == CONCLAVE_OK ? workflow_concern_ended(context, proposal) : code;
+        if (was_open) {
+            TRY(workflow_concern_resolved(context, proposal, comment->number));
+        }
+        return workflow_concern_ended(context, proposal);
     }
     if (was_open) {
         return CONCLAVE_OK;
     }
     uint32_t author;
     bool key_ended;
-    code = member_find(context->transaction, comment->author, &author, &key_ended);
+    enum conclave_code code =
+        member_find(context->transaction, comment->author, &author, &key_ended);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
@@ -131,32 +126,20 @@ static enum conclave_code save_change(struct machine_context *context,
     const struct subject subject = comment_subject(comment);
     const bool was_open = comment_is_open(comment);
     struct discussion_counts counts;
-    enum conclave_code code = discussion_count(context->transaction, &subject, &counts);
-    if (code == CONCLAVE_OK) {
-        code = waiting_end(context, comment, &counts);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(discussion_count(context->transaction, &subject, &counts));
+    TRY(waiting_end(context, comment, &counts));
     set_state(context, command, change, comment);
     if (change == CHANGE_HIDE || change == CHANGE_UNHIDE) {
         counts.comments = change == CHANGE_HIDE ? counts.comments - 1 : counts.comments + 1;
         counts.hidden = change == CHANGE_HIDE ? counts.hidden + 1 : counts.hidden - 1;
     }
-    code = waiting_begin(context, comment, &counts);
-    if (code == CONCLAVE_OK) {
-        code = comment_save(context, comment);
-    }
-    if (code == CONCLAVE_OK) {
-        code = thread_save(context, &subject, &counts);
-    }
-    if (code == CONCLAVE_OK) {
-        code = comment_send_changed(context, command, comment, names[change]);
-    }
-    return code == CONCLAVE_OK && comment->kind == COMMENT_CONCERN &&
-                   subject.kind == SUBJECT_PROPOSAL
+    TRY(waiting_begin(context, comment, &counts));
+    TRY(comment_save(context, comment));
+    TRY(thread_save(context, &subject, &counts));
+    TRY(comment_send_changed(context, command, comment, names[change]));
+    return comment->kind == COMMENT_CONCERN && subject.kind == SUBJECT_PROPOSAL
                ? report_concern(context, comment, was_open)
-               : code;
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code apply_change(struct machine_context *context,
@@ -185,36 +168,33 @@ enum conclave_code comment_apply_hide(struct machine_context *context,
                                       const struct command *command)
 {
     struct comment_hide_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = comment_check_text(context, "reason", body.reason);
-    }
-    return code == CONCLAVE_OK ? apply_change(context, command, body.comment, CHANGE_HIDE) : code;
+    TRY(body_decode(context, command, &body));
+    TRY(comment_check_text(context, "reason", body.reason));
+    return apply_change(context, command, body.comment, CHANGE_HIDE);
 }
 
 enum conclave_code comment_apply_unhide(struct machine_context *context,
                                         const struct command *command)
 {
     struct comment_unhide_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    return code == CONCLAVE_OK ? apply_change(context, command, body.comment, CHANGE_UNHIDE) : code;
+    TRY(body_decode(context, command, &body));
+    return apply_change(context, command, body.comment, CHANGE_UNHIDE);
 }
 
 enum conclave_code comment_apply_resolve(struct machine_context *context,
                                          const struct command *command)
 {
     struct comment_resolve_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    return code == CONCLAVE_OK ? apply_change(context, command, body.comment, CHANGE_RESOLVE)
-                               : code;
+    TRY(body_decode(context, command, &body));
+    return apply_change(context, command, body.comment, CHANGE_RESOLVE);
 }
 
 enum conclave_code comment_apply_reopen(struct machine_context *context,
                                         const struct command *command)
 {
     struct comment_reopen_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    return code == CONCLAVE_OK ? apply_change(context, command, body.comment, CHANGE_REOPEN) : code;
+    TRY(body_decode(context, command, &body));
+    return apply_change(context, command, body.comment, CHANGE_REOPEN);
 }
 
 enum conclave_code comment_acknowledge(struct machine_context *context,
@@ -223,12 +203,9 @@ enum conclave_code comment_acknowledge(struct machine_context *context,
     struct comment_acknowledge_body body = {0};
     struct comment comment;
     struct buffer copy;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     buffer_init(&copy, KV_VALUE_BYTES);
-    code = comment_named(context, body.comment, &copy, &comment);
+    enum conclave_code code = comment_named(context, body.comment, &copy, &comment);
     if (code == CONCLAVE_OK) {
         code = waiting_acknowledged(context, &comment, command->author, command->envelope->author);
     }

@@ -20,17 +20,17 @@ enum conclave_code mentioned_look_up(struct kv_transaction *transaction, struct 
 {
     struct slice trimmed = mentions_trim(name);
     bool has_punctuation = trimmed.size < name.size;
-    enum conclave_code code = find_exact(transaction, name, found);
-    if (code == CONCLAVE_OK && found->count == 0 && has_punctuation) {
-        code = find_exact(transaction, trimmed, found);
+    TRY(find_exact(transaction, name, found));
+    if (found->count == 0 && has_punctuation) {
+        TRY(find_exact(transaction, trimmed, found));
     }
-    if (code == CONCLAVE_OK && found->count == 0 && any_case) {
-        code = member_spellings_find(transaction, name, found);
+    if (found->count == 0 && any_case) {
+        TRY(member_spellings_find(transaction, name, found));
     }
-    if (code == CONCLAVE_OK && found->count == 0 && any_case && has_punctuation) {
-        code = member_spellings_find(transaction, trimmed, found);
+    if (found->count == 0 && any_case && has_punctuation) {
+        TRY(member_spellings_find(transaction, trimmed, found));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 bool mentioned_has(struct slice mentions, uint32_t member)
@@ -65,13 +65,12 @@ enum conclave_code mentioned_find(struct machine_context *context, struct slice 
     mentioned->size = 0;
     enum conclave_code code = find_exact(context->transaction, voter, &found);
     add_mention(&found, author, mentioned);
-    for (size_t i = 0; i < count && code == CONCLAVE_OK; i++) {
-        code = mentioned_look_up(context->transaction, names[i], any_case, &found);
-        if (code == CONCLAVE_OK) {
-            add_mention(&found, author, mentioned);
-        }
+    TRY(code);
+    for (size_t i = 0; i < count; i++) {
+        TRY(mentioned_look_up(context->transaction, names[i], any_case, &found));
+        add_mention(&found, author, mentioned);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code mentioned_pack(struct machine_context *context, struct slice mentions,
@@ -80,11 +79,7 @@ enum conclave_code mentioned_pack(struct machine_context *context, struct slice 
     codec_write_array(packed, (uint32_t)(mentions.size / 4));
     for (size_t i = 0; i < mentions.size; i += 4) {
         struct member member;
-        enum conclave_code code =
-            member_load(context->transaction, load_be32(mentions.data + i), &member);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(member_load(context->transaction, load_be32(mentions.data + i), &member));
         codec_write_string(packed, member.id);
     }
     return packed->status;

@@ -22,11 +22,11 @@ static enum conclave_code load_subject(const struct query *query, struct slice o
                             "meeting/ID",
                             TEXT_ARGUMENTS(on));
     }
-    enum conclave_code code = subject_exists(query->transaction, subject, &exists);
-    if (code == CONCLAVE_OK && !exists) {
+    TRY(subject_exists(query->transaction, subject, &exists));
+    if (!exists) {
         return query_refuse(query, unknown[subject->kind], "there is no %.*s", TEXT_ARGUMENTS(on));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Reads a text field of the command at `index` and `position` in the log. `text` points into
@@ -35,14 +35,13 @@ static enum conclave_code read_text(const struct query *query, const char *field
                                     uint32_t position, struct buffer *bytes, struct slice *text)
 {
     struct envelope envelope;
-    enum conclave_code code = query_command(query, index, position, bytes, &envelope);
-    if (code == CONCLAVE_OK) {
-        const msgpack_object *value = query_map_value(envelope.body, field);
-        if (value == NULL || codec_get_string(value, text) != CONCLAVE_OK) {
-            code = CONCLAVE_CORRUPT;
-        }
-        envelope_close(&envelope);
+    TRY(query_command(query, index, position, bytes, &envelope));
+    const msgpack_object *value = query_map_value(envelope.body, field);
+    enum conclave_code code = CONCLAVE_OK;
+    if (value == NULL || codec_get_string(value, text) != CONCLAVE_OK) {
+        code = CONCLAVE_CORRUPT;
     }
+    envelope_close(&envelope);
     return code;
 }
 
@@ -117,10 +116,7 @@ static enum conclave_code write_comment(const struct query *query, struct buffer
     pair_u64(buffer, "version", comment->versions);
     pair_u64(buffer, "edited", comment->versions > 1 ? comment->text_ms : 0);
     write_resolved(buffer, comment);
-    enum conclave_code code = write_hidden(query, buffer, comment);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(write_hidden(query, buffer, comment));
     if (comment->hidden_by.size > 0 && !show_hidden) {
         codec_write_text(buffer, "body");
         codec_write_nil(buffer);
@@ -140,25 +136,18 @@ static enum conclave_code write_versions(const struct query *query, const struct
         struct comment_text text = {.index = comment->text_index,
                                     .position = comment->text_position,
                                     .time_ms = comment->text_ms};
-        enum conclave_code code =
-            version == comment->versions
-                ? CONCLAVE_OK
-                : comment_text_load(query->transaction, comment->number, version, &text);
-        if (code != CONCLAVE_OK) {
-            return code;
+        if (version != comment->versions) {
+            TRY(comment_text_load(query->transaction, comment->number, version, &text));
         }
         codec_write_map(query->answer, 4);
         pair_u64(query->answer, "version", version);
         pair_u64(query->answer, "time", text.time_ms);
         pair_u64(query->answer, "index", text.index);
         if (show) {
-            code = write_text(query, query->answer, "body", "body", text.index, text.position);
+            TRY(write_text(query, query->answer, "body", "body", text.index, text.position));
         } else {
             codec_write_text(query->answer, "body");
             codec_write_nil(query->answer);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
         }
     }
     return CONCLAVE_OK;
@@ -187,25 +176,18 @@ enum conclave_code query_comment_get(const struct query *query)
 {
     struct comment_get_params params;
     struct comment comment;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = comment_load(query->transaction, params.comment, &comment);
+    TRY(query_decode(query, &params));
+    enum conclave_code code = comment_load(query->transaction, params.comment, &comment);
     if (code == CONCLAVE_NOT_FOUND) {
         return query_refuse(query, code, "there is no comment %llu",
                             (unsigned long long)params.comment);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     bool show = params.hidden || comment.hidden_by.size == 0;
     query_begin_shape(query, COMMENT_PAIRS + 1 + (params.warnings ? 1 : 0));
-    code = write_comment(query, query->answer, &comment, params.hidden);
-    if (code == CONCLAVE_OK) {
-        code = write_versions(query, &comment, show);
-    }
-    return code == CONCLAVE_OK && params.warnings ? write_warnings(query, &comment, show) : code;
+    TRY(write_comment(query, query->answer, &comment, params.hidden));
+    TRY(write_versions(query, &comment, show));
+    return params.warnings ? write_warnings(query, &comment, show) : CONCLAVE_OK;
 }
 
 /* --- comment.list --- */
@@ -246,9 +228,7 @@ static enum conclave_code first_place(const struct query *query, const struct su
         uint64_t middle = low + (high - low) / 2;
         struct comment comment;
         code = load_place(query, subject, middle, &comment);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(code);
         if (comment.number > params->after && comment.time_ms + head.offset_ms >= params->since) {
             high = middle;
         } else {
@@ -269,12 +249,10 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     const struct comment_list_params *params = context;
     struct comment comment;
     uint64_t number;
-    enum conclave_code code = thread_number(params->open ? rest : value, &number);
-    if (code == CONCLAVE_OK) {
-        code = comment_load(query->transaction, number, &comment);
-    }
-    if (code != CONCLAVE_OK || comment.time_ms < params->since) {
-        return code;
+    TRY(thread_number(params->open ? rest : value, &number));
+    TRY(comment_load(query->transaction, number, &comment));
+    if (comment.time_ms < params->since) {
+        return CONCLAVE_OK;
     }
     codec_write_map(item, COMMENT_PAIRS);
     return write_comment(query, item, &comment, params->hidden);
@@ -287,16 +265,12 @@ static enum conclave_code begin_scan(const struct query *query, const struct sub
     struct discussion_counts counts;
     struct key prefix;
     uint64_t place;
-    enum conclave_code code = discussion_count(query->transaction, subject, &counts);
-    if (code == CONCLAVE_OK) {
-        code = first_place(query, subject, counts.comments + counts.hidden, params, &place);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(discussion_count(query->transaction, subject, &counts));
+    TRY(first_place(query, subject, counts.comments + counts.hidden, params, &place));
     /* The scan starts after the thread position `before`. The index THREAD_OPEN is sorted by
      * comment number, so for open comments the position is converted to a number. */
     uint64_t before = place - 1;
+    enum conclave_code code = CONCLAVE_OK;
     if (params->open && before > 0) {
         struct comment comment;
         code = load_place(query, subject, before, &comment);
@@ -316,15 +290,11 @@ enum conclave_code query_comment_list(const struct query *query)
     struct comment_list_params params;
     struct subject subject;
     struct scan scan;
-    enum conclave_code code = query_decode(query, &params);
+    TRY(query_decode(query, &params));
     params.since = params.since == SCHEMA_ABSENT ? 0 : params.since;
-    if (code == CONCLAVE_OK) {
-        code = load_subject(query, params.on, &subject);
-    }
-    if (code == CONCLAVE_OK) {
-        code = begin_scan(query, &subject, &params, &scan);
-    }
-    return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_item, &params) : code;
+    TRY(load_subject(query, params.on, &subject));
+    TRY(begin_scan(query, &subject, &params, &scan));
+    return query_list(query, params.limit, &scan, write_item, &params);
 }
 
 enum conclave_code query_comment_count(const struct query *query)
@@ -332,16 +302,9 @@ enum conclave_code query_comment_count(const struct query *query)
     struct comment_count_params params;
     struct subject subject;
     struct discussion_counts counts;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = load_subject(query, params.on, &subject);
-    }
-    if (code == CONCLAVE_OK) {
-        code = discussion_count(query->transaction, &subject, &counts);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(load_subject(query, params.on, &subject));
+    TRY(discussion_count(query->transaction, &subject, &counts));
     query_begin(query, 4);
     pair_u64(query->answer, "comments", counts.comments);
     pair_u64(query->answer, "hidden", counts.hidden);

@@ -37,20 +37,16 @@ static enum conclave_code write_thread(const struct query *query, const struct s
 {
     char on[SUBJECT_BYTES + 1];
     struct discussion_counts counts;
-    enum conclave_code code = thread_about(query->transaction, subject, about);
-    if (code == CONCLAVE_OK) {
-        code = discussion_count(query->transaction, subject, &counts);
-    }
-    if (code == CONCLAVE_OK) {
-        (void)snprintf(on, sizeof on, "%s%.*s", subject_prefix(subject->kind),
-                       (int)subject->id.size, (const char *)subject->id.data);
-        const struct comment_threads_item packed = {.on = slice_of_text(on),
-                                                    .questions = counts.questions,
-                                                    .concerns = counts.concerns,
-                                                    .title = about->title};
-        query_put_item(query, &packed, item);
-    }
-    return code;
+    TRY(thread_about(query->transaction, subject, about));
+    TRY(discussion_count(query->transaction, subject, &counts));
+    (void)snprintf(on, sizeof on, "%s%.*s", subject_prefix(subject->kind), (int)subject->id.size,
+                   (const char *)subject->id.data);
+    const struct comment_threads_item packed = {.on = slice_of_text(on),
+                                                .questions = counts.questions,
+                                                .concerns = counts.concerns,
+                                                .title = about->title};
+    query_put_item(query, &packed, item);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code fill(const struct query *query, struct scan *scan,
@@ -63,12 +59,10 @@ static enum conclave_code fill(const struct query *query, struct scan *scan,
         if (page_full(page)) {
             return CONCLAVE_OK;
         }
-        code = read_subject(rest, &subject);
-        if (code == CONCLAVE_OK) {
-            code = write_thread(query, &subject, about, &page->item);
-        }
-        if (code != CONCLAVE_OK || !page_claim_item(page)) {
-            return code;
+        TRY(read_subject(rest, &subject));
+        TRY(write_thread(query, &subject, about, &page->item));
+        if (!page_claim_item(page)) {
+            return CONCLAVE_OK;
         }
         skip_subject(scan, &subject);
     }
@@ -83,10 +77,7 @@ enum conclave_code query_comment_threads(const struct query *query)
     struct scan scan;
     struct page page;
     struct thread_about about = {.poll = NULL};
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     key_begin(&prefix, KEY_THREAD_OPEN);
     scan_begin(&scan, &prefix);
     if (params.after.size > 0) {
@@ -97,7 +88,7 @@ enum conclave_code query_comment_threads(const struct query *query)
         skip_subject(&scan, &after);
     }
     page_open(&page, params.limit);
-    code = fill(query, &scan, &about, &page);
+    enum conclave_code code = fill(query, &scan, &about, &page);
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);
     }

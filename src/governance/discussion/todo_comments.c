@@ -43,9 +43,9 @@ static enum conclave_code add(struct source *source, const char *kind,
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    code = load_title(source, comment);
-    if (code != CONCLAVE_OK || (source->about.is_dropped && comment->kind == COMMENT_CONCERN)) {
-        return code;
+    TRY(load_title(source, comment));
+    if (source->about.is_dropped && comment->kind == COMMENT_CONCERN) {
+        return CONCLAVE_OK;
     }
     snprintf(id, sizeof id, "%" PRIu64, comment->number);
     if (slice_equal(comment->author, source->todo->member->id)) {
@@ -96,9 +96,9 @@ static enum conclave_code add_waiting(struct source *source, const struct commen
     if (slice_equal(comment->author, source->todo->member->id)) {
         return add(source, "answered", comment);
     }
-    enum conclave_code code = is_owned(source, comment, &owned);
-    if (code != CONCLAVE_OK || owned) {
-        return code;
+    TRY(is_owned(source, comment, &owned));
+    if (owned) {
+        return CONCLAVE_OK;
     }
     return add(source, comment->kind == COMMENT_QUESTION ? "question" : "mention", comment);
 }

@@ -25,9 +25,9 @@ static enum conclave_code add_cause(struct kv_transaction *transaction,
         add(cause, "it is ambiguous, so write ");
         return member_spellings_write(transaction, found, cause);
     }
-    enum conclave_code code = member_load(transaction, found->members[0], &member);
-    if (code != CONCLAVE_OK || slice_equal(member.id, comment->author)) {
-        return code;
+    TRY(member_load(transaction, found->members[0], &member));
+    if (slice_equal(member.id, comment->author)) {
+        return CONCLAVE_OK;
     }
     if (!mentioned_has(comment->mentions, member.number)) {
         add(cause, "edit the comment, and write @");

@@ -98,13 +98,11 @@ static enum conclave_code charge_share(struct machine_context *context,
     if (context->head.state_version < STATE_VERSION_5) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = find_number(context, comment->author, &author);
-    if (code == CONCLAVE_OK) {
-        share_key(&share, item->kind, author);
-        key_u32(&share, member);
-        code = share_is_full(context->transaction, &share, LIMIT_SHARE_WAITING, full);
-    }
-    return code == CONCLAVE_OK && !*full ? share_hold(context, &share, item) : code;
+    TRY(find_number(context, comment->author, &author));
+    share_key(&share, item->kind, author);
+    key_u32(&share, member);
+    TRY(share_is_full(context->transaction, &share, LIMIT_SHARE_WAITING, full));
+    return !*full ? share_hold(context, &share, item) : CONCLAVE_OK;
 }
 
 static enum conclave_code release_open(struct machine_context *context, uint64_t number)
@@ -118,10 +116,8 @@ static enum conclave_code remove_waiting(struct machine_context *context, uint32
 {
     struct key key;
     waiting_key(&key, member, subject, number);
-    enum conclave_code code = store_remove_if_present(context->transaction, &key);
-    return code == CONCLAVE_OK
-               ? share_release(context, &(struct share_item){SHARE_MENTIONS, number, member})
-               : code;
+    TRY(store_remove_if_present(context->transaction, &key));
+    return share_release(context, &(struct share_item){SHARE_MENTIONS, number, member});
 }
 
 /* --- Owners --- */
@@ -162,12 +158,12 @@ enum conclave_code discussion_transfer(struct machine_context *context, struct s
 {
     const struct subject subject = {.kind = SUBJECT_PROPOSAL, .id = proposal};
     struct discussion_counts counts;
-    enum conclave_code code = discussion_count(context->transaction, &subject, &counts);
-    if (code != CONCLAVE_OK || counts.questions + counts.concerns == 0) {
-        return code;
+    TRY(discussion_count(context->transaction, &subject, &counts));
+    if (counts.questions + counts.concerns == 0) {
+        return CONCLAVE_OK;
     }
-    code = set_owned(context->transaction, &subject, from, false);
-    return code == CONCLAVE_OK ? set_owned(context->transaction, &subject, to, true) : code;
+    TRY(set_owned(context->transaction, &subject, from, false));
+    return set_owned(context->transaction, &subject, to, true);
 }
 
 /* Marks an open question that mentions nobody as answered, if the member is the owner of its
@@ -202,10 +198,9 @@ static enum conclave_code add_mention(struct machine_context *context,
     const struct share_item item = {SHARE_MENTIONS, comment->number, member};
     struct key key;
     bool full;
-    enum conclave_code code = charge_share(context, comment, member, &item, &full);
+    TRY(charge_share(context, comment, member, &item, &full));
     waiting_key(&key, member, &subject, comment->number);
-    return code == CONCLAVE_OK && !full ? store_put_u32(context->transaction, &key, comment->kind)
-                                        : code;
+    return !full ? store_put_u32(context->transaction, &key, comment->kind) : CONCLAVE_OK;
 }
 
 /* Puts the comment on the to-do list of each member who is in `mentions` but not in `but`. If
@@ -215,15 +210,14 @@ static enum conclave_code set_mentions(struct machine_context *context,
                                        struct slice but, bool waits)
 {
     const struct subject subject = comment_subject(comment);
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; i < mentions.size && code == CONCLAVE_OK; i += 4) {
+    for (size_t i = 0; i < mentions.size; i += 4) {
         uint32_t member = load_be32(mentions.data + i);
         if (!mentioned_has(but, member)) {
-            code = waits ? add_mention(context, comment, member)
-                         : remove_waiting(context, member, &subject, comment->number);
+            TRY(waits ? add_mention(context, comment, member)
+                      : remove_waiting(context, member, &subject, comment->number));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Authors --- */
@@ -244,10 +238,7 @@ static enum conclave_code author_answered(struct machine_context *context,
     if (code != CONCLAVE_OK || !comment_is_open(&comment) || slice_equal(comment.author, replier)) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    code = find_number(context, comment.author, &author);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_number(context, comment.author, &author));
     waiting_key(&key, author, subject, number);
     return store_put_u32(context->transaction, &key, WAITING_ANSWERED);
 }
@@ -258,10 +249,7 @@ static enum conclave_code remove_author(struct machine_context *context,
     const struct subject subject = comment_subject(comment);
     struct key key;
     uint32_t author;
-    enum conclave_code code = find_number(context, comment->author, &author);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_number(context, comment->author, &author));
     waiting_key(&key, author, &subject, comment->number);
     return store_remove_if_present(context->transaction, &key);
 }
@@ -313,13 +301,12 @@ static enum conclave_code put_open(struct machine_context *context, const struct
         code = find_number(context, about.owner, &owner);
     }
     poll_free(about.poll);
-    if (code == CONCLAVE_OK && owner != 0) {
-        code = charge_share(context, comment, owner, &item, &full);
+    TRY(code);
+    if (owner != 0) {
+        TRY(charge_share(context, comment, owner, &item, &full));
     }
     open_key(&key, &subject, comment->number);
-    return code == CONCLAVE_OK
-               ? store_put_u32(context->transaction, &key, value | (full ? OPEN_UNLISTED : 0))
-               : code;
+    return store_put_u32(context->transaction, &key, value | (full ? OPEN_UNLISTED : 0));
 }
 
 enum conclave_code waiting_begin(struct machine_context *context, const struct comment *comment,
@@ -328,16 +315,13 @@ enum conclave_code waiting_begin(struct machine_context *context, const struct c
     if (!can_wait(comment)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = CONCLAVE_OK;
     if (comment_can_be_open(comment)) {
-        code = put_open(context, comment, open_value(comment, comment->mentions));
-        if (code == CONCLAVE_OK) {
-            code = count_open(context, comment, counts, true);
-        }
+        TRY(put_open(context, comment, open_value(comment, comment->mentions)));
+        TRY(count_open(context, comment, counts, true));
     }
-    return code == CONCLAVE_OK && comment->hidden_by.size == 0
+    return comment->hidden_by.size == 0
                ? set_mentions(context, comment, comment->mentions, slice_of("", 0), true)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code waiting_end(struct machine_context *context, const struct comment *comment,
@@ -346,25 +330,16 @@ enum conclave_code waiting_end(struct machine_context *context, const struct com
     if (!can_wait(comment)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = CONCLAVE_OK;
     if (comment_can_be_open(comment)) {
         struct key key;
         const struct subject subject = comment_subject(comment);
         open_key(&key, &subject, comment->number);
-        code = store_remove(context->transaction, &key);
-        if (code == CONCLAVE_OK) {
-            code = release_open(context, comment->number);
-        }
-        if (code == CONCLAVE_OK) {
-            code = remove_author(context, comment);
-        }
-        if (code == CONCLAVE_OK) {
-            code = count_open(context, comment, counts, false);
-        }
+        TRY(store_remove(context->transaction, &key));
+        TRY(release_open(context, comment->number));
+        TRY(remove_author(context, comment));
+        TRY(count_open(context, comment, counts, false));
     }
-    return code == CONCLAVE_OK
-               ? set_mentions(context, comment, comment->mentions, slice_of("", 0), false)
-               : code;
+    return set_mentions(context, comment, comment->mentions, slice_of("", 0), false);
 }
 
 enum conclave_code waiting_change(struct machine_context *context, const struct comment *comment,
@@ -373,16 +348,12 @@ enum conclave_code waiting_change(struct machine_context *context, const struct 
     if (!can_wait(comment) || comment->hidden_by.size > 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = CONCLAVE_OK;
     uint32_t value = open_value(comment, mentions);
     if (comment_can_be_open(comment) && value != open_value(comment, comment->mentions)) {
-        code = put_open(context, comment, value);
+        TRY(put_open(context, comment, value));
     }
-    if (code == CONCLAVE_OK) {
-        code = set_mentions(context, comment, comment->mentions, mentions, false);
-    }
-    return code == CONCLAVE_OK ? set_mentions(context, comment, mentions, comment->mentions, true)
-                               : code;
+    TRY(set_mentions(context, comment, comment->mentions, mentions, false));
+    return set_mentions(context, comment, mentions, comment->mentions, true);
 }
 
 /* --- Answers --- */
@@ -413,8 +384,8 @@ enum conclave_code waiting_answered(struct machine_context *context, const struc
     if (code != CONCLAVE_OK || reply_to == 0) {
         return code;
     }
-    code = owner_answered(context, subject, id, reply_to);
-    return code == CONCLAVE_OK ? author_answered(context, subject, id, reply_to) : code;
+    TRY(owner_answered(context, subject, id, reply_to));
+    return author_answered(context, subject, id, reply_to);
 }
 
 enum conclave_code waiting_acknowledged(struct machine_context *context,
@@ -422,6 +393,6 @@ enum conclave_code waiting_acknowledged(struct machine_context *context,
                                         struct slice id)
 {
     const struct subject subject = comment_subject(comment);
-    enum conclave_code code = remove_waiting(context, member, &subject, comment->number);
-    return code == CONCLAVE_OK ? owner_answered(context, &subject, id, comment->number) : code;
+    TRY(remove_waiting(context, member, &subject, comment->number));
+    return owner_answered(context, &subject, id, comment->number);
 }
