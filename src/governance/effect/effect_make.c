@@ -157,11 +157,7 @@ static enum conclave_code read_list(struct machine_context *context, const msgpa
     }
     for (; *count < list->via.array.size; (*count)++) {
         struct effect *effect = &effects[*count];
-        enum conclave_code code =
-            check_effect(context, &list->via.array.ptr[*count], *count, fixed, effect);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(check_effect(context, &list->via.array.ptr[*count], *count, fixed, effect));
         if ((effect->kind->flags & EFFECT_HEAVY) != 0 && has_kind(effects, *count, effect->kind)) {
             return refuse(context, REFUSAL_EFFECT_TWICE, .kind = effect->name);
         }
@@ -179,10 +175,10 @@ static enum conclave_code check_group(struct machine_context *context, const str
                                       struct slice group)
 {
     bool exists = false;
-    enum conclave_code code = group_exists(context->transaction, group, &exists);
-    return code == CONCLAVE_OK && !exists
+    TRY(group_exists(context->transaction, group, &exists));
+    return !exists
                ? refuse(context, REFUSAL_EFFECT_GROUP_UNKNOWN, .kind = effect->name, .group = group)
-               : code;
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code check_word(struct machine_context *context,
@@ -212,11 +208,11 @@ static enum conclave_code check_labels(struct machine_context *context, const st
 {
     struct labels labels;
     bool removes = strncmp(field->name, "remove_", strlen("remove_")) == 0;
-    enum conclave_code code = labels_parse(context, field->name, list, LABELS_MAX, &labels);
-    for (uint32_t i = 0; code == CONCLAVE_OK && !removes && i < labels.count; i++) {
-        code = check_group(context, effect, labels.items[i]);
+    TRY(labels_parse(context, field->name, list, LABELS_MAX, &labels));
+    for (uint32_t i = 0; !removes && i < labels.count; i++) {
+        TRY(check_group(context, effect, labels.items[i]));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Checks `members` or `agenda`, the only other lists that fixed effects have. */
@@ -232,17 +228,16 @@ static enum conclave_code check_list(struct machine_context *context,
         return refuse(context, REFUSAL_FIELD_MANY, .field = name, .got = count,
                       .limit = field->max);
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         struct slice text;
         if (codec_get_string(&list->via.array.ptr[i], &text) != CONCLAVE_OK) {
             return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = name);
         }
-        code = slice_is_text(name, "members")
-                   ? check_id_or_variable(context, field, text)
-                   : check_text(context, field->name, text, 1, LIMIT_TITLE_BYTES);
+        TRY(slice_is_text(name, "members")
+                ? check_id_or_variable(context, field, text)
+                : check_text(context, field->name, text, 1, LIMIT_TITLE_BYTES));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Checks the form of a value that body_decode leaves to the handler. */
@@ -317,29 +312,26 @@ static enum conclave_code check_variables(struct machine_context *context,
         !codec_is_text(value, VARIABLE_AUTHOR) && !codec_is_text(value, VARIABLE_MEMBER)) {
         return refuse(context, REFUSAL_EFFECT_VARIABLE, .value = text);
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count_children(value); i++) {
-        code = check_variables(context, child(value, i));
+    for (uint32_t i = 0; i < count_children(value); i++) {
+        TRY(check_variables(context, child(value, i)));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code effects_check_fixed(struct machine_context *context, const msgpack_object *list,
                                        effects_zone_check *check_zone, uint32_t *refused)
 {
     struct effect effects[LIMIT_EFFECTS];
-    enum conclave_code code = read_list(context, list, true, effects, refused);
+    TRY(read_list(context, list, true, effects, refused));
     uint32_t count = *refused;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         *refused = i;
-        code = check_variables(context, effects[i].body);
-        if (code == CONCLAVE_OK) {
-            code = (effects[i].kind->flags & EFFECT_ATTACHES) != 0
-                       ? check_attaching(context, &effects[i], count)
-                       : check_fields(context, &effects[i], check_zone);
-        }
+        TRY(check_variables(context, effects[i].body));
+        TRY((effects[i].kind->flags & EFFECT_ATTACHES) != 0
+                ? check_attaching(context, &effects[i], count)
+                : check_fields(context, &effects[i], check_zone));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code check_member(struct machine_context *context, struct slice track_id,
@@ -360,14 +352,14 @@ static enum conclave_code check_written(struct machine_context *context, struct 
 {
     struct effect effects[LIMIT_EFFECTS];
     uint32_t count;
-    enum conclave_code code = read_list(context, list, false, effects, &count);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
+    TRY(read_list(context, list, false, effects, &count));
+    for (uint32_t i = 0; i < count; i++) {
         if (!effect_within(&effects[i], &track->may)) {
-            code = refuse(context, REFUSAL_EFFECT_NOT_ALLOWED, .kind = effects[i].name,
+            return refuse(context, REFUSAL_EFFECT_NOT_ALLOWED, .kind = effects[i].name,
                           .track = track_id);
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Returns whether the author is named as `member` on a track for self-nominations. The field is
@@ -394,13 +386,10 @@ enum conclave_code effects_make(struct machine_context *context, struct slice tr
                       track->effects.size > 0 ? REFUSAL_EFFECTS_FIXED : REFUSAL_EFFECTS_NONE,
                       .track = track_id);
     }
-    enum conclave_code code = effects_parse(track->effects, &fixed);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = check_member(context, track_id,
-                        effects_have_member(&fixed.root) || names_self(&fixed.root, author, member),
-                        member);
+    TRY(effects_parse(track->effects, &fixed));
+    enum conclave_code code = check_member(
+        context, track_id,
+        effects_have_member(&fixed.root) || names_self(&fixed.root, author, member), member);
     if (code == CONCLAVE_OK && written != NULL) {
         code = check_written(context, track_id, track, written);
         if (code == CONCLAVE_OK) {
@@ -410,8 +399,9 @@ enum conclave_code effects_make(struct machine_context *context, struct slice tr
         pack(packed, &fixed.root, &(struct variables){.author = author, .member = member});
     }
     codec_tree_close(&fixed);
-    if (code != CONCLAVE_OK || packed->status == CONCLAVE_NO_MEMORY) {
-        return code != CONCLAVE_OK ? code : CONCLAVE_NO_MEMORY;
+    TRY(code);
+    if (packed->status == CONCLAVE_NO_MEMORY) {
+        return CONCLAVE_NO_MEMORY;
     }
     return packed->status != CONCLAVE_OK || packed->size - start > LIMIT_COMMAND_BYTES
                ? refuse(context, REFUSAL_EFFECTS_TOO_LARGE, .limit = LIMIT_COMMAND_BYTES)
@@ -424,10 +414,8 @@ enum conclave_code effects_allowed(struct machine_context *context, struct slice
 {
     struct codec_tree effects;
     struct codec_tree fixed;
-    enum conclave_code code = effects_parse(packed, &effects);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(effects_parse(packed, &effects));
+    enum conclave_code code = CONCLAVE_OK;
     if (track->may.count > 0) {
         code = check_written(context, track_id, track, &effects.root);
     } else if (packed.size > 0 && (code = effects_parse(track->effects, &fixed)) == CONCLAVE_OK) {

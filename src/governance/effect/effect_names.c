@@ -99,11 +99,9 @@ enum conclave_code effects_name(struct kv_transaction *transaction, struct slice
     struct labels classes = {0};
     struct labels roles = {0};
     *named = false;
-    enum conclave_code code = effects_parse(packed, &tree);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(effects_parse(packed, &tree));
     const msgpack_object_array *effects = &tree.root.via.array;
+    enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && !*named && i < effects->size &&
                          effect_read(&effects->ptr[i], &effect);
          i++) {
@@ -113,11 +111,12 @@ enum conclave_code effects_name(struct kv_transaction *transaction, struct slice
         code = names_paused(transaction, &effect, member, named);
     }
     codec_tree_close(&tree);
-    if (code == CONCLAVE_OK && !*named) {
-        code = groups_include(transaction, &classes, member, now_ms, named);
+    TRY(code);
+    if (!*named) {
+        TRY(groups_include(transaction, &classes, member, now_ms, named));
     }
-    if (code == CONCLAVE_OK && !*named) {
-        code = groups_include(transaction, &roles, member, now_ms, named);
+    if (!*named) {
+        TRY(groups_include(transaction, &roles, member, now_ms, named));
     }
-    return code;
+    return CONCLAVE_OK;
 }

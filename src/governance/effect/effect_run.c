@@ -104,18 +104,15 @@ static enum conclave_code run_effect(struct machine_context *context, const stru
         return refuse(context, REFUSAL_EFFECT_NOT_ALLOWED, .kind = effect->name,
                       .track = enactment->track);
     }
-    enum conclave_code code = count_members(context, effect, &count);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(count_members(context, effect, &count));
     *members += count;
     if (*members > LIMIT_NAMED_MEMBERS) {
         return refuse(context, REFUSAL_EFFECTS_NAME_TOO_MANY, .limit = LIMIT_NAMED_MEMBERS);
     }
     timer_add_load(context, (effect->kind->flags & EFFECT_HEAVY) != 0 ? TIMER_LOAD_MAX : 1 + count);
-    code = call_handler(context, series, effect);
-    if (code != CONCLAVE_OK || (effect->kind->flags & EFFECT_OWN_NOTICE) != 0) {
-        return code;
+    TRY(call_handler(context, series, effect));
+    if ((effect->kind->flags & EFFECT_OWN_NOTICE) != 0) {
+        return CONCLAVE_OK;
     }
     return notice_add(context, &(struct notice){.kind = NOTICE_EFFECT,
                                                 .by = series->author,
@@ -131,12 +128,10 @@ static enum conclave_code run_series(struct machine_context *context, void *argu
     const msgpack_object_array *effects = &series->effects.root.via.array;
     struct effect effect;
     uint32_t members = 0;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0;
-         code == CONCLAVE_OK && i < effects->size && effect_read(&effects->ptr[i], &effect); i++) {
-        code = run_effect(context, series, &effect, &members);
+    for (uint32_t i = 0; i < effects->size && effect_read(&effects->ptr[i], &effect); i++) {
+        TRY(run_effect(context, series, &effect, &members));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code try_series(struct machine_context *context,

@@ -14,11 +14,9 @@ static enum conclave_code reserve_poll_ids(struct kv_transaction *transaction, s
 {
     struct codec_tree tree;
     struct effect effect;
-    enum conclave_code code = effects_parse(packed, &tree);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(effects_parse(packed, &tree));
     const msgpack_object_array *effects = &tree.root.via.array;
+    enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0;
          code == CONCLAVE_OK && i < effects->size && effect_read(&effects->ptr[i], &effect); i++) {
         if (slice_is_text(effect.name, "poll.open")) {
@@ -44,16 +42,16 @@ enum conclave_code effects_save(struct machine_context *context, struct slice pr
 {
     struct key key;
     struct slice before;
-    enum conclave_code code = effects_load(context->transaction, proposal, revision, &before);
-    if (code != CONCLAVE_OK || slice_equal(before, packed)) {
-        return code;
+    TRY(effects_load(context->transaction, proposal, revision, &before));
+    if (slice_equal(before, packed)) {
+        return CONCLAVE_OK;
     }
     effects_key(&key, proposal, revision);
     if (packed.size == 0) {
         return store_put_empty(context->transaction, &key);
     }
-    code = kv_put(context->transaction, key_slice(&key), packed);
-    return code == CONCLAVE_OK ? reserve_poll_ids(context->transaction, packed) : code;
+    TRY(kv_put(context->transaction, key_slice(&key), packed));
+    return reserve_poll_ids(context->transaction, packed);
 }
 
 enum conclave_code effects_load(struct kv_transaction *transaction, struct slice proposal,
