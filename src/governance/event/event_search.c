@@ -26,19 +26,14 @@ static enum conclave_code read_time(struct kv_transaction *transaction, uint64_t
     key_u32(&before, UINT32_MAX);
     scan_begin(&scan, &prefix);
     scan_after(&scan, &before);
-    enum conclave_code code = scan_next(transaction, &scan, &rest, &record);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(transaction, &scan, &rest, &record));
     if (rest.size != sizeof(uint64_t)) {
         return CONCLAVE_CORRUPT;
     }
     *index = load_be64(rest.data);
-    code = batch_events(record, 0, &reader);
-    if (code == CONCLAVE_OK) {
-        *time_ms = reader.time_ms;
-    }
-    return code;
+    TRY(batch_events(record, 0, &reader));
+    *time_ms = reader.time_ms;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code event_search(const struct query *query, uint64_t first, uint64_t since_ms,
@@ -71,10 +66,7 @@ enum conclave_code event_search_end(const struct query *query, uint64_t first, u
                                     uint64_t *index)
 {
     struct machine_head head;
-    enum conclave_code code = head_load(query->transaction, &head);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(head_load(query->transaction, &head));
     uint64_t margin_ms = 2 * head.offset_ms;
     return event_search(
         query, first, until_ms > UINT64_MAX - margin_ms ? UINT64_MAX : until_ms + margin_ms, index);

@@ -107,12 +107,9 @@ static enum conclave_code fill_page(const struct query *query, uint64_t end, str
             return CONCLAVE_OK;
         }
         bool begins_entry = rest.size == sizeof(uint64_t);
-        if (code == CONCLAVE_OK && !begins_entry &&
-            rest.size != sizeof(uint64_t) + sizeof(uint32_t)) {
-            code = CONCLAVE_CORRUPT;
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
+        TRY(code);
+        if (!begins_entry && rest.size != sizeof(uint64_t) + sizeof(uint32_t)) {
+            return CONCLAVE_CORRUPT;
         }
         uint64_t index = load_be64(rest.data);
         if (index != next->index) { /* entries without commands have no record */
@@ -122,10 +119,7 @@ static enum conclave_code fill_page(const struct query *query, uint64_t end, str
             return CONCLAVE_OK;
         }
         uint32_t position = begins_entry ? 0 : load_be32(rest.data + sizeof(uint64_t));
-        code = add_record(query, record, position, page, next);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(add_record(query, record, position, page, next));
     }
     return CONCLAVE_OK;
 }
@@ -171,28 +165,19 @@ enum conclave_code query_event_list(const struct query *query)
     uint64_t first;
     uint64_t stored_ms;
     uint64_t end = query->applied_index + 1;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = load_first(query, &first);
+    TRY(query_decode(query, &params));
+    TRY(load_first(query, &first));
+    TRY(find_place(query, &params, first, &next));
+    if (params.until != SCHEMA_ABSENT) {
+        TRY(event_search_end(query, first, params.until, &end));
     }
-    if (code == CONCLAVE_OK) {
-        code = find_place(query, &params, first, &next);
-    }
-    if (code == CONCLAVE_OK && params.until != SCHEMA_ABSENT) {
-        code = event_search_end(query, first, params.until, &end);
-    }
-    if (code == CONCLAVE_OK && params.to < end) {
+    if (params.to < end) {
         end = params.to + 1;
     }
-    if (code == CONCLAVE_OK) {
-        code = event_search_stored(query, first, &stored_ms);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(event_search_stored(query, first, &stored_ms));
     struct page page;
     page_open(&page, params.limit);
-    code = fill_page(query, end, &page, &next);
+    enum conclave_code code = fill_page(query, end, &page, &next);
     page.more = next.index < end;
     if (code == CONCLAVE_OK) {
         code = page_write(&page, query, 3);
