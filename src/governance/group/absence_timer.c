@@ -20,13 +20,8 @@ bool absence_is_too_long(const struct group *group, const struct absence *absenc
 static enum conclave_code make_inactive(struct holders *holders, uint32_t number)
 {
     struct member member;
-    enum conclave_code code = holders_load(holders, number, &member);
-    if (code == CONCLAVE_OK) {
-        code = holder_pause(holders, &member, "absent");
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(holders_load(holders, number, &member));
+    TRY(holder_pause(holders, &member, "absent"));
     const struct notice notice = {
         .kind = NOTICE_ABSENCE, .by = member.id, .group = group_name(&holders->group)};
     return notice_add(holders->context, &notice);

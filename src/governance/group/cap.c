@@ -91,10 +91,7 @@ static enum conclave_code shares_save(struct machine_context *context, const str
                                       const struct shares *shares, struct slice by)
 {
     struct group_counts counts;
-    enum conclave_code code = group_counts_load(context->transaction, group, &counts);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(group_counts_load(context->transaction, group, &counts));
     bool broken = false;
     for (uint32_t i = 0; i < shares->count; i++) {
         broken = broken || shares->items[i].holders > cap_limit(group, counts.taken);
@@ -108,9 +105,9 @@ static enum conclave_code shares_save(struct machine_context *context, const str
         encode_u32(record, shares->items[i].affiliation);
         encode_u32(record, shares->items[i].holders);
     }
-    code = store_put(context->transaction, &key, record);
+    TRY(store_put(context->transaction, &key, record));
     const struct notice notice = {.kind = NOTICE_CAP, .by = by, .group = group_name(group)};
-    return code == CONCLAVE_OK && broken && !shares->broken ? notice_add(context, &notice) : code;
+    return broken && !shares->broken ? notice_add(context, &notice) : CONCLAVE_OK;
 }
 
 static uint32_t place_of(const struct shares *shares, uint32_t affiliation)
@@ -182,11 +179,9 @@ static enum conclave_code follow(struct machine_context *context, const struct g
                                  const struct member *member, uint32_t from, uint32_t to)
 {
     struct shares shares;
-    enum conclave_code code = shares_load(context->transaction, group, &shares);
-    if (code == CONCLAVE_OK) {
-        code = shares_move(&shares, from, to);
-    }
-    return code == CONCLAVE_OK ? shares_save(context, group, &shares, member->id) : code;
+    TRY(shares_load(context->transaction, group, &shares));
+    TRY(shares_move(&shares, from, to));
+    return shares_save(context, group, &shares, member->id);
 }
 
 enum conclave_code cap_follow_holder(struct machine_context *context, const struct group *group,
@@ -196,11 +191,8 @@ enum conclave_code cap_follow_holder(struct machine_context *context, const stru
     if (group->cap == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        affiliation_load(context->transaction, member->number, AFFILIATION_NOW, &own);
-    return code == CONCLAVE_OK
-               ? follow(context, group, member, joined ? 0 : own.number, joined ? own.number : 0)
-               : code;
+    TRY(affiliation_load(context->transaction, member->number, AFFILIATION_NOW, &own));
+    return follow(context, group, member, joined ? 0 : own.number, joined ? own.number : 0);
 }
 
 enum conclave_code caps_follow_affiliation(struct machine_context *context,
@@ -287,16 +279,16 @@ static enum conclave_code check(struct holders *holders, const struct member *me
     struct machine_context *context = holders->context;
     const struct group *group = &holders->group;
     struct affiliation own = {0};
-    enum conclave_code code =
-        group->cap == 0 ? CONCLAVE_OK
-                        : affiliation_load(context->transaction, member->number, moment, &own);
-    if (code != CONCLAVE_OK || own.number == 0) {
-        return code;
+    if (group->cap != 0) {
+        TRY(affiliation_load(context->transaction, member->number, moment, &own));
+    }
+    if (own.number == 0) {
+        return CONCLAVE_OK;
     }
     struct group_counts counts;
     uint32_t present = 0;
     uint32_t next = 0;
-    code = group_counts_load(context->transaction, group, &counts);
+    enum conclave_code code = group_counts_load(context->transaction, group, &counts);
     if (code == CONCLAVE_OK && (stake == NULL || group->term_ms == 0)) {
         code = count_holders(holders, own.number, moment, &present);
     }

@@ -116,9 +116,9 @@ static enum conclave_code count_row(struct census *census, struct set_reader *re
     }
     if (!row->active) {
         struct member member;
-        code = member_load(census->transaction, row->member, &member);
-        if (code != CONCLAVE_OK || !member_may_hold(&member)) {
-            return code;
+        TRY(member_load(census->transaction, row->member, &member));
+        if (!member_may_hold(&member)) {
+            return CONCLAVE_OK;
         }
     }
     return note(census, window, row, &classes, &roles);

@@ -128,10 +128,11 @@ static enum conclave_code move_timer(struct machine_context *context, const stru
     }
     plan->timer_ms = due.time_ms;
     plan->refills = plan->refills && due.stake.vacant;
-    if (code == CONCLAVE_OK && plan->timer_ms != SEATS_NEVER) {
-        code = timer_set(context, plan->timer_ms, TIMER_ELECTION, group->number);
+    TRY(code);
+    if (plan->timer_ms != SEATS_NEVER) {
+        TRY(timer_set(context, plan->timer_ms, TIMER_ELECTION, group->number));
     }
-    return code == CONCLAVE_OK ? election_plan_save(context, group->number, plan) : code;
+    return election_plan_save(context, group->number, plan);
 }
 
 enum conclave_code election_plan_update(struct machine_context *context, const struct group *group,
@@ -143,9 +144,10 @@ enum conclave_code election_plan_update(struct machine_context *context, const s
     if (code != CONCLAVE_OK || plan.running != 0) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = seats == NULL ? seats_load(context->transaction, group, &loaded) : CONCLAVE_OK;
-    return code == CONCLAVE_OK ? move_timer(context, group, seats == NULL ? &loaded : seats, &plan)
-                               : code;
+    if (seats == NULL) {
+        TRY(seats_load(context->transaction, group, &loaded));
+    }
+    return move_timer(context, group, seats == NULL ? &loaded : seats, &plan);
 }
 
 /* --- Adoption --- */
@@ -177,11 +179,8 @@ enum conclave_code election_plan_adopt(struct machine_context *context, struct s
     struct group group;
     struct election_plan plan;
     ASSERT(track.size > 0 && track.size < sizeof plan.track);
-    enum conclave_code code = group_named(context, name, &group);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = election_plan_load(context->transaction, group.number, &plan);
+    TRY(group_named(context, name, &group));
+    enum conclave_code code = election_plan_load(context->transaction, group.number, &plan);
     memcpy(plan.track, track.data, track.size);
     plan.track[track.size] = '\0';
     plan.before_ms = before_ms;

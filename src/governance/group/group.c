@@ -69,8 +69,8 @@ static enum conclave_code load_overdue_seats(struct kv_transaction *transaction,
     if (now_ms == GROUPS_BEFORE_TERMS_MS) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = seats_overdue(transaction, group, now_ms, &overdue);
-    return code == CONCLAVE_OK && overdue ? seats_load(transaction, group, seats) : code;
+    TRY(seats_overdue(transaction, group, now_ms, &overdue));
+    return overdue ? seats_load(transaction, group, seats) : CONCLAVE_OK;
 }
 
 static enum conclave_code includes(struct kv_transaction *transaction, struct slice name,
@@ -97,12 +97,11 @@ static enum conclave_code includes(struct kv_transaction *transaction, struct sl
 enum conclave_code groups_include(struct kv_transaction *transaction, const struct labels *groups,
                                   const struct member *member, uint64_t now_ms, bool *included)
 {
-    enum conclave_code code = CONCLAVE_OK;
     *included = false;
-    for (uint32_t i = 0; code == CONCLAVE_OK && !*included && i < groups->count; i++) {
-        code = includes(transaction, groups->items[i], member, now_ms, included);
+    for (uint32_t i = 0; !*included && i < groups->count; i++) {
+        TRY(includes(transaction, groups->items[i], member, now_ms, included));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Counts the active holders whose time is not over. */
@@ -259,18 +258,14 @@ enum conclave_code groups_count_joined(struct kv_transaction *transaction,
     struct joining joining;
     struct group_totals totals;
     struct labels counted = {0};
-    enum conclave_code code = joining_load(transaction, &joining);
-    if (code == CONCLAVE_OK) {
-        code = group_totals_load(transaction, &totals);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(joining_load(transaction, &joining));
+    TRY(group_totals_load(transaction, &totals));
     bool has_members = labels_have(groups, slice_of_text(GROUP_MEMBERS));
     *count = has_members ? totals.active - joining.active : 0;
     if (labels_have(groups, slice_of_text(GROUP_APPLICANTS))) {
         *count += totals.applicants - joining.applicants;
     }
+    enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && !has_members && i < groups->count; i++) {
         code = count_others(transaction, groups->items[i], &counted, true, now_ms, most, count);
         counted.items[counted.count++] = groups->items[i];
@@ -283,8 +278,8 @@ enum conclave_code group_next_place(struct kv_transaction *transaction, struct s
                                     uint32_t *member)
 {
     struct group group;
-    enum conclave_code code = group_load(transaction, name, &group);
-    return code == CONCLAVE_OK ? group_next_member(transaction, &group, member) : code;
+    TRY(group_load(transaction, name, &group));
+    return group_next_member(transaction, &group, member);
 }
 
 enum conclave_code groups_lapsed(struct kv_transaction *transaction, const struct labels *groups,

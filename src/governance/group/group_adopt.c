@@ -57,15 +57,14 @@ static enum conclave_code read_initial(struct machine_context *context, const ms
         {"id", CODEC_STRING, true, offsetof(struct initial, id), 0, 0},
         {"until", CODEC_U64, false, offsetof(struct initial, until_ms), 0, 0},
     };
-    enum conclave_code code = CONCLAVE_OK;
     *initial = (struct initial){.until_ms = ABSENT};
     if (item->type == MSGPACK_OBJECT_MAP) {
-        code = codec_decode_map(item, fields, sizeof fields / sizeof fields[0], true, initial,
-                                &context->error);
+        TRY(codec_decode_map(item, fields, sizeof fields / sizeof fields[0], true, initial,
+                             &context->error));
     } else if (codec_get_string(item, &initial->id) != CONCLAVE_OK) {
-        code = refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("initial"));
+        return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("initial"));
     }
-    return code == CONCLAVE_OK ? check_id(context, "initial", initial->id) : code;
+    return check_id(context, "initial", initial->id);
 }
 
 static enum conclave_code read_fields(struct machine_context *context, const msgpack_object *map,
@@ -85,17 +84,16 @@ static enum conclave_code read_fields(struct machine_context *context, const msg
     if (map->type != MSGPACK_OBJECT_MAP) {
         return refuse(context, REFUSAL_FIELD_NOT_MAP, .field = group->name);
     }
-    enum conclave_code code = codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true,
-                                               group, &context->error);
+    TRY(codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true, group,
+                         &context->error));
+    enum conclave_code code = CONCLAVE_OK;
     /* A group that exists ignores `initial`, but the file is stored and shown with it. */
     for (uint32_t i = 0;
          code == CONCLAVE_OK && group->initial != NULL && i < group->initial->via.array.size; i++) {
         struct initial initial;
         code = read_initial(context, &group->initial->via.array.ptr[i], &initial);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     if (group->term_ms > 0 && group->seats == 0) {
         return refuse(context, REFUSAL_GROUP_TERM_NEEDS_SEATS, .group = group->name);
     }
@@ -127,14 +125,11 @@ static enum conclave_code read_group(struct adoption *adoption, const msgpack_ob
     }
     bool deleted;
     bool exists = true;
-    enum conclave_code code = group_was_deleted(context->transaction, *name, &deleted);
-    if (code == CONCLAVE_OK) {
-        code = deleted ? refuse(context, REFUSAL_GROUP_NAME_USED, .group = *name)
-                       : group_exists(context->transaction, *name, &exists);
+    TRY(group_was_deleted(context->transaction, *name, &deleted));
+    if (deleted) {
+        return refuse(context, REFUSAL_GROUP_NAME_USED, .group = *name);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(group_exists(context->transaction, *name, &exists));
     if (!exists) {
         adoption->census.labels[adoption->census.count++] = (struct census_label){.name = *name};
     }
@@ -154,11 +149,10 @@ static enum conclave_code read_groups(struct adoption *adoption, const msgpack_o
         return refuse(adoption->context, REFUSAL_FIELD_MANY, .field = field,
                       .got = groups->via.map.size, .limit = LIMIT_CONSTITUTION_ITEMS);
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->via.map.size; i++) {
-        code = read_group(adoption, &groups->via.map.ptr[i], refused);
+    for (uint32_t i = 0; i < groups->via.map.size; i++) {
+        TRY(read_group(adoption, &groups->via.map.ptr[i], refused));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Seats --- */
@@ -214,23 +208,13 @@ static enum conclave_code seat_initial(struct holders *holders, const msgpack_ob
 {
     struct initial initial;
     struct member member;
-    enum conclave_code code = read_initial(holders->context, item, &initial);
-    if (code == CONCLAVE_OK) {
-        code = check_until(holders, &initial);
-    }
-    if (code == CONCLAVE_OK) {
-        code = holders_find(holders, initial.id, &member);
-    }
-    if (code == CONCLAVE_OK) {
-        code = holder_check_status(holders, &member);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(read_initial(holders->context, item, &initial));
+    TRY(check_until(holders, &initial));
+    TRY(holders_find(holders, initial.id, &member));
+    TRY(holder_check_status(holders, &member));
     bool joins = !group_has(&holders->group, &member);
-    code = joins ? holders_check_room(holders) : CONCLAVE_OK;
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (joins) {
+        TRY(holders_check_room(holders));
     }
     struct seat *seat = seats_held_by(&holders->seats, joins ? 0 : member.number);
     if (seat != NULL) {
@@ -280,10 +264,10 @@ static enum conclave_code create(struct adoption *adoption, const struct census_
     group->number = ++adoption->totals.groups;
     group->in_roles = strncmp(group->name, LABEL_EXPERT_PREFIX, prefix) == 0;
     if (label->bitmap == NULL || !adoption->first) {
-        enum conclave_code code = label->bitmap == NULL ? CONCLAVE_OK
-                                                        : strip_label(adoption, label);
-        return code == CONCLAVE_OK ? group_counts_save(context, group, &(struct group_counts){0})
-                                   : code;
+        if (label->bitmap != NULL) {
+            TRY(strip_label(adoption, label));
+        }
+        return group_counts_save(context, group, &(struct group_counts){0});
     }
     if (label->in_classes && label->in_roles) {
         return refuse(context, REFUSAL_GROUP_CLASS_AND_ROLE, .group = label->name);
@@ -293,20 +277,18 @@ static enum conclave_code create(struct adoption *adoption, const struct census_
                       .got = label->counts.taken, .limit = group->seats);
     }
     group->in_roles = label->in_roles;
-    enum conclave_code code = group_counts_save(context, group, &label->counts);
-    return code == CONCLAVE_OK
-               ? group_bitmap_save(context, group,
-                                   slice_of(label->bitmap, adoption->census.bitmap_bytes))
-               : code;
+    TRY(group_counts_save(context, group, &label->counts));
+    return group_bitmap_save(context, group,
+                             slice_of(label->bitmap, adoption->census.bitmap_bytes));
 }
 
 /* Refuses a rule that reads all holders, for a group that has too many. */
 static enum conclave_code check_size(struct machine_context *context, const struct group *group)
 {
     struct group_counts counts;
-    enum conclave_code code = group_counts_load(context->transaction, group, &counts);
-    if (code != CONCLAVE_OK || !group_is_small(group) || counts.taken <= LIMIT_SEATS) {
-        return code;
+    TRY(group_counts_load(context->transaction, group, &counts));
+    if (!group_is_small(group) || counts.taken <= LIMIT_SEATS) {
+        return CONCLAVE_OK;
     }
     return group->seats > 0
                ? refuse(context, REFUSAL_GROUP_TOO_MANY_HOLDERS, .group = group_name(group),
@@ -339,23 +321,19 @@ static enum conclave_code define(struct adoption *adoption, const struct written
         code = code == CONCLAVE_OK ? create(adoption, label, &group) : code;
         census_release(label);
     }
-    if (code == CONCLAVE_OK) {
-        code = check_size(context, &group);
-    }
-    if (code == CONCLAVE_OK) {
-        code = group_save(context, &group);
-    }
+    TRY(code);
+    TRY(check_size(context, &group));
+    TRY(group_save(context, &group));
     /* Without `inactive_after` ballots reset no count, so the counts would become wrong. */
-    if (code == CONCLAVE_OK && old.inactive_after > 0 && group.inactive_after == 0) {
-        code = absences_reset_missed(context, &group);
+    if (old.inactive_after > 0 && group.inactive_after == 0) {
+        TRY(absences_reset_missed(context, &group));
     }
-    if (code == CONCLAVE_OK &&
-        (group.cap != old.cap || group.cap_of != old.cap_of || group.seats != old.seats)) {
-        code = cap_recount(context, &group);
+    if (group.cap != old.cap || group.cap_of != old.cap_of || group.seats != old.seats) {
+        TRY(cap_recount(context, &group));
     }
-    if (code != CONCLAVE_OK || (group.seats == old.seats && group.term_ms == old.term_ms &&
-                                group.holdover_ms == old.holdover_ms)) {
-        return code;
+    if (group.seats == old.seats && group.term_ms == old.term_ms &&
+        group.holdover_ms == old.holdover_ms) {
+        return CONCLAVE_OK;
     }
     struct holders holders;
     code = holders_begin(&holders, context, written->name);
@@ -388,8 +366,8 @@ static enum conclave_code remove_omitted(struct adoption *adoption)
     struct machine_context *context = adoption->context;
     struct scan scan;
     struct group group;
-    enum conclave_code code;
     group_scan(&scan);
+    enum conclave_code code;
     while ((code = group_next(context->transaction, &scan, &group)) == CONCLAVE_OK) {
         if (find_written(adoption, group_name(&group)) != NULL) {
             continue;
@@ -399,18 +377,10 @@ static enum conclave_code remove_omitted(struct adoption *adoption)
         holders.seats.count = 0;
         code = holders_end(&holders, code);
         group.cap = 0;
-        if (code == CONCLAVE_OK) {
-            code = cap_recount(context, &group);
-        }
-        if (code == CONCLAVE_OK) {
-            code = absences_clear(context, &group);
-        }
-        if (code == CONCLAVE_OK) {
-            code = group_delete(context, &group);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(code);
+        TRY(cap_recount(context, &group));
+        TRY(absences_clear(context, &group));
+        TRY(group_delete(context, &group));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

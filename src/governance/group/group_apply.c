@@ -24,15 +24,12 @@ static struct slice id_at(const struct change *change, uint32_t place)
 
 static enum conclave_code add(struct holders *holders, const struct change *change)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < change->members->size; i++) {
+    for (uint32_t i = 0; i < change->members->size; i++) {
         struct member member;
-        code = holders_find(holders, id_at(change, i), &member);
-        if (code == CONCLAVE_OK) {
-            code = holder_add(holders, &member, change->by_effect);
-        }
+        TRY(holders_find(holders, id_at(change, i), &member));
+        TRY(holder_add(holders, &member, change->by_effect));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Elects the present holders first, so that newcomers do not take their seats. */
@@ -58,15 +55,12 @@ static enum conclave_code elect(struct holders *holders, const struct change *ch
 static enum conclave_code remove_named(struct holders *holders, const struct change *change)
 {
     const char *word = change->resigns ? "resigned" : "removed";
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < change->members->size; i++) {
+    for (uint32_t i = 0; i < change->members->size; i++) {
         struct member member;
-        code = holders_find(holders, id_at(change, i), &member);
-        if (code == CONCLAVE_OK) {
-            code = holder_remove(holders, &member, word, change->by_effect);
-        }
+        TRY(holders_find(holders, id_at(change, i), &member));
+        TRY(holder_remove(holders, &member, word, change->by_effect));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Removes all holders, and cancels their own next terms. Others who are elected keep theirs. */
@@ -129,22 +123,20 @@ static enum conclave_code apply(struct machine_context *context, const struct co
 {
     struct group group;
     change->by_effect = command->enactment != NULL;
-    enum conclave_code code = group_named(context, change->group, &group);
-    if (code == CONCLAVE_OK && !change->resigns) {
-        code = power_require(context, command, POWER_GROUP, change->group);
+    TRY(group_named(context, change->group, &group));
+    if (!change->resigns) {
+        TRY(power_require(context, command, POWER_GROUP, change->group));
     }
-    return code == CONCLAVE_OK ? trial_all_or_none(context, run, change) : code;
+    return trial_all_or_none(context, run, change);
 }
 
 enum conclave_code group_apply_add(struct machine_context *context, const struct command *command)
 {
     struct group_add_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
+    TRY(body_decode(context, command, &body));
     struct change change = {.group = body.group, .function = add};
-    if (code == CONCLAVE_OK) {
-        code = read_members(context, body.members, &change);
-    }
-    return code == CONCLAVE_OK ? apply(context, command, &change) : code;
+    TRY(read_members(context, body.members, &change));
+    return apply(context, command, &change);
 }
 
 enum conclave_code group_apply_elect(struct machine_context *context, const struct command *command)
@@ -153,24 +145,23 @@ enum conclave_code group_apply_elect(struct machine_context *context, const stru
         return refuse(context, REFUSAL_GROUP_ELECT_NOT_FIXED);
     }
     struct group_elect_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
+    TRY(body_decode(context, command, &body));
     struct change change = {.group = body.group, .function = elect};
-    if (code == CONCLAVE_OK) {
-        code = read_members(context, body.members, &change);
-    }
-    return code == CONCLAVE_OK ? apply(context, command, &change) : code;
+    TRY(read_members(context, body.members, &change));
+    return apply(context, command, &change);
 }
 
 enum conclave_code group_apply_remove(struct machine_context *context,
                                       const struct command *command)
 {
     struct group_remove_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK && body.all == (body.members != NULL)) {
+    TRY(body_decode(context, command, &body));
+    if (body.all == (body.members != NULL)) {
         return refuse(context, REFUSAL_GROUP_MEMBERS_OR_ALL);
     }
     struct change change = {.group = body.group, .function = remove_all};
-    if (code == CONCLAVE_OK && body.members != NULL) {
+    enum conclave_code code = CONCLAVE_OK;
+    if (body.members != NULL) {
         change.function = remove_named;
         code = read_members(context, body.members, &change);
         change.resigns = code == CONCLAVE_OK && command->enactment == NULL &&

@@ -36,13 +36,12 @@ static enum conclave_code recount_group(struct machine_context *context, struct 
     bool has = group_has(&group, after);
     int active = (has && after->status == MEMBER_ACTIVE) - (had && before->status == MEMBER_ACTIVE);
     /* A holder who pauses or returns keeps the place, although the label changes. */
-    code = had || has
-               ? holder_count(context, &group, after, absence.inactive ? 0 : has - had, active)
-               : CONCLAVE_OK;
+    if (had || has) {
+        TRY(holder_count(context, &group, after, absence.inactive ? 0 : has - had, active));
+    }
     /* A new status can decide whether the group can vote. holders_end follows other changes. */
-    return code == CONCLAVE_OK && before->status != after->status
-               ? election_plan_update(context, &group, NULL)
-               : code;
+    return before->status != after->status ? election_plan_update(context, &group, NULL)
+                                           : CONCLAVE_OK;
 }
 
 /* Recounts each group that the member joins or leaves, and all groups of a member whose status
@@ -115,20 +114,15 @@ static enum conclave_code vacate_all(struct machine_context *context, const stru
 {
     struct scan scan;
     struct group group;
-    enum conclave_code code;
     group_scan(&scan);
+    enum conclave_code code;
     while ((code = group_next(context->transaction, &scan, &group)) == CONCLAVE_OK) {
         bool waiting;
         bool has_place = false;
-        code = seats_have_successor(context->transaction, &group, &waiting);
-        if (code == CONCLAVE_OK) {
-            code = group_has_place(context->transaction, &group, member, &has_place);
-        }
-        if (code == CONCLAVE_OK && (waiting || has_place)) {
-            code = vacate(context, &group, member, has_place);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
+        TRY(seats_have_successor(context->transaction, &group, &waiting));
+        TRY(group_has_place(context->transaction, &group, member, &has_place));
+        if (waiting || has_place) {
+            TRY(vacate(context, &group, member, has_place));
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -142,20 +136,17 @@ enum conclave_code groups_follow(struct machine_context *context, const struct m
         return CONCLAVE_OK;
     }
     before = before == NULL ? &nobody : before;
-    enum conclave_code code = CONCLAVE_OK;
     /* An adoption does not rewrite the labels of applicants and former members. So these are also
      * stripped when such a member becomes active, who would otherwise gain the groups. */
     if (member_may_hold(before) != member_may_hold(after)) {
-        code = strip(context, &after->classes);
-        if (code == CONCLAVE_OK) {
-            code = strip(context, &after->roles);
-        }
+        TRY(strip(context, &after->classes));
+        TRY(strip(context, &after->roles));
     }
-    if (code == CONCLAVE_OK && member_may_hold(before) && !member_may_hold(after)) {
-        code = vacate_all(context, before);
+    if (member_may_hold(before) && !member_may_hold(after)) {
+        TRY(vacate_all(context, before));
     }
-    if (code == CONCLAVE_OK && before->status != after->status) {
-        code = recount_totals(context, before, after);
+    if (before->status != after->status) {
+        TRY(recount_totals(context, before, after));
     }
-    return code == CONCLAVE_OK ? recount_groups(context, before, after) : code;
+    return recount_groups(context, before, after);
 }

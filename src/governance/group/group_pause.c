@@ -18,11 +18,7 @@ static enum conclave_code change(struct holders *holders, const struct request *
     struct machine_context *context = holders->context;
     bool is_active = group_has(&holders->group, member);
     bool has_place;
-    enum conclave_code code =
-        group_has_place(context->transaction, &holders->group, member, &has_place);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(group_has_place(context->transaction, &holders->group, member, &has_place));
     if (!request->pauses) {
         return has_place && !is_active ? holder_return(holders, member)
                                        : refuse(context, REFUSAL_GROUP_NOT_INACTIVE,
@@ -33,8 +29,8 @@ static enum conclave_code change(struct holders *holders, const struct request *
                       .member = member->id, .group = request->group);
     }
     /* Each change is noted in open polls and recounts open reviews, so it must stay rare. */
-    code = daily_take(context, request->command, DAILY_PAUSES, 1);
-    return code == CONCLAVE_OK ? holder_pause(holders, member, "paused") : code;
+    TRY(daily_take(context, request->command, DAILY_PAUSES, 1));
+    return holder_pause(holders, member, "paused");
 }
 
 static enum conclave_code run(struct machine_context *context, void *argument)
@@ -54,16 +50,16 @@ static enum conclave_code run(struct machine_context *context, void *argument)
 enum conclave_code group_apply_pause(struct machine_context *context, const struct command *command)
 {
     struct group_pause_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
+    TRY(body_decode(context, command, &body));
     struct request request = {.command = command, .group = body.group, .pauses = true};
-    return code == CONCLAVE_OK ? trial_all_or_none(context, run, &request) : code;
+    return trial_all_or_none(context, run, &request);
 }
 
 enum conclave_code group_apply_return(struct machine_context *context,
                                       const struct command *command)
 {
     struct group_return_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
+    TRY(body_decode(context, command, &body));
     struct request request = {.command = command, .group = body.group};
-    return code == CONCLAVE_OK ? trial_all_or_none(context, run, &request) : code;
+    return trial_all_or_none(context, run, &request);
 }

@@ -87,8 +87,8 @@ enum conclave_code group_load(struct kv_transaction *transaction, struct slice n
     }
     const struct key key = key_of_name(GROUP_KEY_IN_FORCE, name);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? decode(name, value, group) : code;
+    TRY(store_get(transaction, &key, &value));
+    return decode(name, value, group);
 }
 
 enum conclave_code group_save(struct machine_context *context, const struct group *group)
@@ -127,14 +127,10 @@ enum conclave_code group_delete(struct machine_context *context, const struct gr
     const struct key deleted = key_of_name(GROUP_KEY_DELETED, group_name(group));
     const struct key counts = key_of_group(GROUP_KEY_COUNTS, group);
     const struct key bitmap = key_of_group(GROUP_KEY_BITMAP, group);
-    enum conclave_code code = store_remove(transaction, &in_force);
-    if (code == CONCLAVE_OK) {
-        code = store_remove(transaction, &counts);
-    }
-    if (code == CONCLAVE_OK) {
-        code = store_remove_prefix(transaction, &bitmap);
-    }
-    return code == CONCLAVE_OK ? store_put_empty(transaction, &deleted) : code;
+    TRY(store_remove(transaction, &in_force));
+    TRY(store_remove(transaction, &counts));
+    TRY(store_remove_prefix(transaction, &bitmap));
+    return store_put_empty(transaction, &deleted);
 }
 
 enum conclave_code group_was_deleted(struct kv_transaction *transaction, struct slice name,
@@ -155,8 +151,8 @@ enum conclave_code group_next(struct kv_transaction *transaction, struct scan *s
 {
     struct slice name;
     struct slice value;
-    enum conclave_code code = scan_next(transaction, scan, &name, &value);
-    return code == CONCLAVE_OK ? decode(name, value, group) : code;
+    TRY(scan_next(transaction, scan, &name, &value));
+    return decode(name, value, group);
 }
 
 enum conclave_code group_load_numbered(struct kv_transaction *transaction, uint32_t number,
@@ -179,10 +175,7 @@ enum conclave_code group_totals_load(struct kv_transaction *transaction,
     const struct key key = key_of_kind(GROUP_KEY_TOTALS);
     struct slice value;
     *totals = (struct group_totals){0};
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     group_totals_decode(&decoder, totals);
@@ -204,10 +197,7 @@ enum conclave_code group_counts_load(struct kv_transaction *transaction, const s
     const struct key key = key_of_group(GROUP_KEY_COUNTS, group);
     struct slice value;
     *counts = (struct group_counts){0};
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     group_counts_decode(&decoder, counts);
@@ -244,12 +234,11 @@ enum conclave_code group_bitmap_save(struct machine_context *context, const stru
                                      struct slice bitmap)
 {
     ASSERT(bitmap.size % GROUP_BLOCK_BYTES == 0);
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t at = 0; code == CONCLAVE_OK && at < bitmap.size; at += GROUP_BLOCK_BYTES) {
+    for (size_t at = 0; at < bitmap.size; at += GROUP_BLOCK_BYTES) {
         const struct key key = key_of_block(group, (uint32_t)(at / GROUP_BLOCK_BYTES));
-        code = save_block(context, &key, bitmap.data + at, GROUP_BLOCK_BYTES);
+        TRY(save_block(context, &key, bitmap.data + at, GROUP_BLOCK_BYTES));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code group_bitmap_mark(struct machine_context *context, const struct group *group,

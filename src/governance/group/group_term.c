@@ -62,12 +62,8 @@ static enum conclave_code begin_term(struct holders *holders, struct seat *seat,
 {
     const struct group *group = &holders->group;
     uint64_t until_ms = group->term_ms > 0 ? from_ms + group->term_ms : 0;
-    enum conclave_code code = group_has(group, member)
-                                  ? holder_changed(holders, member->id, "seated", until_ms)
-                                  : holder_join(holders, member, "seated", until_ms);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(group_has(group, member) ? holder_changed(holders, member->id, "seated", until_ms)
+                                 : holder_join(holders, member, "seated", until_ms));
     struct seat *former = seats_held_by(&holders->seats, member->number);
     if (former != NULL) {
         former->holder = 0;
@@ -125,13 +121,12 @@ enum conclave_code holder_take_seat(struct holders *holders, const struct member
         seat->successor = member->number;
         return holder_changed(holders, member->id, "elected", seat->until_ms + group->term_ms);
     }
-    enum conclave_code code = CONCLAVE_OK;
     if (seat == own) {
-        code = add_notice(holders, "group.elect", member->id);
+        TRY(add_notice(holders, "group.elect", member->id));
     } else if (seat->holder != 0) {
-        code = end_term(holders, seat);
+        TRY(end_term(holders, seat));
     }
-    return code == CONCLAVE_OK ? begin_term(holders, seat, member, now_ms) : code;
+    return begin_term(holders, seat, member, now_ms);
 }
 
 enum conclave_code holder_elect(struct holders *holders, const struct member *member)
@@ -142,9 +137,9 @@ enum conclave_code holder_elect(struct holders *holders, const struct member *me
     if (holders->group.term_ms == 0) {
         return holder_add(holders, member, true);
     }
-    enum conclave_code code = holder_check_status(holders, member);
-    if (code != CONCLAVE_OK || seats_promised_to(&holders->seats, member->number) != NULL) {
-        return code;
+    TRY(holder_check_status(holders, member));
+    if (seats_promised_to(&holders->seats, member->number) != NULL) {
+        return CONCLAVE_OK;
     }
     const struct seat *own = seats_held_by(&holders->seats, member->number);
     if (own != NULL && own->until_ms > stake.until_ms + own->term_ms / 4) {
@@ -152,8 +147,8 @@ enum conclave_code holder_elect(struct holders *holders, const struct member *me
                       .group = group_name(&holders->group),
                       .time = own->until_ms - own->term_ms / 4);
     }
-    code = cap_check_election(holders, member, &stake, AFFILIATION_NOW, 0);
-    return code == CONCLAVE_OK ? holder_take_seat(holders, member, &stake) : code;
+    TRY(cap_check_election(holders, member, &stake, AFFILIATION_NOW, 0));
+    return holder_take_seat(holders, member, &stake);
 }
 
 /* --- The timer --- */
@@ -163,15 +158,13 @@ enum conclave_code holder_elect(struct holders *holders, const struct member *me
 static enum conclave_code seat_successor(struct holders *holders, struct seat *seat, bool renews)
 {
     struct member successor;
-    enum conclave_code code = holders_load(holders, seat->successor, &successor);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(holders_load(holders, seat->successor, &successor));
     seat->successor = 0;
     /* An amendment may have abolished the vacant seat, and the successor may have joined as many
      * other groups as a member can hold. Then the promise is void. */
     bool has_place;
-    code = group_has_place(holders->context->transaction, &holders->group, &successor, &has_place);
+    enum conclave_code code =
+        group_has_place(holders->context->transaction, &holders->group, &successor, &has_place);
     if (code == CONCLAVE_OK && renews && !has_place) {
         code = holders_check_room(holders);
     }
@@ -192,9 +185,8 @@ static enum conclave_code hand_over(struct holders *holders, struct seat *seat)
     if (seat->holder == 0 || seat->holder == seat->successor) {
         return seat_successor(holders, seat, true);
     }
-    enum conclave_code code = end_term(holders, seat);
-    return code == CONCLAVE_OK && seat->successor != 0 ? seat_successor(holders, seat, false)
-                                                       : code;
+    TRY(end_term(holders, seat));
+    return seat->successor != 0 ? seat_successor(holders, seat, false) : CONCLAVE_OK;
 }
 
 /* Returns the seat that has been due for longest, or NULL if none is due. */

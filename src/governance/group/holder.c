@@ -19,9 +19,8 @@ enum conclave_code holders_begin(struct holders *holders, struct machine_context
     holders->context = context;
     holders->seats.count = 0;
     buffer_init(&holders->record, KV_VALUE_BYTES);
-    enum conclave_code code = group_named(context, name, &holders->group);
-    return code == CONCLAVE_OK ? seats_load(context->transaction, &holders->group, &holders->seats)
-                               : code;
+    TRY(group_named(context, name, &holders->group));
+    return seats_load(context->transaction, &holders->group, &holders->seats);
 }
 
 enum conclave_code holders_end(struct holders *holders, enum conclave_code code)
@@ -51,12 +50,10 @@ enum conclave_code holder_check_status(struct holders *holders, const struct mem
      * then needs a second officer (member/invitation.h). */
     if (!member_has_joined(member) && !holders->context->in_effect) {
         bool is_office;
-        enum conclave_code code =
-            group_is_office(holders->context->transaction, group_name(&holders->group), &is_office);
-        if (code != CONCLAVE_OK || is_office) {
-            return code != CONCLAVE_OK
-                       ? code
-                       : refuse(holders->context, REFUSAL_NOT_JOINED, .member = member->id);
+        TRY(group_is_office(holders->context->transaction, group_name(&holders->group),
+                            &is_office));
+        if (is_office) {
+            return refuse(holders->context, REFUSAL_NOT_JOINED, .member = member->id);
         }
     }
     return member_may_hold(member)
@@ -77,32 +74,30 @@ enum conclave_code holders_check_room(struct holders *holders)
     for (uint32_t i = 0; group->term_ms == 0 && i < holders->seats.count; i++) {
         taken += holders->seats.items[i].holder == 0 && holders->seats.items[i].successor != 0;
     }
-    if (code == CONCLAVE_OK && group->seats == 0 && group_is_small(group) && taken >= LIMIT_SEATS) {
+    TRY(code);
+    if (group->seats == 0 && group_is_small(group) && taken >= LIMIT_SEATS) {
         return refuse(holders->context, REFUSAL_GROUP_HOLDERS_FULL, .group = group_name(group),
                       .limit = LIMIT_SEATS);
     }
-    return code == CONCLAVE_OK && group->seats > 0 &&
-                   taken >= group->seats + (MUTANT(one_seat_too_many) ? 1u : 0u)
+    return group->seats > 0 && taken >= group->seats + (MUTANT(one_seat_too_many) ? 1u : 0u)
                ? refuse(holders->context, REFUSAL_GROUP_FULL, .group = group_name(group),
                         .limit = group->seats)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code holder_count(struct machine_context *context, const struct group *group,
                                 const struct member *member, int taken, int active)
 {
     struct group_counts counts;
-    enum conclave_code code = group_counts_load(context->transaction, group, &counts);
+    TRY(group_counts_load(context->transaction, group, &counts));
     counts.taken += (uint32_t)taken;
     counts.active += (uint32_t)active;
-    if (code == CONCLAVE_OK) {
-        code = group_counts_save(context, group, &counts);
+    TRY(group_counts_save(context, group, &counts));
+    if (taken == 0) {
+        return CONCLAVE_OK;
     }
-    if (code != CONCLAVE_OK || taken == 0) {
-        return code;
-    }
-    code = group_bitmap_mark(context, group, member->number, taken > 0);
-    return code == CONCLAVE_OK ? cap_follow_holder(context, group, member, taken > 0) : code;
+    TRY(group_bitmap_mark(context, group, member->number, taken > 0));
+    return cap_follow_holder(context, group, member, taken > 0);
 }
 
 enum conclave_code holder_changed(struct holders *holders, struct slice member, const char *change,
@@ -124,11 +119,7 @@ static enum conclave_code make_room(struct holders *holders, struct slice member
     }
     for (uint32_t i = 0; i < labels->count; i++) {
         bool exists;
-        enum conclave_code code =
-            group_exists(holders->context->transaction, labels->items[i], &exists);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(group_exists(holders->context->transaction, labels->items[i], &exists));
         if (!exists) {
             labels_remove(labels, labels->items[i]);
             return CONCLAVE_OK;
@@ -152,16 +143,11 @@ enum conclave_code holder_join(struct holders *holders, const struct member *mem
     ASSERT(member_may_hold(member) && !group_has(group, member));
     struct member after = *member;
     struct labels *labels = group->in_roles ? &after.roles : &after.classes;
-    enum conclave_code code = make_room(holders, member->id, labels);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(make_room(holders, member->id, labels));
     labels->items[labels->count++] = group_name(group);
-    code = member_replace(holders->context, member, &after);
-    if (code == CONCLAVE_OK) {
-        code = absence_clear(holders->context, group, member->number);
-    }
-    return code == CONCLAVE_OK ? holder_changed(holders, member->id, change, until_ms) : code;
+    TRY(member_replace(holders->context, member, &after));
+    TRY(absence_clear(holders->context, group, member->number));
+    return holder_changed(holders, member->id, change, until_ms);
 }
 
 static enum conclave_code take_label(struct holders *holders, const struct member *member)
@@ -184,13 +170,9 @@ enum conclave_code holder_pause(struct holders *holders, const struct member *me
     struct machine_context *context = holders->context;
     ASSERT(group_has(&holders->group, member));
     const struct absence absence = {.inactive = 1, .since_ms = context->head.time_ms};
-    enum conclave_code code = absence_save(context, &holders->group, member->number, &absence);
-    if (code == CONCLAVE_OK) {
-        code = take_label(holders, member);
-    }
-    return code == CONCLAVE_OK
-               ? holder_changed(holders, member->id, change, term_end_ms(holders, member))
-               : code;
+    TRY(absence_save(context, &holders->group, member->number, &absence));
+    TRY(take_label(holders, member));
+    return holder_changed(holders, member->id, change, term_end_ms(holders, member));
 }
 
 enum conclave_code holder_return(struct holders *holders, const struct member *member)
@@ -206,12 +188,10 @@ enum conclave_code holder_leave(struct holders *holders, const struct member *me
     if (seat != NULL) {
         seat->holder = 0;
     }
-    enum conclave_code code = absence_clear(holders->context, group, member->number);
-    if (code == CONCLAVE_OK) {
-        code = group_has(group, member) ? take_label(holders, member)
-                                        : holder_count(holders->context, group, member, -1, 0);
-    }
-    return code == CONCLAVE_OK ? holder_changed(holders, member->id, change, 0) : code;
+    TRY(absence_clear(holders->context, group, member->number));
+    TRY(group_has(group, member) ? take_label(holders, member)
+                                 : holder_count(holders->context, group, member, -1, 0));
+    return holder_changed(holders, member->id, change, 0);
 }
 
 /* Returns the vacant seat whose term has longest to run, or NULL if none has a running term. */
@@ -240,11 +220,7 @@ static enum conclave_code check_kept_places(struct holders *holders, const struc
     }
     for (uint32_t i = 0; i < labels->count; i++) {
         bool exists;
-        enum conclave_code code =
-            group_exists(holders->context->transaction, labels->items[i], &exists);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(group_exists(holders->context->transaction, labels->items[i], &exists));
         groups += exists;
     }
     return groups < limit ? CONCLAVE_OK
@@ -262,23 +238,17 @@ enum conclave_code holder_add(struct holders *holders, const struct member *memb
                                 .group = group_name(group));
     }
     bool is_inactive;
-    enum conclave_code code = group_has_place(context->transaction, group, member, &is_inactive);
-    if (code != CONCLAVE_OK || is_inactive) {
-        code = code == CONCLAVE_OK ? check_kept_places(holders, member) : code;
-        return code == CONCLAVE_OK ? holder_return(holders, member) : code;
+    TRY(group_has_place(context->transaction, group, member, &is_inactive));
+    if (is_inactive) {
+        TRY(check_kept_places(holders, member));
+        return holder_return(holders, member);
     }
-    code = holder_check_status(holders, member);
-    if (code == CONCLAVE_OK) {
-        code = holders_check_room(holders);
-    }
-    if (code == CONCLAVE_OK) {
-        code = cap_check_addition(holders, member);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_kept_places(holders, member);
-    }
-    if (code != CONCLAVE_OK || group->term_ms == 0) {
-        return code == CONCLAVE_OK ? holder_join(holders, member, "added", 0) : code;
+    TRY(holder_check_status(holders, member));
+    TRY(holders_check_room(holders));
+    TRY(cap_check_addition(holders, member));
+    TRY(check_kept_places(holders, member));
+    if (group->term_ms == 0) {
+        return holder_join(holders, member, "added", 0);
     }
     struct seat *seat = longest_vacancy(&holders->seats, context->head.time_ms);
     if (seat == NULL) {
@@ -296,10 +266,9 @@ enum conclave_code holder_remove(struct holders *holders, const struct member *m
         promised->successor = 0;
     }
     bool has_place;
-    enum conclave_code code =
-        group_has_place(holders->context->transaction, &holders->group, member, &has_place);
-    if (code != CONCLAVE_OK || has_place) {
-        return code == CONCLAVE_OK ? holder_leave(holders, member, change) : code;
+    TRY(group_has_place(holders->context->transaction, &holders->group, member, &has_place));
+    if (has_place) {
+        return holder_leave(holders, member, change);
     }
     if (promised != NULL) {
         return holder_changed(holders, member->id, change, 0);

@@ -103,8 +103,8 @@ static enum conclave_code grant_next(struct kv_transaction *transaction, struct 
                                      struct slice *name, struct grant *grant)
 {
     struct slice value;
-    enum conclave_code code = scan_next(transaction, scan, name, &value);
-    return code == CONCLAVE_OK ? grant_decode(value, grant) : code;
+    TRY(scan_next(transaction, scan, name, &value));
+    return grant_decode(value, grant);
 }
 
 /* --- Adoption --- */
@@ -112,9 +112,8 @@ static enum conclave_code grant_next(struct kv_transaction *transaction, struct 
 static enum conclave_code check_group(struct machine_context *context, struct slice name)
 {
     bool exists;
-    enum conclave_code code = group_exists(context->transaction, name, &exists);
-    return code == CONCLAVE_OK && !exists ? refuse(context, REFUSAL_GROUP_UNKNOWN, .group = name)
-                                          : code;
+    TRY(group_exists(context->transaction, name, &exists));
+    return !exists ? refuse(context, REFUSAL_GROUP_UNKNOWN, .group = name) : CONCLAVE_OK;
 }
 
 static enum conclave_code adopt_power(struct machine_context *context, struct slice name,
@@ -130,28 +129,25 @@ static enum conclave_code adopt_power(struct machine_context *context, struct sl
     char field[POWER_NAME_BYTES];
     bool twice;
     key_of_id(&key, KEY_POWER, power_name(field, power, group));
-    enum conclave_code code = store_has(context->transaction, &key, &twice);
-    if (code == CONCLAVE_OK && twice) {
+    TRY(store_has(context->transaction, &key, &twice));
+    if (twice) {
         return refuse(context, REFUSAL_LABEL_TWICE, .field = slice_of_text("powers"),
                       .label = name);
     }
-    if (code == CONCLAVE_OK && group.size > 0) {
-        code = check_group(context, group);
+    if (group.size > 0) {
+        TRY(check_group(context, group));
     }
-    if (code == CONCLAVE_OK) {
-        code = labels_parse(context, field, groups, LABELS_MAX, &grant.groups);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < grant.groups.count; i++) {
+    TRY(labels_parse(context, field, groups, LABELS_MAX, &grant.groups));
+    for (uint32_t i = 0; i < grant.groups.count; i++) {
         struct slice holder = grant.groups.items[i];
         if (!slice_is_text(holder, GROUP_MEMBERS) && !slice_is_text(holder, GROUP_APPLICANTS)) {
-            code = check_group(context, holder);
+            TRY(check_group(context, holder));
         }
     }
-    if (code == CONCLAVE_OK && power == POWER_RECOVER &&
-        labels_have(&grant.groups, slice_of_text(GROUP_APPLICANTS))) {
+    if (power == POWER_RECOVER && labels_have(&grant.groups, slice_of_text(GROUP_APPLICANTS))) {
         return refuse(context, REFUSAL_FILE_RECOVERY_APPLICANTS);
     }
-    return code == CONCLAVE_OK ? grant_save(context, name, &grant) : code;
+    return grant_save(context, name, &grant);
 }
 
 enum conclave_code powers_adopt(struct machine_context *context, const msgpack_object *powers,
@@ -163,16 +159,16 @@ enum conclave_code powers_adopt(struct machine_context *context, const msgpack_o
     }
     struct key all;
     key_begin(&all, KEY_POWER);
-    enum conclave_code code = store_remove_prefix(context->transaction, &all);
-    for (uint32_t i = 0; code == CONCLAVE_OK && powers != NULL && i < powers->via.map.size; i++) {
+    TRY(store_remove_prefix(context->transaction, &all));
+    for (uint32_t i = 0; powers != NULL && i < powers->via.map.size; i++) {
         const msgpack_object_kv *pair = &powers->via.map.ptr[i];
         if (codec_get_string(&pair->key, refused) != CONCLAVE_OK) {
             *refused = slice_of("", 0);
             return refuse(context, REFUSAL_FIELD_NAME_FORM);
         }
-        code = adopt_power(context, *refused, &pair->val);
+        TRY(adopt_power(context, *refused, &pair->val));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code power_note_track(struct machine_context *context, struct slice name,
@@ -184,9 +180,9 @@ enum conclave_code power_note_track(struct machine_context *context, struct slic
     if (!power_parse(name, &power, &group)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = grant_load(context->transaction, name, &grant);
-    if (code != CONCLAVE_OK || grant.track.size > 0) {
-        return code;
+    TRY(grant_load(context->transaction, name, &grant));
+    if (grant.track.size > 0) {
+        return CONCLAVE_OK;
     }
     grant.track = track;
     return grant_save(context, name, &grant);
@@ -209,8 +205,8 @@ static enum conclave_code holds_exactly(struct kv_transaction *transaction,
                                         struct slice group, uint64_t now_ms, bool *holds)
 {
     struct labels groups;
-    enum conclave_code code = power_groups(transaction, power, group, &groups);
-    return code == CONCLAVE_OK ? groups_include(transaction, &groups, member, now_ms, holds) : code;
+    TRY(power_groups(transaction, power, group, &groups));
+    return groups_include(transaction, &groups, member, now_ms, holds);
 }
 
 static bool holds_by_role(const struct member *member, enum power power, uint32_t state_version)
@@ -229,13 +225,14 @@ enum conclave_code power_holds(struct kv_transaction *transaction, const struct 
         code = machine_state_version(transaction, &state_version);
     }
     *holds = !bound && holds_by_role(member, power, state_version);
-    if (code == CONCLAVE_OK && bound) {
-        code = holds_exactly(transaction, member, power, group, now_ms, holds);
+    TRY(code);
+    if (bound) {
+        TRY(holds_exactly(transaction, member, power, group, now_ms, holds));
     }
-    if (code == CONCLAVE_OK && bound && !*holds && group.size > 0 && includes_groups(power)) {
-        code = holds_exactly(transaction, member, power, slice_of("", 0), now_ms, holds);
+    if (bound && !*holds && group.size > 0 && includes_groups(power)) {
+        TRY(holds_exactly(transaction, member, power, slice_of("", 0), now_ms, holds));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static bool track_allows(const struct command *command, enum power power, struct slice group)
@@ -257,15 +254,13 @@ enum conclave_code power_allows(struct machine_context *context, const struct co
         return CONCLAVE_OK;
     }
     struct member author;
-    enum conclave_code code = member_load(context->transaction, command->author, &author);
+    TRY(member_load(context->transaction, command->author, &author));
     /* The stored state machine version does not yet reflect an upgrade earlier in this batch. */
-    if (code == CONCLAVE_OK && !has_constitution(context)) {
+    if (!has_constitution(context)) {
         *allowed = holds_by_role(&author, power, context->head.state_version);
         return CONCLAVE_OK;
     }
-    return code == CONCLAVE_OK ? power_holds(context->transaction, &author, power, group,
-                                             context->head.time_ms, allowed)
-                               : code;
+    return power_holds(context->transaction, &author, power, group, context->head.time_ms, allowed);
 }
 
 /* Joins the names of groups with " or ". Ends with "others" if they do not fit into a refusal. */
@@ -298,10 +293,7 @@ static enum conclave_code refuse_author(struct machine_context *context, struct 
     for (size_t i = 0; i <= last; i++) {
         struct grant grant;
         char groups[REFUSAL_TEXT_BYTES];
-        enum conclave_code code = grant_load(context->transaction, names[i], &grant);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(grant_load(context->transaction, names[i], &grant));
         if (i < last && grant.groups.count > 0) {
             return refuse(context, REFUSAL_POWER_MISSING, .member = author, .power = name,
                           .group = join_groups(groups, &grant.groups));
@@ -318,10 +310,7 @@ enum conclave_code power_require(struct machine_context *context, const struct c
     char text[POWER_NAME_BYTES];
     const struct slice name = power_name(text, power, group);
     bool allowed;
-    enum conclave_code code = power_allows(context, command, power, group, &allowed);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(power_allows(context, command, power, group, &allowed));
     if (command->enactment != NULL) {
         return allowed ? CONCLAVE_OK
                        : refuse(context, REFUSAL_POWER_NOT_OF_TRACK, .kind = envelope->kind,
@@ -354,17 +343,15 @@ static enum conclave_code find_powers(struct kv_transaction *transaction,
     struct scan scan;
     struct slice name;
     struct grant grant;
-    enum conclave_code code;
     *count = 0;
     grant_scan(&scan);
+    enum conclave_code code;
     while ((code = grant_next(transaction, &scan, &name, &grant)) == CONCLAVE_OK) {
         bool found = labels_have(&grant.groups, group);
         if (member != NULL) {
             code = groups_include(transaction, &grant.groups, member, now_ms, &found);
         }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(code);
         if (found && names != NULL) {
             codec_write_string(names, name);
         }

@@ -31,15 +31,13 @@ static enum conclave_code view_open(struct view *view, const struct query *query
 {
     *view = (struct view){.query = query,
                           .census = {.transaction = query->transaction, .head = &view->head}};
-    enum conclave_code code = query_decode(query, params);
-    if (code == CONCLAVE_OK) {
-        code = head_load(query->transaction, &view->head);
-    }
-    if (code == CONCLAVE_OK && view->head.state_version < STATE_VERSION_4) {
+    TRY(query_decode(query, params));
+    TRY(head_load(query->transaction, &view->head));
+    if (view->head.state_version < STATE_VERSION_4) {
         return query_refuse(query, CONCLAVE_NOT_FOUND,
                             "groups are listed from state machine version 4 on");
     }
-    return code == CONCLAVE_OK ? query_now(query, &view->now_ms) : code;
+    return query_now(query, &view->now_ms);
 }
 
 static struct group group_of_label(const struct census_label *label)
@@ -183,9 +181,8 @@ static enum conclave_code list_groups(struct view *view, const struct group_list
 {
     struct scan scan;
     group_scan(&scan);
-    enum conclave_code code = query_scan_after(view->query, &scan, params->after);
-    return code == CONCLAVE_OK ? query_list(view->query, params->limit, &scan, write_group, view)
-                               : code;
+    TRY(query_scan_after(view->query, &scan, params->after));
+    return query_list(view->query, params->limit, &scan, write_group, view);
 }
 
 static enum conclave_code list_labels(struct view *view, const struct group_list_params *params)
@@ -245,29 +242,23 @@ static enum conclave_code write_holder(const struct query *query, const struct g
     struct member successor = {0};
     struct absence absence;
     struct affiliation affiliation;
-    enum conclave_code code = member_load(query->transaction, number, &holder);
-    if (code == CONCLAVE_OK) {
-        code = absence_load(query->transaction, group, number, &absence);
+    TRY(member_load(query->transaction, number, &holder));
+    TRY(absence_load(query->transaction, group, number, &absence));
+    TRY(affiliation_load(query->transaction, number, AFFILIATION_NOW, &affiliation));
+    if (seat != NULL && seat->successor != 0) {
+        TRY(member_load(query->transaction, seat->successor, &successor));
     }
-    if (code == CONCLAVE_OK) {
-        code = affiliation_load(query->transaction, number, AFFILIATION_NOW, &affiliation);
-    }
-    if (code == CONCLAVE_OK && seat != NULL && seat->successor != 0) {
-        code = member_load(query->transaction, seat->successor, &successor);
-    }
-    if (code == CONCLAVE_OK) {
-        codec_write_map(item, HOLDER_PAIRS);
-        pair_string(item, "id", holder.id);
-        pair_string(item, "name", holder.name);
-        pair_u64(item, "weight", holder.weight);
-        pair_bool(item, "active", holder.status == MEMBER_ACTIVE && !absence.inactive);
-        pair_u64_or_nil(item, "inactive_since", absence.inactive ? absence.since_ms : 0);
-        pair_u64(item, "missed", absence.missed);
-        pair_string_or_nil(item, "affiliation", affiliation.text);
-        pair_u64_or_nil(item, "until", seat == NULL ? 0 : seat->until_ms);
-        pair_string_or_nil(item, "successor", successor.id);
-    }
-    return code;
+    codec_write_map(item, HOLDER_PAIRS);
+    pair_string(item, "id", holder.id);
+    pair_string(item, "name", holder.name);
+    pair_u64(item, "weight", holder.weight);
+    pair_bool(item, "active", holder.status == MEMBER_ACTIVE && !absence.inactive);
+    pair_u64_or_nil(item, "inactive_since", absence.inactive ? absence.since_ms : 0);
+    pair_u64(item, "missed", absence.missed);
+    pair_string_or_nil(item, "affiliation", affiliation.text);
+    pair_u64_or_nil(item, "until", seat == NULL ? 0 : seat->until_ms);
+    pair_string_or_nil(item, "successor", successor.id);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code next_holder(const struct view *view, const struct group *group,

@@ -70,8 +70,8 @@ enum conclave_code seats_group(struct kv_transaction *transaction, uint32_t numb
 {
     struct seats_head head;
     struct decoder decoder;
-    enum conclave_code code = load_head(transaction, number, &head, &decoder);
-    return code == CONCLAVE_OK ? group_load(transaction, head.group, group) : code;
+    TRY(load_head(transaction, number, &head, &decoder));
+    return group_load(transaction, head.group, group);
 }
 
 enum conclave_code seats_overdue(struct kv_transaction *transaction, const struct group *group,
@@ -159,10 +159,7 @@ enum conclave_code seats_save(struct machine_context *context, const struct grou
         head.timer_ms = due_ms < head.timer_ms ? due_ms : head.timer_ms;
         head.successors += seats->items[i].successor != 0;
     }
-    enum conclave_code code = move_timer(context, group, seats, head.timer_ms);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(move_timer(context, group, seats, head.timer_ms));
     struct key key;
     key_of_u32(&key, KEY_SEATS, group->number);
     if (seats->count == 0) {
