@@ -35,8 +35,8 @@ enum conclave_code box_load(struct kv_transaction *transaction, uint32_t poll, u
     struct key key;
     struct slice value;
     key_of_u32_u32(&key, KEY_HIDDEN_BOX, poll, member);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? box_decode(value, ballot) : code;
+    TRY(store_get(transaction, &key, &value));
+    return box_decode(value, ballot);
 }
 
 enum conclave_code box_save(struct machine_context *context, uint32_t poll, uint32_t member,
@@ -85,10 +85,7 @@ enum conclave_code box_next(struct kv_transaction *transaction, struct scan *sca
 {
     struct slice rest;
     struct slice value;
-    enum conclave_code code = scan_next(transaction, scan, &rest, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(transaction, scan, &rest, &value));
     if (rest.size != sizeof *member) {
         return CONCLAVE_CORRUPT;
     }
@@ -113,14 +110,13 @@ enum conclave_code box_make_void(struct machine_context *context, struct poll *p
     poll->hidden.void_count++;
     poll->dirty = true;
     key_of_u32_u32(&key, KEY_HIDDEN_VOID, poll->number, voter->member);
-    enum conclave_code code =
-        kv_put(context->transaction, key_slice(&key), slice_of_text(refusal_name(reason)));
-    if (code != CONCLAVE_OK || poll->hidden.round > 1) {
-        return code;
+    TRY(kv_put(context->transaction, key_slice(&key), slice_of_text(refusal_name(reason))));
+    if (poll->hidden.round > 1) {
+        return CONCLAVE_OK;
     }
-    code = ballot_count_voter(context, poll, voter, false);
+    TRY(ballot_count_voter(context, poll, voter, false));
     key_of_u32_u32(&key, KEY_BALLOT, poll->number, voter->member);
-    return code == CONCLAVE_OK ? store_remove(context->transaction, &key) : code;
+    return store_remove(context->transaction, &key);
 }
 
 enum conclave_code box_load_void(struct kv_transaction *transaction, uint32_t poll, uint32_t member,

@@ -75,10 +75,7 @@ static enum conclave_code load_round(struct kv_transaction *transaction, uint32_
     struct slice value;
     *ceremony = (struct ceremony){.poll = poll, .round = round};
     part_key(&key, ceremony, PART_HEAD);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     ceremony->attempt = decode_u32(&decoder);
@@ -169,19 +166,17 @@ enum conclave_code ceremony_load_words(struct kv_transaction *transaction,
                        trustees_need(ceremony->trustees.count))) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t place = 0; code == CONCLAVE_OK && place < ceremony->trustees.count; place++) {
+    for (uint32_t place = 0; place < ceremony->trustees.count; place++) {
         struct ceremony_seat seat;
-        code = ceremony_load_seat(transaction, ceremony, place, &seat);
-        for (uint32_t stage = 0;
-             code == CONCLAVE_OK && stage < CEREMONY_DONE && seat.words[stage].size > 0; stage++) {
-            code = pedersen_restore(words, ceremony_seat_of(ceremony, place),
-                                    (enum pedersen_stage)stage, seat.words[stage])
-                       ? CONCLAVE_OK
-                       : CONCLAVE_CORRUPT;
+        TRY(ceremony_load_seat(transaction, ceremony, place, &seat));
+        for (uint32_t stage = 0; stage < CEREMONY_DONE && seat.words[stage].size > 0; stage++) {
+            if (!pedersen_restore(words, ceremony_seat_of(ceremony, place),
+                                  (enum pedersen_stage)stage, seat.words[stage])) {
+                return CONCLAVE_CORRUPT;
+            }
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Terms --- */
@@ -194,14 +189,9 @@ static enum conclave_code name_trustees(struct kv_transaction *transaction,
         struct trustee trustee;
         struct member member;
         struct member runs_it;
-        enum conclave_code code = trustee_load(transaction, trustees->members[i], &trustee);
-        code = code == CONCLAVE_OK ? member_load(transaction, trustees->members[i], &member) : code;
-        if (code == CONCLAVE_OK) {
-            code = member_load(transaction, trustee.operator_member, &runs_it);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(trustee_load(transaction, trustees->members[i], &trustee));
+        TRY(member_load(transaction, trustees->members[i], &member));
+        TRY(member_load(transaction, trustee.operator_member, &runs_it));
         terms->trustees[i] = (struct terms_trustee){.id = member.id, .operator_id = runs_it.id};
         memcpy(terms->trustees[i].public_key, member.public_key, MEMBER_KEY_BYTES);
     }
@@ -300,9 +290,10 @@ static enum conclave_code next_attempt(struct machine_context *context, struct c
     ceremony->attempt++;
     ceremony->answered = 0;
     ceremony->key = (struct point){{0}};
-    code = code == CONCLAVE_OK ? start_timer(context, ceremony) : code;
-    code = code == CONCLAVE_OK ? save(context, ceremony) : code;
-    return code == CONCLAVE_OK ? event_emit(context, "trustee.step", &event) : code;
+    TRY(code);
+    TRY(start_timer(context, ceremony));
+    TRY(save(context, ceremony));
+    return event_emit(context, "trustee.step", &event);
 }
 
 enum conclave_code ceremony_begin(struct machine_context *context, uint32_t poll,
@@ -324,13 +315,11 @@ enum conclave_code ceremony_begin(struct machine_context *context, uint32_t poll
                                 .due_ms = before.due_ms,
                                 .poll_id_size = terms->poll.size};
     memcpy(ceremony.poll_id, terms->poll.data, terms->poll.size);
-    code = name_trustees(context->transaction, trustees, terms);
-    if (code == CONCLAVE_OK) {
-        code = save_terms(context, &ceremony, (1u << trustees->count) - 1u,
-                          curve_base(scalar_of(1)), terms);
-    }
+    TRY(name_trustees(context->transaction, trustees, terms));
+    TRY(save_terms(context, &ceremony, (1u << trustees->count) - 1u, curve_base(scalar_of(1)),
+                   terms));
     ceremony.attempt = before.attempt; /* next_attempt counts it */
-    return code == CONCLAVE_OK ? next_attempt(context, &ceremony, all_but_liars(&ceremony)) : code;
+    return next_attempt(context, &ceremony, all_but_liars(&ceremony));
 }
 
 enum conclave_code ceremony_stop(struct machine_context *context, uint32_t poll)
@@ -341,8 +330,8 @@ enum conclave_code ceremony_stop(struct machine_context *context, uint32_t poll)
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     ceremony.stage = CEREMONY_STOPPED;
-    code = clear_timer(context, &ceremony);
-    return code == CONCLAVE_OK ? save(context, &ceremony) : code;
+    TRY(clear_timer(context, &ceremony));
+    return save(context, &ceremony);
 }
 
 enum conclave_code ceremony_answer(struct machine_context *context, struct ceremony *ceremony,
@@ -352,19 +341,20 @@ enum conclave_code ceremony_answer(struct machine_context *context, struct cerem
     ASSERT(ceremony_due(ceremony, place));
     enum conclave_code code = save_seat(context, ceremony, place, seat);
     ceremony->answered |= 1u << place;
-    if (code == CONCLAVE_OK && ceremony->answered == ceremony->seated) {
+    TRY(code);
+    if (ceremony->answered == ceremony->seated) {
         if (ceremony->stage == CEREMONY_DEAL && !pedersen_key(words, &ceremony->key)) {
             return next_attempt(context, ceremony, 0); /* the seats have agreed on the key 0 */
         }
         ceremony->stage++;
         ceremony->answered = ceremony->stage == CEREMONY_DONE ? ceremony->seated : 0;
-        code = clear_timer(context, ceremony);
-        if (code == CONCLAVE_OK && ceremony->stage == CEREMONY_CONFIRM) {
-            code = complete_terms(context, ceremony);
+        TRY(clear_timer(context, ceremony));
+        if (ceremony->stage == CEREMONY_CONFIRM) {
+            TRY(complete_terms(context, ceremony));
         }
     }
-    code = code == CONCLAVE_OK ? start_timer(context, ceremony) : code;
-    return code == CONCLAVE_OK ? save(context, ceremony) : code;
+    TRY(start_timer(context, ceremony));
+    return save(context, ceremony);
 }
 
 enum conclave_code ceremony_expel(struct machine_context *context, struct ceremony *ceremony,

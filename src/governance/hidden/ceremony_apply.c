@@ -74,13 +74,8 @@ static enum conclave_code take_words(struct machine_context *context, struct tur
                       .poll = turn->poll);
     }
     struct ceremony_seat seat;
-    enum conclave_code code = send_event(context, turn, ceremony_stage_name(stage));
-    if (code == CONCLAVE_OK) {
-        code = ceremony_load_seat(context->transaction, ceremony, turn->place, &seat);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(send_event(context, turn, ceremony_stage_name(stage)));
+    TRY(ceremony_load_seat(context->transaction, ceremony, turn->place, &seat));
     struct buffer confirm;
     buffer_init(&confirm, UINT16_MAX); /* far more than the largest terms and words */
     seat.words[stage] = words;
@@ -93,9 +88,10 @@ static enum conclave_code take_words(struct machine_context *context, struct tur
         seat.confirm_index = context->index;
         seat.confirm_position = context->position;
     }
-    code = confirm.status == CONCLAVE_OK
-               ? ceremony_answer(context, ceremony, turn->place, &seat, &turn->words)
-               : store_buffer_failure(&confirm);
+    enum conclave_code code =
+        confirm.status == CONCLAVE_OK
+            ? ceremony_answer(context, ceremony, turn->place, &seat, &turn->words)
+            : store_buffer_failure(&confirm);
     buffer_close(&confirm);
     return code == CONCLAVE_OK && ceremony->stage == CEREMONY_DONE
                ? hidden_key_ready(context, ceremony->poll)
@@ -107,15 +103,13 @@ enum conclave_code ceremony_apply_join(struct machine_context *context,
 {
     struct trustee_join_body body = {0};
     struct turn turn = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = begin_turn(context, command, body.poll, body.attempt, CEREMONY_JOIN, &turn);
-    }
-    if (code == CONCLAVE_OK && turn.ceremony.secret && body.salt.size > 0) {
+    TRY(body_decode(context, command, &body));
+    TRY(begin_turn(context, command, body.poll, body.attempt, CEREMONY_JOIN, &turn));
+    if (turn.ceremony.secret && body.salt.size > 0) {
         return refuse(context, REFUSAL_HIDDEN_FIELD, .field = slice_of_text("salt"),
                       .state = slice_of_text("sealed"));
     }
-    return code == CONCLAVE_OK ? take_words(context, &turn, body.words, body.salt) : code;
+    return take_words(context, &turn, body.words, body.salt);
 }
 
 enum conclave_code ceremony_apply_deal(struct machine_context *context,
@@ -123,11 +117,9 @@ enum conclave_code ceremony_apply_deal(struct machine_context *context,
 {
     struct trustee_deal_body body = {0};
     struct turn turn = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = begin_turn(context, command, body.poll, body.attempt, CEREMONY_DEAL, &turn);
-    }
-    return code == CONCLAVE_OK ? take_words(context, &turn, body.words, slice_of("", 0)) : code;
+    TRY(body_decode(context, command, &body));
+    TRY(begin_turn(context, command, body.poll, body.attempt, CEREMONY_DEAL, &turn));
+    return take_words(context, &turn, body.words, slice_of("", 0));
 }
 
 enum conclave_code ceremony_apply_confirm(struct machine_context *context,
@@ -136,17 +128,13 @@ enum conclave_code ceremony_apply_confirm(struct machine_context *context,
     struct trustee_confirm_body body = {0};
     struct turn turn = {0};
     struct slice terms = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = begin_turn(context, command, body.poll, body.attempt, CEREMONY_CONFIRM, &turn);
-    }
-    if (code == CONCLAVE_OK) {
-        code = ceremony_terms(context->transaction, &turn.ceremony, &terms);
-    }
-    if (code == CONCLAVE_OK && !slice_equal(terms, body.terms) && !MUTANT(other_terms_confirmed)) {
+    TRY(body_decode(context, command, &body));
+    TRY(begin_turn(context, command, body.poll, body.attempt, CEREMONY_CONFIRM, &turn));
+    TRY(ceremony_terms(context->transaction, &turn.ceremony, &terms));
+    if (!slice_equal(terms, body.terms) && !MUTANT(other_terms_confirmed)) {
         return refuse(context, REFUSAL_CEREMONY_TERMS, .poll = body.poll);
     }
-    return code == CONCLAVE_OK ? take_words(context, &turn, body.words, slice_of("", 0)) : code;
+    return take_words(context, &turn, body.words, slice_of("", 0));
 }
 
 /* Only a seat that has not confirmed can complain. So a key is never used whose attempt has had a
@@ -156,13 +144,8 @@ enum conclave_code ceremony_apply_complain(struct machine_context *context,
 {
     struct trustee_complain_body body = {0};
     struct turn turn = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = begin_turn(context, command, body.poll, body.attempt, CEREMONY_CONFIRM, &turn);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(begin_turn(context, command, body.poll, body.attempt, CEREMONY_CONFIRM, &turn));
     struct ceremony *ceremony = &turn.ceremony;
     uint32_t blamed =
         pedersen_blame(&turn.words, ceremony_seat_of(ceremony, turn.place), body.seed.data);
@@ -172,6 +155,6 @@ enum conclave_code ceremony_apply_complain(struct machine_context *context,
         ASSERT(liar < ceremony->trustees.count);
     }
     liar = MUTANT(complainer_blamed) ? turn.place : liar;
-    code = send_event(context, &turn, "complain");
-    return code == CONCLAVE_OK ? ceremony_expel(context, ceremony, liar) : code;
+    TRY(send_event(context, &turn, "complain"));
+    return ceremony_expel(context, ceremony, liar);
 }

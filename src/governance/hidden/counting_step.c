@@ -32,10 +32,7 @@ enum conclave_code counting_step_load(struct kv_transaction *transaction, uint32
     struct key key;
     struct slice value;
     key_of_u32_u32(&key, KEY_HIDDEN_STEP, poll, number);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     counting_step_decode(&decoder, step);
@@ -58,10 +55,8 @@ static enum conclave_code accept_step(struct machine_context *context,
     encode_bytes(record, step.data.data, step.data.size);
     key_of_u32_u32(&key, KEY_HIDDEN_STEP, opening->poll->number,
                    ++opening->poll->hidden.step_count);
-    enum conclave_code code = store_put(context->transaction, &key, record);
-    return code == CONCLAVE_OK
-               ? opening_accept(context, opening, set, counting_kind_name(step.kind))
-               : code;
+    TRY(store_put(context->transaction, &key, record));
+    return opening_accept(context, opening, set, counting_kind_name(step.kind));
 }
 
 /* Returns whether `size` is that of a head and a row for each valid ballot. Only the trustees know
@@ -77,13 +72,8 @@ enum conclave_code counting_apply_mix(struct machine_context *context,
 {
     struct trustee_mix_body body = {0};
     struct opening opening = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = opening_begin(context, command, body.poll, HIDING_SECRET, 1, &opening);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(opening_begin(context, command, body.poll, HIDING_SECRET, 1, &opening));
     uint8_t *mixed = opening.poll->hidden.mixed;
     if (secret_tally_ranked(opening.poll) == UINT32_MAX || body.step >= opening.need ||
         (body.step > 0 && mixed[body.step - 1] == 0)) {
@@ -94,8 +84,8 @@ enum conclave_code counting_apply_mix(struct machine_context *context,
     }
     const struct counting_step step = {
         .kind = COUNTING_MIX, .step = (uint8_t)body.step, .data = body.words};
-    code = opening_check_once(context, &opening, mixed[body.step]);
-    return code == CONCLAVE_OK ? accept_step(context, &opening, step, &mixed[body.step]) : code;
+    TRY(opening_check_once(context, &opening, mixed[body.step]));
+    return accept_step(context, &opening, step, &mixed[body.step]);
 }
 
 static enum conclave_code check_part(struct machine_context *context, const struct opening *opening,
@@ -122,17 +112,11 @@ enum conclave_code counting_apply_part(struct machine_context *context,
 {
     struct trustee_part_body body = {0};
     struct opening opening = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = opening_begin(context, command, body.poll, HIDING_SECRET, 1, &opening);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_part(context, &opening, body.words.size);
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(opening_begin(context, command, body.poll, HIDING_SECRET, 1, &opening));
+    TRY(check_part(context, &opening, body.words.size));
     const struct counting_step step = {.kind = COUNTING_PART, .data = body.words};
-    return code == CONCLAVE_OK
-               ? accept_step(context, &opening, step, &opening.poll->hidden.decrypted)
-               : code;
+    return accept_step(context, &opening, step, &opening.poll->hidden.decrypted);
 }
 
 static enum conclave_code check_result(struct machine_context *context,
@@ -140,11 +124,8 @@ static enum conclave_code check_result(struct machine_context *context,
                                        struct secret_tally *tally)
 {
     const struct poll *poll = opening->poll;
-    enum conclave_code code = opening_check_once(context, opening, poll->hidden.answered);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = secret_tally_read(tally, poll, poll->voters, packed);
+    TRY(opening_check_once(context, opening, poll->hidden.answered));
+    enum conclave_code code = secret_tally_read(tally, poll, poll->voters, packed);
     if (code == CONCLAVE_BAD_VALUE) {
         return opening_refuse(context, opening, REFUSAL_OPENING_RESULT, 0);
     }
@@ -161,10 +142,7 @@ static enum conclave_code count_equal(struct kv_transaction *transaction, const 
     *count = 0;
     for (uint32_t number = 1; number <= poll->hidden.step_count; number++) {
         struct counting_step step;
-        enum conclave_code code = counting_step_load(transaction, poll->number, number, &step);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(counting_step_load(transaction, poll->number, number, &step));
         *count += step.kind == COUNTING_RESULT && slice_equal(step.data, packed) ? 1 : 0;
     }
     return CONCLAVE_OK;
@@ -177,24 +155,15 @@ enum conclave_code counting_apply_result(struct machine_context *context,
     struct opening opening = {0};
     struct secret_tally tally;
     uint32_t equal = 0;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = opening_begin(context, command, body.poll, HIDING_SECRET, 1, &opening);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_result(context, &opening, body.result, &tally);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(opening_begin(context, command, body.poll, HIDING_SECRET, 1, &opening));
+    TRY(check_result(context, &opening, body.result, &tally));
     struct poll *poll = opening.poll;
     const struct counting_step step = {.kind = COUNTING_RESULT, .data = body.result};
-    code = accept_step(context, &opening, step, &poll->hidden.answered);
-    if (code == CONCLAVE_OK) {
-        code = count_equal(context->transaction, poll, body.result, &equal);
-    }
-    if (code != CONCLAVE_OK || (equal < opening.need && !MUTANT(one_result_decides))) {
-        return code;
+    TRY(accept_step(context, &opening, step, &poll->hidden.answered));
+    TRY(count_equal(context->transaction, poll, body.result, &equal));
+    if (equal < opening.need && !MUTANT(one_result_decides)) {
+        return CONCLAVE_OK;
     }
     poll->hidden.result_step = poll->hidden.step_count;
     return secret_tally_decide(context, poll, &tally);

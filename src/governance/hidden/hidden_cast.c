@@ -35,9 +35,9 @@ enum conclave_code hidden_check_cast(struct machine_context *context, const stru
                                      const struct ballot_cast_body *body)
 {
     const struct poll_hidden *hidden = &poll->hidden;
-    enum conclave_code code = check_fields(context, poll, body);
-    if (code != CONCLAVE_OK || hidden->phase == PHASE_ENDED) {
-        return code; /* the caller refuses a poll that has ended, as it does any other */
+    TRY(check_fields(context, poll, body));
+    if (hidden->phase == PHASE_ENDED) {
+        return CONCLAVE_OK; /* the caller refuses a poll that has ended, as it does any other */
     }
     if (hidden->phase != PHASE_OPEN) {
         return refuse(context,
@@ -101,10 +101,7 @@ static enum conclave_code save(struct machine_context *context, const struct pol
                                uint32_t voter, const struct ballot_cast_body *body, uint32_t count)
 {
     struct member member;
-    enum conclave_code code = member_load(context->transaction, voter, &member);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_load(context->transaction, voter, &member));
     const struct box_ballot boxed = {.number = (uint8_t)body->number,
                                      .count = count,
                                      .index = context->index,
@@ -114,9 +111,9 @@ static enum conclave_code save(struct machine_context *context, const struct pol
                                      .kind = (uint8_t)member.kind,
                                      .model = member.model,
                                      .hidden = body->hidden};
-    code = box_save(context, poll->number, voter, &boxed);
-    if (code != CONCLAVE_OK || poll->hidden.round > 1) {
-        return code; /* the first ballot stays in place until its revision is opened */
+    TRY(box_save(context, poll->number, voter, &boxed));
+    if (poll->hidden.round > 1) {
+        return CONCLAVE_OK; /* the first ballot stays in place until its revision is opened */
     }
     struct ballot ballot;
     box_begin_ballot(&boxed, poll, &ballot);
@@ -136,12 +133,8 @@ enum conclave_code hidden_cast(struct machine_context *context, const struct com
         code = poll->hidden.round > 1 ? check_first(context, command, poll, &earlier.count)
                                       : CONCLAVE_OK;
     }
-    if (code == CONCLAVE_OK) {
-        code = check_number(context, body->number, earlier.number);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(check_number(context, body->number, earlier.number));
     if (is_first && poll->hidden.round > 1) {
         poll->hidden.revisions++;
     } else if (is_first) {

@@ -161,17 +161,16 @@ static enum conclave_code check_roll(struct machine_context *context, const stru
 {
     const struct hiding *hiding = &poll->hidden.hiding;
     struct roll_figures figures = {0};
-    enum conclave_code code = CONCLAVE_OK;
     if (poll->roll_heads <= LIMIT_HIDDEN_ROLL) {
-        code = roll_draft_visit(context->transaction, poll, roll, measure, &figures);
+        TRY(roll_draft_visit(context->transaction, poll, roll, measure, &figures));
     }
     uint64_t members = figures.members > poll->roll_heads ? figures.members : poll->roll_heads;
-    if (code == CONCLAVE_OK && members > LIMIT_HIDDEN_ROLL) {
+    if (members > LIMIT_HIDDEN_ROLL) {
         return refuse(context, REFUSAL_HIDDEN_ROLL_LARGE, .got = members,
                       .limit = LIMIT_HIDDEN_ROLL);
     }
-    if (code != CONCLAVE_OK || hiding->mode != HIDING_SECRET) {
-        return code;
+    if (hiding->mode != HIDING_SECRET) {
+        return CONCLAVE_OK;
     }
     if (poll->roll_heads < hiding->least) {
         return refuse(context, REFUSAL_SECRET_ROLL_SMALL, .got = poll->roll_heads,
@@ -188,9 +187,9 @@ enum conclave_code hidden_draft(struct machine_context *context, struct poll *po
 {
     struct poll_hidden *hidden = &poll->hidden;
     struct hiding chosen = *asked;
-    enum conclave_code code = choose(context, poll, &chosen);
-    if (code != CONCLAVE_OK || chosen.mode == HIDING_NONE) {
-        return code; /* `hidden` stays all zeros, as poll_load expects if it has no mode */
+    TRY(choose(context, poll, &chosen));
+    if (chosen.mode == HIDING_NONE) {
+        return CONCLAVE_OK; /* `hidden` stays all zeros, as poll_load expects if it has no mode */
     }
     hidden->hiding = chosen;
     bool secret = hidden->hiding.mode == HIDING_SECRET;
@@ -200,17 +199,13 @@ enum conclave_code hidden_draft(struct machine_context *context, struct poll *po
     }
     hidden->phase = PHASE_PREPARING;
     hidden->round = 1;
-    code = check_policies(context, poll);
-    if (code == CONCLAVE_OK) {
-        code = check_roll(context, poll, roll);
+    TRY(check_policies(context, poll));
+    TRY(check_roll(context, poll, roll));
+    if (secret) {
+        TRY(check_questions(context, poll));
     }
-    if (code == CONCLAVE_OK && secret) {
-        code = check_questions(context, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = trustees_named(context->transaction, &hidden->trustees);
-    }
-    return code == CONCLAVE_OK && hidden->trustees.count == 0
+    TRY(trustees_named(context->transaction, &hidden->trustees));
+    return hidden->trustees.count == 0
                ? refuse(context, REFUSAL_HIDDEN_NO_TRUSTEES, .state = mode_of(poll))
-               : code;
+               : CONCLAVE_OK;
 }

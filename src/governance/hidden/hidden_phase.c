@@ -40,11 +40,9 @@ static enum conclave_code begin_ceremony(struct machine_context *context, const 
 
 enum conclave_code hidden_begin(struct machine_context *context, struct poll *poll)
 {
-    enum conclave_code code = trustees_hold(context, &poll->hidden.trustees);
-    if (code == CONCLAVE_OK) {
-        code = poll_hidden_save(context, poll);
-    }
-    return code == CONCLAVE_OK ? begin_ceremony(context, poll) : code;
+    TRY(trustees_hold(context, &poll->hidden.trustees));
+    TRY(poll_hidden_save(context, poll));
+    return begin_ceremony(context, poll);
 }
 
 static uint32_t measure_ballots(const struct poll *poll, struct point key)
@@ -78,13 +76,8 @@ enum conclave_code hidden_key_ready(struct machine_context *context, uint32_t nu
 {
     struct poll *poll = NULL;
     struct ceremony ceremony;
-    enum conclave_code code = poll_hold_number(context, number, &poll);
-    if (code == CONCLAVE_OK) {
-        code = hidden_load_ceremony(context->transaction, number, &ceremony);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_hold_number(context, number, &poll));
+    TRY(hidden_load_ceremony(context->transaction, number, &ceremony));
     struct poll_hidden *hidden = &poll->hidden;
     ASSERT(hidden->phase == PHASE_PREPARING && hidden->round == ceremony.round);
     hidden->phase = PHASE_OPEN;
@@ -95,13 +88,13 @@ enum conclave_code hidden_key_ready(struct machine_context *context, uint32_t nu
         hidden->ballot_bytes = measure_ballots(poll, ceremony.key);
     }
     if (hidden->round > 1) {
-        code = start_second_round(context, poll);
+        TRY(start_second_round(context, poll));
     } else if (!poll_waits(poll)) {
-        code = poll_move_due(context->transaction, poll, poll_regular_due(poll));
+        TRY(poll_move_due(context->transaction, poll, poll_regular_due(poll)));
     }
     const struct poll_ready_event event = {
         .poll = poll->id, .round = hidden->round, .closes_at = poll->closes_at_ms};
-    return code == CONCLAVE_OK ? event_emit(context, "poll.ready", &event) : code;
+    return event_emit(context, "poll.ready", &event);
 }
 
 /* --- Closing --- */
@@ -164,12 +157,9 @@ static enum conclave_code close_round(struct machine_context *context, struct po
         const struct decision_end count = {.uncounted = TALLY_NO_QUORUM};
         return hidden_decide(context, poll, &count, decisions);
     }
-    enum conclave_code code = box_is_empty(context->transaction, poll->number, &empty);
-    if (code == CONCLAVE_OK && poll->delegation_steps > 0) {
-        code = closing_freeze_lines(context, poll);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(box_is_empty(context->transaction, poll->number, &empty));
+    if (poll->delegation_steps > 0) {
+        TRY(closing_freeze_lines(context, poll));
     }
     if (empty) {
         poll->hidden.counted = true;
@@ -177,11 +167,9 @@ static enum conclave_code close_round(struct machine_context *context, struct po
     }
     poll->hidden.phase = PHASE_OPENING;
     const struct poll_opening_event event = {.poll = poll->id, .round = poll->hidden.round};
-    code = await_trustees(context, poll);
-    if (code == CONCLAVE_OK) {
-        code = event_emit(context, "poll.opening", &event);
-    }
-    return code == CONCLAVE_OK ? go_on(context, decisions) : code;
+    TRY(await_trustees(context, poll));
+    TRY(event_emit(context, "poll.opening", &event));
+    return go_on(context, decisions);
 }
 
 static enum conclave_code prepare_second_round(struct machine_context *context, struct poll *poll)
@@ -194,13 +182,10 @@ static enum conclave_code prepare_second_round(struct machine_context *context, 
     hidden->ready_at_ms = 0;
     hidden->answered = 0;
     memset(hidden->key, 0, sizeof hidden->key);
-    if (code == CONCLAVE_OK) {
-        code = await_trustees(context, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = event_emit(context, "poll.revealed", &event);
-    }
-    return code == CONCLAVE_OK ? begin_ceremony(context, poll) : code;
+    TRY(code);
+    TRY(await_trustees(context, poll));
+    TRY(event_emit(context, "poll.revealed", &event));
+    return begin_ceremony(context, poll);
 }
 
 /* Ends a sealed round whose secret key is known. The timers have opened all ballots, unless one of
@@ -209,20 +194,17 @@ static enum conclave_code finish_round(struct machine_context *context, struct p
                                        struct buffer *decisions)
 {
     bool empty = false;
-    enum conclave_code code = box_is_empty(context->transaction, poll->number, &empty);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(box_is_empty(context->transaction, poll->number, &empty));
     if (!empty) {
-        code = unseal_resume(context, poll);
-        return code == CONCLAVE_OK ? go_on(context, decisions) : code;
+        TRY(unseal_resume(context, poll));
+        return go_on(context, decisions);
     }
     poll->hidden.counted = true;
     if (poll->hidden.round > 1 || poll->hidden.hiding.second_for_ms == 0 || poll->voters == 0) {
         return decide(context, poll, decisions);
     }
-    code = prepare_second_round(context, poll);
-    return code == CONCLAVE_OK ? go_on(context, decisions) : code;
+    TRY(prepare_second_round(context, poll));
+    return go_on(context, decisions);
 }
 
 enum conclave_code hidden_close(struct machine_context *context, struct poll *poll,
@@ -265,8 +247,8 @@ enum conclave_code hidden_end(struct machine_context *context, struct poll *poll
     if (poll->hidden.closed_at_ms == 0) {
         poll->hidden.closed_at_ms = context->head.time_ms;
     }
-    enum conclave_code code = ceremony_stop(context, poll->number);
-    return code == CONCLAVE_OK ? trustees_release(context, &poll->hidden.trustees) : code;
+    TRY(ceremony_stop(context, poll->number));
+    return trustees_release(context, &poll->hidden.trustees);
 }
 
 /* --- Restoring --- */
@@ -289,13 +271,10 @@ static enum conclave_code abandon(struct machine_context *context, struct poll *
  * unfinished ceremony, whose terms name the former cluster. */
 static enum conclave_code carry_over(struct machine_context *context, struct poll *poll)
 {
-    enum conclave_code code = CONCLAVE_OK;
     if (poll_awaits_trustees(poll) && !poll_hidden_has_secret(&poll->hidden)) {
-        code = await_trustees(context, poll);
+        TRY(await_trustees(context, poll));
     }
-    return code == CONCLAVE_OK && poll->hidden.phase == PHASE_PREPARING
-               ? begin_ceremony(context, poll)
-               : code;
+    return poll->hidden.phase == PHASE_PREPARING ? begin_ceremony(context, poll) : CONCLAVE_OK;
 }
 
 enum conclave_code hidden_restored(struct machine_context *context)
@@ -320,15 +299,9 @@ enum conclave_code hidden_restored(struct machine_context *context)
         if (code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && number > last)) {
             continue;
         }
-        if (code == CONCLAVE_OK) {
-            code = poll_hold_number(context, number, &poll);
-        }
-        if (code == CONCLAVE_OK) {
-            code = is_secret(poll) ? abandon(context, poll) : carry_over(context, poll);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(code);
+        TRY(poll_hold_number(context, number, &poll));
+        TRY(is_secret(poll) ? abandon(context, poll) : carry_over(context, poll));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

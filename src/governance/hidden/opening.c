@@ -19,10 +19,7 @@ enum conclave_code opening_begin(struct machine_context *context, const struct c
                                  struct opening *opening)
 {
     *opening = (struct opening){.command = command};
-    enum conclave_code code = poll_hold(context, poll, &opening->poll);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_hold(context, poll, &opening->poll));
     const struct poll_hidden *hidden = &opening->poll->hidden;
     if (hidden->hiding.mode != mode) {
         return refuse(context, REFUSAL_POLL_NOT_HIDDEN, .poll = poll,
@@ -35,11 +32,10 @@ enum conclave_code opening_begin(struct machine_context *context, const struct c
         return opening_refuse(context, opening, REFUSAL_OPENING_EARLY, 0);
     }
     opening->need = trustees_need(hidden->trustees.count);
-    code = hidden_load_ceremony(context->transaction, opening->poll->number, &opening->ceremony);
-    return code == CONCLAVE_OK &&
-                   !ceremony_find_seated(&opening->ceremony, command->author, &opening->place)
+    TRY(hidden_load_ceremony(context->transaction, opening->poll->number, &opening->ceremony));
+    return !ceremony_find_seated(&opening->ceremony, command->author, &opening->place)
                ? opening_refuse(context, opening, REFUSAL_OPENING_NO_SEAT, 0)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code opening_check_once(struct machine_context *context,

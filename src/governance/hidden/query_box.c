@@ -16,19 +16,17 @@ static enum conclave_code write_boxed(const struct query *query, void *context, 
     struct box_ballot boxed;
     struct member member;
     (void)context;
-    enum conclave_code code = number.size == sizeof(uint32_t) ? box_decode(value, &boxed)
-                                                              : CONCLAVE_CORRUPT;
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, load_be32(number.data), &member);
+    if (number.size != sizeof(uint32_t)) {
+        return CONCLAVE_CORRUPT;
     }
-    if (code == CONCLAVE_OK) {
-        codec_write_map(item, 4);
-        pair_string(item, "member", member.id);
-        pair_u64(item, "index", boxed.index);
-        pair_u64(item, "position", boxed.position);
-        pair_bytes(item, "hidden", boxed.hidden);
-    }
-    return code;
+    TRY(box_decode(value, &boxed));
+    TRY(member_load(query->transaction, load_be32(number.data), &member));
+    codec_write_map(item, 4);
+    pair_string(item, "member", member.id);
+    pair_u64(item, "index", boxed.index);
+    pair_u64(item, "position", boxed.position);
+    pair_bytes(item, "hidden", boxed.hidden);
+    return CONCLAVE_OK;
 }
 
 /* The page is empty for a poll that is not hidden. */
@@ -67,17 +65,14 @@ static enum conclave_code query_numbered(const struct query *query, answer_numbe
     struct poll_steps_params params; /* poll.rankings has the same fields */
     struct page page;
     uint64_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    code = code == CONCLAVE_OK ? query_read_after(query, params.after, UINT32_MAX, &after) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_read_after(query, params.after, UINT32_MAX, &after));
     struct poll *poll = poll_new();
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     page_open(&page, params.limit);
-    code = query_load_poll(query, params.id, poll);
+    enum conclave_code code = query_load_poll(query, params.id, poll);
     if (code == CONCLAVE_OK) {
         code = answer(query, poll, (uint32_t)after, &page);
     }
@@ -93,19 +88,15 @@ static enum conclave_code write_step(const struct query *query, const struct pol
 {
     struct counting_step step;
     struct member trustee;
-    enum conclave_code code = counting_step_load(query->transaction, poll->number, number, &step);
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, step.trustee, &trustee);
-    }
-    if (code == CONCLAVE_OK) {
-        codec_write_map(item, 5);
-        pair_id(item, number);
-        pair_string(item, "trustee", trustee.id);
-        pair_text(item, "kind", counting_kind_name(step.kind));
-        pair_u64(item, "step", step.step);
-        pair_bytes(item, "data", step.data);
-    }
-    return code;
+    TRY(counting_step_load(query->transaction, poll->number, number, &step));
+    TRY(member_load(query->transaction, step.trustee, &trustee));
+    codec_write_map(item, 5);
+    pair_id(item, number);
+    pair_string(item, "trustee", trustee.id);
+    pair_text(item, "kind", counting_kind_name(step.kind));
+    pair_u64(item, "step", step.step);
+    pair_bytes(item, "data", step.data);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code answer_steps(const struct query *query, const struct poll *poll,

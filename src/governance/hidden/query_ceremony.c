@@ -37,28 +37,23 @@ typedef enum conclave_code write_seat(const struct query *query, uint32_t truste
 static enum conclave_code write_seats(const struct query *query, const struct ceremony *ceremony,
                                       const char *key, write_seat *write)
 {
-    enum conclave_code code = CONCLAVE_OK;
     codec_write_text(query->answer, key);
     codec_write_array(query->answer, ceremony_count(ceremony->seated));
-    for (uint32_t place = 0; code == CONCLAVE_OK && place < ceremony->trustees.count; place++) {
+    for (uint32_t place = 0; place < ceremony->trustees.count; place++) {
         struct ceremony_seat seat;
         if ((ceremony->seated >> place & 1u) != 0) {
-            code = ceremony_load_seat(query->transaction, ceremony, place, &seat);
-            code = code == CONCLAVE_OK ? write(query, ceremony->trustees.members[place], &seat)
-                                       : code;
+            TRY(ceremony_load_seat(query->transaction, ceremony, place, &seat));
+            TRY(write(query, ceremony->trustees.members[place], &seat));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code write_words(const struct query *query, uint32_t trustee,
                                       const struct ceremony_seat *seat)
 {
     struct member member;
-    enum conclave_code code = member_load(query->transaction, trustee, &member);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_load(query->transaction, trustee, &member));
     codec_write_map(query->answer, 2 + CEREMONY_DONE);
     pair_string(query->answer, "trustee", member.id);
     pair_bytes_or_nil(query->answer, "salt", seat->salt);
@@ -73,16 +68,10 @@ enum conclave_code query_poll_ceremony(const struct query *query)
     struct poll_ceremony_params params;
     struct ceremony ceremony;
     struct slice terms = {0};
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = find_ceremony(query, params.id, (uint32_t)params.round, &ceremony);
-    }
-    if (code == CONCLAVE_OK &&
-        (ceremony.stage == CEREMONY_CONFIRM || ceremony.stage == CEREMONY_DONE)) {
-        code = ceremony_terms(query->transaction, &ceremony, &terms);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(query_decode(query, &params));
+    TRY(find_ceremony(query, params.id, (uint32_t)params.round, &ceremony));
+    if (ceremony.stage == CEREMONY_CONFIRM || ceremony.stage == CEREMONY_DONE) {
+        TRY(ceremony_terms(query->transaction, &ceremony, &terms));
     }
     query_begin(query, 7);
     pair_text(query->answer, "mode", ceremony.secret ? "secret" : "sealed");
@@ -110,11 +99,8 @@ enum conclave_code query_poll_key(const struct query *query)
     struct poll_key_params params;
     struct ceremony ceremony;
     struct slice terms;
-    enum conclave_code code = query_decode(query, &params);
-    code = code == CONCLAVE_OK ? find_ceremony(query, params.id, 0, &ceremony) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(find_ceremony(query, params.id, 0, &ceremony));
     if (ceremony.stage == CEREMONY_STOPPED) {
         return query_refuse(query, CONCLAVE_POLL_CLOSED,
                             "the trustees of poll \"%.*s\" have made no key, and will make none",
@@ -125,10 +111,7 @@ enum conclave_code query_poll_key(const struct query *query)
                             "the trustees of poll \"%.*s\" are still making its key: try again",
                             TEXT_ARGUMENTS(params.id));
     }
-    code = ceremony_terms(query->transaction, &ceremony, &terms);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(ceremony_terms(query->transaction, &ceremony, &terms));
     query_begin(query, 2);
     pair_bytes(query->answer, "terms", terms);
     return write_seats(query, &ceremony, "confirms", write_confirm);

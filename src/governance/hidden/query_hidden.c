@@ -32,16 +32,9 @@ static enum conclave_code write_trustee(const struct query *query, struct buffer
     struct member runner;
     struct trustee trustee;
     uint32_t number = hidden->trustees.members[place];
-    enum conclave_code code = member_load(query->transaction, number, &member);
-    if (code == CONCLAVE_OK) {
-        code = trustee_load(query->transaction, number, &trustee);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, trustee.operator_member, &runner);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_load(query->transaction, number, &member));
+    TRY(trustee_load(query->transaction, number, &trustee));
+    TRY(member_load(query->transaction, trustee.operator_member, &runner));
     *operator_id = runner.id;
     codec_write_map(buffer, 4);
     pair_string(buffer, "id", member.id);
@@ -93,10 +86,7 @@ enum conclave_code query_write_hidden(const struct query *query, struct buffer *
 {
     const struct poll_hidden *hidden = &poll->hidden;
     struct ceremony ceremony;
-    enum conclave_code code = hidden_load_ceremony(query->transaction, poll->number, &ceremony);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(hidden_load_ceremony(query->transaction, poll->number, &ceremony));
     uint32_t need = trustees_need(hidden->trustees.count);
     uint32_t seats = ceremony_count(ceremony.seated);
     codec_write_text(buffer, "hidden");
@@ -106,7 +96,7 @@ enum conclave_code query_write_hidden(const struct query *query, struct buffer *
     pair_u64(buffer, "round", hidden->round);
     pair_u64(buffer, "attempt", ceremony.attempt);
     pair_u64(buffer, "need", need);
-    code = write_trustees(query, buffer, hidden, &ceremony);
+    enum conclave_code code = write_trustees(query, buffer, hidden, &ceremony);
     pair_u64(buffer, "may_lose", seats > need ? seats - need : 0);
     pair_u64(buffer, "least", hidden->hiding.least);
     pair_u64(buffer, "open_within_ms", hidden->hiding.open_within_ms);
@@ -174,10 +164,7 @@ static enum conclave_code write_work(const struct query *query, void *context, s
     if (code != CONCLAVE_OK || place == UINT32_MAX) {
         return code;
     }
-    code = hidden_load_ceremony(query->transaction, items->poll->number, &ceremony);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(hidden_load_ceremony(query->transaction, items->poll->number, &ceremony));
     const char *closed_by = hidden->closer_size > 0 ? "chair" : "deadline";
     codec_write_map(item, WORK_PAIRS);
     pair_string(item, "poll", id);
@@ -202,19 +189,13 @@ enum conclave_code query_trustee_work(const struct query *query)
     key_begin(&prefix, KEY_POLL_STATE);
     key_u8(&prefix, POLL_STATE_OPEN);
     scan_begin(&scan, &prefix);
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = query_member_number(query, params.trustee, &items.trustee);
-    }
-    if (code == CONCLAVE_OK) {
-        code = query_scan_after(query, &scan, params.after);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_member_number(query, params.trustee, &items.trustee));
+    TRY(query_scan_after(query, &scan, params.after));
     items.poll = poll_new();
-    code = items.poll == NULL ? CONCLAVE_NO_MEMORY
-                              : query_list(query, params.limit, &scan, write_work, &items);
+    enum conclave_code code = items.poll == NULL
+                                  ? CONCLAVE_NO_MEMORY
+                                  : query_list(query, params.limit, &scan, write_work, &items);
     poll_free(items.poll);
     return code;
 }

@@ -51,11 +51,9 @@ static enum conclave_code resume_after(struct machine_context *context, struct p
                                        uint64_t pause_ms)
 {
     uint64_t now_ms = context->head.time_ms;
-    enum conclave_code code = poll_move_due(context->transaction, poll, now_ms + AGAIN_AFTER_MS);
+    TRY(poll_move_due(context->transaction, poll, now_ms + AGAIN_AFTER_MS));
     /* A timer is due when log time is past its deadline. */
-    return code == CONCLAVE_OK
-               ? timer_set(context, now_ms + pause_ms - 1, TIMER_UNSEAL, poll->number)
-               : code;
+    return timer_set(context, now_ms + pause_ms - 1, TIMER_UNSEAL, poll->number);
 }
 
 enum conclave_code unseal_resume(struct machine_context *context, struct poll *poll)
@@ -106,21 +104,14 @@ enum conclave_code unseal_apply_share(struct machine_context *context,
 {
     struct trustee_share_body body = {0};
     struct opening opening = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = opening_begin(context, command, body.poll, HIDING_SEALED, body.round, &opening);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_share(context, &opening, body.share);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(opening_begin(context, command, body.poll, HIDING_SEALED, body.round, &opening));
+    TRY(check_share(context, &opening, body.share));
     struct poll_hidden *hidden = &opening.poll->hidden;
     memcpy(hidden->shares[opening.place], body.share.data, HIDDEN_WORD_BYTES);
-    code = opening_accept(context, &opening, &hidden->answered, "share");
-    if (code != CONCLAVE_OK || ceremony_count(hidden->answered) < opening.need) {
-        return code;
+    TRY(opening_accept(context, &opening, &hidden->answered, "share"));
+    if (ceremony_count(hidden->answered) < opening.need) {
+        return CONCLAVE_OK;
     }
     combine_shares(&opening, hidden);
     return unseal_resume(context, opening.poll);
@@ -135,15 +126,12 @@ static enum conclave_code read_ballot(struct machine_context *context, const str
 {
     struct member member;
     struct sealed_ballot plain = {0};
-    enum conclave_code code = member_load(context->transaction, voter->member, &member);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_load(context->transaction, voter->member, &member));
     member.kind = (enum member_kind)boxed->kind;
     member.model = boxed->model;
     const struct sealed_ballot_owner owner = {
         .poll = poll->id, .member = member.id, .round = poll->hidden.round};
-    code = unseal_ballot(&poll->hidden, &owner, boxed->hidden, &plain);
+    enum conclave_code code = unseal_ballot(&poll->hidden, &owner, boxed->hidden, &plain);
     if (code == CONCLAVE_BAD_VALUE ||
         (code == CONCLAVE_OK && plain.answers->type != MSGPACK_OBJECT_ARRAY)) {
         code = refuse(context, REFUSAL_BALLOT_UNREADABLE);
@@ -172,9 +160,8 @@ static enum conclave_code retire_first(struct machine_context *context, struct p
     for (uint32_t i = 0; i < poll->question_count; i++) {
         poll->hidden.changed[i] += ballot_same_answer(&first, revised, i) ? 0 : 1;
     }
-    code = ballot_count_answers(context, poll, voter, &first, false);
-    return code == CONCLAVE_OK ? ballot_save_first(context, poll->number, voter->member, &first)
-                               : code;
+    TRY(ballot_count_answers(context, poll, voter, &first, false));
+    return ballot_save_first(context, poll->number, voter->member, &first);
 }
 
 static enum conclave_code open_ballot(struct machine_context *context, struct poll *poll,
@@ -192,13 +179,11 @@ static enum conclave_code open_ballot(struct machine_context *context, struct po
                    ? code
                    : box_make_void(context, poll, &voter, context->error.refusal.reason);
     }
-    code = poll->hidden.round > 1 && !MUTANT(revision_counted_beside_first)
-               ? retire_first(context, poll, &voter, &ballot)
-               : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        code = ballot_count_answers(context, poll, &voter, &ballot, true);
+    if (poll->hidden.round > 1 && !MUTANT(revision_counted_beside_first)) {
+        TRY(retire_first(context, poll, &voter, &ballot));
     }
-    return code == CONCLAVE_OK ? ballot_save(context, poll->number, member, &ballot) : code;
+    TRY(ballot_count_answers(context, poll, &voter, &ballot, true));
+    return ballot_save(context, poll->number, member, &ballot);
 }
 
 /* Opens ballots until the timers of this entry have done their share of work. Returns NOT_FOUND if
@@ -215,13 +200,8 @@ static enum conclave_code open_some(struct machine_context *context, struct poll
            context->timer_load < TIMER_LOAD_MAX) {
         uint32_t blocks = (uint32_t)(boxed.hidden.size / SEALED_BALLOT_BLOCK_BYTES);
         timer_add_load(context, BALLOT_LOAD + blocks * BLOCK_LOAD);
-        code = open_ballot(context, poll, member, &boxed);
-        if (code == CONCLAVE_OK) {
-            code = box_remove(context->transaction, poll->number, member);
-        }
-        if (code != CONCLAVE_OK) {
-            break;
-        }
+        TRY(open_ballot(context, poll, member, &boxed));
+        TRY(box_remove(context->transaction, poll->number, member));
     }
     return code;
 }
@@ -229,12 +209,11 @@ static enum conclave_code open_some(struct machine_context *context, struct poll
 enum conclave_code unseal_timer(struct machine_context *context, uint32_t number)
 {
     struct poll *poll = NULL;
-    enum conclave_code code = poll_hold_number(context, number, &poll);
-    if (code != CONCLAVE_OK || poll->hidden.phase != PHASE_OPENING ||
-        !poll_hidden_has_secret(&poll->hidden)) {
-        return code;
+    TRY(poll_hold_number(context, number, &poll));
+    if (poll->hidden.phase != PHASE_OPENING || !poll_hidden_has_secret(&poll->hidden)) {
+        return CONCLAVE_OK;
     }
-    code = open_some(context, poll);
+    enum conclave_code code = open_some(context, poll);
     if (code == CONCLAVE_NOT_FOUND) {
         code = poll_move_due(context->transaction, poll, context->head.time_ms);
     } else if (code == CONCLAVE_OK) {
