@@ -65,22 +65,18 @@ static enum conclave_code count_in_polls(struct machine_context *context,
     struct scan scan;
     struct slice rest;
     struct poll *poll;
-    enum conclave_code code;
     sitting_key(&key, SITTING_POLL, id);
     scan_begin(&scan, &key);
+    enum conclave_code code;
     while ((code = scan_next(context->transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
-        code = rest.size == 4 ? poll_hold_number(context, load_be32(rest.data), &poll)
-                              : CONCLAVE_CORRUPT;
-        if (code != CONCLAVE_OK) {
-            return code;
+        if (rest.size != 4) {
+            return CONCLAVE_CORRUPT;
         }
+        TRY(poll_hold_number(context, load_be32(rest.data), &poll));
         poll_key(&key, id, poll->number);
-        code = takes_attendance(poll, context->head.time_ms)
-                   ? poll_meter_attend(context, poll, member, arrives)
-                   : store_remove(context->transaction, &key);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(takes_attendance(poll, context->head.time_ms)
+                ? poll_meter_attend(context, poll, member, arrives)
+                : store_remove(context->transaction, &key));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -109,16 +105,16 @@ static enum conclave_code admit(struct machine_context *context, const struct co
     const struct labels groups = {.count = 1, .items = {meeting->group}};
     struct member member;
     bool invited = meeting->group.size == 0;
-    enum conclave_code code = member_load(context->transaction, command->author, &member);
-    if (code == CONCLAVE_OK && !invited) {
-        code =
-            groups_include(context->transaction, &groups, &member, context->head.time_ms, &invited);
+    TRY(member_load(context->transaction, command->author, &member));
+    if (!invited) {
+        TRY(groups_include(context->transaction, &groups, &member, context->head.time_ms,
+                           &invited));
     }
-    if (code == CONCLAVE_OK && !invited) {
+    if (!invited) {
         return refuse(context, REFUSAL_ATTEND_UNINVITED, .meeting = meeting->id,
                       .group = meeting->group);
     }
-    return code == CONCLAVE_OK ? daily_take(context, command, DAILY_ARRIVALS, 1) : code;
+    return daily_take(context, command, DAILY_ARRIVALS, 1);
 }
 
 static enum conclave_code change(struct machine_context *context, const struct command *command,
@@ -126,19 +122,17 @@ static enum conclave_code change(struct machine_context *context, const struct c
                                  bool arrives)
 {
     uint32_t present = 0;
-    enum conclave_code code = arrives ? admit(context, command, meeting) : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        code = sitting_note_member(context, id, command->author, arrives, &present);
+    if (arrives) {
+        TRY(admit(context, command, meeting));
     }
-    if (code == CONCLAVE_OK) {
-        code = count_in_polls(context, id, command->author, arrives);
-    }
+    TRY(sitting_note_member(context, id, command->author, arrives, &present));
+    TRY(count_in_polls(context, id, command->author, arrives));
     const struct meeting_attendance_event event = {.meeting = meeting->id,
                                                    .at = id->at_ms,
                                                    .member = command->envelope->author,
                                                    .left = !arrives,
                                                    .present = present};
-    return code == CONCLAVE_OK ? event_emit(context, "meeting.attendance", &event) : code;
+    return event_emit(context, "meeting.attendance", &event);
 }
 
 static enum conclave_code attend(struct machine_context *context, const struct command *command,
@@ -147,25 +141,20 @@ static enum conclave_code attend(struct machine_context *context, const struct c
     struct meeting meeting;
     struct sitting_id id;
     struct sitting_member member = {0};
-    enum conclave_code code = meeting_load_coming(context, body->id, copy, &meeting);
-    if (code == CONCLAVE_OK) {
-        code = find_sitting(context, &meeting, &id);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = sitting_load_member(context->transaction, &id, command->author, &member);
+    TRY(meeting_load_coming(context, body->id, copy, &meeting));
+    TRY(find_sitting(context, &meeting, &id));
+    enum conclave_code code =
+        sitting_load_member(context->transaction, &id, command->author, &member);
     if (store_failed(code)) {
         return code;
     }
     bool is_present = code == CONCLAVE_OK && member.left_ms == 0;
-    code = is_present == body->leave ? change(context, command, &meeting, &id, !body->leave)
-                                     : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        codec_write_map(&context->result, 1);
-        pair_u64(&context->result, "at", id.at_ms);
+    if (is_present == body->leave) {
+        TRY(change(context, command, &meeting, &id, !body->leave));
     }
-    return code;
+    codec_write_map(&context->result, 1);
+    pair_u64(&context->result, "at", id.at_ms);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code meeting_apply_attend(struct machine_context *context,
@@ -173,15 +162,12 @@ enum conclave_code meeting_apply_attend(struct machine_context *context,
 {
     struct meeting_attend_body body = {0};
     struct buffer copy;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     if (!has_constitution(context)) {
         return refuse(context, REFUSAL_ATTEND_UNBOUND);
     }
     buffer_init(&copy, KV_VALUE_BYTES);
-    code = attend(context, command, &body, &copy);
+    enum conclave_code code = attend(context, command, &body, &copy);
     buffer_close(&copy);
     return code;
 }

@@ -165,18 +165,15 @@ enum conclave_code meeting_load(struct kv_transaction *transaction, struct slice
                                 struct meeting *meeting)
 {
     struct slice value;
-    enum conclave_code code = find(transaction, id, &value);
-    return code == CONCLAVE_OK ? decode(value, id, meeting) : code;
+    TRY(find(transaction, id, &value));
+    return decode(value, id, meeting);
 }
 
 enum conclave_code meeting_load_copy(struct kv_transaction *transaction, struct slice id,
                                      struct buffer *copy, struct meeting *meeting)
 {
     struct slice value;
-    enum conclave_code code = find(transaction, id, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find(transaction, id, &value));
     buffer_clear(copy);
     buffer_append(copy, value.data, value.size);
     return copy->status == CONCLAVE_OK ? decode(buffer_slice(copy), id, meeting) : copy->status;
@@ -242,14 +239,12 @@ static enum conclave_code move_missed(struct kv_transaction *transaction, const 
                                       const struct meeting *meeting)
 {
     struct key key;
-    enum conclave_code code = CONCLAVE_OK;
     if (was != NULL && was->missed_ms != 0) {
         missed_key(&key, was);
-        code = store_remove(transaction, &key);
+        TRY(store_remove(transaction, &key));
     }
     missed_key(&key, meeting);
-    return code == CONCLAVE_OK && meeting->missed_ms != 0 ? store_put_empty(transaction, &key)
-                                                          : code;
+    return meeting->missed_ms != 0 ? store_put_empty(transaction, &key) : CONCLAVE_OK;
 }
 
 enum conclave_code meeting_save(struct machine_context *context, const struct meeting *was,
@@ -261,25 +256,22 @@ enum conclave_code meeting_save(struct machine_context *context, const struct me
     meeting->set_ms = has_constitution(context) ? meeting->set_ms : meeting->changed_ms;
     const struct buffer *record = encode(context, meeting);
     key_of_id(&key, KEY_MEETING, meeting->id);
-    enum conclave_code code = store_put(context->transaction, &key, record);
-    if (code == CONCLAVE_OK && was != NULL && was->status == MEETING_CALLED) {
+    TRY(store_put(context->transaction, &key, record));
+    if (was != NULL && was->status == MEETING_CALLED) {
         coming_key(&key, was);
-        code = store_remove(context->transaction, &key);
+        TRY(store_remove(context->transaction, &key));
     }
-    if (code == CONCLAVE_OK) {
-        code = move_missed(context->transaction, was, meeting);
+    TRY(move_missed(context->transaction, was, meeting));
+    const struct recent_item before = recent_item_of(was == NULL ? meeting : was);
+    const struct recent_item item = recent_item_of(meeting);
+    TRY(recent_put(context, was == NULL ? NULL : &before, &item));
+    if (has_constitution(context)) {
+        if (was != NULL) {
+            TRY(sitting_follow(context, was, meeting));
+        }
+        TRY(meeting_queue_look_at(context, context->head.time_ms));
     }
-    if (code == CONCLAVE_OK) {
-        const struct recent_item before = recent_item_of(was == NULL ? meeting : was);
-        const struct recent_item item = recent_item_of(meeting);
-        code = recent_put(context, was == NULL ? NULL : &before, &item);
-    }
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = was == NULL ? CONCLAVE_OK : sitting_follow(context, was, meeting);
-        code = code == CONCLAVE_OK ? meeting_queue_look_at(context, context->head.time_ms) : code;
-    }
-    return code == CONCLAVE_OK && meeting->status == MEETING_CALLED ? put_coming(context, meeting)
-                                                                    : code;
+    return meeting->status == MEETING_CALLED ? put_coming(context, meeting) : CONCLAVE_OK;
 }
 
 void meeting_missed_scan(struct scan *scan, uint64_t now_ms)
@@ -295,9 +287,9 @@ enum conclave_code meeting_missed_next(struct kv_transaction *transaction, struc
                                        struct slice *id)
 {
     struct slice rest;
-    enum conclave_code code = scan_next(transaction, scan, &rest, NULL);
-    if (code != CONCLAVE_OK || rest.size <= 8) {
-        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    TRY(scan_next(transaction, scan, &rest, NULL));
+    if (rest.size <= 8) {
+        return CONCLAVE_CORRUPT;
     }
     *id = slice_of(rest.data + 8, rest.size - 8);
     return CONCLAVE_OK;
@@ -340,15 +332,13 @@ enum conclave_code meeting_scan_next(struct meeting_scan *scan, struct meeting_c
     struct slice rest;
     struct slice value;
     struct meeting_times times;
-    enum conclave_code code = scan_next(scan->transaction, &scan->scan, &rest, &value);
-    if (code != CONCLAVE_OK || rest.size <= 8) {
-        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    TRY(scan_next(scan->transaction, &scan->scan, &rest, &value));
+    if (rest.size <= 8) {
+        return CONCLAVE_CORRUPT;
     }
     coming->id = slice_of(rest.data + 8, rest.size - 8);
-    code = load_times(scan->transaction, coming->id, value, &times);
-    return code == CONCLAVE_OK && !meeting_next(&times, scan->now_ms, &coming->next_ms)
-               ? CONCLAVE_CORRUPT
-               : code;
+    TRY(load_times(scan->transaction, coming->id, value, &times));
+    return !meeting_next(&times, scan->now_ms, &coming->next_ms) ? CONCLAVE_CORRUPT : CONCLAVE_OK;
 }
 
 enum conclave_code meeting_count_coming(struct kv_transaction *transaction, uint64_t now_ms,

@@ -24,8 +24,8 @@ static enum conclave_code decode(struct machine_context *context, struct slice i
     }
     const struct command command = {.envelope = &(const struct envelope){.body = &whole},
                                     .schema = schema_find_command(slice_of_text("meeting.call"))};
-    enum conclave_code code = body_check_numbers(context, &whole);
-    return code == CONCLAVE_OK ? body_decode(context, &command, body) : code;
+    TRY(body_check_numbers(context, &whole));
+    return body_decode(context, &command, body);
 }
 
 static bool is_unchanged(const struct meeting *was, const struct meeting *meeting)
@@ -47,11 +47,8 @@ static enum conclave_code adopt(struct machine_context *context, struct slice au
 {
     struct meeting was;
     struct meeting meeting = {.author = author, .origin = MEETING_BY_CONSTITUTION};
-    enum conclave_code code = meeting_from_call(context, body, draft, &meeting);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = meeting_load_copy(context->transaction, body->id, &draft->copy, &was);
+    TRY(meeting_from_call(context, body, draft, &meeting));
+    enum conclave_code code = meeting_load_copy(context->transaction, body->id, &draft->copy, &was);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? meeting_call(context, NULL, &meeting) : code;
     }
@@ -86,12 +83,9 @@ static enum conclave_code adopt_pair(struct machine_context *context, struct sli
     if (is_listed(map, position, *id)) {
         return refuse(context, REFUSAL_MEETING_EXISTS, .meeting = *id);
     }
-    enum conclave_code code = decode(context, *id, &map->ptr[position].val, pairs, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(decode(context, *id, &map->ptr[position].val, pairs, &body));
     meeting_draft_open(&draft);
-    code = adopt(context, author, &body, &draft);
+    enum conclave_code code = adopt(context, author, &body, &draft);
     meeting_draft_close(&draft);
     return code;
 }
@@ -136,10 +130,7 @@ enum conclave_code meetings_adopt(struct machine_context *context, struct slice 
                       .got = map.size, .limit = LIMIT_CONSTITUTION_ITEMS);
     }
     for (uint32_t i = 0; i < map.size; i++) {
-        enum conclave_code code = adopt_pair(context, author, &map, i, refused);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(adopt_pair(context, author, &map, i, refused));
     }
     buffer_init(&copy, KV_VALUE_BYTES);
     enum conclave_code code = cancel_omitted(context, author, &map, &copy);

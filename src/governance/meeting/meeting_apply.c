@@ -45,10 +45,9 @@ static enum conclave_code check_topic(struct machine_context *context, const msg
     if (codec_get_string(item, topic) != CONCLAVE_OK) {
         return refuse(context, REFUSAL_FIELD_NOT_TEXT, .field = slice_of_text("agenda"));
     }
-    enum conclave_code code = check_text(context, "agenda", *topic, 1, LIMIT_TITLE_BYTES);
-    return code == CONCLAVE_OK && subject_is_reference(*topic)
-               ? subject_check(context, "agenda", *topic, &subject)
-               : code;
+    TRY(check_text(context, "agenda", *topic, 1, LIMIT_TITLE_BYTES));
+    return subject_is_reference(*topic) ? subject_check(context, "agenda", *topic, &subject)
+                                        : CONCLAVE_OK;
 }
 
 /* Checks the agenda of a command, and packs it for the record. `list` is NULL if the command has
@@ -57,20 +56,17 @@ static enum conclave_code pack_agenda(struct machine_context *context, const msg
                                       struct buffer *agenda)
 {
     uint32_t count = list == NULL ? 0 : list->via.array.size;
-    enum conclave_code code = CONCLAVE_OK;
     if (count > LIMIT_AGENDA) {
         return refuse(context, REFUSAL_FIELD_MANY, .field = slice_of_text("agenda"), .got = count,
                       .limit = LIMIT_AGENDA);
     }
     codec_write_array(agenda, count);
-    for (uint32_t i = 0; i < count && code == CONCLAVE_OK; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         struct slice topic;
-        code = check_topic(context, &list->via.array.ptr[i], &topic);
-        if (code == CONCLAVE_OK) {
-            codec_write_string(agenda, topic);
-        }
+        TRY(check_topic(context, &list->via.array.ptr[i], &topic));
+        codec_write_string(agenda, topic);
     }
-    return code == CONCLAVE_OK ? agenda->status : code;
+    return agenda->status;
 }
 
 static enum conclave_code parse_repeat(struct machine_context *context, struct slice word,
@@ -87,11 +83,10 @@ static enum conclave_code parse_repeat(struct machine_context *context, struct s
 static enum conclave_code check_group(struct machine_context *context, struct slice group)
 {
     bool exists = group.size == 0;
-    enum conclave_code code = exists || !has_constitution(context)
-                                  ? CONCLAVE_OK
-                                  : group_exists(context->transaction, group, &exists);
-    return code == CONCLAVE_OK && !exists ? refuse(context, REFUSAL_MEETING_GROUP, .group = group)
-                                          : code;
+    if (!exists && has_constitution(context)) {
+        TRY(group_exists(context->transaction, group, &exists));
+    }
+    return !exists ? refuse(context, REFUSAL_MEETING_GROUP, .group = group) : CONCLAVE_OK;
 }
 
 enum conclave_code meeting_check_beginning(struct machine_context *context, uint64_t at_ms)
@@ -225,11 +220,8 @@ static enum conclave_code check_count(struct machine_context *context,
 {
     uint32_t most = command->enactment == NULL ? LIMIT_MEETINGS : 2u * LIMIT_MEETINGS;
     uint32_t coming = 0;
-    enum conclave_code code =
-        meeting_count_coming(context->transaction, context->head.time_ms, &coming);
-    return code == CONCLAVE_OK && coming >= most
-               ? refuse(context, REFUSAL_MEETINGS_FULL, .limit = most)
-               : code;
+    TRY(meeting_count_coming(context->transaction, context->head.time_ms, &coming));
+    return coming >= most ? refuse(context, REFUSAL_MEETINGS_FULL, .limit = most) : CONCLAVE_OK;
 }
 
 static enum conclave_code call(struct machine_context *context, const struct command *command,
@@ -238,21 +230,17 @@ static enum conclave_code call(struct machine_context *context, const struct com
     struct meeting was;
     struct meeting meeting = {.author = command->envelope->author,
                               .origin = meeting_origin_of(command)};
-    enum conclave_code code = meeting_check_power(context, command, meeting_group_of(body));
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = meeting_load_copy(context->transaction, body->id, &draft->copy, &was);
+    TRY(meeting_check_power(context, command, meeting_group_of(body)));
+    enum conclave_code code = meeting_load_copy(context->transaction, body->id, &draft->copy, &was);
     bool exists = code == CONCLAVE_OK;
     if (exists) {
         code = meeting_check_replace(context, command, &was);
     } else if (code == CONCLAVE_NOT_FOUND) {
         code = check_count(context, command);
     }
-    if (code == CONCLAVE_OK) {
-        code = meeting_from_call(context, body, draft, &meeting);
-    }
-    return code == CONCLAVE_OK ? meeting_call(context, exists ? &was : NULL, &meeting) : code;
+    TRY(code);
+    TRY(meeting_from_call(context, body, draft, &meeting));
+    return meeting_call(context, exists ? &was : NULL, &meeting);
 }
 
 enum conclave_code meeting_apply_call(struct machine_context *context,
@@ -338,9 +326,10 @@ static enum conclave_code continue_from(struct machine_context *context,
     }
     uint64_t renewed_ms = meeting_zone_to_utc(&times->zone, local_ms);
     bool moves_single = times->repeat == MEETING_ONCE && at_ms > now_ms && renewed_ms != at_ms;
-    enum conclave_code code = moves_single ? meeting_check_beginning(context, renewed_ms)
-                                           : CONCLAVE_OK;
-    return code == CONCLAVE_OK ? set_first(context, renewed_ms, local_ms, times) : code;
+    if (moves_single) {
+        TRY(meeting_check_beginning(context, renewed_ms));
+    }
+    return set_first(context, renewed_ms, local_ms, times);
 }
 
 /* Returns the local day on which the first occurrence of the new `times` falls in the old time
@@ -402,29 +391,26 @@ static enum conclave_code change_times(struct machine_context *context,
     struct meeting_times *times = &meeting->times;
     const struct meeting_times was = *times;
     bool has_at = body->at != SCHEMA_ABSENT;
-    enum conclave_code code = CONCLAVE_OK;
     times->for_ms = body->for_ms == SCHEMA_ABSENT ? was.for_ms : body->for_ms;
     if (body->repeat.data != NULL) {
-        code = parse_repeat(context, body->repeat, &times->repeat);
+        TRY(parse_repeat(context, body->repeat, &times->repeat));
     }
-    if (code == CONCLAVE_OK && has_at) {
-        code = meeting_check_beginning(context, body->at);
+    if (has_at) {
+        TRY(meeting_check_beginning(context, body->at));
     }
-    if (code == CONCLAVE_OK && body->zone != NULL) {
-        code = meeting_zone_parse(context, body->zone, &draft->offsets, &times->zone);
+    if (body->zone != NULL) {
+        TRY(meeting_zone_parse(context, body->zone, &draft->offsets, &times->zone));
     }
-    if (code == CONCLAVE_OK && has_at) {
-        code = set_first(context, body->at, body->local, times);
-    } else if (code == CONCLAVE_OK) {
-        code = body->local == SCHEMA_ABSENT
-                   ? continue_from(context, &was, body->zone != NULL, times)
-                   : refuse(context, REFUSAL_MEETING_LOCAL);
+    if (has_at) {
+        TRY(set_first(context, body->at, body->local, times));
+    } else {
+        if (body->local != SCHEMA_ABSENT) {
+            return refuse(context, REFUSAL_MEETING_LOCAL);
+        }
+        TRY(continue_from(context, &was, body->zone != NULL, times));
     }
-    if (code == CONCLAVE_OK) {
-        code = check_day(context, times);
-    }
-    return code == CONCLAVE_OK ? keep_exceptions(context, &was, has_at, &draft->exceptions, meeting)
-                               : code;
+    TRY(check_day(context, times));
+    return keep_exceptions(context, &was, has_at, &draft->exceptions, meeting);
 }
 
 /* Returns whether meeting.update has a field besides `id` and `agenda`. */
@@ -440,30 +426,23 @@ static enum conclave_code update(struct machine_context *context, const struct c
 {
     struct meeting was;
     bool is_more = changes_more_than_agenda(body);
-    enum conclave_code code = meeting_load_coming(context, body->id, &draft->copy, &was);
-    if (code == CONCLAVE_OK) {
-        code = is_more ? meeting_check_change(context, command, &was)
-                       : meeting_check_power(context, command, was.group);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(meeting_load_coming(context, body->id, &draft->copy, &was));
+    TRY(is_more ? meeting_check_change(context, command, &was)
+                : meeting_check_power(context, command, was.group));
     struct meeting meeting = was;
     meeting.origin = is_more ? meeting_origin_of(command) : was.origin;
     meeting.title = body->title.data == NULL ? was.title : body->title;
     meeting.place = body->place.data == NULL ? was.place : body->place;
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
-    code = change_times(context, body, draft, &meeting);
-    if (code == CONCLAVE_OK && body->agenda != NULL) {
-        code = pack_agenda(context, body->agenda, &draft->agenda);
+    TRY(change_times(context, body, draft, &meeting));
+    if (body->agenda != NULL) {
+        TRY(pack_agenda(context, body->agenda, &draft->agenda));
         meeting.agenda = buffer_slice(&draft->agenda);
     }
-    if (code == CONCLAVE_OK) {
-        meeting.set_ms = meeting_notice_set_at(&was, &meeting);
-        code = meeting_save(context, &was, &meeting);
-    }
-    return code == CONCLAVE_OK ? emit_changed(context, command->envelope->author, &meeting) : code;
+    meeting.set_ms = meeting_notice_set_at(&was, &meeting);
+    TRY(meeting_save(context, &was, &meeting));
+    return emit_changed(context, command->envelope->author, &meeting);
 }
 
 enum conclave_code meeting_apply_update(struct machine_context *context,
@@ -471,15 +450,12 @@ enum conclave_code meeting_apply_update(struct machine_context *context,
 {
     struct meeting_update_body body = {.local = SCHEMA_ABSENT};
     struct meeting_draft draft;
-    enum conclave_code code = decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(decode(context, command, &body));
     if (!changes_more_than_agenda(&body) && body.agenda == NULL) {
         return refuse(context, REFUSAL_MEETING_EMPTY);
     }
     meeting_draft_open(&draft);
-    code = update(context, command, &body, &draft);
+    enum conclave_code code = update(context, command, &body, &draft);
     meeting_draft_close(&draft);
     return code;
 }
@@ -494,10 +470,10 @@ enum conclave_code meeting_cancel(struct machine_context *context, const struct 
     meeting.reason = reason;
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
-    enum conclave_code code = meeting_save(context, was, &meeting);
+    TRY(meeting_save(context, was, &meeting));
     const struct meeting_cancelled_event event = {
         .meeting = meeting.id, .title = meeting.title, .reason = reason, .author = author};
-    return code == CONCLAVE_OK ? event_emit(context, "meeting.cancelled", &event) : code;
+    return event_emit(context, "meeting.cancelled", &event);
 }
 
 static enum conclave_code cancel(struct machine_context *context, const struct command *command,
@@ -508,12 +484,9 @@ static enum conclave_code cancel(struct machine_context *context, const struct c
     if (code == refusal_code(REFUSAL_MEETING_ENDED) && command->enactment != NULL) {
         return meeting_check_power(context, command, was.group); /* the aim is reached */
     }
-    if (code == CONCLAVE_OK) {
-        code = meeting_check_change(context, command, &was);
-    }
-    return code == CONCLAVE_OK
-               ? meeting_cancel(context, &was, command->envelope->author, body->reason)
-               : code;
+    TRY(code);
+    TRY(meeting_check_change(context, command, &was));
+    return meeting_cancel(context, &was, command->envelope->author, body->reason);
 }
 
 enum conclave_code meeting_apply_cancel(struct machine_context *context,
@@ -521,12 +494,9 @@ enum conclave_code meeting_apply_cancel(struct machine_context *context,
 {
     struct meeting_cancel_body body = {0};
     struct buffer copy;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     buffer_init(&copy, KV_VALUE_BYTES);
-    code = cancel(context, command, &body, &copy);
+    enum conclave_code code = cancel(context, command, &body, &copy);
     buffer_close(&copy);
     return code;
 }

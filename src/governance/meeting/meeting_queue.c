@@ -32,9 +32,8 @@ enum conclave_code meeting_queue_enter(struct machine_context *context, uint32_t
     key_u64(&order, need->notice_ms);
     key_u32(&order, proposal);
     place_key(&place, proposal);
-    enum conclave_code code = store_put_empty(context->transaction, &order);
-    return code == CONCLAVE_OK ? kv_put(context->transaction, key_slice(&place), key_slice(&order))
-                               : code;
+    TRY(store_put_empty(context->transaction, &order));
+    return kv_put(context->transaction, key_slice(&place), key_slice(&order));
 }
 
 enum conclave_code meeting_queue_leave(struct machine_context *context, uint32_t proposal)
@@ -43,14 +42,14 @@ enum conclave_code meeting_queue_leave(struct machine_context *context, uint32_t
     struct key place;
     struct slice value;
     place_key(&place, proposal);
-    enum conclave_code code = store_get_known(context->transaction, &place, &value);
-    if (code != CONCLAVE_OK || value.size == 0 || value.size > sizeof order.bytes) {
-        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    TRY(store_get_known(context->transaction, &place, &value));
+    if (value.size == 0 || value.size > sizeof order.bytes) {
+        return CONCLAVE_CORRUPT;
     }
     order.size = value.size;
     memcpy(order.bytes, value.data, value.size);
-    code = store_remove(context->transaction, &order);
-    return code == CONCLAVE_OK ? store_remove(context->transaction, &place) : code;
+    TRY(store_remove(context->transaction, &order));
+    return store_remove(context->transaction, &place);
 }
 
 void meeting_queue_scan(struct scan *scan, struct slice group)
@@ -64,9 +63,9 @@ enum conclave_code meeting_queue_next(struct kv_transaction *transaction, struct
                                       uint32_t *proposal, uint64_t *notice_ms)
 {
     struct slice rest;
-    enum conclave_code code = scan_next(transaction, scan, &rest, NULL);
-    if (code != CONCLAVE_OK || rest.size != 8 + 4) {
-        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    TRY(scan_next(transaction, scan, &rest, NULL));
+    if (rest.size != 8 + 4) {
+        return CONCLAVE_CORRUPT;
     }
     *notice_ms = load_be64(rest.data);
     *proposal = load_be32(rest.data + 8);

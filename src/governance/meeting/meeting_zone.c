@@ -108,9 +108,8 @@ static enum conclave_code pack_period(struct machine_context *context, uint64_t 
 static enum conclave_code pack_changes(struct machine_context *context,
                                        const msgpack_object *changes, struct buffer *packed)
 {
-    enum conclave_code code = CONCLAVE_OK;
     uint64_t before_ms = 0;
-    for (uint32_t i = 0; i < changes->via.array.size && code == CONCLAVE_OK; i++) {
+    for (uint32_t i = 0; i < changes->via.array.size; i++) {
         const msgpack_object *pair;
         uint32_t count;
         uint64_t time_ms;
@@ -121,10 +120,10 @@ static enum conclave_code pack_changes(struct machine_context *context,
             time_ms < before_ms + PERIOD_MIN_MS || time_ms >= YEAR_10000_MS) {
             return refuse(context, REFUSAL_ZONE_CHANGE, .position = i + 1u);
         }
-        code = pack_period(context, time_ms, seconds, packed);
+        TRY(pack_period(context, time_ms, seconds, packed));
         before_ms = time_ms;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code meeting_zone_parse(struct machine_context *context, const msgpack_object *map,
@@ -141,15 +140,12 @@ enum conclave_code meeting_zone_parse(struct machine_context *context, const msg
         {"changes", CODEC_ARRAY, false, offsetof(struct zone_body, changes), 0, LIMIT_ZONE_CHANGES},
     };
     ASSERT(packed->size == 0);
-    enum conclave_code code = codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true,
-                                               &body, &context->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true, &body,
+                         &context->error));
     if (!name_valid(body.name)) {
         return refuse(context, REFUSAL_ZONE_NAME, .limit = LIMIT_ZONE_NAME_BYTES);
     }
-    code = pack_period(context, 0, body.offset, packed);
+    enum conclave_code code = pack_period(context, 0, body.offset, packed);
     if (code == CONCLAVE_OK && body.changes != NULL) {
         code = pack_changes(context, body.changes, packed);
     }

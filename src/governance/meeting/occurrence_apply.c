@@ -108,31 +108,20 @@ static enum conclave_code set(struct machine_context *context, const struct comm
     struct meeting was;
     struct meeting_occurrence wanted;
     uint64_t replaced = 0;
-    enum conclave_code code = parse_wanted(context, body, &wanted);
-    if (code == CONCLAVE_OK) {
-        code = meeting_load_coming(context, body->id, copy, &was);
-    }
-    if (code == CONCLAVE_OK) {
-        code = meeting_check_change(context, command, &was);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_wanted(context, &was, body->day, &wanted);
-    }
-    if (code == CONCLAVE_OK) {
-        code = find_replaced(context, &was, &wanted, &replaced);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(parse_wanted(context, body, &wanted));
+    TRY(meeting_load_coming(context, body->id, copy, &was));
+    TRY(meeting_check_change(context, command, &was));
+    TRY(check_wanted(context, &was, body->day, &wanted));
+    TRY(find_replaced(context, &was, &wanted, &replaced));
     pack(&was.times, &wanted, replaced, packed);
     struct meeting meeting = was;
     meeting.times.exceptions = buffer_slice(packed);
     meeting.origin = meeting_origin_of(command);
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
-    code = packed->status == CONCLAVE_OK ? meeting_save(context, &was, &meeting) : packed->status;
-    if (code == CONCLAVE_OK && wanted.status != OCCURRENCE_CANCELLED) {
-        code = meeting_notice_reset(context, meeting.id, wanted.at_ms);
+    TRY(packed->status == CONCLAVE_OK ? meeting_save(context, &was, &meeting) : packed->status);
+    if (wanted.status != OCCURRENCE_CANCELLED) {
+        TRY(meeting_notice_reset(context, meeting.id, wanted.at_ms));
     }
     const struct meeting_occurrence_set_event event = {.meeting = meeting.id,
                                                        .title = meeting.title,
@@ -142,7 +131,7 @@ static enum conclave_code set(struct machine_context *context, const struct comm
                                                        .reason = body->reason,
                                                        .author = command->envelope->author,
                                                        .sequence = meeting.sequence};
-    return code == CONCLAVE_OK ? event_emit(context, "meeting.occurrence", &event) : code;
+    return event_emit(context, "meeting.occurrence", &event);
 }
 
 enum conclave_code meeting_apply_set_occurrence(struct machine_context *context,
@@ -151,13 +140,10 @@ enum conclave_code meeting_apply_set_occurrence(struct machine_context *context,
     struct meeting_set_occurrence_body body = {0};
     struct buffer copy;
     struct buffer packed;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     buffer_init(&copy, KV_VALUE_BYTES);
     buffer_init(&packed, UINT16_MAX);
-    code = set(context, command, &body, &copy, &packed);
+    enum conclave_code code = set(context, command, &body, &copy, &packed);
     buffer_close(&packed);
     buffer_close(&copy);
     return code;

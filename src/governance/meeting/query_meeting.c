@@ -89,18 +89,12 @@ enum conclave_code query_meeting_get(const struct query *query)
     struct meeting_get_params params;
     struct meeting meeting = {0};
     uint64_t now_ms;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = meeting_load_named(query, params.id, &meeting);
-    }
-    if (code == CONCLAVE_OK) {
-        code = query_now(query, &now_ms);
-    }
-    if (code == CONCLAVE_OK) {
-        query_begin_shape(query, MEETING_PAIRS);
-        write_meeting(query->answer, &meeting, now_ms);
-    }
-    return code;
+    TRY(query_decode(query, &params));
+    TRY(meeting_load_named(query, params.id, &meeting));
+    TRY(query_now(query, &now_ms));
+    query_begin_shape(query, MEETING_PAIRS);
+    write_meeting(query->answer, &meeting, now_ms);
+    return CONCLAVE_OK;
 }
 
 /* --- The occurrences of one meeting --- */
@@ -126,24 +120,17 @@ enum conclave_code query_meeting_occurrences(const struct query *query)
     struct page page;
     uint64_t now_ms = 0;
     uint64_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && params.after.size > 0 && !meeting_date_parse(params.after, &after)) {
-        code = query_refuse(query, CONCLAVE_BAD_REQUEST, "after is not a date such as 2027-01-14");
+    TRY(query_decode(query, &params));
+    if (params.after.size > 0 && !meeting_date_parse(params.after, &after)) {
+        TRY(query_refuse(query, CONCLAVE_BAD_REQUEST, "after is not a date such as 2027-01-14"));
     }
-    if (code == CONCLAVE_OK) {
-        code = meeting_load_named(query, params.id, &meeting);
-    }
-    if (code == CONCLAVE_OK) {
-        code = query_now(query, &now_ms);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(meeting_load_named(query, params.id, &meeting));
+    TRY(query_now(query, &now_ms));
     page_open(&page, params.limit);
     if (meeting.status == MEETING_CALLED && meeting.times.repeat != MEETING_ONCE) {
         fill_occurrences(&meeting.times, params.after.size > 0 ? after + 1u : 0, now_ms, &page);
     }
-    code = page_finish(&page, query);
+    enum conclave_code code = page_finish(&page, query);
     page_close(&page);
     return code;
 }
@@ -155,12 +142,10 @@ static enum conclave_code write_item(const struct query *query, void *context, s
 {
     struct meeting meeting;
     (void)value;
-    enum conclave_code code = meeting_load(query->transaction, rest, &meeting);
-    if (code == CONCLAVE_OK) {
-        codec_write_map(item, MEETING_PAIRS);
-        write_meeting(item, &meeting, *(const uint64_t *)context);
-    }
-    return code;
+    TRY(meeting_load(query->transaction, rest, &meeting));
+    codec_write_map(item, MEETING_PAIRS);
+    write_meeting(item, &meeting, *(const uint64_t *)context);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code list_all(const struct query *query,
@@ -170,9 +155,8 @@ static enum conclave_code list_all(const struct query *query,
     struct scan scan;
     key_begin(&prefix, KEY_MEETING);
     scan_begin(&scan, &prefix);
-    enum conclave_code code = query_scan_after(query, &scan, params->after);
-    return code == CONCLAVE_OK ? query_list(query, params->limit, &scan, write_item, &now_ms)
-                               : code;
+    TRY(query_scan_after(query, &scan, params->after));
+    return query_list(query, params->limit, &scan, write_item, &now_ms);
 }
 
 /* --- Coming meetings --- */
@@ -198,11 +182,9 @@ static enum conclave_code find_after(const struct query *query, struct slice id,
     if (id.size == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = meeting_load_named(query, id, &meeting);
-    if (code == CONCLAVE_OK) {
-        (void)meeting_next(&meeting.times, now_ms, &after->next_ms);
-    }
-    return code;
+    TRY(meeting_load_named(query, id, &meeting));
+    (void)meeting_next(&meeting.times, now_ms, &after->next_ms);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code fill(const struct query *query, const struct meeting_coming *items,
@@ -253,19 +235,14 @@ static enum conclave_code list_coming(const struct query *query,
     struct meeting_coming after;
     struct page page;
     uint32_t count;
-    enum conclave_code code = find_after(query, params->after, now_ms, &after);
-    if (code == CONCLAVE_OK) {
-        code = meeting_count_coming(query->transaction, now_ms, &count);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_after(query, params->after, now_ms, &after));
+    TRY(meeting_count_coming(query->transaction, now_ms, &count));
     struct meeting_coming *items = memory_allocate((count + 1u) * sizeof *items);
     if (items == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     page_open(&page, params->limit);
-    code = sort(query, now_ms, items, count);
+    enum conclave_code code = sort(query, now_ms, items, count);
     if (code == CONCLAVE_OK) {
         code = fill(query, items, count, &after, now_ms, &page);
     }
@@ -281,13 +258,8 @@ enum conclave_code query_meeting_list(const struct query *query)
 {
     struct meeting_list_params params;
     uint64_t now_ms;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = query_now(query, &now_ms);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_now(query, &now_ms));
     if (!params.coming && (params.recent || params.since != SCHEMA_ABSENT)) {
         const struct recent_range range = {RECENT_MEETINGS,
                                            0,

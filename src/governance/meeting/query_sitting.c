@@ -32,9 +32,9 @@ static enum conclave_code find_before(struct kv_transaction *transaction, struct
     sitting_prefix(&prefix, SITTING_HEAD, meeting);
     struct key before = prefix;
     key_u64(&before, before_ms);
-    enum conclave_code code = kv_seek_last(transaction, key_slice(&before), &found, &value);
-    if (code != CONCLAVE_OK || !key_starts(found, &prefix)) {
-        return code == CONCLAVE_OK ? CONCLAVE_NOT_FOUND : code;
+    TRY(kv_seek_last(transaction, key_slice(&before), &found, &value));
+    if (!key_starts(found, &prefix)) {
+        return CONCLAVE_NOT_FOUND;
     }
     if (found.size != before.size) {
         return CONCLAVE_CORRUPT;
@@ -74,12 +74,9 @@ static enum conclave_code load_occurrence(const struct query *query, uint64_t at
 static enum conclave_code load_named(const struct query *query, struct slice id, uint64_t at_ms,
                                      struct named *named)
 {
-    enum conclave_code code = meeting_load_named(query, id, &named->meeting);
-    if (code == CONCLAVE_OK) {
-        code = query_now(query, &named->now_ms);
-    }
-    return code == CONCLAVE_OK ? load_occurrence(query, at_ms == SCHEMA_ABSENT ? 0 : at_ms, named)
-                               : code;
+    TRY(meeting_load_named(query, id, &named->meeting));
+    TRY(query_now(query, &named->now_ms));
+    return load_occurrence(query, at_ms == SCHEMA_ABSENT ? 0 : at_ms, named);
 }
 
 /* --- meeting.sitting --- */
@@ -114,17 +111,11 @@ enum conclave_code query_meeting_sitting(const struct query *query)
     struct named named = {0};
     struct meeting_steps_asked asked = {0};
     bool is_bound = false;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = load_named(query, params.id, params.at, &named);
-    }
-    if (code == CONCLAVE_OK) {
-        code = groups_in_force(query->transaction, &is_bound);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = meeting_notice_of(query->transaction, &named.meeting, named.id.at_ms, &asked.notice_ms);
+    TRY(query_decode(query, &params));
+    TRY(load_named(query, params.id, params.at, &named));
+    TRY(groups_in_force(query->transaction, &is_bound));
+    enum conclave_code code =
+        meeting_notice_of(query->transaction, &named.meeting, named.id.at_ms, &asked.notice_ms);
     if (store_failed(code)) {
         return code;
     }
@@ -147,18 +138,14 @@ static enum conclave_code write_member(const struct query *query, void *context,
     if (rest.size != (*only == 0 ? 4u : 0u)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = sitting_read_member(value, &attendance);
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, *only == 0 ? load_be32(rest.data) : *only, &member);
-    }
-    if (code == CONCLAVE_OK) {
-        const struct meeting_attendance_item written = {.id = member.id,
-                                                        .name = member.name,
-                                                        .arrived = attendance.arrived_ms,
-                                                        .left = attendance.left_ms};
-        query_put_item(query, &written, item);
-    }
-    return code;
+    TRY(sitting_read_member(value, &attendance));
+    TRY(member_load(query->transaction, *only == 0 ? load_be32(rest.data) : *only, &member));
+    const struct meeting_attendance_item written = {.id = member.id,
+                                                    .name = member.name,
+                                                    .arrived = attendance.arrived_ms,
+                                                    .left = attendance.left_ms};
+    query_put_item(query, &written, item);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_meeting_attendance(const struct query *query)
@@ -169,18 +156,13 @@ enum conclave_code query_meeting_attendance(const struct query *query)
     struct scan scan;
     uint32_t only = 0;
     uint32_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = load_named(query, params.id, params.at, &named);
+    TRY(query_decode(query, &params));
+    TRY(load_named(query, params.id, params.at, &named));
+    if (params.member.size > 0) {
+        TRY(query_member_number(query, params.member, &only));
     }
-    if (code == CONCLAVE_OK && params.member.size > 0) {
-        code = query_member_number(query, params.member, &only);
-    }
-    if (code == CONCLAVE_OK && params.after.size > 0) {
-        code = query_member_number(query, params.after, &after);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (params.after.size > 0) {
+        TRY(query_member_number(query, params.after, &after));
     }
     sitting_key(&key, SITTING_MEMBER, &named.id);
     struct key first = key;
@@ -202,26 +184,22 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     struct proposal_revision revision;
     char id[DIGITS_BYTES];
     (void)context;
-    enum conclave_code code = rest.size == 4 ? sitting_read_item(value, &stored) : CONCLAVE_CORRUPT;
-    if (code == CONCLAVE_OK) {
-        code = proposal_load(query->transaction, stored.proposal, &proposal);
+    if (rest.size != 4) {
+        return CONCLAVE_CORRUPT;
     }
-    if (code == CONCLAVE_OK) {
-        code =
-            proposal_revision_load(query->transaction, proposal.number, stored.revision, &revision);
-    }
-    if (code == CONCLAVE_OK) {
-        (void)snprintf(id, sizeof id, "%u", load_be32(rest.data));
-        const struct meeting_business_item written = {.id = slice_of_text(id),
-                                                      .time = stored.time_ms,
-                                                      .proposal = stored.proposal,
-                                                      .revision = stored.revision,
-                                                      .step = stored.step,
-                                                      .poll = stored.poll,
-                                                      .title = revision.title};
-        query_put_item(query, &written, item);
-    }
-    return code;
+    TRY(sitting_read_item(value, &stored));
+    TRY(proposal_load(query->transaction, stored.proposal, &proposal));
+    TRY(proposal_revision_load(query->transaction, proposal.number, stored.revision, &revision));
+    (void)snprintf(id, sizeof id, "%u", load_be32(rest.data));
+    const struct meeting_business_item written = {.id = slice_of_text(id),
+                                                  .time = stored.time_ms,
+                                                  .proposal = stored.proposal,
+                                                  .revision = stored.revision,
+                                                  .step = stored.step,
+                                                  .poll = stored.poll,
+                                                  .title = revision.title};
+    query_put_item(query, &written, item);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_meeting_business(const struct query *query)
@@ -231,16 +209,9 @@ enum conclave_code query_meeting_business(const struct query *query)
     struct key key;
     struct scan scan;
     uint64_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = query_read_after(query, params.after, UINT32_MAX, &after);
-    }
-    if (code == CONCLAVE_OK) {
-        code = load_named(query, params.id, params.at, &named);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_read_after(query, params.after, UINT32_MAX, &after));
+    TRY(load_named(query, params.id, params.at, &named));
     sitting_key(&key, SITTING_ITEM, &named.id);
     scan_begin(&scan, &key);
     key_u32(&key, (uint32_t)after);
@@ -278,18 +249,11 @@ enum conclave_code query_meeting_sittings(const struct query *query)
     struct meeting meeting = {0};
     struct page page;
     uint64_t before_ms = UINT64_MAX;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = query_read_after(query, params.after, UINT64_MAX, &before_ms);
-    }
-    if (code == CONCLAVE_OK) {
-        code = meeting_load_named(query, params.id, &meeting);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_read_after(query, params.after, UINT64_MAX, &before_ms));
+    TRY(meeting_load_named(query, params.id, &meeting));
     page_open(&page, params.limit);
-    code = fill_sittings(query, meeting.id, before_ms, &page);
+    enum conclave_code code = fill_sittings(query, meeting.id, before_ms, &page);
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);
     }

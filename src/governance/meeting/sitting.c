@@ -75,8 +75,8 @@ enum conclave_code sitting_load(struct kv_transaction *transaction, const struct
     struct key key;
     struct slice value;
     sitting_key(&key, SITTING_HEAD, id);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? sitting_read(value, sitting) : code;
+    TRY(store_get(transaction, &key, &value));
+    return sitting_read(value, sitting);
 }
 
 enum conclave_code sitting_load_current(struct kv_transaction *transaction,
@@ -108,8 +108,8 @@ enum conclave_code sitting_load_member(struct kv_transaction *transaction,
     struct slice value;
     sitting_key(&key, SITTING_MEMBER, id);
     key_u32(&key, number);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? sitting_read_member(value, member) : code;
+    TRY(store_get(transaction, &key, &value));
+    return sitting_read_member(value, member);
 }
 
 /* --- Writing --- */
@@ -147,9 +147,7 @@ enum conclave_code sitting_note_member(struct machine_context *context, const st
     if (!store_failed(code)) {
         code = load_to_change(context, id, &sitting);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     ASSERT(arrives == (is_new || member.left_ms != 0));
     sitting.attended += is_new ? 1u : 0u;
     sitting.present = arrives ? sitting.present + 1u : sitting.present - 1u;
@@ -167,12 +165,9 @@ enum conclave_code sitting_add_item(struct machine_context *context, const struc
 {
     struct key key;
     struct sitting sitting = {0};
-    enum conclave_code code = load_to_change(context, id, &sitting);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(load_to_change(context, id, &sitting));
     sitting.items++;
-    code = save(context, id, &sitting);
+    enum conclave_code code = save(context, id, &sitting);
     sitting_item_encode(record_begin(context, SITTING_VERSION), item);
     sitting_key(&key, SITTING_ITEM, id);
     key_u32(&key, sitting.items);
@@ -196,9 +191,9 @@ enum conclave_code sitting_follow(struct machine_context *context, const struct 
     }
     if (meeting->status == MEETING_CALLED && meeting_next(&meeting->times, now_ms, &next_ms) &&
         next_ms == at_ms) {
-        code = sitting_load_current(context->transaction, meeting, at_ms, now_ms, &sitting);
+        TRY(sitting_load_current(context->transaction, meeting, at_ms, now_ms, &sitting));
     } else {
         sitting.until_ms = now_ms;
     }
-    return code == CONCLAVE_OK ? save(context, &id, &sitting) : code;
+    return save(context, &id, &sitting);
 }

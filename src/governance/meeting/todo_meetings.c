@@ -49,10 +49,7 @@ static bool is_near(const struct todo *todo, uint64_t begin_ms)
 static enum conclave_code add_coming(const struct todo *todo, const struct meeting_coming *coming)
 {
     struct meeting meeting;
-    enum conclave_code code = load(todo, coming->id, &meeting);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(load(todo, coming->id, &meeting));
     uint64_t listed_ms = coming->next_ms < MEETING_NOTICE_MS ? 0
                                                              : coming->next_ms - MEETING_NOTICE_MS;
     const char *detail = coming->next_ms <= todo->now_ms    ? "has begun"
@@ -84,11 +81,10 @@ static enum conclave_code add_missed(const struct todo *todo, struct slice id)
 {
     struct meeting meeting;
     uint64_t next_ms;
-    enum conclave_code code = load(todo, id, &meeting);
-    if (code != CONCLAVE_OK ||
-        (meeting.status == MEETING_CALLED && meeting_next(&meeting.times, todo->now_ms, &next_ms) &&
-         is_near(todo, next_ms))) {
-        return code;
+    TRY(load(todo, id, &meeting));
+    if (meeting.status == MEETING_CALLED && meeting_next(&meeting.times, todo->now_ms, &next_ms) &&
+        is_near(todo, next_ms)) {
+        return CONCLAVE_OK;
     }
     return add(todo, &meeting,
                (struct todo_waiting){.kind = is_cancelled(&meeting) ? "cancelled" : "moved",
