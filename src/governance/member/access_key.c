@@ -48,10 +48,7 @@ enum conclave_code access_key_load(struct kv_transaction *transaction,
     struct key place;
     struct slice value;
     key_of_id(&place, KEY_ACCESS_KEY, slice_of(public_key, MEMBER_KEY_BYTES));
-    enum conclave_code code = store_get(transaction, &place, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &place, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     access_key_decode(&decoder, key);
@@ -89,11 +86,11 @@ enum conclave_code access_key_add(struct machine_context *context, struct access
     struct key place;
     key->from_index = context->index;
     key->from_ms = context->head.time_ms;
-    enum conclave_code code = member_save_key(context, key->member, key->public_key);
-    if (code == CONCLAVE_OK && spare_place(key, &place)) {
-        code = store_put_empty(context->transaction, &place);
+    TRY(member_save_key(context, key->member, key->public_key));
+    if (spare_place(key, &place)) {
+        TRY(store_put_empty(context->transaction, &place));
     }
-    return code == CONCLAVE_OK ? access_key_save(context, key) : code;
+    return access_key_save(context, key);
 }
 
 enum conclave_code access_key_end(struct machine_context *context, struct access_key *key,
@@ -104,10 +101,8 @@ enum conclave_code access_key_end(struct machine_context *context, struct access
     key->ended = (uint8_t)how;
     key->until_index = context->index;
     key->until_ms = context->head.time_ms;
-    enum conclave_code code = access_key_save(context, key);
-    return code == CONCLAVE_OK && spare_place(key, &place)
-               ? store_remove(context->transaction, &place)
-               : code;
+    TRY(access_key_save(context, key));
+    return spare_place(key, &place) ? store_remove(context->transaction, &place) : CONCLAVE_OK;
 }
 
 enum conclave_code access_key_check_valid(struct machine_context *context,

@@ -31,30 +31,21 @@ static enum conclave_code affiliate(struct machine_context *context, const struc
 {
     struct affiliation before;
     struct affiliation after = {.text = text};
-    enum conclave_code code =
-        affiliation_load(context->transaction, member->number, AFFILIATION_NOW, &before);
-    if (code == CONCLAVE_OK) {
-        code = check_sender(context, command, member, &before);
-    }
-    if (code != CONCLAVE_OK || (command->enactment == NULL && slice_equal(before.text, text))) {
-        return code;
+    TRY(affiliation_load(context->transaction, member->number, AFFILIATION_NOW, &before));
+    TRY(check_sender(context, command, member, &before));
+    if (command->enactment == NULL && slice_equal(before.text, text)) {
+        return CONCLAVE_OK;
     }
     if (command->enactment == NULL) {
-        code = daily_take(context, command, DAILY_AFFILIATIONS, 1);
+        TRY(daily_take(context, command, DAILY_AFFILIATIONS, 1));
     } else {
         after.locked_until_ms = context->head.time_ms + LIMIT_CORRECTION_MS;
     }
-    if (code == CONCLAVE_OK) {
-        code = affiliation_number(context, text, &after.number);
-    }
-    if (code == CONCLAVE_OK) {
-        code = affiliation_save(context, member->number, &after);
-    }
-    if (code == CONCLAVE_OK) {
-        code = caps_follow_affiliation(context, member, before.number, after.number);
-    }
+    TRY(affiliation_number(context, text, &after.number));
+    TRY(affiliation_save(context, member->number, &after));
+    TRY(caps_follow_affiliation(context, member, before.number, after.number));
     const struct member_affiliated_event event = {.member = member->id, .affiliation = text};
-    return code == CONCLAVE_OK ? event_emit(context, "member.affiliated", &event) : code;
+    return event_emit(context, "member.affiliated", &event);
 }
 
 enum conclave_code member_apply_affiliate(struct machine_context *context,
@@ -63,16 +54,13 @@ enum conclave_code member_apply_affiliate(struct machine_context *context,
     struct member_affiliate_body body = {0};
     struct buffer record;
     struct member member;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     if (!has_constitution(context)) {
         return refuse(context, REFUSAL_AFFILIATION_UNBOUND);
     }
     buffer_init(&record, KV_VALUE_BYTES);
-    code = member_named(context, body.id.data != NULL ? body.id : command->envelope->author,
-                        &record, &member);
+    enum conclave_code code = member_named(
+        context, body.id.data != NULL ? body.id : command->envelope->author, &record, &member);
     if (code == CONCLAVE_OK) {
         code = affiliate(context, command, &member, body.affiliation);
     }

@@ -43,17 +43,17 @@ enum conclave_code applicant_load(struct kv_transaction *transaction, uint32_t m
     struct slice value;
     key_of_u32(&key, KEY_APPLICANT, member);
     applicant->member = member;
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    return code == CONCLAVE_OK ? read(value, applicant) : code;
+    TRY(store_get_known(transaction, &key, &value));
+    return read(value, applicant);
 }
 
 enum conclave_code applicant_submitted(struct machine_context *context, uint32_t member,
                                        struct slice proposal)
 {
     struct applicant applicant;
-    enum conclave_code code = applicant_load(context->transaction, member, &applicant);
+    TRY(applicant_load(context->transaction, member, &applicant));
     applicant.proposal = proposal;
-    return code == CONCLAVE_OK ? save(context, &applicant) : code;
+    return save(context, &applicant);
 }
 
 void applicant_scan(struct scan *scan)
@@ -68,10 +68,7 @@ enum conclave_code applicant_next(struct kv_transaction *transaction, struct sca
 {
     struct slice rest;
     struct slice value;
-    enum conclave_code code = scan_next(transaction, scan, &rest, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(transaction, scan, &rest, &value));
     if (rest.size != sizeof applicant->member) {
         return CONCLAVE_CORRUPT;
     }

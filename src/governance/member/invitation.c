@@ -56,16 +56,16 @@ enum conclave_code joining_set_confirm(struct machine_context *context, bool con
 {
     const struct joining_changed_event event = {.confirm_joins = confirm};
     struct joining joining;
-    enum conclave_code code = joining_load(context->transaction, &joining);
+    TRY(joining_load(context->transaction, &joining));
     bool is_second_chair = joining.off_by != 0 && joining.off_by != chair;
-    if (code != CONCLAVE_OK || ((joining.confirm != 0) == confirm && !is_second_chair)) {
-        return code;
+    if ((joining.confirm != 0) == confirm && !is_second_chair) {
+        return CONCLAVE_OK;
     }
     joining.off_by = joining.confirm && context->head.active_chairs > 1 ? chair : 0;
     joining.off_members = context->head.members;
     joining.confirm = confirm ? 1 : 0;
-    code = joining_save(context, &joining);
-    return code == CONCLAVE_OK ? event_emit(context, "joining.changed", &event) : code;
+    TRY(joining_save(context, &joining));
+    return event_emit(context, "joining.changed", &event);
 }
 
 /* Returns whether the member has this status, and was invited but has not joined. */
@@ -84,18 +84,18 @@ enum conclave_code joining_follow(struct machine_context *context, const struct 
         return CONCLAVE_OK;
     }
     struct joining joining;
-    enum conclave_code code = joining_load(context->transaction, &joining);
+    TRY(joining_load(context->transaction, &joining));
     joining.active += (uint32_t)active;
     joining.applicants += (uint32_t)applicants;
-    return code == CONCLAVE_OK ? joining_save(context, &joining) : code;
+    return joining_save(context, &joining);
 }
 
 static enum conclave_code count_invited(struct machine_context *context, bool one_more)
 {
     struct joining joining;
-    enum conclave_code code = joining_load(context->transaction, &joining);
+    TRY(joining_load(context->transaction, &joining));
     joining.invited = one_more ? joining.invited + 1 : joining.invited - 1;
-    return code == CONCLAVE_OK ? joining_save(context, &joining) : code;
+    return joining_save(context, &joining);
 }
 
 /* --- Invitations --- */
@@ -106,10 +106,7 @@ enum conclave_code invitation_load(struct kv_transaction *transaction, uint32_t 
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_INVITATION, member);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     invitation_decode(&decoder, invitation);
@@ -166,14 +163,12 @@ enum conclave_code invitation_end(struct machine_context *context, uint32_t memb
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = end_key(context, invitation.waits ? invitation.device : invitation.link, how);
-    if (code == CONCLAVE_OK && invitation.waits) {
+    TRY(end_key(context, invitation.waits ? invitation.device : invitation.link, how));
+    if (invitation.waits) {
         key_of_u32(&key, KEY_JOIN_WAITING, member);
-        code = store_remove(context->transaction, &key);
+        TRY(store_remove(context->transaction, &key));
     }
-    if (code == CONCLAVE_OK) {
-        key_of_u32(&key, KEY_INVITATION, member);
-        code = store_remove(context->transaction, &key);
-    }
-    return code == CONCLAVE_OK ? count_invited(context, false) : code;
+    key_of_u32(&key, KEY_INVITATION, member);
+    TRY(store_remove(context->transaction, &key));
+    return count_invited(context, false);
 }

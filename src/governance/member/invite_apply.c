@@ -45,14 +45,9 @@ static enum conclave_code read_invitee(struct machine_context *context, const ms
          MEMBER_KEY_BYTES},
     };
     *invitee = (struct invitee){.kind = slice_of_text("person"), .status = slice_of_text("active")};
-    enum conclave_code code = codec_decode_map(item, fields, sizeof fields / sizeof fields[0], true,
-                                               invitee, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_id(context, "id", invitee->id);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(item, fields, sizeof fields / sizeof fields[0], true, invitee,
+                         &context->error));
+    TRY(check_id(context, "id", invitee->id));
     invitee->applies = slice_is_text(invitee->status, "applicant");
     if (!invitee->applies && !slice_is_text(invitee->status, "active")) {
         return refuse(context, REFUSAL_INVITEE_STATUS, .value = invitee->status);
@@ -101,18 +96,17 @@ static enum conclave_code read_people(struct machine_context *context, const msg
         return refuse(context, REFUSAL_FIELD_MANY, .field = field, .got = invite->count,
                       .limit = LIMIT_INVITED_AT_ONCE);
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < invite->count; i++) {
+    for (uint32_t i = 0; i < invite->count; i++) {
         struct invitee *invitee = &invite->people[i];
-        code = read_invitee(context, &people->via.array.ptr[i], invitee);
-        for (uint32_t j = 0; code == CONCLAVE_OK && j < i; j++) {
+        TRY(read_invitee(context, &people->via.array.ptr[i], invitee));
+        for (uint32_t j = 0; j < i; j++) {
             if (slice_equal(invite->people[j].id, invitee->id)) {
                 return refuse(context, REFUSAL_INVITEE_TWICE, .member = invitee->id);
             }
         }
-        code = code == CONCLAVE_OK ? find_member(context, invitee) : code;
+        TRY(find_member(context, invitee));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code require_power(struct machine_context *context, struct invite *invite)
@@ -171,8 +165,8 @@ static enum conclave_code admit(struct machine_context *context, const struct in
 /* A new link can hand a seat on open rolls to somebody else, so their decisions list it. */
 static enum conclave_code renew(struct machine_context *context, uint32_t member)
 {
-    enum conclave_code code = invitation_end(context, member, MEMBER_KEY_REPLACED);
-    return code == CONCLAVE_OK ? roll_change_tell(context, member, ROLL_CHANGE_REINVITED) : code;
+    TRY(invitation_end(context, member, MEMBER_KEY_REPLACED));
+    return roll_change_tell(context, member, ROLL_CHANGE_REINVITED);
 }
 
 static enum conclave_code invite_one(struct machine_context *context, const struct invite *invite,
@@ -191,17 +185,14 @@ static enum conclave_code invite_one(struct machine_context *context, const stru
                               .purpose = PURPOSE_LINK,
                               .expires_ms = invitation.until_ms};
     memcpy(link.public_key, invitation.link, MEMBER_KEY_BYTES);
-    if (code == CONCLAVE_OK) {
-        code = access_key_add(context, &link);
-    }
-    if (code == CONCLAVE_OK) {
-        code = invitation_save(context, &invitation);
-    }
+    TRY(code);
+    TRY(access_key_add(context, &link));
+    TRY(invitation_save(context, &invitation));
     const struct member_invited_event event = {.member = invitee->id,
                                                .by = invite->command->envelope->author,
                                                .until = invitation.until_ms,
                                                .again = invitee->number != 0};
-    return code == CONCLAVE_OK ? event_emit(context, "member.invited", &event) : code;
+    return event_emit(context, "member.invited", &event);
 }
 
 static bool renews_voter(const struct invitee *invitee)
@@ -257,14 +248,13 @@ static enum conclave_code announce_renewals(struct machine_context *context,
 static enum conclave_code invite_all(struct machine_context *context, void *argument)
 {
     const struct invite *invite = argument;
-    enum conclave_code code =
-        invite->terms.by_register
-            ? daily_take(context, invite->command, DAILY_APPLICANTS, invite->count)
-            : CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < invite->count; i++) {
-        code = invite_one(context, invite, &invite->people[i]);
+    if (invite->terms.by_register) {
+        TRY(daily_take(context, invite->command, DAILY_APPLICANTS, invite->count));
     }
-    return code == CONCLAVE_OK ? announce_renewals(context, invite) : code;
+    for (uint32_t i = 0; i < invite->count; i++) {
+        TRY(invite_one(context, invite, &invite->people[i]));
+    }
+    return announce_renewals(context, invite);
 }
 
 enum conclave_code member_apply_invite(struct machine_context *context,
@@ -272,15 +262,9 @@ enum conclave_code member_apply_invite(struct machine_context *context,
 {
     struct member_invite_body body = {0};
     struct invite invite = {.command = command, .terms.inviter = command->author};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = read_people(context, body.people, &invite);
-    }
-    if (code == CONCLAVE_OK) {
-        code = require_power(context, &invite);
-    }
-    if (code == CONCLAVE_OK) {
-        code = read_terms(context, body.until, &invite.terms);
-    }
-    return code == CONCLAVE_OK ? trial_all_or_none(context, invite_all, &invite) : code;
+    TRY(body_decode(context, command, &body));
+    TRY(read_people(context, body.people, &invite));
+    TRY(require_power(context, &invite));
+    TRY(read_terms(context, body.until, &invite.terms));
+    return trial_all_or_none(context, invite_all, &invite);
 }

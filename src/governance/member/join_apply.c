@@ -62,11 +62,8 @@ static enum conclave_code check_entrance(struct machine_context *context,
                                          struct slice proof)
 {
     const struct member *member = &entrance->member;
-    enum conclave_code code = MUTANT(ended_access_key_accepted)
-                                  ? CONCLAVE_OK
-                                  : access_key_check_valid(context, &entrance->by);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (!MUTANT(ended_access_key_accepted)) {
+        TRY(access_key_check_valid(context, &entrance->by));
     }
     role_set allowed = entrance->by.inviter != 0 ? ROLES_CONTRIBUTORS : ROLES_KEY_HOLDERS;
     return (member_roles(member, true) & allowed) == 0
@@ -87,16 +84,14 @@ static enum conclave_code find_handed_over(struct machine_context *context,
     if (entrance->by.replaces == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = member_load(context->transaction, entrance->member.number, &member);
-    if (code == CONCLAVE_OK) {
-        code = member_keys_load(context->transaction, &member, &keys);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < keys.count; i++) {
+    TRY(member_load(context->transaction, entrance->member.number, &member));
+    TRY(member_keys_load(context->transaction, &member, &keys));
+    for (uint32_t i = 0; i < keys.count; i++) {
         if (keys.items[i].number == entrance->by.replaces) {
             *key = keys.items[i];
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Adds the device key, and ends the key that the signer hands over. */
@@ -105,22 +100,17 @@ static enum conclave_code add_device(struct machine_context *context,
                                      struct slice device)
 {
     struct member_key old;
-    enum conclave_code code = find_handed_over(context, entrance, &old);
-    if (code == CONCLAVE_OK && old.number != 0) {
-        code = recovery_guard(context, &entrance->member, old.from_index);
+    TRY(find_handed_over(context, entrance, &old));
+    if (old.number != 0) {
+        TRY(recovery_guard(context, &entrance->member, old.from_index));
     }
-    if (code == CONCLAVE_OK) {
-        code = member_device_add(context, entrance->member.number, key, device);
-    }
+    TRY(member_device_add(context, entrance->member.number, key, device));
     /* The old key may just have ended, to make room for the new key. */
-    if (code == CONCLAVE_OK) {
-        code = find_handed_over(context, entrance, &old);
-    }
-    return code == CONCLAVE_OK && old.number != 0
-               ? member_key_remove(context, entrance->member.number,
-                                   slice_of(old.public_key, MEMBER_KEY_BYTES), MEMBER_KEY_REPLACED,
-                                   slice_of_text(""))
-               : code;
+    TRY(find_handed_over(context, entrance, &old));
+    return old.number != 0 ? member_key_remove(context, entrance->member.number,
+                                               slice_of(old.public_key, MEMBER_KEY_BYTES),
+                                               MEMBER_KEY_REPLACED, slice_of_text(""))
+                           : CONCLAVE_OK;
 }
 
 static enum conclave_code sign_in(struct machine_context *context, struct entrance *entrance,
@@ -130,15 +120,12 @@ static enum conclave_code sign_in(struct machine_context *context, struct entran
         .member = entrance->member.id,
         .key = key,
         .purpose = slice_of_text(key_purpose_name(entrance->by.purpose))};
-    enum conclave_code code = add_device(context, entrance, key, device);
-    if (code == CONCLAVE_OK && entrance->by.purpose == PURPOSE_LINK &&
-        entrance->by.ended == MEMBER_KEY_IN_FORCE) {
-        code = access_key_end(context, &entrance->by, MEMBER_KEY_USED);
+    TRY(add_device(context, entrance, key, device));
+    if (entrance->by.purpose == PURPOSE_LINK && entrance->by.ended == MEMBER_KEY_IN_FORCE) {
+        TRY(access_key_end(context, &entrance->by, MEMBER_KEY_USED));
     }
-    if (code == CONCLAVE_OK) {
-        code = member_key_count(context, entrance->command);
-    }
-    return code == CONCLAVE_OK ? event_emit(context, "member.signed-in", &event) : code;
+    TRY(member_key_count(context, entrance->command));
+    return event_emit(context, "member.signed-in", &event);
 }
 
 enum conclave_code member_apply_sign_in(struct machine_context *context,
@@ -146,11 +133,8 @@ enum conclave_code member_apply_sign_in(struct machine_context *context,
 {
     struct member_sign_in_body body = {0};
     struct entrance entrance;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = entrance_open(context, command, body.by, false, &entrance);
+    TRY(body_decode(context, command, &body));
+    enum conclave_code code = entrance_open(context, command, body.by, false, &entrance);
     if (code == CONCLAVE_OK) {
         code = check_entrance(context, &entrance, body.key, body.proof);
     }
@@ -176,21 +160,20 @@ static enum conclave_code complete(struct machine_context *context, const struct
 {
     struct member after = *before;
     after.name = name;
-    enum conclave_code code = name.size > 0 ? member_save(context, &after) : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        code = member_device_add(context, before->number, key, device);
+    if (name.size > 0) {
+        TRY(member_save(context, &after));
     }
-    return code == CONCLAVE_OK ? emit_joined(context, before, key, false) : code;
+    TRY(member_device_add(context, before->number, key, device));
+    return emit_joined(context, before, key, false);
 }
 
 static enum conclave_code holds_office(struct kv_transaction *transaction,
                                        const struct labels *labels, bool *holds)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && !*holds && i < labels->count; i++) {
-        code = group_is_office(transaction, labels->items[i], holds);
+    for (uint32_t i = 0; !*holds && i < labels->count; i++) {
+        TRY(group_is_office(transaction, labels->items[i], holds));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* invitation.h gives the reasons. */
@@ -208,13 +191,10 @@ static enum conclave_code must_wait(struct machine_context *context, const struc
     }
     /* An applicant may have labels from before the constitution, but they give no office. */
     if (member_may_hold(member)) {
-        code = holds_office(context->transaction, &member->classes, waits);
-        code = code == CONCLAVE_OK ? holds_office(context->transaction, &member->roles, waits)
-                                   : code;
+        TRY(holds_office(context->transaction, &member->classes, waits));
+        TRY(holds_office(context->transaction, &member->roles, waits));
     }
-    return code == CONCLAVE_OK && !*waits
-               ? groups_await(context->transaction, member->number, waits)
-               : code;
+    return !*waits ? groups_await(context->transaction, member->number, waits) : CONCLAVE_OK;
 }
 
 static enum conclave_code begin_wait(struct machine_context *context, const struct member *member,
@@ -231,11 +211,9 @@ static enum conclave_code begin_wait(struct machine_context *context, const stru
     if (body->name.size > 0) {
         memcpy(invitation->name, body->name.data, body->name.size);
     }
-    enum conclave_code code = access_key_add(context, &device);
-    if (code == CONCLAVE_OK) {
-        code = invitation_save(context, invitation);
-    }
-    return code == CONCLAVE_OK ? emit_joined(context, member, body->key, true) : code;
+    TRY(access_key_add(context, &device));
+    TRY(invitation_save(context, invitation));
+    return emit_joined(context, member, body->key, true);
 }
 
 static enum conclave_code join(struct machine_context *context, struct entrance *entrance,
@@ -262,11 +240,8 @@ enum conclave_code member_apply_join(struct machine_context *context, const stru
     struct member_join_body body = {0};
     struct entrance entrance;
     bool waits = false;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = entrance_open(context, command, body.by, true, &entrance);
+    TRY(body_decode(context, command, &body));
+    enum conclave_code code = entrance_open(context, command, body.by, true, &entrance);
     if (code == CONCLAVE_OK) {
         code = check_entrance(context, &entrance, body.key, body.proof);
     }
@@ -291,11 +266,8 @@ static enum conclave_code check_confirmer(struct machine_context *context,
                                           struct invitation *invitation)
 {
     bool registers = member->status == MEMBER_APPLICANT;
-    enum conclave_code code = invitation_require_power(context, command, &registers);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = invitation_load(context->transaction, member->number, invitation);
+    TRY(invitation_require_power(context, command, &registers));
+    enum conclave_code code = invitation_load(context->transaction, member->number, invitation);
     if (store_failed(code)) {
         return code;
     }
@@ -315,20 +287,15 @@ static enum conclave_code confirm(struct machine_context *context, const struct 
     struct invitation invitation = {0};
     struct access_key device;
     struct key place;
-    enum conclave_code code = check_confirmer(context, command, member, key, &invitation);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = access_key_load(context->transaction, key.data, &device);
+    TRY(check_confirmer(context, command, member, key, &invitation));
+    enum conclave_code code = access_key_load(context->transaction, key.data, &device);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
     key_of_id(&place, KEY_ACCESS_KEY, key); /* it becomes an ordinary device key */
-    code = store_remove(context->transaction, &place);
-    return code == CONCLAVE_OK
-               ? complete(context, member, key, slice_of(device.name, device.name_size),
-                          slice_of(invitation.name, invitation.name_size))
-               : code;
+    TRY(store_remove(context->transaction, &place));
+    return complete(context, member, key, slice_of(device.name, device.name_size),
+                    slice_of(invitation.name, invitation.name_size));
 }
 
 enum conclave_code member_apply_confirm(struct machine_context *context,
@@ -374,12 +341,12 @@ static enum conclave_code mark_disputed(struct machine_context *context, struct 
 {
     const struct notice notice = {.kind = NOTICE_DISPUTE, .by = member->id};
     member->disputed = true;
-    enum conclave_code code = member_save(context, member);
-    if (code != CONCLAVE_OK || member->status == MEMBER_APPLICANT) {
-        return code;
+    TRY(member_save(context, member));
+    if (member->status == MEMBER_APPLICANT) {
+        return CONCLAVE_OK;
     }
-    code = roll_change_tell(context, member->number, ROLL_CHANGE_DISPUTED);
-    return code == CONCLAVE_OK ? notice_add(context, &notice) : code;
+    TRY(roll_change_tell(context, member->number, ROLL_CHANGE_DISPUTED));
+    return notice_add(context, &notice);
 }
 
 enum conclave_code member_apply_dispute(struct machine_context *context,
@@ -388,11 +355,8 @@ enum conclave_code member_apply_dispute(struct machine_context *context,
     const struct member_disputed_event event = {.member = command->envelope->author};
     struct member_dispute_body body = {0};
     struct entrance entrance;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = entrance_open(context, command, body.by, true, &entrance);
+    TRY(body_decode(context, command, &body));
+    enum conclave_code code = entrance_open(context, command, body.by, true, &entrance);
     if (code == CONCLAVE_OK) {
         code = check_dispute(context, &entrance);
     }

@@ -130,8 +130,8 @@ enum conclave_code member_find(struct kv_transaction *transaction, struct slice 
     struct key key;
     key_of_id(&key, KEY_MEMBER_ID, id);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? member_find_decode(value, number, key_ended) : code;
+    TRY(store_get(transaction, &key, &value));
+    return member_find_decode(value, number, key_ended);
 }
 
 enum conclave_code member_decode(struct slice record, struct member *member)
@@ -169,8 +169,8 @@ enum conclave_code member_load(struct kv_transaction *transaction, uint32_t numb
     struct key key;
     key_of_u32(&key, KEY_MEMBER, number);
     struct slice value;
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    return code == CONCLAVE_OK ? member_decode(value, member) : code;
+    TRY(store_get_known(transaction, &key, &value));
+    return member_decode(value, member);
 }
 
 enum conclave_code member_load_copy(struct kv_transaction *transaction, uint32_t number,
@@ -179,10 +179,7 @@ enum conclave_code member_load_copy(struct kv_transaction *transaction, uint32_t
     struct key key;
     key_of_u32(&key, KEY_MEMBER, number);
     struct slice value;
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     buffer_clear(copy);
     buffer_append(copy, value.data, value.size);
     return copy->status == CONCLAVE_OK ? member_decode(buffer_slice(copy), member) : copy->status;
@@ -198,12 +195,11 @@ enum conclave_code member_named(struct machine_context *context, struct slice id
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_MEMBER_UNKNOWN, .member = id);
     }
-    if (code == CONCLAVE_OK) {
-        code = member_load_copy(context->transaction, number, copy, member);
-    }
-    return code == CONCLAVE_OK && member->status == MEMBER_TRUSTEE
+    TRY(code);
+    TRY(member_load_copy(context->transaction, number, copy, member));
+    return member->status == MEMBER_TRUSTEE
                ? refuse(context, REFUSAL_MEMBER_IS_TRUSTEE, .member = id)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code member_check_named(struct machine_context *context, struct slice id)
@@ -221,10 +217,7 @@ enum conclave_code member_check_free(struct machine_context *context, const stru
     struct key key;
     key_of_id(&key, KEY_MEMBER_ID, member->id);
     bool taken;
-    enum conclave_code code = store_has(context->transaction, &key, &taken);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_has(context->transaction, &key, &taken));
     if (taken) {
         return refuse(context, REFUSAL_MEMBER_EXISTS, .member = member->id);
     }
@@ -285,12 +278,8 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
     if (context->head.members >= LIMIT_MEMBERS) {
         return refuse(context, REFUSAL_MEMBERS_FULL, .limit = LIMIT_MEMBERS);
     }
-    enum conclave_code code = author_check_not_reserved(context, member->id);
-    code = code == CONCLAVE_OK ? class_set_number(context, &member->classes, &member->class_set)
-                               : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(author_check_not_reserved(context, member->id));
+    TRY(class_set_number(context, &member->classes, &member->class_set));
     member->number = ++context->head.members;
     member->keys = member->invited ? 0 : 1;
     member->key_index = context->index;
@@ -298,37 +287,23 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
     member->time_ms = context->head.time_ms;
     context->head.active_chairs += member_is_active_chair(member) ? 1 : 0;
     context->head.member_changes++;
-    code = groups_follow(context, NULL, member);
-    if (code == CONCLAVE_OK) {
-        code = joining_follow(context, NULL, member);
+    TRY(groups_follow(context, NULL, member));
+    TRY(joining_follow(context, NULL, member));
+    TRY(notice_skip_all(context, member->number));
+    TRY(member_save(context, member));
+    TRY(member_table_put(context, member));
+    if (member->status == MEMBER_APPLICANT) {
+        TRY(applicant_add(context, member->number));
     }
-    if (code == CONCLAVE_OK) {
-        code = notice_skip_all(context, member->number);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_save(context, member);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_table_put(context, member);
-    }
-    if (code == CONCLAVE_OK && member->status == MEMBER_APPLICANT) {
-        code = applicant_add(context, member->number);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = member_save_id(context, member, false);
+    TRY(member_save_id(context, member, false));
     if (member->status == MEMBER_TRUSTEE) {
-        return code;
+        return CONCLAVE_OK;
     }
-    if (code == CONCLAVE_OK && !member->invited) {
-        code = member_save_key(context, member->number, member->public_key);
+    if (!member->invited) {
+        TRY(member_save_key(context, member->number, member->public_key));
     }
-    if (code == CONCLAVE_OK && !member->invited && member->status == MEMBER_ACTIVE) {
-        code = reviews_gained_member(context);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (!member->invited && member->status == MEMBER_ACTIVE) {
+        TRY(reviews_gained_member(context));
     }
     return event_member_changed(context, member->id, member_status_name(member->status));
 }
@@ -357,18 +332,15 @@ static enum roll_change_kind change_of_status(enum member_status status)
 enum conclave_code member_replace(struct machine_context *context, const struct member *before,
                                   struct member *after)
 {
-    enum conclave_code code = groups_follow(context, before, after);
+    TRY(groups_follow(context, before, after));
     struct roll_change_set changes = {0};
-    if (code == CONCLAVE_OK) {
-        code = joining_follow(context, before, after);
-    }
-    if (code == CONCLAVE_OK && !labels_equal(&before->classes, &after->classes)) {
+    TRY(joining_follow(context, before, after));
+    enum conclave_code code = CONCLAVE_OK;
+    if (!labels_equal(&before->classes, &after->classes)) {
         code = class_set_number(context, &after->classes, &after->class_set);
         roll_change_add(&changes, ROLL_CHANGE_CLASSES);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     if (!labels_equal(&before->roles, &after->roles)) {
         roll_change_add(&changes, ROLL_CHANGE_ROLES);
     }
@@ -381,30 +353,21 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
     context->head.active_chairs -= member_is_active_chair(before) ? 1 : 0;
     context->head.active_chairs += member_is_active_chair(after) ? 1 : 0;
     context->head.member_changes += changes.count;
-    code = member_save(context, after);
-    if (code == CONCLAVE_OK && changes.count > 0) {
-        code = member_table_put(context, after);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(member_save(context, after));
+    if (changes.count > 0) {
+        TRY(member_table_put(context, after));
     }
     if (before->status != after->status && after->status == MEMBER_APPLICANT) {
-        code = applicant_add(context, after->number);
+        TRY(applicant_add(context, after->number));
     } else if (before->status != after->status && before->status == MEMBER_APPLICANT) {
-        code = applicant_remove(context, after->number);
+        TRY(applicant_remove(context, after->number));
     }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(roll_change_note(context, after->number, &changes));
+    if (before->status != after->status) {
+        TRY(task_update_abandoned(context, after->number));
     }
-    code = roll_change_note(context, after->number, &changes);
-    if (code == CONCLAVE_OK && before->status != after->status) {
-        code = task_update_abandoned(context, after->number);
-    }
-    if (code == CONCLAVE_OK && changes.count > 0) {
-        code = reviews_changed(context);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (changes.count > 0) {
+        TRY(reviews_changed(context));
     }
     return event_member_changed(context, after->id, member_status_name(after->status));
 }

@@ -61,13 +61,14 @@ static enum conclave_code fill_member(struct machine_context *context,
     if (has_constitution(context)) {
         return code;
     }
-    if (code == CONCLAVE_OK && body->classes != NULL) {
-        code = labels_parse(context, "classes", body->classes, LIMIT_CLASSES, &member->classes);
+    TRY(code);
+    if (body->classes != NULL) {
+        TRY(labels_parse(context, "classes", body->classes, LIMIT_CLASSES, &member->classes));
     }
-    if (code == CONCLAVE_OK && body->roles != NULL) {
-        code = labels_parse(context, "roles", body->roles, LIMIT_ROLES, &member->roles);
+    if (body->roles != NULL) {
+        TRY(labels_parse(context, "roles", body->roles, LIMIT_ROLES, &member->roles));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Refuses the role `chair` for an applicant, because the vote on their application would make them
@@ -154,40 +155,24 @@ enum conclave_code member_apply_admit(struct machine_context *context,
         field_count -= 2; /* `status` and `model` are new in version 4 */
     }
     struct member_body body = {.weight = UINT64_MAX};
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields, field_count, true,
-                                               &body, &context->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = check_id(context, "id", body.id);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(command->envelope->body, fields, field_count, true, &body,
+                         &context->error));
+    TRY(check_id(context, "id", body.id));
     if (body.key.size != MEMBER_KEY_BYTES) {
         return refuse(context, REFUSAL_KEY_SIZE, .got = body.key.size);
     }
     struct member member = {
         .id = body.id, .name = body.id, .kind = MEMBER_MODEL, .status = MEMBER_ACTIVE, .weight = 1};
     memcpy(member.public_key, body.key.data, MEMBER_KEY_BYTES);
-    code = fill_member(context, &body, &member);
-    if (code == CONCLAVE_OK) {
-        code = check_applicant(context, &member);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = member_check_free(context, &member);
+    TRY(fill_member(context, &body, &member));
+    TRY(check_applicant(context, &member));
+    enum conclave_code code = member_check_free(context, &member);
     if (code == CONCLAVE_DUPLICATE_ID && command->enactment != NULL) {
         return admit_known(context, command, &body, &member);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = has_constitution(context) ? change_bound(context, command, &body, NULL, &member)
-                                     : member_insert(context, &member);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(has_constitution(context) ? change_bound(context, command, &body, NULL, &member)
+                                  : member_insert(context, &member));
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "number");
     codec_write_u64(&context->result, context->head.members);
@@ -209,11 +194,8 @@ static enum conclave_code change_labels(struct machine_context *context,
             context, REFUSAL_LABELS_REPLACED_AND_CHANGED,
             .field = slice_of_text(changes_classes && body->classes != NULL ? "classes" : "roles"));
     }
-    enum conclave_code code =
-        labels_apply(context, member->id, &classes, LIMIT_CLASSES, &member->classes);
-    return code == CONCLAVE_OK
-               ? labels_apply(context, member->id, &roles, LIMIT_ROLES, &member->roles)
-               : code;
+    TRY(labels_apply(context, member->id, &classes, LIMIT_CLASSES, &member->classes));
+    return labels_apply(context, member->id, &roles, LIMIT_ROLES, &member->roles);
 }
 
 static enum conclave_code update_member(struct machine_context *context,
@@ -224,25 +206,18 @@ static enum conclave_code update_member(struct machine_context *context,
         return refuse(context, REFUSAL_KEY_REVOKED_FOR_GOOD, .member = before->id);
     }
     struct member after = *before;
-    enum conclave_code code = fill_member(context, body, &after);
+    TRY(fill_member(context, body, &after));
     /* Otherwise an officer could bar a voter from an open poll that requires `by`. */
-    if (code == CONCLAVE_OK && before->kind != MEMBER_MODEL && after.kind == MEMBER_MODEL &&
-        after.model.size == 0) {
+    if (before->kind != MEMBER_MODEL && after.kind == MEMBER_MODEL && after.model.size == 0) {
         return refuse(context, REFUSAL_KIND_NEEDS_MODEL, .member = before->id);
     }
-    if (code == CONCLAVE_OK && has_constitution(context)) {
+    if (has_constitution(context)) {
         return change_bound(context, command, body, before, &after);
     }
-    if (code == CONCLAVE_OK) {
-        code = change_labels(context, body, &after);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_applicant(context, &after);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_check_chairs(context, before, &after);
-    }
-    return code == CONCLAVE_OK ? member_replace(context, before, &after) : code;
+    TRY(change_labels(context, body, &after));
+    TRY(check_applicant(context, &after));
+    TRY(member_check_chairs(context, before, &after));
+    return member_replace(context, before, &after);
 }
 
 /* Reads the body of member.update with the fields of state machine versions 2 and 3. */
@@ -288,16 +263,12 @@ enum conclave_code member_apply_update(struct machine_context *context,
                                        const struct command *command)
 {
     struct member_body body = {.weight = UINT64_MAX};
-    enum conclave_code code = context->head.state_version < STATE_VERSION_4
-                                  ? decode_first_update(context, command, &body)
-                                  : decode_update(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(context->head.state_version < STATE_VERSION_4 ? decode_first_update(context, command, &body)
+                                                      : decode_update(context, command, &body));
     struct buffer record;
     buffer_init(&record, KV_VALUE_BYTES);
     struct member before;
-    code = member_named(context, body.id, &record, &before);
+    enum conclave_code code = member_named(context, body.id, &record, &before);
     if (code == CONCLAVE_OK) {
         code = update_member(context, command, &body, &before);
     }

@@ -44,19 +44,20 @@ static enum conclave_code open_names(struct member_filter *filter,
     uint32_t count = 1;
     filter->whole_names = params->named.data == NULL;
     const char *field = filter->whole_names ? "any_name" : "named";
-    enum conclave_code code =
-        filter->whole_names
-            ? read_texts(filter->query, field, params->any_name, LIMIT_LISTED_IDS, names, &count)
-            : CONCLAVE_OK;
-    if (code != CONCLAVE_OK || count == 0) {
-        return code;
+    if (filter->whole_names) {
+        TRY(read_texts(filter->query, field, params->any_name, LIMIT_LISTED_IDS, names, &count));
+    }
+    if (count == 0) {
+        return CONCLAVE_OK;
     }
     filter->names = memory_allocate_zeroed(count, sizeof *filter->names);
-    code = filter->names == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
-        code = match_open(&filter->names[filter->name_count++], filter->query, field, names[i]);
+    if (filter->names == NULL) {
+        return CONCLAVE_NO_MEMORY;
     }
-    return code;
+    for (uint32_t i = 0; i < count; i++) {
+        TRY(match_open(&filter->names[filter->name_count++], filter->query, field, names[i]));
+    }
+    return CONCLAVE_OK;
 }
 
 enum conclave_code member_filter_open(struct member_filter *filter, const struct query *query,
@@ -78,10 +79,10 @@ enum conclave_code member_filter_open(struct member_filter *filter, const struct
     if (wrong != NULL) {
         return query_refuse(query, CONCLAVE_BAD_REQUEST, "%s", wrong);
     }
-    enum conclave_code code = read_texts(query, "any_group", params->any_group, LABELS_MAX,
-                                         filter->any_group.items, &filter->any_group.count);
-    code = code == CONCLAVE_OK ? query_now(query, &filter->now_ms) : code;
-    return code == CONCLAVE_OK ? open_names(filter, params) : code;
+    TRY(read_texts(query, "any_group", params->any_group, LABELS_MAX, filter->any_group.items,
+                   &filter->any_group.count));
+    TRY(query_now(query, &filter->now_ms));
+    return open_names(filter, params);
 }
 
 void member_filter_close(struct member_filter *filter)
@@ -148,8 +149,11 @@ enum conclave_code member_filter_test(struct member_filter *filter, const struct
                                       bool *selected, enum invitation_state *invitation)
 {
     *selected = has_fields(filter, member) && (filter->name_count == 0 || has_name(filter, member));
-    enum conclave_code code = filter->name_count > 0 ? match_status(filter->names) : CONCLAVE_OK;
-    if (code == CONCLAVE_OK && *selected) {
+    if (filter->name_count > 0) {
+        TRY(match_status(filter->names));
+    }
+    enum conclave_code code = CONCLAVE_OK;
+    if (*selected) {
         code = load_state(filter, member, invitation);
         *selected = (!filter->invited || *invitation != INVITATION_NONE) &&
                     (filter->invitation == INVITATION_STATES || filter->invitation == *invitation);

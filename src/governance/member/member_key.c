@@ -139,10 +139,7 @@ enum conclave_code member_old_key_load(struct kv_transaction *transaction, uint3
     struct key key;
     key_of_u32_u32(&key, KEY_MEMBER_OLD_KEY, member, number);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     decode_bytes(&decoder, old->public_key, MEMBER_KEY_BYTES);
@@ -239,12 +236,9 @@ enum conclave_code member_key_facts(struct kv_transaction *transaction,
     struct access_key access;
     *facts = (struct access_key){.purpose = PURPOSE_DEVICE};
     memcpy(facts->public_key, public_key, MEMBER_KEY_BYTES);
-    enum conclave_code code = member_key_owner(transaction, public_key, &facts->member);
-    code = code == CONCLAVE_OK ? member_load(transaction, facts->member, &member) : code;
-    code = code == CONCLAVE_OK ? member_keys_load(transaction, &member, &keys) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_key_owner(transaction, public_key, &facts->member));
+    TRY(member_load(transaction, facts->member, &member));
+    TRY(member_keys_load(transaction, &member, &keys));
     /* Keys in force come first, because member.replace-keys can take over an access key. */
     uint32_t place = member_keys_find(&keys, public_key);
     if (place < keys.count) {
@@ -252,7 +246,7 @@ enum conclave_code member_key_facts(struct kv_transaction *transaction,
         access_key_set_name(facts, member_key_name(&keys.items[place]));
         return CONCLAVE_OK;
     }
-    code = access_key_load(transaction, public_key, &access);
+    enum conclave_code code = access_key_load(transaction, public_key, &access);
     if (code == CONCLAVE_OK) {
         *facts = access;
     }
@@ -277,13 +271,8 @@ enum conclave_code member_check_key_free(struct machine_context *context,
     }
     struct member owner;
     struct member_keys keys;
-    code = member_load(context->transaction, owner_number, &owner);
-    if (code == CONCLAVE_OK) {
-        code = member_keys_load(context->transaction, &owner, &keys);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_load(context->transaction, owner_number, &owner));
+    TRY(member_keys_load(context->transaction, &owner, &keys));
     bool has = member_keys_find(&keys, public_key) < keys.count;
     return refuse(context, has ? REFUSAL_MEMBER_HAS_KEY : REFUSAL_MEMBER_HAD_KEY,
                   .member = owner.id);

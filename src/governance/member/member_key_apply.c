@@ -72,16 +72,16 @@ enum conclave_code member_key_check_holder(struct machine_context *context, stru
 enum conclave_code member_key_check_proof(struct machine_context *context, struct slice id,
                                           struct slice key, struct slice proof)
 {
-    enum conclave_code code = member_key_check_holder(context, id, key, proof);
-    return code == CONCLAVE_OK ? member_check_key_free(context, key.data) : code;
+    TRY(member_key_check_holder(context, id, key, proof));
+    return member_check_key_free(context, key.data);
 }
 
 enum conclave_code member_key_check_new(struct machine_context *context,
                                         const struct command *command, const struct member *author,
                                         struct slice key, struct slice proof)
 {
-    enum conclave_code code = check_limits(context, command, author);
-    return code == CONCLAVE_OK ? member_key_check_proof(context, author->id, key, proof) : code;
+    TRY(check_limits(context, command, author));
+    return member_key_check_proof(context, author->id, key, proof);
 }
 
 /* Appends a new key, and counts it in the member's record. */
@@ -151,8 +151,8 @@ static enum conclave_code emit_spare(struct machine_context *context, const char
 static enum conclave_code end_spare(struct machine_context *context, const struct member *member,
                                     struct access_key *key, enum member_key_end how)
 {
-    enum conclave_code code = access_key_end(context, key, how);
-    return code == CONCLAVE_OK ? emit_spare(context, "member.spare-removed", member, key) : code;
+    TRY(access_key_end(context, key, how));
+    return emit_spare(context, "member.spare-removed", member, key);
 }
 
 /* Finds the key in force that signed the command. */
@@ -179,8 +179,10 @@ static enum conclave_code remove_spare(struct machine_context *context, const st
         key.ended != MEMBER_KEY_IN_FORCE) {
         return refuse(context, REFUSAL_KEY_NOT_IN_FORCE, .member = member->id);
     }
-    code = key.purpose == PURPOSE_LINK ? code : recovery_guard(context, member, key.from_index);
-    return code == CONCLAVE_OK ? end_spare(context, member, &key, how) : code;
+    if (key.purpose != PURPOSE_LINK) {
+        TRY(recovery_guard(context, member, key.from_index));
+    }
+    return end_spare(context, member, &key, how);
 }
 
 static enum conclave_code remove_key(struct machine_context *context, const struct member *before,
@@ -190,10 +192,7 @@ static enum conclave_code remove_key(struct machine_context *context, const stru
         return refuse(context, REFUSAL_KEY_REVOKED_ALREADY, .member = before->id);
     }
     struct member_keys keys;
-    enum conclave_code code = member_keys_load(context->transaction, before, &keys);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_keys_load(context->transaction, before, &keys));
     uint32_t place = member_keys_find(&keys, key.data);
     if (place == keys.count) {
         return remove_spare(context, before, key, how);
@@ -203,20 +202,12 @@ static enum conclave_code remove_key(struct machine_context *context, const stru
     }
     struct member after = *before;
     const struct member_key removed = end_key(&keys, place);
-    code = recovery_guard(context, before, removed.from_index);
-    if (code == CONCLAVE_OK) {
-        code = member_key_end(context, after.number, &removed, how, reason);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_keys_save(context, &keys, &after);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_save_id(context, &after, true);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_replace(context, before, &after);
-    }
-    return code == CONCLAVE_OK ? emit_removed(context, &after, &removed, how) : code;
+    TRY(recovery_guard(context, before, removed.from_index));
+    TRY(member_key_end(context, after.number, &removed, how, reason));
+    TRY(member_keys_save(context, &keys, &after));
+    TRY(member_save_id(context, &after, true));
+    TRY(member_replace(context, before, &after));
+    return emit_removed(context, &after, &removed, how);
 }
 
 enum conclave_code member_key_remove(struct machine_context *context, uint32_t member,
@@ -239,36 +230,27 @@ static enum conclave_code add_device(struct machine_context *context, const stru
                                      struct slice public_key, struct slice name)
 {
     struct member_keys keys;
-    enum conclave_code code = member_keys_load(context->transaction, before, &keys);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_keys_load(context->transaction, before, &keys));
     struct member after = *before;
     const struct member_key *key = append_key(context, &keys, &after, public_key, name);
     keys.stored = true;
     if (!member_has_joined(before)) {
         after.joined_ms = context->head.time_ms;
         after.disputed = false;
-        code = invitation_end(context, after.number, MEMBER_KEY_REPLACED);
+        TRY(invitation_end(context, after.number, MEMBER_KEY_REPLACED));
     }
-    if (code == CONCLAVE_OK) {
-        code = member_save_key(context, after.number, key->public_key);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_keys_save(context, &keys, &after);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_replace(context, before, &after);
-    }
-    if (code == CONCLAVE_OK && !member_has_joined(before)) {
-        code = roll_change_tell(context, after.number, ROLL_CHANGE_JOINED);
+    TRY(member_save_key(context, after.number, key->public_key));
+    TRY(member_keys_save(context, &keys, &after));
+    TRY(member_replace(context, before, &after));
+    if (!member_has_joined(before)) {
+        TRY(roll_change_tell(context, after.number, ROLL_CHANGE_JOINED));
     }
     /* The first of a group to join takes the review of amendments back from all members. */
-    if (code == CONCLAVE_OK && !member_has_joined(before)) {
-        code = after.classes.count + after.roles.count > 0 ? reviews_changed(context)
-                                                           : reviews_gained_member(context);
+    if (!member_has_joined(before)) {
+        TRY(after.classes.count + after.roles.count > 0 ? reviews_changed(context)
+                                                        : reviews_gained_member(context));
     }
-    return code == CONCLAVE_OK ? emit_added(context, &after, key) : code;
+    return emit_added(context, &after, key);
 }
 
 /* Ends the oldest device key if no other one fits. To end the key that was unused for longest,
@@ -277,14 +259,12 @@ static enum conclave_code make_room(struct machine_context *context, uint32_t nu
 {
     struct member member;
     struct member_keys keys = {.count = 0};
-    enum conclave_code code = member_load(context->transaction, number, &member);
-    if (code == CONCLAVE_OK) {
-        code = member_keys_load(context->transaction, &member, &keys);
-    }
-    return code == CONCLAVE_OK && keys.count == LIMIT_KEYS_IN_FORCE
+    TRY(member_load(context->transaction, number, &member));
+    TRY(member_keys_load(context->transaction, &member, &keys));
+    return keys.count == LIMIT_KEYS_IN_FORCE
                ? member_key_remove(context, number, slice_of(member.public_key, MEMBER_KEY_BYTES),
                                    MEMBER_KEY_REPLACED, slice_of_text(""))
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code member_device_add(struct machine_context *context, uint32_t member,
@@ -311,15 +291,13 @@ static enum conclave_code add_own_device(struct machine_context *context,
                                          const struct member_add_key_body *body)
 {
     struct member_keys keys;
-    enum conclave_code code = member_keys_load(context->transaction, member, &keys);
-    if (code == CONCLAVE_OK && keys.count >= LIMIT_KEYS_IN_FORCE) {
+    TRY(member_keys_load(context->transaction, member, &keys));
+    if (keys.count >= LIMIT_KEYS_IN_FORCE) {
         return refuse(context, REFUSAL_KEYS_IN_FORCE_FULL, .member = member->id,
                       .limit = LIMIT_KEYS_IN_FORCE);
     }
-    if (code == CONCLAVE_OK) {
-        code = member_key_check_new(context, command, member, body->key, body->proof);
-    }
-    return code == CONCLAVE_OK ? add_device(context, member, body->key, body->name) : code;
+    TRY(member_key_check_new(context, command, member, body->key, body->proof));
+    return add_device(context, member, body->key, body->name);
 }
 
 /* Ends the spare keys that a new code or link replaces, but no code that can stop a recovery.
@@ -330,22 +308,22 @@ static enum conclave_code make_spare_room(struct machine_context *context,
     struct spare_keys spares;
     uint64_t kept_before = 0;
     uint32_t ended = 0;
-    enum conclave_code code = spare_keys_load(context->transaction, member->number, &spares);
-    if (code == CONCLAVE_OK && purpose == PURPOSE_CODE) {
-        code = recovery_guards_before(context, member, &kept_before);
+    TRY(spare_keys_load(context->transaction, member->number, &spares));
+    if (purpose == PURPOSE_CODE) {
+        TRY(recovery_guards_before(context, member, &kept_before));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < spares.count; i++) {
+    for (uint32_t i = 0; i < spares.count; i++) {
         struct access_key *spare = &spares.items[i];
         if (purpose != PURPOSE_PASSKEY && spare->purpose == purpose &&
             spare->from_index >= kept_before) {
-            code = end_spare(context, member, spare, MEMBER_KEY_REPLACED);
+            TRY(end_spare(context, member, spare, MEMBER_KEY_REPLACED));
             ended++;
         }
     }
-    return code == CONCLAVE_OK && spares.count - ended == LIMIT_SPARE_KEYS
+    return spares.count - ended == LIMIT_SPARE_KEYS
                ? refuse(context, REFUSAL_SPARES_FULL, .member = member->id,
                         .limit = LIMIT_SPARE_KEYS)
-               : code;
+               : CONCLAVE_OK;
 }
 
 /* Records in a sign-in link that its use ends the device key that signed the command. */
@@ -355,14 +333,10 @@ static enum conclave_code mark_handover(struct machine_context *context,
 {
     struct member_keys keys;
     uint32_t place = 0;
-    enum conclave_code code = member_keys_load(context->transaction, member, &keys);
-    if (code == CONCLAVE_OK) {
-        code = find_signer(context, member, &keys, command->envelope, &place);
-    }
-    if (code == CONCLAVE_OK) {
-        link->replaces = keys.items[place].number;
-    }
-    return code;
+    TRY(member_keys_load(context->transaction, member, &keys));
+    TRY(find_signer(context, member, &keys, command->envelope, &place));
+    link->replaces = keys.items[place].number;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code add_spare(struct machine_context *context, const struct command *command,
@@ -379,37 +353,30 @@ static enum conclave_code add_spare(struct machine_context *context, const struc
     access_key_set_name(&key, body->name);
     key.expires_ms = key.purpose == PURPOSE_LINK ? context->head.time_ms + LIMIT_SIGN_IN_LINK_MS
                                                  : 0;
-    enum conclave_code code =
-        member_key_check_new(context, command, member, body->key, body->proof);
-    if (code == CONCLAVE_OK && body->hands_over) {
-        code = mark_handover(context, command, member, &key);
+    TRY(member_key_check_new(context, command, member, body->key, body->proof));
+    if (body->hands_over) {
+        TRY(mark_handover(context, command, member, &key));
     }
-    if (code == CONCLAVE_OK) {
-        code = make_spare_room(context, member, key.purpose);
-    }
-    if (code == CONCLAVE_OK) {
-        code = access_key_add(context, &key);
-    }
-    return code == CONCLAVE_OK ? emit_spare(context, "member.spare-added", member, &key) : code;
+    TRY(make_spare_room(context, member, key.purpose));
+    TRY(access_key_add(context, &key));
+    return emit_spare(context, "member.spare-added", member, &key);
 }
 
 enum conclave_code member_apply_add_key(struct machine_context *context,
                                         const struct command *command)
 {
     struct member_add_key_body body = {0};
-    enum conclave_code code = context->head.state_version < STATE_VERSION_5
-                                  ? body_decode_until(context, command, "spare", &body)
-                                  : body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(context->head.state_version < STATE_VERSION_5
+            ? body_decode_until(context, command, "spare", &body)
+            : body_decode(context, command, &body));
     if (body.hands_over && (body.spare.data == NULL || !slice_is_text(body.spare, "link"))) {
         return refuse(context, REFUSAL_HANDOVER_NOT_LINK);
     }
     struct buffer record;
     buffer_init(&record, KV_VALUE_BYTES);
     struct member member;
-    code = member_load_copy(context->transaction, command->author, &record, &member);
+    enum conclave_code code =
+        member_load_copy(context->transaction, command->author, &record, &member);
     if (code == CONCLAVE_OK) {
         code = body.spare.data == NULL ? add_own_device(context, command, &member, &body)
                                        : add_spare(context, command, &member, &body);
@@ -436,8 +403,8 @@ static enum conclave_code load_owner(struct machine_context *context, const stru
 {
     if (has_constitution(context)) {
         id = id.data == NULL ? command->envelope->author : id;
-        enum conclave_code code = member_keys_require(context, command, id);
-        return code == CONCLAVE_OK ? member_named(context, id, record, owner) : code;
+        TRY(member_keys_require(context, command, id));
+        return member_named(context, id, record, owner);
     }
     if (id.data == NULL || slice_equal(id, command->envelope->author)) {
         return member_load_copy(context->transaction, command->author, record, owner);
@@ -453,15 +420,12 @@ enum conclave_code member_apply_remove_key(struct machine_context *context,
                                            const struct command *command)
 {
     struct member_remove_key_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     struct buffer record;
     buffer_init(&record, KV_VALUE_BYTES);
     struct member owner = {0};
     bool reached = false;
-    code = load_owner(context, command, body.id, &record, &owner);
+    enum conclave_code code = load_owner(context, command, body.id, &record, &owner);
     if (code == CONCLAVE_OK && command->enactment != NULL) {
         code = key_is_gone(context, &owner, body.key, &reached);
     }
@@ -496,8 +460,8 @@ static enum conclave_code emit_rotation(struct machine_context *context,
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = emit_removed(context, member, old, MEMBER_KEY_REPLACED);
-    return code == CONCLAVE_OK ? emit_added(context, member, key) : code;
+    TRY(emit_removed(context, member, old, MEMBER_KEY_REPLACED));
+    return emit_added(context, member, key);
 }
 
 static enum conclave_code rotate(struct machine_context *context, const struct command *command,
@@ -505,27 +469,17 @@ static enum conclave_code rotate(struct machine_context *context, const struct c
 {
     struct member_keys keys;
     uint32_t place = 0;
-    enum conclave_code code = check_limits(context, command, before);
-    if (code == CONCLAVE_OK) {
-        code = member_keys_load(context->transaction, before, &keys);
-    }
-    if (code == CONCLAVE_OK) {
-        code = find_signer(context, before, &keys, command->envelope, &place);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_rotation(context, before, &keys.items[place], body);
-    }
-    if (code == CONCLAVE_OK) {
-        code = recovery_guard(context, before, keys.items[place].from_index);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_limits(context, command, before));
+    TRY(member_keys_load(context->transaction, before, &keys));
+    TRY(find_signer(context, before, &keys, command->envelope, &place));
+    TRY(check_rotation(context, before, &keys.items[place], body));
+    TRY(recovery_guard(context, before, keys.items[place].from_index));
     struct member after = *before;
     const struct member_key old = end_key(&keys, place);
     const struct member_key *key =
         append_key(context, &keys, &after, body->key, member_key_name(&old));
-    code = member_key_end(context, after.number, &old, MEMBER_KEY_REPLACED, slice_of_text(""));
+    enum conclave_code code =
+        member_key_end(context, after.number, &old, MEMBER_KEY_REPLACED, slice_of_text(""));
     if (code == CONCLAVE_OK) {
         code = member_save_key(context, after.number, key->public_key);
     }
@@ -538,10 +492,9 @@ static enum conclave_code rotate(struct machine_context *context, const struct c
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "keys");
     codec_write_u64(&context->result, after.keys);
-    if (code == CONCLAVE_OK) {
-        code = member_replace(context, before, &after);
-    }
-    return code == CONCLAVE_OK ? emit_rotation(context, &after, &old, key) : code;
+    TRY(code);
+    TRY(member_replace(context, before, &after));
+    return emit_rotation(context, &after, &old, key);
 }
 
 enum conclave_code member_apply_rotate_key(struct machine_context *context,
@@ -552,12 +505,8 @@ enum conclave_code member_apply_rotate_key(struct machine_context *context,
         {"proof", CODEC_BYTES, true, offsetof(struct rotate_body, proof), 0, 0},
     };
     struct rotate_body body = {0};
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields,
-                                               sizeof fields / sizeof fields[0], true, &body,
-                                               &context->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(command->envelope->body, fields, sizeof fields / sizeof fields[0], true,
+                         &body, &context->error));
     if (body.key.size != AUTH_PUBLIC_KEY_BYTES) {
         return refuse(context, REFUSAL_KEY_SIZE, .got = body.key.size);
     }
@@ -567,7 +516,8 @@ enum conclave_code member_apply_rotate_key(struct machine_context *context,
     struct buffer record;
     buffer_init(&record, KV_VALUE_BYTES);
     struct member before;
-    code = member_load_copy(context->transaction, command->author, &record, &before);
+    enum conclave_code code =
+        member_load_copy(context->transaction, command->author, &record, &before);
     if (code == CONCLAVE_OK) {
         code = rotate(context, command, &before, &body);
     }
@@ -580,11 +530,11 @@ enum conclave_code member_apply_rotate_key(struct machine_context *context,
 static enum conclave_code revoke_access(struct machine_context *context, uint32_t member)
 {
     struct spare_keys spares;
-    enum conclave_code code = spare_keys_load(context->transaction, member, &spares);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < spares.count; i++) {
-        code = access_key_end(context, &spares.items[i], MEMBER_KEY_REVOKED);
+    TRY(spare_keys_load(context->transaction, member, &spares));
+    for (uint32_t i = 0; i < spares.count; i++) {
+        TRY(access_key_end(context, &spares.items[i], MEMBER_KEY_REVOKED));
     }
-    return code == CONCLAVE_OK ? invitation_end(context, member, MEMBER_KEY_REVOKED) : code;
+    return invitation_end(context, member, MEMBER_KEY_REVOKED);
 }
 
 static enum conclave_code revoke(struct machine_context *context, const struct member *before,
@@ -599,44 +549,31 @@ static enum conclave_code revoke(struct machine_context *context, const struct m
     struct member after = *before;
     struct member_keys keys;
     after.status = MEMBER_REVOKED;
-    enum conclave_code code = member_check_chairs(context, before, &after);
-    if (code == CONCLAVE_OK) {
-        code = member_keys_load(context->transaction, before, &keys);
+    TRY(member_check_chairs(context, before, &after));
+    TRY(member_keys_load(context->transaction, before, &keys));
+    for (uint32_t i = 0; i < keys.count; i++) {
+        TRY(member_key_end(context, after.number, &keys.items[i], MEMBER_KEY_REVOKED,
+                           body->reason));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < keys.count; i++) {
-        code =
-            member_key_end(context, after.number, &keys.items[i], MEMBER_KEY_REVOKED, body->reason);
-    }
-    if (code == CONCLAVE_OK) {
-        code = revoke_access(context, after.number);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_save_id(context, &after, true);
-    }
-    if (code == CONCLAVE_OK) {
-        code = delegation_end_all(context, after.number);
-    }
-    if (code == CONCLAVE_OK) {
-        code = reviews_revoked_member(context, after.number);
-    }
-    return code == CONCLAVE_OK ? member_replace(context, before, &after) : code;
+    TRY(revoke_access(context, after.number));
+    TRY(member_save_id(context, &after, true));
+    TRY(delegation_end_all(context, after.number));
+    TRY(reviews_revoked_member(context, after.number));
+    return member_replace(context, before, &after);
 }
 
 enum conclave_code member_apply_revoke(struct machine_context *context,
                                        const struct command *command)
 {
     struct member_revoke_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = member_keys_require(context, command, body.id);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(body_decode(context, command, &body));
+    if (has_constitution(context)) {
+        TRY(member_keys_require(context, command, body.id));
     }
     struct buffer record;
     buffer_init(&record, KV_VALUE_BYTES);
     struct member before;
-    code = member_named(context, body.id, &record, &before);
+    enum conclave_code code = member_named(context, body.id, &record, &before);
     if (code == CONCLAVE_OK && command->enactment == NULL && before.number == command->author) {
         code = recovery_guard(context, &before, 0);
     }

@@ -49,12 +49,13 @@ static enum conclave_code read_names(struct machine_context *context, const char
                                      const msgpack_object *array, struct names *names)
 {
     struct labels labels = {0};
-    enum conclave_code code =
-        array == NULL ? CONCLAVE_OK : labels_parse(context, field, array, LABELS_MAX, &labels);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < labels.count; i++) {
+    if (array != NULL) {
+        TRY(labels_parse(context, field, array, LABELS_MAX, &labels));
+    }
+    for (uint32_t i = 0; i < labels.count; i++) {
         names_add(names, labels.items[i]);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* The labels that a command names. A group may be named in either list, whichever one it is in. */
@@ -70,11 +71,9 @@ static enum conclave_code read_named(struct machine_context *context, const char
     if (list->all != NULL && (list->add != NULL || list->remove != NULL)) {
         return refuse(context, REFUSAL_LABELS_REPLACED_AND_CHANGED, .field = slice_of_text(field));
     }
-    enum conclave_code code = read_names(context, field, list->all, &named->kept);
-    if (code == CONCLAVE_OK) {
-        code = read_names(context, field, list->add, &named->added);
-    }
-    return code == CONCLAVE_OK ? read_names(context, field, list->remove, &named->removed) : code;
+    TRY(read_names(context, field, list->all, &named->kept));
+    TRY(read_names(context, field, list->add, &named->added));
+    return read_names(context, field, list->remove, &named->removed);
 }
 
 /* Counts the labels that a whole list omits as removed. */
@@ -92,10 +91,7 @@ static enum conclave_code plan_removal(struct machine_context *context, struct s
                                        struct plan *plan)
 {
     bool is_group;
-    enum conclave_code code = group_exists(context->transaction, label, &is_group);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(group_exists(context->transaction, label, &is_group));
     bool has = member_has_label(&plan->after, label);
     if (!has && !is_group) {
         return refuse(context, REFUSAL_GROUP_UNKNOWN, .group = label);
@@ -119,10 +115,7 @@ static enum conclave_code plan_addition(struct machine_context *context, struct 
 {
     const struct member *before = plan->change->before;
     bool is_group;
-    enum conclave_code code = group_exists(context->transaction, label, &is_group);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(group_exists(context->transaction, label, &is_group));
     if (names_have(&plan->leaves, label)) {
         return refuse(context, REFUSAL_LABEL_BOTH_WAYS, .field = slice_of_text("groups"),
                       .label = label);
@@ -152,16 +145,17 @@ static enum conclave_code plan_labels(struct machine_context *context, struct pl
     }
     add_omitted(&change->classes, &change->after.classes, &named);
     add_omitted(&change->roles, &change->after.roles, &named);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < named.removed.count; i++) {
-        code = plan_removal(context, named.removed.items[i], plan);
+    TRY(code);
+    for (uint32_t i = 0; i < named.removed.count; i++) {
+        TRY(plan_removal(context, named.removed.items[i], plan));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < named.kept.count; i++) {
-        code = plan_addition(context, named.kept.items[i], true, plan);
+    for (uint32_t i = 0; i < named.kept.count; i++) {
+        TRY(plan_addition(context, named.kept.items[i], true, plan));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < named.added.count; i++) {
-        code = plan_addition(context, named.added.items[i], false, plan);
+    for (uint32_t i = 0; i < named.added.count; i++) {
+        TRY(plan_addition(context, named.added.items[i], false, plan));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Powers --- */
@@ -213,12 +207,11 @@ static enum conclave_code require_membership(struct machine_context *context,
     enum conclave_code code =
         power_allows(context, change->command, POWER_MEMBERSHIP, all, &allowed);
     *registers = !allowed && concerns_register(change);
-    if (code == CONCLAVE_OK) {
-        code = power_require(context, change->command,
-                             *registers ? POWER_REGISTER : POWER_MEMBERSHIP, all);
-    }
-    if (code != CONCLAVE_OK || !*registers) {
-        return code;
+    TRY(code);
+    TRY(power_require(context, change->command, *registers ? POWER_REGISTER : POWER_MEMBERSHIP,
+                      all));
+    if (!*registers) {
+        return CONCLAVE_OK;
     }
     if (change->after.status == MEMBER_RETIRED) {
         return check_not_applied(context, change->before);
@@ -232,11 +225,10 @@ static enum conclave_code require_membership(struct machine_context *context,
 static enum conclave_code require_groups(struct machine_context *context, const struct plan *plan,
                                          const struct names *groups)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
-        code = power_require(context, plan->change->command, POWER_GROUP, groups->items[i]);
+    for (uint32_t i = 0; i < groups->count; i++) {
+        TRY(power_require(context, plan->change->command, POWER_GROUP, groups->items[i]));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Completes the plan, and checks the powers that it needs. A missing `membership` comes before a
@@ -246,21 +238,19 @@ static enum conclave_code plan_change(struct machine_context *context, struct pl
 {
     const struct member_change *change = plan->change;
     bool sets_fields = change->before == NULL || change->sets_status || change->sets_other_fields;
-    enum conclave_code code = sets_fields ? require_membership(context, change, registers)
-                                          : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        code = plan_labels(context, plan);
+    if (sets_fields) {
+        TRY(require_membership(context, change, registers));
     }
+    TRY(plan_labels(context, plan));
     bool drops_for_other = plan->drops_labels && !plan->is_own;
-    if (code == CONCLAVE_OK && (drops_for_other || (!sets_fields && !changes_labels(plan)))) {
-        code = power_require(context, change->command, POWER_MEMBERSHIP, slice_of("", 0));
+    if (drops_for_other || (!sets_fields && !changes_labels(plan))) {
+        TRY(power_require(context, change->command, POWER_MEMBERSHIP, slice_of("", 0)));
     }
-    if (code == CONCLAVE_OK && !plan->is_own) {
-        code = require_groups(context, plan, &plan->leaves);
+    if (!plan->is_own) {
+        TRY(require_groups(context, plan, &plan->leaves));
     }
-    return code == CONCLAVE_OK && !MUTANT(update_joins_without_power)
-               ? require_groups(context, plan, &plan->joins)
-               : code;
+    return !MUTANT(update_joins_without_power) ? require_groups(context, plan, &plan->joins)
+                                               : CONCLAVE_OK;
 }
 
 /* --- The change --- */
@@ -278,19 +268,18 @@ static enum conclave_code write_change(struct machine_context *context, void *ar
     const struct plan *plan = argument;
     const struct member *before = plan->change->before;
     struct member after = plan->after;
-    enum conclave_code code = CONCLAVE_OK;
     if (before == NULL) {
-        code = member_insert(context, &after);
+        TRY(member_insert(context, &after));
     } else if (!same_fields(before, &after)) {
-        code = member_replace(context, before, &after);
+        TRY(member_replace(context, before, &after));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < plan->leaves.count; i++) {
-        code = group_remove_member(context, plan->leaves.items[i], after.id, plan->is_own);
+    for (uint32_t i = 0; i < plan->leaves.count; i++) {
+        TRY(group_remove_member(context, plan->leaves.items[i], after.id, plan->is_own));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < plan->joins.count; i++) {
-        code = group_add_member(context, plan->joins.items[i], after.id);
+    for (uint32_t i = 0; i < plan->joins.count; i++) {
+        TRY(group_add_member(context, plan->joins.items[i], after.id));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code check_status(struct machine_context *context,
@@ -336,13 +325,8 @@ enum conclave_code member_change_apply(struct machine_context *context,
                         .is_own = command->enactment == NULL && before != NULL &&
                                   before->number == command->author};
     bool registers = false;
-    enum conclave_code code = plan_change(context, &plan, &registers);
-    if (code == CONCLAVE_OK) {
-        code = check_status(context, change);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(plan_change(context, &plan, &registers));
+    TRY(check_status(context, change));
     if (before != NULL && before->status == MEMBER_REVOKED) {
         ASSERT(command->enactment != NULL);
         return check_revoked(context, &plan);
@@ -352,14 +336,13 @@ enum conclave_code member_change_apply(struct machine_context *context,
         return check_admitted(context, &plan);
     }
     bool is_counted = registers && before == NULL && command->enactment == NULL;
-    code = is_counted ? daily_check(context, command, DAILY_APPLICANTS, 1) : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        /* Only an addition to a group can be refused after the first write. */
-        code = plan.joins.count > 0 ? trial_all_or_none(context, write_change, &plan)
-                                    : write_change(context, &plan);
+    if (is_counted) {
+        TRY(daily_check(context, command, DAILY_APPLICANTS, 1));
     }
-    return code == CONCLAVE_OK && is_counted ? daily_count(context, command, DAILY_APPLICANTS, 1)
-                                             : code;
+    /* Only an addition to a group can be refused after the first write. */
+    TRY(plan.joins.count > 0 ? trial_all_or_none(context, write_change, &plan)
+                             : write_change(context, &plan));
+    return is_counted ? daily_count(context, command, DAILY_APPLICANTS, 1) : CONCLAVE_OK;
 }
 
 enum conclave_code member_keys_require(struct machine_context *context,

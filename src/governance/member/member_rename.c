@@ -14,11 +14,9 @@ static enum conclave_code rename_member(struct machine_context *context,
         .member = before->id, .name = name, .was = before->name};
     struct member after = *before;
     after.name = name;
-    enum conclave_code code = daily_take(context, command, DAILY_RENAMES, 1);
-    if (code == CONCLAVE_OK) {
-        code = member_save(context, &after);
-    }
-    return code == CONCLAVE_OK ? event_emit(context, "member.renamed", &event) : code;
+    TRY(daily_take(context, command, DAILY_RENAMES, 1));
+    TRY(member_save(context, &after));
+    return event_emit(context, "member.renamed", &event);
 }
 
 enum conclave_code member_apply_rename(struct machine_context *context,

@@ -17,9 +17,8 @@ struct signatory {
 static enum conclave_code load(struct kv_transaction *transaction, uint32_t number,
                                struct signatory *author)
 {
-    enum conclave_code code = member_load(transaction, number, &author->member);
-    return code == CONCLAVE_OK ? member_keys_load(transaction, &author->member, &author->keys)
-                               : code;
+    TRY(member_load(transaction, number, &author->member));
+    return member_keys_load(transaction, &author->member, &author->keys);
 }
 
 struct ended_key {
@@ -45,9 +44,7 @@ static enum conclave_code load_ended(struct kv_transaction *transaction,
         if (code == CONCLAVE_NOT_FOUND) {
             continue; /* this key is in force */
         }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(code);
         uint32_t place = keys->count;
         keys->count += keys->count < LIMIT_KEYS_EVER ? 1 : 0;
         for (; place > 0 && keys->items[place - 1].until_index < old.until_index; place--) {
@@ -117,8 +114,8 @@ enum conclave_code machine_signer(struct kv_transaction *transaction,
         *signer = valid ? MACHINE_SIGNER_IN_FORCE : MACHINE_SIGNER_NONE;
         return code;
     }
-    code = load(transaction, number, &author);
-    return code == CONCLAVE_OK ? find_signer(transaction, &author, envelope, signer) : code;
+    TRY(load(transaction, number, &author));
+    return find_signer(transaction, &author, envelope, signer);
 }
 
 static bool sink_vouches_for(const struct machine_context *context, const struct command *command,
@@ -189,15 +186,12 @@ enum conclave_code member_signature_check(struct machine_context *context, struc
         return check_named(context, command);
     }
     struct signatory author;
-    enum conclave_code code = load(context->transaction, command->author, &author);
-    if (code != CONCLAVE_OK || sink_vouches(context, command, &author.keys, false)) {
-        return code;
+    TRY(load(context->transaction, command->author, &author));
+    if (sink_vouches(context, command, &author.keys, false)) {
+        return CONCLAVE_OK;
     }
     enum machine_signer signer;
-    code = find_signer(context->transaction, &author, command->envelope, &signer);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_signer(context->transaction, &author, command->envelope, &signer));
     command->signed_in_force = signer == MACHINE_SIGNER_IN_FORCE;
     return signer == MACHINE_SIGNER_NONE
                ? refuse(context, REFUSAL_COMMAND_FORGED, .member = command->envelope->author)
@@ -209,10 +203,7 @@ enum conclave_code member_signature_check_in_force(struct machine_context *conte
 {
     const struct envelope *envelope = command->envelope;
     struct signatory author;
-    enum conclave_code code = load(context->transaction, command->author, &author);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(load(context->transaction, command->author, &author));
     const struct member_keys *keys = &author.keys;
     if (author.member.status == MEMBER_REVOKED) {
         return refuse(context, REFUSAL_KEY_WAS_REVOKED, .member = envelope->author);

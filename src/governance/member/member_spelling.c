@@ -74,10 +74,7 @@ enum conclave_code member_spellings_write(struct kv_transaction *transaction,
 {
     for (uint32_t i = 0; i < found->count; i++) {
         struct member member;
-        enum conclave_code code = member_load(transaction, found->members[i], &member);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(member_load(transaction, found->members[i], &member));
         const char *before = i == 0 ? "" : i + 1 < found->count ? ", " : " or ";
         buffer_append(text, before, strlen(before));
         buffer_append(text, member.id.data, member.id.size);

@@ -14,10 +14,7 @@ static enum conclave_code find_rows(struct kv_transaction *transaction, uint32_t
     struct key key;
     struct slice chunk;
     key_of_u32(&key, KEY_MEMBER_TABLE, place);
-    enum conclave_code code = store_get(transaction, &key, &chunk);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &chunk));
     if (chunk.size <= HEADER_BYTES || chunk.data[0] != TABLE_VERSION) {
         return CONCLAVE_CORRUPT;
     }
@@ -31,10 +28,7 @@ enum conclave_code member_table_read(struct kv_transaction *transaction, uint32_
                                      struct member_rows *rows)
 {
     struct slice encoded;
-    enum conclave_code code = find_rows(transaction, place, &encoded);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_rows(transaction, place, &encoded));
     rows->count = (uint32_t)(encoded.size / ROW_BYTES);
     for (uint32_t i = 0; i < rows->count; i++) {
         const uint8_t *at = encoded.data + (size_t)i * ROW_BYTES;
@@ -92,8 +86,9 @@ enum conclave_code member_table_put(struct machine_context *context, const struc
         code = find_rows(context->transaction, place, &rows);
     }
     code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-    if (code != CONCLAVE_OK || before > rows.size) {
-        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    TRY(code);
+    if (before > rows.size) {
+        return CONCLAVE_CORRUPT;
     }
     /* The other rows are copied as they are, because one command can change 1,000 members. */
     struct buffer *record = record_begin(context, TABLE_VERSION);

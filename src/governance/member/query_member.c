@@ -146,24 +146,15 @@ static enum conclave_code write_held(const struct query *query, const struct mem
 {
     uint64_t now_ms;
     struct affiliation affiliation;
-    enum conclave_code code = query_now(query, &now_ms);
-    if (code == CONCLAVE_OK) {
-        code = affiliation_load(query->transaction, member->number, AFFILIATION_NOW, &affiliation);
-    }
-    if (code == CONCLAVE_OK) {
-        pair_string_or_nil(query->answer, "affiliation", affiliation.text);
-        codec_write_text(query->answer, "groups");
-        code = groups_write_held(query->transaction, member, now_ms, query->answer);
-    }
-    if (code == CONCLAVE_OK) {
-        codec_write_text(query->answer, "inactive_in");
-        code = absences_write_inactive(query->transaction, member->number, query->answer);
-    }
-    if (code == CONCLAVE_OK) {
-        codec_write_text(query->answer, "powers");
-        code = powers_write_held(query->transaction, member, now_ms, query->answer);
-    }
-    return code;
+    TRY(query_now(query, &now_ms));
+    TRY(affiliation_load(query->transaction, member->number, AFFILIATION_NOW, &affiliation));
+    pair_string_or_nil(query->answer, "affiliation", affiliation.text);
+    codec_write_text(query->answer, "groups");
+    TRY(groups_write_held(query->transaction, member, now_ms, query->answer));
+    codec_write_text(query->answer, "inactive_in");
+    TRY(absences_write_inactive(query->transaction, member->number, query->answer));
+    codec_write_text(query->answer, "powers");
+    return powers_write_held(query->transaction, member, now_ms, query->answer);
 }
 
 enum conclave_code query_member_get(const struct query *query)
@@ -171,19 +162,11 @@ enum conclave_code query_member_get(const struct query *query)
     struct member_get_params params;
     struct member member;
     uint32_t number;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = query_member_number(query, params.id, &number);
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, number, &member);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_member_number(query, params.id, &number));
+    TRY(member_load(query->transaction, number, &member));
     bool bound;
-    code = groups_in_force(query->transaction, &bound);
+    enum conclave_code code = groups_in_force(query->transaction, &bound);
     bool is_trustee = member.status == MEMBER_TRUSTEE;
     query_begin_shape(query, MEMBER_PAIRS + (bound ? 6u : 2u) + (is_trustee ? 1u : 0u));
     if (code == CONCLAVE_OK && is_trustee) {
@@ -191,22 +174,20 @@ enum conclave_code query_member_get(const struct query *query)
         code = trustee_load(query->transaction, number, &trustee);
         pair_bool(query->answer, "in_service", trustee_in_service(&trustee));
     }
-    code = code == CONCLAVE_OK ? write_pairs(query, query->answer, &member) : code;
-    code = code == CONCLAVE_OK ? write_keys(query, &member) : code;
-    code = code == CONCLAVE_OK ? write_spares(query, &member) : code;
-    return code == CONCLAVE_OK && bound ? write_held(query, &member) : code;
+    TRY(code);
+    TRY(write_pairs(query, query->answer, &member));
+    TRY(write_keys(query, &member));
+    TRY(write_spares(query, &member));
+    return bound ? write_held(query, &member) : CONCLAVE_OK;
 }
 
 static enum conclave_code write_numbered(const struct query *query, uint32_t number,
                                          struct buffer *item)
 {
     struct member member;
-    enum conclave_code code = member_load(query->transaction, number, &member);
-    if (code == CONCLAVE_OK) {
-        codec_write_map(item, MEMBER_PAIRS);
-        code = write_pairs(query, item, &member);
-    }
-    return code;
+    TRY(member_load(query->transaction, number, &member));
+    codec_write_map(item, MEMBER_PAIRS);
+    return write_pairs(query, item, &member);
 }
 
 struct listing {
@@ -232,14 +213,13 @@ static enum conclave_code write_listed(const struct query *query, void *context,
         number = load_be32(key.data);
         code = CONCLAVE_OK;
     }
-    code = code == CONCLAVE_OK ? member_load(query->transaction, number, &member) : code;
-    if (code == CONCLAVE_OK) {
-        buffer_clear(&listing->seen);
-        buffer_append(&listing->seen, member.id.data, member.id.size);
-        code = member_filter_test(&listing->filter, &member, &selected, &invitation);
-    }
-    if (code != CONCLAVE_OK || !selected) {
-        return code;
+    TRY(code);
+    TRY(member_load(query->transaction, number, &member));
+    buffer_clear(&listing->seen);
+    buffer_append(&listing->seen, member.id.data, member.id.size);
+    TRY(member_filter_test(&listing->filter, &member, &selected, &invitation));
+    if (!selected) {
+        return CONCLAVE_OK;
     }
     codec_write_map(item, MEMBER_PAIRS);
     return write_pairs(query, item, &member);
@@ -349,10 +329,7 @@ static enum conclave_code list_ids(const struct query *query, const msgpack_obje
 enum conclave_code query_member_list(const struct query *query)
 {
     struct member_list_params params;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     if (params.spelled.size > 0) {
         return list_spellings(query, params.spelled);
     }

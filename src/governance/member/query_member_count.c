@@ -46,13 +46,8 @@ static enum conclave_code count_page(struct member_filter *filter, uint32_t afte
         }
         bool selected = false;
         enum invitation_state invitation = INVITATION_NONE;
-        code = member_decode(record, &member);
-        if (code == CONCLAVE_OK) {
-            code = member_filter_test(filter, &member, &selected, &invitation);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(member_decode(record, &member));
+        TRY(member_filter_test(filter, &member, &selected, &invitation));
         if (selected) {
             add(&totals->of[member.status][member.kind][invitation], member.weight);
         }

@@ -32,10 +32,7 @@ enum conclave_code trustee_load(struct kv_transaction *transaction, uint32_t mem
     struct slice value;
     *trustee = (struct trustee){0};
     key_of_u32(&key, KEY_TRUSTEE, member);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     return trustee_unpack(value, TRUSTEE_VERSION, trustee);
 }
 
@@ -114,21 +111,20 @@ enum change {
 static enum conclave_code change_each(struct machine_context *context,
                                       const struct trustee_list *list, enum change change)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < list->count; i++) {
+    for (uint32_t i = 0; i < list->count; i++) {
         struct trustee trustee;
-        code = trustee_load(context->transaction, list->members[i], &trustee);
-        if (code != CONCLAVE_OK || (change == CHANGE_RELEASE && trustee.polls == 0)) {
-            return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+        TRY(trustee_load(context->transaction, list->members[i], &trustee));
+        if (change == CHANGE_RELEASE && trustee.polls == 0) {
+            return CONCLAVE_CORRUPT;
         }
         if (change == CHANGE_NAME || change == CHANGE_UNNAME) {
             trustee.named = change == CHANGE_NAME ? 1 : 0;
         } else {
             trustee.polls = change == CHANGE_HOLD ? trustee.polls + 1 : trustee.polls - 1;
         }
-        code = trustee_save(context, list->members[i], &trustee);
+        TRY(trustee_save(context, list->members[i], &trustee));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code trustees_hold(struct machine_context *context, const struct trustee_list *list)
@@ -179,10 +175,7 @@ enum conclave_code trustees_parse(struct machine_context *context, const msgpack
     }
     for (uint32_t i = 0; i < count; i++) {
         struct member member = {0};
-        enum conclave_code code = find_trustee(context, &ids->via.array.ptr[i], &member);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(find_trustee(context, &ids->via.array.ptr[i], &member));
         memcpy(keys[i], member.public_key, MEMBER_KEY_BYTES);
         for (uint32_t j = 0; j < i; j++) {
             if (memcmp(keys[j], keys[i], MEMBER_KEY_BYTES) == 0) {
@@ -198,26 +191,26 @@ enum conclave_code trustees_name(struct machine_context *context, const struct t
 {
     const struct trustees_changed_event event = {.count = list->count};
     struct roster roster;
-    enum conclave_code code = roster_load(context->transaction, &roster);
-    if (code != CONCLAVE_OK ||
-        (roster.named.count == list->count &&
-         memcmp(roster.named.members, list->members, list->count * sizeof list->members[0]) == 0)) {
-        return code;
+    TRY(roster_load(context->transaction, &roster));
+    if (roster.named.count == list->count &&
+        memcmp(roster.named.members, list->members, list->count * sizeof list->members[0]) == 0) {
+        return CONCLAVE_OK;
     }
-    code = change_each(context, &roster.named, CHANGE_UNNAME);
+    enum conclave_code code = change_each(context, &roster.named, CHANGE_UNNAME);
     code = code == CONCLAVE_OK ? change_each(context, list, CHANGE_NAME) : code;
     roster.named.count = list->count;
     memcpy(roster.named.members, list->members, sizeof list->members);
-    code = code == CONCLAVE_OK ? roster_save(context, &roster) : code;
-    return code == CONCLAVE_OK ? event_emit(context, "trustees.changed", &event) : code;
+    TRY(code);
+    TRY(roster_save(context, &roster));
+    return event_emit(context, "trustees.changed", &event);
 }
 
 enum conclave_code trustees_set_following(struct machine_context *context, bool follows_nodes)
 {
     struct roster roster;
-    enum conclave_code code = roster_load(context->transaction, &roster);
-    if (code != CONCLAVE_OK || roster.named.follows_nodes == follows_nodes) {
-        return code;
+    TRY(roster_load(context->transaction, &roster));
+    if (roster.named.follows_nodes == follows_nodes) {
+        return CONCLAVE_OK;
     }
     roster.named.follows_nodes = follows_nodes;
     return roster_save(context, &roster);
@@ -226,10 +219,10 @@ enum conclave_code trustees_set_following(struct machine_context *context, bool 
 enum conclave_code trustees_require(struct machine_context *context, const char *kind)
 {
     struct trustee_list named;
-    enum conclave_code code = trustees_named(context->transaction, &named);
-    return code == CONCLAVE_OK && named.count == 0
+    TRY(trustees_named(context->transaction, &named));
+    return named.count == 0
                ? refuse(context, REFUSAL_TRUSTEES_MISSING, .state = slice_of_text(kind))
-               : code;
+               : CONCLAVE_OK;
 }
 
 /* --- trustee.add --- */
@@ -257,15 +250,11 @@ static enum conclave_code check_new(struct machine_context *context, const struc
         return refuse(context, REFUSAL_TRUSTEE_ID_FORM, .member = body->id);
     }
     memcpy(member.public_key, body->key.data, MEMBER_KEY_BYTES);
-    enum conclave_code code = member_check_free(context, &member);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = share_is_full(context->transaction, share, LIMIT_TRUSTEES_ADDED, &full);
-    return code == CONCLAVE_OK && full
-               ? refuse(context, REFUSAL_TRUSTEES_ADDED, .member = command->envelope->author,
-                        .limit = LIMIT_TRUSTEES_ADDED)
-               : code;
+    TRY(member_check_free(context, &member));
+    TRY(share_is_full(context->transaction, share, LIMIT_TRUSTEES_ADDED, &full));
+    return full ? refuse(context, REFUSAL_TRUSTEES_ADDED, .member = command->envelope->author,
+                         .limit = LIMIT_TRUSTEES_ADDED)
+                : CONCLAVE_OK;
 }
 
 enum conclave_code trustee_insert(struct machine_context *context, struct slice id,
@@ -277,16 +266,12 @@ enum conclave_code trustee_insert(struct machine_context *context, struct slice 
     struct member runs_it;
     struct roster roster = {0};
     memcpy(member.public_key, key, MEMBER_KEY_BYTES);
-    enum conclave_code code = member_insert(context, &member);
-    code = code == CONCLAVE_OK ? trustee_save(context, member.number, &trustee) : code;
-    code = code == CONCLAVE_OK ? roster_load(context->transaction, &roster) : code;
+    TRY(member_insert(context, &member));
+    TRY(trustee_save(context, member.number, &trustee));
+    TRY(roster_load(context->transaction, &roster));
     roster.added++;
-    code = code == CONCLAVE_OK ? roster_save(context, &roster) : code;
-    code = code == CONCLAVE_OK ? member_load(context->transaction, operator_member, &runs_it)
-                               : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(roster_save(context, &roster));
+    TRY(member_load(context->transaction, operator_member, &runs_it));
     const struct trustee_added_event event = {id, runs_it.id};
     return event_emit(context, "trustee.added", &event);
 }
@@ -296,9 +281,8 @@ enum conclave_code trustee_apply_add(struct machine_context *context, const stru
     struct trustee_add_body body;
     struct key share;
     share_key(&share, SHARE_TRUSTEES, command->author);
-    enum conclave_code code = body_decode(context, command, &body);
-    code = code == CONCLAVE_OK ? check_new(context, command, &body, &share) : code;
-    code = code == CONCLAVE_OK ? trustee_insert(context, body.id, body.key.data, command->author)
-                               : code;
-    return code == CONCLAVE_OK ? share_add(context, &share) : code;
+    TRY(body_decode(context, command, &body));
+    TRY(check_new(context, command, &body, &share));
+    TRY(trustee_insert(context, body.id, body.key.data, command->author));
+    return share_add(context, &share);
 }
