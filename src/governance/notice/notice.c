@@ -62,10 +62,7 @@ enum conclave_code notice_load(struct kv_transaction *transaction, uint32_t numb
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_NOTICE, number);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     notice_record_decode(&decoder, notice);
@@ -102,10 +99,7 @@ enum conclave_code notice_add(struct machine_context *context, const struct noti
         return CONCLAVE_OK;
     }
     uint32_t number;
-    enum conclave_code code = notice_latest(context->transaction, &number);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(notice_latest(context->transaction, &number));
     number++;
     const struct notice_record stored = {.kind = (uint8_t)notice->kind,
                                          .index = context->index,
@@ -124,7 +118,7 @@ enum conclave_code notice_add(struct machine_context *context, const struct noti
     }
     struct key key;
     key_of_u32(&key, KEY_NOTICE, number);
-    code = store_put(context->transaction, &key, record);
+    enum conclave_code code = store_put(context->transaction, &key, record);
     if (code == CONCLAVE_OK) {
         key_begin(&key, KEY_NOTICE);
         code = store_put_u32(context->transaction, &key, number);
@@ -148,8 +142,8 @@ static enum conclave_code save_read(struct machine_context *context, uint32_t me
 enum conclave_code notice_skip_all(struct machine_context *context, uint32_t member)
 {
     uint32_t latest;
-    enum conclave_code code = notice_latest(context->transaction, &latest);
-    return code == CONCLAVE_OK && latest > 0 ? save_read(context, member, latest) : code;
+    TRY(notice_latest(context->transaction, &latest));
+    return latest > 0 ? save_read(context, member, latest) : CONCLAVE_OK;
 }
 
 enum conclave_code notice_apply_acknowledge(struct machine_context *context,
@@ -158,18 +152,13 @@ enum conclave_code notice_apply_acknowledge(struct machine_context *context,
     struct notice_acknowledge_body body = {0};
     uint32_t latest = 0;
     uint32_t through = 0;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = notice_latest(context->transaction, &latest);
-    }
-    if (code == CONCLAVE_OK && body.through > latest) {
+    TRY(body_decode(context, command, &body));
+    TRY(notice_latest(context->transaction, &latest));
+    if (body.through > latest) {
         return refuse(context, REFUSAL_NOTICE_UNKNOWN, .got = body.through, .count = latest);
     }
-    if (code == CONCLAVE_OK) {
-        code = notice_read_through(context->transaction, command->author, &through);
-    }
+    TRY(notice_read_through(context->transaction, command->author, &through));
     /* A second device may acknowledge an older notice. That makes nothing unread again. */
-    return code == CONCLAVE_OK && body.through > through
-               ? save_read(context, command->author, (uint32_t)body.through)
-               : code;
+    return body.through > through ? save_read(context, command->author, (uint32_t)body.through)
+                                  : CONCLAVE_OK;
 }

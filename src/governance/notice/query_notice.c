@@ -61,16 +61,14 @@ static enum conclave_code find_range(const struct query *query,
                                      const struct notice_list_params *params, struct range *range)
 {
     *range = (struct range){0};
-    enum conclave_code code = notice_latest(query->transaction, &range->high);
-    if (code == CONCLAVE_OK && params->unread.size > 0) {
+    TRY(notice_latest(query->transaction, &range->high));
+    if (params->unread.size > 0) {
         uint32_t member;
-        code = query_member_number(query, params->unread, &member);
-        if (code == CONCLAVE_OK) {
-            code = notice_read_through(query->transaction, member, &range->low);
-        }
+        TRY(query_member_number(query, params->unread, &member));
+        TRY(notice_read_through(query->transaction, member, &range->low));
     }
-    if (code != CONCLAVE_OK || params->after.size == 0) {
-        return code;
+    if (params->after.size == 0) {
+        return CONCLAVE_OK;
     }
     uint32_t after;
     if (query_read_number(params->after, &after) != params->after.size) {
@@ -88,15 +86,11 @@ enum conclave_code query_notice_list(const struct query *query)
 {
     struct notice_list_params params;
     struct range range;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = find_range(query, &params, &range);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(find_range(query, &params, &range));
     struct page page;
     page_open(&page, params.limit);
+    enum conclave_code code = CONCLAVE_OK;
     while (range.low < range.high && !page_full(&page)) {
         uint32_t number = params.recent ? range.high-- : ++range.low;
         struct notice_record notice;
@@ -124,17 +118,14 @@ enum conclave_code todo_notices(const struct todo *todo)
     if (todo->member->status != MEMBER_ACTIVE) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = notice_latest(transaction, &unread.high);
-    if (code == CONCLAVE_OK && unread.high > 0) {
-        code = notice_read_through(transaction, todo->member->number, &unread.low);
+    TRY(notice_latest(transaction, &unread.high));
+    if (unread.high > 0) {
+        TRY(notice_read_through(transaction, todo->member->number, &unread.low));
     }
-    if (code != CONCLAVE_OK || unread.low >= unread.high) {
-        return code;
+    if (unread.low >= unread.high) {
+        return CONCLAVE_OK;
     }
-    code = notice_load(transaction, unread.low + 1, &first);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(notice_load(transaction, unread.low + 1, &first));
     char id[NUMBER_BYTES];
     char title[NUMBER_BYTES + sizeof " unread notices"];
     uint32_t count = unread.high - unread.low;
