@@ -46,10 +46,9 @@ enum conclave_code open_link_is_officer(struct kv_transaction *transaction,
                                         const struct member *member, uint64_t now_ms, bool *may)
 {
     const struct slice all = slice_of("", 0);
-    enum conclave_code code = power_holds(transaction, member, POWER_REGISTER, all, now_ms, may);
-    return code == CONCLAVE_OK && !*may
-               ? power_holds(transaction, member, POWER_MEMBERSHIP, all, now_ms, may)
-               : code;
+    TRY(power_holds(transaction, member, POWER_REGISTER, all, now_ms, may));
+    return !*may ? power_holds(transaction, member, POWER_MEMBERSHIP, all, now_ms, may)
+                 : CONCLAVE_OK;
 }
 
 const char *open_link_state_name(enum open_link_state state)
@@ -91,10 +90,7 @@ enum conclave_code open_link_load(struct kv_transaction *transaction, uint32_t n
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_OPEN_LINK, number);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     link->number = number;
@@ -110,8 +106,8 @@ enum conclave_code open_link_find(struct kv_transaction *transaction,
     struct key key;
     uint32_t number = 0;
     key_of_id(&key, KEY_OPEN_LINK_KEY, slice_of(public_key, MEMBER_KEY_BYTES));
-    enum conclave_code code = store_get_u32(transaction, &key, &number);
-    return code == CONCLAVE_OK ? open_link_load(transaction, number, link) : code;
+    TRY(store_get_u32(transaction, &key, &number));
+    return open_link_load(transaction, number, link);
 }
 
 enum conclave_code open_link_save(struct machine_context *context, const struct open_link *link)
@@ -129,15 +125,12 @@ enum conclave_code open_link_insert(struct machine_context *context, struct open
     struct key key;
     enum conclave_code code = open_link_latest(context->transaction, &link->number);
     link->number++;
-    if (code == CONCLAVE_OK) {
-        key_begin(&key, KEY_OPEN_LINK);
-        code = store_put_u32(context->transaction, &key, link->number);
-    }
-    if (code == CONCLAVE_OK) {
-        key_of_id(&key, KEY_OPEN_LINK_KEY, slice_of(link->key, sizeof link->key));
-        code = store_put_u32(context->transaction, &key, link->number);
-    }
-    return code == CONCLAVE_OK ? open_link_save(context, link) : code;
+    TRY(code);
+    key_begin(&key, KEY_OPEN_LINK);
+    TRY(store_put_u32(context->transaction, &key, link->number));
+    key_of_id(&key, KEY_OPEN_LINK_KEY, slice_of(link->key, sizeof link->key));
+    TRY(store_put_u32(context->transaction, &key, link->number));
+    return open_link_save(context, link);
 }
 
 /* --- Requests --- */
@@ -150,10 +143,7 @@ enum conclave_code ask_load(struct kv_transaction *transaction, struct slice id,
         return CONCLAVE_NOT_FOUND;
     }
     key_of_id(&key, KEY_ASK, id);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     memcpy(ask->id, id.data, ASK_ID_BYTES);
@@ -176,8 +166,8 @@ enum conclave_code ask_find(struct kv_transaction *transaction,
     struct key key;
     struct slice id;
     key_of_id(&key, KEY_ASK_KEY, slice_of(public_key, MEMBER_KEY_BYTES));
-    enum conclave_code code = store_get(transaction, &key, &id);
-    return code == CONCLAVE_OK ? load_known(transaction, id, ask) : code;
+    TRY(store_get(transaction, &key, &id));
+    return load_known(transaction, id, ask);
 }
 
 enum conclave_code ask_load_of(struct kv_transaction *transaction, const struct open_link *link,
@@ -186,8 +176,8 @@ enum conclave_code ask_load_of(struct kv_transaction *transaction, const struct 
     struct key key;
     struct slice id;
     key_of_u32_u32(&key, KEY_ASK_OF, link->number, place);
-    enum conclave_code code = store_get_known(transaction, &key, &id);
-    return code == CONCLAVE_OK ? load_known(transaction, id, ask) : code;
+    TRY(store_get_known(transaction, &key, &id));
+    return load_known(transaction, id, ask);
 }
 
 static void queue_key(struct key *key, const struct ask *ask)
@@ -210,20 +200,14 @@ enum conclave_code ask_insert(struct machine_context *context, struct open_link 
                               const struct ask *ask)
 {
     struct key key;
-    enum conclave_code code = save(context, ask);
-    if (code == CONCLAVE_OK) {
-        key_of_id(&key, KEY_ASK_KEY, slice_of(ask->key, sizeof ask->key));
-        code = kv_put(context->transaction, key_slice(&key), ask_id(ask));
-    }
-    if (code == CONCLAVE_OK) {
-        key_of_u32_u32(&key, KEY_ASK_OF, link->number, link->asked++);
-        code = kv_put(context->transaction, key_slice(&key), ask_id(ask));
-    }
-    if (code == CONCLAVE_OK) {
-        queue_key(&key, ask);
-        code = store_put_empty(context->transaction, &key);
-    }
-    return code == CONCLAVE_OK ? open_link_save(context, link) : code;
+    TRY(save(context, ask));
+    key_of_id(&key, KEY_ASK_KEY, slice_of(ask->key, sizeof ask->key));
+    TRY(kv_put(context->transaction, key_slice(&key), ask_id(ask)));
+    key_of_u32_u32(&key, KEY_ASK_OF, link->number, link->asked++);
+    TRY(kv_put(context->transaction, key_slice(&key), ask_id(ask)));
+    queue_key(&key, ask);
+    TRY(store_put_empty(context->transaction, &key));
+    return open_link_save(context, link);
 }
 
 enum conclave_code ask_settle(struct machine_context *context, struct ask *ask)
@@ -232,8 +216,8 @@ enum conclave_code ask_settle(struct machine_context *context, struct ask *ask)
     struct key key;
     ask->answered = true;
     queue_key(&key, ask);
-    enum conclave_code code = store_remove(context->transaction, &key);
-    return code == CONCLAVE_OK ? save(context, ask) : code;
+    TRY(store_remove(context->transaction, &key));
+    return save(context, ask);
 }
 
 void ask_scan(struct scan *scan, uint64_t now_ms, const struct ask *after)
@@ -253,10 +237,7 @@ void ask_scan(struct scan *scan, uint64_t now_ms, const struct ask *after)
 enum conclave_code ask_next(struct kv_transaction *transaction, struct scan *scan, struct ask *ask)
 {
     struct slice rest;
-    enum conclave_code code = scan_next(transaction, scan, &rest, NULL);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(transaction, scan, &rest, NULL));
     return rest.size == sizeof(uint64_t) + ASK_ID_BYTES
                ? load_known(transaction, slice_of(rest.data + sizeof(uint64_t), ASK_ID_BYTES), ask)
                : CONCLAVE_CORRUPT;

@@ -63,17 +63,14 @@ enum conclave_code link_apply_open(struct machine_context *context, const struct
     const uint64_t now_ms = context->head.time_ms;
     struct link_open_body body = {0};
     bool registers;
-    enum conclave_code code = require_officer(context, command, &registers);
-    code = code == CONCLAVE_OK ? body_decode(context, command, &body) : code;
-    if (code == CONCLAVE_OK && (body.until <= now_ms || body.until - now_ms > LIMIT_LINK_MS)) {
+    TRY(require_officer(context, command, &registers));
+    TRY(body_decode(context, command, &body));
+    if (body.until <= now_ms || body.until - now_ms > LIMIT_LINK_MS) {
         return refuse(context, REFUSAL_LINK_UNTIL, .time = body.until, .now = now_ms);
     }
-    code = code == CONCLAVE_OK ? member_check_key_free(context, body.key.data) : code;
-    code = code == CONCLAVE_OK ? check_not_asked(context, body.key) : code;
-    code = code == CONCLAVE_OK ? daily_take(context, command, DAILY_LINKS, 1) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_check_key_free(context, body.key.data));
+    TRY(check_not_asked(context, body.key));
+    TRY(daily_take(context, command, DAILY_LINKS, 1));
     struct open_link link = {.officer = command->author,
                              .time_ms = now_ms,
                              .until_ms = body.until,
@@ -83,7 +80,7 @@ enum conclave_code link_apply_open(struct machine_context *context, const struct
     if (body.name.size > 0) {
         memcpy(link.name, body.name.data, body.name.size);
     }
-    code = open_link_insert(context, &link);
+    enum conclave_code code = open_link_insert(context, &link);
     /* The key may then name itself as the signer of this author's commands (command.c). */
     code = code == CONCLAVE_OK ? member_save_key(context, command->author, link.key) : code;
     codec_write_map(&context->result, 1);
@@ -93,15 +90,14 @@ enum conclave_code link_apply_open(struct machine_context *context, const struct
 
 static enum conclave_code refuse_all(struct machine_context *context, const struct open_link *link)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t place = 0; code == CONCLAVE_OK && place < link->asked; place++) {
+    for (uint32_t place = 0; place < link->asked; place++) {
         struct ask ask;
-        code = ask_load_of(context->transaction, link, place, &ask);
-        if (code == CONCLAVE_OK && ask_waits(&ask, context->head.time_ms)) {
-            code = ask_settle(context, &ask);
+        TRY(ask_load_of(context->transaction, link, place, &ask));
+        if (ask_waits(&ask, context->head.time_ms)) {
+            TRY(ask_settle(context, &ask));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code link_apply_close(struct machine_context *context, const struct command *command)
@@ -109,12 +105,9 @@ enum conclave_code link_apply_close(struct machine_context *context, const struc
     struct link_close_body body = {0};
     struct open_link link = {0};
     bool registers;
-    enum conclave_code code = require_officer(context, command, &registers);
-    code = code == CONCLAVE_OK ? body_decode(context, command, &body) : code;
-    code = code == CONCLAVE_OK ? find_link(context, body.key, &link) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(require_officer(context, command, &registers));
+    TRY(body_decode(context, command, &body));
+    TRY(find_link(context, body.key, &link));
     /* A closed link can be closed once more, to refuse its requests. That reads all of them, so a
      * third time would only be a way to keep the nodes busy. */
     const uint8_t closed = body.refuse ? OPEN_LINK_EMPTIED : OPEN_LINK_SHUT;
@@ -122,9 +115,11 @@ enum conclave_code link_apply_close(struct machine_context *context, const struc
         return refuse(context, REFUSAL_LINK_ENDED, .state = slice_of_text("closed"));
     }
     link.closed = closed;
-    code = open_link_save(context, &link);
-    code = code == CONCLAVE_OK && body.refuse ? refuse_all(context, &link) : code;
-    return code == CONCLAVE_OK ? emit_link(context, command, &link, "closed") : code;
+    TRY(open_link_save(context, &link));
+    if (body.refuse) {
+        TRY(refuse_all(context, &link));
+    }
+    return emit_link(context, command, &link, "closed");
 }
 
 /* --- member.ask --- */
@@ -155,40 +150,34 @@ static enum conclave_code check_link(struct machine_context *context, const stru
                                      struct slice key, struct open_link *link)
 {
     enum open_link_state state = OPEN_LINK_OPEN;
-    enum conclave_code code = find_link(context, key, link);
-    if (code == CONCLAVE_OK && link->officer != command->author) {
+    TRY(find_link(context, key, link));
+    if (link->officer != command->author) {
         return refuse(context, REFUSAL_LINK_UNKNOWN);
     }
-    if (code == CONCLAVE_OK) {
-        code = open_link_state(context->transaction, link, context->head.time_ms, &state);
-    }
-    return code == CONCLAVE_OK && state != OPEN_LINK_OPEN && !MUTANT(ended_link_asks)
+    TRY(open_link_state(context->transaction, link, context->head.time_ms, &state));
+    return state != OPEN_LINK_OPEN && !MUTANT(ended_link_asks)
                ? refuse(context, REFUSAL_LINK_ENDED,
                         .state = slice_of_text(open_link_state_name(state)))
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code member_apply_ask(struct machine_context *context, const struct command *command)
 {
     struct member_ask_body body = {0};
     struct open_link link = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    code = code == CONCLAVE_OK ? check_link(context, command, body.by, &link) : code;
-    code = code == CONCLAVE_OK ? check_ask_id(context, body.id) : code;
-    code = code == CONCLAVE_OK ? check_not_asked(context, body.key) : code;
-    code = code == CONCLAVE_OK ? member_key_check_proof(context, body.id, body.key, body.proof)
-                               : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
+    TRY(check_link(context, command, body.by, &link));
+    TRY(check_ask_id(context, body.id));
+    TRY(check_not_asked(context, body.key));
+    TRY(member_key_check_proof(context, body.id, body.key, body.proof));
     struct ask ask = {.link = link.number,
                       .time_ms = context->head.time_ms,
                       .name_size = (uint8_t)body.name.size};
     memcpy(ask.id, body.id.data, sizeof ask.id);
     memcpy(ask.key, body.key.data, sizeof ask.key);
     memcpy(ask.name, body.name.data, body.name.size);
-    code = ask_insert(context, &link, &ask);
-    return code == CONCLAVE_OK ? emit_ask(context, &ask, slice_of_text("waiting"), ALL) : code;
+    TRY(ask_insert(context, &link, &ask));
+    return emit_ask(context, &ask, slice_of_text("waiting"), ALL);
 }
 
 /* --- member.answer --- */
@@ -205,17 +194,16 @@ static enum conclave_code admit(struct machine_context *context, const struct co
                             .weight = 1};
     memcpy(member.public_key, ask->key, sizeof member.public_key);
     key_of_id(&key, KEY_MEMBER_ID, member.id);
-    enum conclave_code code = store_has(context->transaction, &key, &taken);
-    if (code == CONCLAVE_OK && taken) {
+    TRY(store_has(context->transaction, &key, &taken));
+    if (taken) {
         return refuse(context, REFUSAL_MEMBER_EXISTS, .member = member.id);
     }
-    code = code == CONCLAVE_OK ? member_check_key_free(context, ask->key) : code;
-    if (code == CONCLAVE_OK && registers) {
-        code = daily_check(context, command, DAILY_APPLICANTS, 1);
+    TRY(member_check_key_free(context, ask->key));
+    if (registers) {
+        TRY(daily_check(context, command, DAILY_APPLICANTS, 1));
     }
-    code = code == CONCLAVE_OK ? member_insert(context, &member) : code;
-    return code == CONCLAVE_OK && registers ? daily_count(context, command, DAILY_APPLICANTS, 1)
-                                            : code;
+    TRY(member_insert(context, &member));
+    return registers ? daily_count(context, command, DAILY_APPLICANTS, 1) : CONCLAVE_OK;
 }
 
 enum conclave_code member_apply_answer(struct machine_context *context,
@@ -224,15 +212,12 @@ enum conclave_code member_apply_answer(struct machine_context *context,
     struct member_answer_body body = {0};
     struct ask ask = {0};
     bool registers = false;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     const bool is_active = slice_is_text(body.status, "active");
     const bool admits = is_active || slice_is_text(body.status, "applicant");
-    code = is_active && !MUTANT(registrar_admits)
-               ? power_require(context, command, POWER_MEMBERSHIP, ALL)
-               : require_officer(context, command, &registers);
+    enum conclave_code code = is_active && !MUTANT(registrar_admits)
+                                  ? power_require(context, command, POWER_MEMBERSHIP, ALL)
+                                  : require_officer(context, command, &registers);
     if (code == CONCLAVE_OK && !admits && !slice_is_text(body.status, "refused")) {
         return refuse(context, REFUSAL_ASK_ANSWER, .value = body.status);
     }
@@ -241,11 +226,10 @@ enum conclave_code member_apply_answer(struct machine_context *context,
         (code == CONCLAVE_OK && !ask_waits(&ask, context->head.time_ms))) {
         return refuse(context, REFUSAL_ASK_UNKNOWN, .member = body.id);
     }
-    if (code == CONCLAVE_OK && admits) {
-        code =
-            admit(context, command, &ask, is_active ? MEMBER_ACTIVE : MEMBER_APPLICANT, registers);
+    TRY(code);
+    if (admits) {
+        TRY(admit(context, command, &ask, is_active ? MEMBER_ACTIVE : MEMBER_APPLICANT, registers));
     }
-    code = code == CONCLAVE_OK ? ask_settle(context, &ask) : code;
-    return code == CONCLAVE_OK ? emit_ask(context, &ask, body.status, command->envelope->author)
-                               : code;
+    TRY(ask_settle(context, &ask));
+    return emit_ask(context, &ask, body.status, command->envelope->author);
 }

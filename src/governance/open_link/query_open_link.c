@@ -16,12 +16,9 @@ static enum conclave_code write_link(struct kv_transaction *transaction, uint32_
     struct member officer;
     enum open_link_state state = OPEN_LINK_OPEN;
     char id[NUMBER_BYTES];
-    enum conclave_code code = open_link_load(transaction, number, &link);
-    code = code == CONCLAVE_OK ? open_link_state(transaction, &link, now_ms, &state) : code;
-    code = code == CONCLAVE_OK ? member_load(transaction, link.officer, &officer) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(open_link_load(transaction, number, &link));
+    TRY(open_link_state(transaction, &link, now_ms, &state));
+    TRY(member_load(transaction, link.officer, &officer));
     (void)snprintf(id, sizeof id, "%u", number);
     codec_write_map(item, 9);
     pair_text(item, "id", id);
@@ -42,12 +39,9 @@ enum conclave_code query_link_list(const struct query *query)
     uint64_t now_ms = 0;
     uint32_t number = 0;
     uint32_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    code = code == CONCLAVE_OK ? query_now(query, &now_ms) : code;
-    code = code == CONCLAVE_OK ? open_link_latest(query->transaction, &number) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_now(query, &now_ms));
+    TRY(open_link_latest(query->transaction, &number));
     if (params.after.size > 0) {
         if (query_read_number(params.after, &after) != params.after.size || after == 0) {
             return query_refuse(query, CONCLAVE_BAD_REQUEST, "after is not the number of a link");
@@ -56,6 +50,7 @@ enum conclave_code query_link_list(const struct query *query)
     }
     struct page page;
     page_open(&page, params.limit);
+    enum conclave_code code = CONCLAVE_OK;
     for (; number > 0 && !page_full(&page); number--) {
         code = write_link(query->transaction, number, now_ms, &page.item);
         if (code != CONCLAVE_OK || !page_claim_item(&page)) {
