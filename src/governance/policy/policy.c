@@ -75,11 +75,10 @@ static enum conclave_code check_fields(struct machine_context *context,
         {"veto", map->veto != NULL, method != TALLY_STV},
         {"experts", map->experts != NULL, method != TALLY_STV},
     };
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; code == CONCLAVE_OK && i < POLICY_COUNT_OF(fields); i++) {
-        code = check_belongs(context, map, fields[i].name, fields[i].given, fields[i].belongs);
+    for (size_t i = 0; i < POLICY_COUNT_OF(fields); i++) {
+        TRY(check_belongs(context, map, fields[i].name, fields[i].given, fields[i].belongs));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code parse_base(struct machine_context *context, const struct policy_map *map,
@@ -140,13 +139,11 @@ static enum conclave_code parse_ranking(struct machine_context *context,
     enum conclave_code code = policy_read_name(context, "unranked", unranked,
                                                POLICY_COUNT_OF(unranked), map->unranked, &value);
     policy->rule.unranked = (enum tally_unranked)value;
-    if (code == CONCLAVE_OK && map->none != NULL &&
-        codec_get_bool(map->none, &policy->rule.has_none) != CONCLAVE_OK) {
+    TRY(code);
+    if (map->none != NULL && codec_get_bool(map->none, &policy->rule.has_none) != CONCLAVE_OK) {
         return refuse(context, REFUSAL_FIELD_NOT_BOOLEAN, .field = slice_of_text("none"));
     }
-    return code == CONCLAVE_OK
-               ? check_belongs(context, map, "pass", map->pass != NULL, policy->rule.has_none)
-               : code;
+    return check_belongs(context, map, "pass", map->pass != NULL, policy->rule.has_none);
 }
 
 static enum conclave_code parse_tie(struct machine_context *context, const struct policy_map *map,
@@ -171,11 +168,7 @@ static enum conclave_code parse_method(struct machine_context *context,
     int method = 0;
     size_t count = context->head.state_version < STATE_VERSION_4 ? METHODS_3
                                                                  : POLICY_COUNT_OF(methods);
-    enum conclave_code code =
-        policy_read_name(context, "method", methods, count, map->method, &method);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(policy_read_name(context, "method", methods, count, map->method, &method));
     policy->rule.method = (enum tally_method)method;
     if (method != TALLY_SCORE && (map->min != UINT64_MAX || map->max != UINT64_MAX)) {
         return refuse(context, REFUSAL_POLICY_RANGE_METHOD);
@@ -183,18 +176,14 @@ static enum conclave_code parse_method(struct machine_context *context,
     if ((method == TALLY_RANKED || method == TALLY_STV) && map->base.data != NULL) {
         return refuse(context, REFUSAL_POLICY_BASE_METHOD);
     }
-    code = method == TALLY_SCORE ? parse_range(context, map, policy)
-                                 : parse_base(context, map, policy);
-    if (code == CONCLAVE_OK) {
-        code = check_fields(context, map, policy->rule.method);
+    TRY(method == TALLY_SCORE ? parse_range(context, map, policy)
+                              : parse_base(context, map, policy));
+    TRY(check_fields(context, map, policy->rule.method));
+    if (method == TALLY_RANKED) {
+        TRY(parse_ranking(context, map, policy));
     }
-    if (code == CONCLAVE_OK && method == TALLY_RANKED) {
-        code = parse_ranking(context, map, policy);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_most(context, map, policy);
-    }
-    return code == CONCLAVE_OK ? parse_tie(context, map, policy) : code;
+    TRY(parse_most(context, map, policy));
+    return parse_tie(context, map, policy);
 }
 
 /* Reads the threshold `pass`. Only the method `ranked` has a default: more than half must prefer
@@ -236,13 +225,14 @@ static enum conclave_code parse_gates(struct machine_context *context, const str
                                           &quorum);
     }
     policy->rule.quorum = (enum tally_quorum)quorum;
-    if (code == CONCLAVE_OK && map->veto != NULL) {
-        code = policy_read_veto(context, map->veto, policy);
+    TRY(code);
+    if (map->veto != NULL) {
+        TRY(policy_read_veto(context, map->veto, policy));
     }
-    if (code == CONCLAVE_OK && map->experts != NULL) {
-        code = policy_read_experts(context, map->experts, policy);
+    if (map->experts != NULL) {
+        TRY(policy_read_experts(context, map->experts, policy));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 struct early_close_map {
@@ -274,11 +264,8 @@ static enum conclave_code parse_conduct(struct machine_context *context,
         return code;
     }
     struct early_close_map early = {0};
-    code = codec_decode_map(map->early_close, fields, POLICY_COUNT_OF(fields), true, &early,
-                            &context->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(map->early_close, fields, POLICY_COUNT_OF(fields), true, &early,
+                         &context->error));
     if (policy->revote_allowed) {
         return refuse(context, REFUSAL_POLICY_EARLY_REVOTE);
     }
@@ -396,34 +383,16 @@ enum conclave_code policy_parse(struct machine_context *context, const msgpack_o
                               .revote_allowed = true};
     struct policy_map parts = {
         .min = UINT64_MAX, .max = UINT64_MAX, .most = UINT64_MAX, .tests.min_open_ms = UINT64_MAX};
-    enum conclave_code code =
-        codec_decode_map(map, fields, field_count, true, &parts, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, field_name(context, "policy.title", "policy: title"),
-                          parts.title, 0, LIMIT_TITLE_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, field_name(context, "policy.for", "policy: for"), parts.purpose,
-                          0, LIMIT_TITLE_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_method(context, &parts, policy);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_gates(context, &parts, policy);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_conduct(context, &parts, policy);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_conditions(context, &parts.tests, policy);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_hidden(context, parts.hidden, &policy->hidden);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(map, fields, field_count, true, &parts, &context->error));
+    TRY(check_text(context, field_name(context, "policy.title", "policy: title"), parts.title, 0,
+                   LIMIT_TITLE_BYTES));
+    TRY(check_text(context, field_name(context, "policy.for", "policy: for"), parts.purpose, 0,
+                   LIMIT_TITLE_BYTES));
+    TRY(parse_method(context, &parts, policy));
+    TRY(parse_gates(context, &parts, policy));
+    TRY(parse_conduct(context, &parts, policy));
+    TRY(policy_read_conditions(context, &parts.tests, policy));
+    TRY(policy_read_hidden(context, parts.hidden, &policy->hidden));
     policy->title = parts.title;
     policy->purpose = parts.purpose;
     return check_whole(context, policy);

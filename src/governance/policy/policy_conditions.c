@@ -77,11 +77,7 @@ static enum conclave_code read_close_when(struct machine_context *context,
         return has_time ? refuse_pair(context, REFUSAL_POLICY_KEY_NEEDS, "min_open", "close_when")
                         : CONCLAVE_OK;
     }
-    enum conclave_code code =
-        condition_read(context, "close_when", keys->close_when, CONDITION_OF_VOTE, &condition);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(condition_read(context, "close_when", keys->close_when, CONDITION_OF_VOTE, &condition));
     if (policy->rule.method > TALLY_SCORE) {
         return refuse_pair(context, REFUSAL_POLICY_KEY_NEEDS, "close_when",
                            "the method yesno or score");
@@ -103,10 +99,7 @@ static enum conclave_code check_each(struct machine_context *context, const stru
     struct policy_needs needs = {0};
     struct condition condition;
     for (uint32_t i = 0; condition_at(policy, i, &condition); i++) {
-        enum conclave_code code = policy_check_measures(context, &policy->rule, &condition);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(policy_check_measures(context, &policy->rule, &condition));
         if (!add_needs(&needs, &condition)) {
             return refuse(context, REFUSAL_CONDITION_GROUPS, .value = condition.text,
                           .limit = METER_GROUPS);
@@ -156,13 +149,10 @@ enum conclave_code policy_read_conditions(struct machine_context *context,
     if (key != NULL && policy->early_close) {
         return refuse_pair(context, REFUSAL_POLICY_KEY_EXCLUDES, "early_close", key);
     }
-    enum conclave_code code = read_close_when(context, keys, policy);
-    if (code == CONCLAVE_OK && keys->conditions != NULL) {
-        code =
-            condition_list_read(context, keys->conditions, CONDITION_OF_VOTE, &policy->conditions);
+    TRY(read_close_when(context, keys, policy));
+    if (keys->conditions != NULL) {
+        TRY(condition_list_read(context, keys->conditions, CONDITION_OF_VOTE, &policy->conditions));
     }
-    if (code == CONCLAVE_OK) {
-        code = check_each(context, policy);
-    }
-    return code == CONCLAVE_OK ? check_omitted(context, policy) : code;
+    TRY(check_each(context, policy));
+    return check_omitted(context, policy);
 }

@@ -47,19 +47,10 @@ static enum conclave_code parse_shares(struct machine_context *context, const st
 {
     const msgpack_object *items;
     int share_of = 0;
-    enum conclave_code code = policy_read_name(context, "veto.share_of", shares,
-                                               POLICY_COUNT_OF(shares), veto->share_of, &share_of);
-    if (code == CONCLAVE_OK) {
-        code = policy_read_fraction(context, "veto.reject", veto->reject, 2, &rule->veto_reject,
-                                    &items);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_fraction(context, "veto.revise", veto->revise, 2, &rule->veto_revise,
-                                    &items);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(policy_read_name(context, "veto.share_of", shares, POLICY_COUNT_OF(shares), veto->share_of,
+                         &share_of));
+    TRY(policy_read_fraction(context, "veto.reject", veto->reject, 2, &rule->veto_reject, &items));
+    TRY(policy_read_fraction(context, "veto.revise", veto->revise, 2, &rule->veto_revise, &items));
     if (rule->veto_reject.numerator == 0 || rule->veto_revise.numerator == 0) {
         return refuse(context, REFUSAL_POLICY_VETO_ZERO);
     }
@@ -158,13 +149,10 @@ static enum conclave_code parse_sections(struct machine_context *context,
         if (codec_get_string(&items[i], &policy->sections[i]) != CONCLAVE_OK) {
             return refuse(context, REFUSAL_POLICY_SECTIONS_FORM);
         }
-        enum conclave_code code = check_text(
+        TRY(check_text(
             context,
             field_name(context, "policy.rationale.sections", "policy: a section of the rationale"),
-            policy->sections[i], 1, LIMIT_TITLE_BYTES);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+            policy->sections[i], 1, LIMIT_TITLE_BYTES));
     }
     policy->section_count = count;
     return CONCLAVE_OK;

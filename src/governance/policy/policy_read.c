@@ -55,10 +55,7 @@ enum conclave_code policy_read_named_fraction(struct machine_context *context, c
 {
     const msgpack_object *items;
     struct slice name;
-    enum conclave_code code = policy_read_fraction(context, field, array, 3, fraction, &items);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(policy_read_fraction(context, field, array, 3, fraction, &items));
     if (codec_get_string(&items[2], &name) != CONCLAVE_OK) {
         return refuse(context, REFUSAL_POLICY_SHARE_THIRD, .field = slice_of_text(field));
     }

@@ -22,14 +22,10 @@ enum conclave_code policy_load(struct kv_transaction *transaction, struct slice 
 {
     struct slice value;
     out->version = version;
-    enum conclave_code code = version == 0 ? in_file_find(transaction, KEY_POLICY_ID, id)
-                                           : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        code = store_get_version(transaction, KEY_POLICY_ID, KEY_POLICY, id, &out->version, &value);
+    if (version == 0) {
+        TRY(in_file_find(transaction, KEY_POLICY_ID, id));
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_version(transaction, KEY_POLICY_ID, KEY_POLICY, id, &out->version, &value));
     struct decoder decoder = decoder_of(value);
     decode_origin(&decoder, out);
     policy_decode(&decoder, &out->policy);
@@ -51,20 +47,14 @@ enum conclave_code policy_insert(struct machine_context *context, struct slice i
         return refuse(context, REFUSAL_POLICY_VERSIONS_FULL, .policy = id);
     }
     *version = newest + 1;
-    code = store_put_u32(context->transaction, &key, *version);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_put_u32(context->transaction, &key, *version));
     struct buffer *record = record_begin(context, POLICY_VERSION);
     encode_slice(record, author);
     encode_u64(record, context->index);
     encode_u64(record, context->head.time_ms);
     policy_encode(record, policy);
     key_of_version(&key, KEY_POLICY, id, *version);
-    code = store_put(context->transaction, &key, record);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_put(context->transaction, &key, record));
     return event_policy_changed(context, id, *version);
 }
 
@@ -102,30 +92,29 @@ enum conclave_code policy_adopt(struct machine_context *context, struct slice id
 {
     bool same;
     uint32_t version;
-    enum conclave_code code = is_stored(context, id, policy, &same);
-    if (code == CONCLAVE_OK && !same) {
-        code = policy_insert(context, id, author, policy, &version);
+    TRY(is_stored(context, id, policy, &same));
+    if (!same) {
+        TRY(policy_insert(context, id, author, policy, &version));
     }
-    return code == CONCLAVE_OK ? in_file_add(context->transaction, KEY_POLICY_ID, id) : code;
+    return in_file_add(context->transaction, KEY_POLICY_ID, id);
 }
 
 enum conclave_code policy_begin_presets(struct machine_context *context, struct slice author)
 {
     size_t count;
     const struct policy_preset *presets = policy_presets_4(&count);
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; code == CONCLAVE_OK && i < count; i++) {
+    for (size_t i = 0; i < count; i++) {
         struct key key;
         bool taken;
         uint32_t version;
         struct slice id = slice_of_text(presets[i].id);
         key_of_id(&key, KEY_POLICY_ID, id);
-        code = store_has(context->transaction, &key, &taken);
-        if (code == CONCLAVE_OK && !taken) {
-            code = policy_insert(context, id, author, &presets[i].policy, &version);
+        TRY(store_has(context->transaction, &key, &taken));
+        if (!taken) {
+            TRY(policy_insert(context, id, author, &presets[i].policy, &version));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 struct policy_body {
@@ -142,24 +131,12 @@ enum conclave_code policy_apply_put(struct machine_context *context, const struc
     struct policy_body body = {0};
     struct policy policy;
     uint32_t version;
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields,
-                                               sizeof fields / sizeof fields[0], true, &body,
-                                               &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_id(context, "id", body.id);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_parse(context, body.policy, &policy);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_check_feasibility(context, body.id, &policy);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_insert(context, body.id, command->envelope->author, &policy, &version);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(command->envelope->body, fields, sizeof fields / sizeof fields[0], true,
+                         &body, &context->error));
+    TRY(check_id(context, "id", body.id));
+    TRY(policy_parse(context, body.policy, &policy));
+    TRY(policy_check_feasibility(context, body.id, &policy));
+    TRY(policy_insert(context, body.id, command->envelope->author, &policy, &version));
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "version");
     codec_write_u64(&context->result, version);

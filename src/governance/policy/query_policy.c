@@ -22,12 +22,9 @@ enum conclave_code query_policy_get(const struct query *query)
 {
     struct policy_get_params params;
     struct policy_version version;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     uint32_t number = params.version > UINT32_MAX ? UINT32_MAX : (uint32_t)params.version;
-    code = policy_load(query->transaction, params.id, number, &version);
+    enum conclave_code code = policy_load(query->transaction, params.id, number, &version);
     if (code == CONCLAVE_NOT_FOUND && number > 0) {
         return query_refuse(query, CONCLAVE_UNKNOWN_POLICY,
                             "there is no policy \"%.*s\" with a version %llu",
@@ -37,9 +34,7 @@ enum conclave_code query_policy_get(const struct query *query)
         return query_refuse(query, CONCLAVE_UNKNOWN_POLICY, "there is no policy \"%.*s\"",
                             TEXT_ARGUMENTS(params.id));
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     query_begin_shape(query, POLICY_PAIRS);
     write_pairs(query->answer, params.id, &version);
     return CONCLAVE_OK;
@@ -51,25 +46,18 @@ static enum conclave_code write_policy(const struct query *query, void *context,
     (void)context;
     (void)value;
     struct policy_version version;
-    enum conclave_code code = policy_load(query->transaction, id, 0, &version);
-    if (code == CONCLAVE_OK) {
-        codec_write_map(item, POLICY_PAIRS);
-        write_pairs(item, id, &version);
-    }
-    return code;
+    TRY(policy_load(query->transaction, id, 0, &version));
+    codec_write_map(item, POLICY_PAIRS);
+    write_pairs(item, id, &version);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_policy_list(const struct query *query)
 {
     struct policy_list_params params;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     struct scan scan;
-    code = in_file_scan(query->transaction, KEY_POLICY_ID, &scan);
-    if (code == CONCLAVE_OK) {
-        code = query_scan_after(query, &scan, params.after);
-    }
-    return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_policy, NULL) : code;
+    TRY(in_file_scan(query->transaction, KEY_POLICY_ID, &scan));
+    TRY(query_scan_after(query, &scan, params.after));
+    return query_list(query, params.limit, &scan, write_policy, NULL);
 }
