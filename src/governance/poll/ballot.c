@@ -198,8 +198,8 @@ static enum conclave_code load(struct kv_transaction *transaction, enum key_spac
     struct key key;
     key_of_u32_u32(&key, space, poll, member);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? ballot_decode(value, ballot) : code;
+    TRY(store_get(transaction, &key, &value));
+    return ballot_decode(value, ballot);
 }
 
 static enum conclave_code save(struct machine_context *context, enum key_space space, uint32_t poll,

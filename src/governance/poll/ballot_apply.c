@@ -37,17 +37,10 @@ static enum conclave_code check_imported(struct machine_context *context,
         {"timestamp", CODEC_STRING, false, offsetof(struct imported_body, timestamp), 0, 0},
     };
     struct imported_body body = {0};
-    enum conclave_code code = codec_decode_map(imported, fields, sizeof fields / sizeof fields[0],
-                                               true, &body, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "imported.file", body.file, 1, LIMIT_TITLE_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "imported.timestamp", body.timestamp, 0, TIMESTAMP_BYTES);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(imported, fields, sizeof fields / sizeof fields[0], true, &body,
+                         &context->error));
+    TRY(check_text(context, "imported.file", body.file, 1, LIMIT_TITLE_BYTES));
+    TRY(check_text(context, "imported.timestamp", body.timestamp, 0, TIMESTAMP_BYTES));
     uint8_t sha256[crypto_hash_sha256_BYTES];
     crypto_hash_sha256(sha256, body.bytes.data, body.bytes.size);
     if (!slice_equal(body.sha256, slice_of(sha256, sizeof sha256))) {
@@ -188,25 +181,15 @@ static enum conclave_code cast_hidden(struct machine_context *context,
     struct roll_voter voter;
     uint32_t number = 0;
     context->error.refusal.reason = REFUSAL_NONE;
-    enum conclave_code code = schema_decode(command->schema->fields(), command->envelope->body,
-                                            true, &body, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = poll_hold(context, body.poll, &poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = hidden_check_cast(context, poll, &body);
-    }
-    if (code == CONCLAVE_OK) {
-        const struct cast_body plain = {.poll = body.poll, .claimed_at_ms = body.claimed_at};
-        code = check_poll(context, poll, &plain);
-    }
-    if (code == CONCLAVE_OK) {
-        code = find_voter(context, command, poll, &voter);
-    }
-    if (code == CONCLAVE_OK) {
-        code = hidden_cast(context, command, poll, &voter, &body, &number);
-    }
-    return code == CONCLAVE_OK ? announce(context, command, poll, number, 0) : code;
+    TRY(schema_decode(command->schema->fields(), command->envelope->body, true, &body,
+                      &context->error));
+    TRY(poll_hold(context, body.poll, &poll));
+    TRY(hidden_check_cast(context, poll, &body));
+    const struct cast_body plain = {.poll = body.poll, .claimed_at_ms = body.claimed_at};
+    TRY(check_poll(context, poll, &plain));
+    TRY(find_voter(context, command, poll, &voter));
+    TRY(hidden_cast(context, command, poll, &voter, &body, &number));
+    return announce(context, command, poll, number, 0);
 }
 
 static enum conclave_code cast_open(struct machine_context *context, const struct command *command,
@@ -214,22 +197,14 @@ static enum conclave_code cast_open(struct machine_context *context, const struc
 {
     struct poll *poll;
     struct roll_voter voter;
-    enum conclave_code code = poll_hold(context, body->poll, &poll);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_hold(context, body->poll, &poll));
     if (poll_is_hidden(poll)) {
         return refuse(context, REFUSAL_BALLOT_NOT_HIDDEN, .poll = poll->id,
                       .field = slice_of_text("answers"),
                       .state = slice_of_text(hiding_name(poll->hidden.hiding.mode)));
     }
-    code = check_poll(context, poll, body);
-    if (code == CONCLAVE_OK) {
-        code = find_voter(context, command, poll, &voter);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_poll(context, poll, body));
+    TRY(find_voter(context, command, poll, &voter));
     struct ballot ballot; /* 6 KB; ballot_check_answers sets only the part that is used */
     ballot.index = context->index;
     ballot.position = context->position;
@@ -237,24 +212,16 @@ static enum conclave_code cast_open(struct machine_context *context, const struc
     ballot.number = 1;
     ballot.has_claimed = body->claimed_at_ms != UINT64_MAX;
     ballot.claimed_at_ms = ballot.has_claimed ? body->claimed_at_ms : 0;
-    code = ballot_check_answers(context, poll, &voter, body->answers, &ballot);
-    if (code == CONCLAVE_OK) {
-        code = ballot_check_by(context, poll, command->author, body->by, &ballot);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(ballot_check_answers(context, poll, &voter, body->answers, &ballot));
+    TRY(ballot_check_by(context, poll, command->author, body->by, &ballot));
     struct ballot earlier;
-    code = ballot_load(context->transaction, poll->number, voter.member, &earlier);
+    enum conclave_code code =
+        ballot_load(context->transaction, poll->number, voter.member, &earlier);
     if (code == CONCLAVE_NOT_FOUND) {
         return accept_ballot(context, command, poll, &voter, NULL, &ballot);
     }
-    if (code == CONCLAVE_OK) {
-        code = check_revote(context, poll, &earlier, &ballot);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(check_revote(context, poll, &earlier, &ballot));
     ballot.number = earlier.number + 1;
     return accept_ballot(context, command, poll, &voter, &earlier, &ballot);
 }

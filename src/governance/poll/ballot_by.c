@@ -53,6 +53,6 @@ enum conclave_code ballot_check_by(struct machine_context *context, const struct
     if (by == NULL && first_required(poll, ballot) == NULL) {
         return CONCLAVE_OK; /* most ballots need no look at their author */
     }
-    enum conclave_code code = member_load(context->transaction, author, &member);
-    return code == CONCLAVE_OK ? ballot_check_by_member(context, poll, &member, by, ballot) : code;
+    TRY(member_load(context->transaction, author, &member));
+    return ballot_check_by_member(context, poll, &member, by, ballot);
 }

@@ -76,10 +76,7 @@ enum conclave_code carriers_load(struct kv_transaction *transaction, uint32_t po
     struct key key;
     struct slice value;
     carriers_key(&key, poll);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     *count = decode_u8(&decoder);
@@ -107,11 +104,11 @@ static enum conclave_code save_chunk(struct machine_context *context, const stru
 enum conclave_code carried_by_save(struct machine_context *context, const struct poll *poll,
                                    const struct closing *closing)
 {
-    enum conclave_code code = save_carriers(context, poll, closing);
+    TRY(save_carriers(context, poll, closing));
     uint32_t in_chunk = 0;
     uint32_t first_member = 0;
     struct buffer *record = NULL;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < closing->voter_count; i++) {
+    for (uint32_t i = 0; i < closing->voter_count; i++) {
         const struct closing_line *line = &closing->lines[i];
         uint32_t member = closing->voters[i].member;
         if (line->result == CARRY_NOT_ASKED) {
@@ -125,11 +122,11 @@ enum conclave_code carried_by_save(struct machine_context *context, const struct
         encode_u32(record, line->result == CARRY_DONE ? closing->voters[line->delegate].member
                                                       : FIRST_REASON + line->result);
         if (++in_chunk == CHUNK_VOTERS) {
-            code = save_chunk(context, poll, first_member);
+            TRY(save_chunk(context, poll, first_member));
             in_chunk = 0;
         }
     }
-    return code == CONCLAVE_OK && in_chunk > 0 ? save_chunk(context, poll, first_member) : code;
+    return in_chunk > 0 ? save_chunk(context, poll, first_member) : CONCLAVE_OK;
 }
 
 /* Finds the last chunk that begins at or before the member. */
@@ -142,10 +139,7 @@ static enum conclave_code find_chunk(struct kv_transaction *transaction, uint32_
     key_of_u32_u32(&before, KEY_CARRIED_BY, poll, member);
     key_u8(&before, 0);
     key_of_u32(&prefix, KEY_CARRIED_BY, poll);
-    enum conclave_code code = kv_seek_last(transaction, key_slice(&before), &key, value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(kv_seek_last(transaction, key_slice(&before), &key, value));
     bool is_voters = key_starts(key, &prefix) && key.size == prefix.size + sizeof(uint32_t) &&
                      load_be32(key.data + prefix.size) != 0;
     return is_voters ? CONCLAVE_OK : CONCLAVE_NOT_FOUND;
@@ -155,10 +149,7 @@ enum conclave_code carried_by_find(struct kv_transaction *transaction, uint32_t 
                                    uint32_t member, struct carried_by *carried)
 {
     struct slice value;
-    enum conclave_code code = find_chunk(transaction, poll, member, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_chunk(transaction, poll, member, &value));
     if (value.size < 1 || value.data[0] != CARRIED_BY_VERSION ||
         (value.size - 1) % VOTER_BYTES != 0) {
         return CONCLAVE_CORRUPT;

@@ -50,12 +50,8 @@ static enum conclave_code carry_to_meters(const struct counting *counting,
     for (uint32_t i = 0; i < delegate->heads; i++, at = closing->lines[at].next) {
         const struct closing_voter *voter = &closing->voters[at];
         bool attends = false;
-        enum conclave_code code =
-            counting->counts_present
-                ? meter_attends(counting->transaction, counting->poll, voter->member, &attends)
-                : CONCLAVE_OK;
-        if (code != CONCLAVE_OK) {
-            return code;
+        if (counting->counts_present) {
+            TRY(meter_attends(counting->transaction, counting->poll, voter->member, &attends));
         }
         poll_meter_add_absent(&absent, voter->veto_mask, voter->weight, attends);
     }
@@ -70,20 +66,22 @@ static enum conclave_code count_ballot(void *context, uint32_t at, struct slice 
     const struct closing *closing = counting->closing;
     const struct closing_line *line = closing->lines == NULL ? NULL : &closing->lines[at];
     uint64_t weight = closing->voters[at].weight + (line == NULL ? 0 : line->carries);
-    enum conclave_code code = ballot_decode(record, &counting->ballot);
-    if (code == CONCLAVE_OK && line != NULL && line->heads > 0) {
+    TRY(ballot_decode(record, &counting->ballot));
+    if (line != NULL && line->heads > 0) {
         carry_ballot(poll, line, &counting->ballot);
-        code = poll->metered ? carry_to_meters(counting, line) : CONCLAVE_OK;
+        if (poll->metered) {
+            TRY(carry_to_meters(counting, line));
+        }
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
+    for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
         if (question->policy.rule.method == TALLY_STV &&
             counting->ballot.answers[i].choice == TALLY_CHOSEN) {
-            code = stv_papers_add(&closing->papers[question->contest], &counting->ballot.options[i],
-                                  weight);
+            TRY(stv_papers_add(&closing->papers[question->contest], &counting->ballot.options[i],
+                               weight));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code count_ballots(struct machine_context *context, struct poll *poll,
@@ -142,16 +140,16 @@ enum conclave_code closing_open(struct machine_context *context, struct poll *po
         poll->carried = (struct poll_carried){0};
         poll_meter_clear_carried(poll);
     }
-    enum conclave_code code = prepare_contests(poll, closing);
-    if (code != CONCLAVE_OK || !reads || (poll->delegation_steps == 0 && !has_stv(poll))) {
-        return code;
+    TRY(prepare_contests(poll, closing));
+    if (!reads || (poll->delegation_steps == 0 && !has_stv(poll))) {
+        return CONCLAVE_OK;
     }
     closing->has_papers = true;
-    code = closing_load_voters(context, poll, closing);
-    if (code == CONCLAVE_OK && poll->delegation_steps > 0) {
-        code = closing_follow_lines(context, poll, closing);
+    TRY(closing_load_voters(context, poll, closing));
+    if (poll->delegation_steps > 0) {
+        TRY(closing_follow_lines(context, poll, closing));
     }
-    return code == CONCLAVE_OK ? count_ballots(context, poll, closing) : code;
+    return count_ballots(context, poll, closing);
 }
 
 enum conclave_code closing_add_rankings(struct closing *closing, const struct poll *poll,
@@ -176,8 +174,8 @@ enum conclave_code closing_save(struct machine_context *context, const struct po
     if (poll->delegation_steps == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = poll_save_carried(context, poll);
-    return code == CONCLAVE_OK ? carried_by_save(context, poll, closing) : code;
+    TRY(poll_save_carried(context, poll));
+    return carried_by_save(context, poll, closing);
 }
 
 void closing_close(struct closing *closing, const struct poll *poll)
@@ -196,17 +194,14 @@ enum conclave_code closing_decide(struct closing *closing, const struct poll *po
                                   uint32_t question, struct tally_verdict *verdict)
 {
     const struct poll_question *asked = &poll->questions[question];
-    enum conclave_code code = CONCLAVE_OK;
     if (asked->option_count > 0) {
         *closing->result = (struct contest_result){0};
     }
     if (asked->policy.rule.method == TALLY_STV && closing->has_papers) {
         struct contest contest = poll_conditions_contest(
             poll, question, poll_question_roll(poll, question).absent_halvings);
-        code = stv_count(&contest, &closing->papers[asked->contest], closing->result);
+        TRY(stv_count(&contest, &closing->papers[asked->contest], closing->result));
     }
-    if (code == CONCLAVE_OK) {
-        poll_verdict_now(poll, question, verdict, closing->result);
-    }
-    return code;
+    poll_verdict_now(poll, question, verdict, closing->result);
+    return CONCLAVE_OK;
 }

@@ -67,13 +67,14 @@ static enum conclave_code read_lines(struct machine_context *context, const stru
     uint64_t at_ms = now_ms < poll->closes_at_ms || MUTANT(delegation_expires_at_close)
                          ? now_ms
                          : poll->closes_at_ms;
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; code == CONCLAVE_OK && i < sizeof scopes / sizeof scopes[0]; i++) {
+    for (size_t i = 0; i < sizeof scopes / sizeof scopes[0]; i++) {
         bool applies = scopes[i].kind == DELEGATION_ALL ||
                        (scopes[i].id.size > 0 && !MUTANT(scoped_delegation_ignored));
-        code = applies ? read_scope(context, closing, &scopes[i], at_ms, lines) : CONCLAVE_OK;
+        if (applies) {
+            TRY(read_scope(context, closing, &scopes[i], at_ms, lines));
+        }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Returns a line without a delegate for each voter, or NULL. */
@@ -143,10 +144,7 @@ static enum conclave_code load_lines(struct machine_context *context, const stru
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_HIDDEN_LINES, poll->number);
-    enum conclave_code code = store_get_known(context->transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(context->transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     bool valid = decode_u8(&decoder) == LINES_VERSION;
     while (valid && !decoder_done(&decoder)) {

@@ -74,8 +74,8 @@ enum conclave_code decision_load(struct kv_transaction *transaction, struct slic
     struct key key;
     decision_key(&key, poll, question);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? decision_decode(value, decision) : code;
+    TRY(store_get(transaction, &key, &value));
+    return decision_decode(value, decision);
 }
 
 enum conclave_code decision_result(const struct decision *decision, const struct poll *poll,
@@ -102,12 +102,10 @@ enum conclave_code decision_write_text(struct buffer *buffer, const struct decis
     }
     struct contest_result result = {0};
     char text[CONTEST_TEXT_BYTES];
-    enum conclave_code code = decision_result(decision, poll, &result);
-    if (code == CONCLAVE_OK) {
-        poll_explain(poll, decision->question, &result.verdict, &result, wording, text);
-        pair_text(buffer, "text", text);
-    }
-    return code;
+    TRY(decision_result(decision, poll, &result));
+    poll_explain(poll, decision->question, &result.verdict, &result, wording, text);
+    pair_text(buffer, "text", text);
+    return CONCLAVE_OK;
 }
 
 /* --- Closing --- */
@@ -160,19 +158,16 @@ static enum conclave_code settle_proposal(struct machine_context *context, const
                                           const struct poll_question *question,
                                           enum tally_outcome outcome)
 {
-    enum conclave_code code = CONCLAVE_OK;
     if (question->proposal.size > 0) {
-        code = proposal_decided(context, question->proposal, outcome, poll->imported);
+        TRY(proposal_decided(context, question->proposal, outcome, poll->imported));
     }
     /* Under a constitution only an enactment puts a decision in force (enact.h). */
     if (poll->constitution > 0 && outcome == TALLY_PASSED) {
-        return code;
+        return CONCLAVE_OK;
     }
-    if (code == CONCLAVE_OK) {
-        code = in_force_decided(context, poll, question, outcome);
-    }
+    TRY(in_force_decided(context, poll, question, outcome));
     bool settles = !MUTANT(option_replaces_nothing) || question->option_count == 0;
-    return code == CONCLAVE_OK && settles ? replace_settle(context, poll, question, outcome) : code;
+    return settles ? replace_settle(context, poll, question, outcome) : CONCLAVE_OK;
 }
 
 static enum conclave_code decide(struct machine_context *context, const struct poll *poll,
@@ -182,10 +177,7 @@ static enum conclave_code decide(struct machine_context *context, const struct p
     const struct poll_question *question = &poll->questions[i];
     struct poll_question subject;
     struct tally_verdict verdict;
-    enum conclave_code code = closing_decide(closing, poll, i, &verdict);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(closing_decide(closing, poll, i, &verdict));
     if (end->by == POLL_BY_CANCEL) {
         verdict.outcome = TALLY_CANCELLED;
     } else if (end->uncounted != 0) {
@@ -197,7 +189,7 @@ static enum conclave_code decide(struct machine_context *context, const struct p
     if (question->option_count > 0) {
         closing->result->verdict = verdict;
     }
-    code = write_decision(context, poll, i, closing, &verdict);
+    enum conclave_code code = write_decision(context, poll, i, closing, &verdict);
     if (code == CONCLAVE_OK && poll_has_slate(question)) {
         code = slate_counted(context, poll, closing->result);
     }
@@ -246,12 +238,9 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
     enum poll_closed_by by = end->by;
     ASSERT(poll->held && poll->state == POLL_STATE_OPEN && by != POLL_BY_NOBODY);
     ASSERT(context->head.open_polls > 0);
-    enum conclave_code code = poll_remove_due(context->transaction, poll);
-    if (code == CONCLAVE_OK && poll_is_hidden(poll)) {
-        code = hidden_end(context, poll);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(poll_remove_due(context->transaction, poll));
+    if (poll_is_hidden(poll)) {
+        TRY(hidden_end(context, poll));
     }
     poll->state = by == POLL_BY_CANCEL ? POLL_STATE_CANCELLED : POLL_STATE_CLOSED;
     poll->closed_by = by;
@@ -267,32 +256,17 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
     }
     poll->dirty = true;
     context->head.open_polls--;
-    code = roll_change_end(context, poll);
-    if (code == CONCLAVE_OK) {
-        code = poll_move_state(context->transaction, poll, POLL_STATE_OPEN);
+    TRY(roll_change_end(context, poll));
+    TRY(poll_move_state(context->transaction, poll, POLL_STATE_OPEN));
+    TRY(poll_recent_put(context, poll));
+    TRY(poll_pool_release(context, poll));
+    TRY(straw_ended(context, poll));
+    if (by != POLL_BY_CANCEL && end->uncounted != TALLY_NOT_OPENED) {
+        TRY(missed_count(context, poll));
     }
-    if (code == CONCLAVE_OK) {
-        code = poll_recent_put(context, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = poll_pool_release(context, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = straw_ended(context, poll);
-    }
-    if (code == CONCLAVE_OK && by != POLL_BY_CANCEL && end->uncounted != TALLY_NOT_OPENED) {
-        code = missed_count(context, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = decide_all(context, poll, end, decisions);
-    }
-    if (code == CONCLAVE_OK) {
-        /* Save the poll now, because `reason` and `ended_by` point into the command. */
-        code = poll_flush(context);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(decide_all(context, poll, end, decisions));
+    /* Save the poll now, because `reason` and `ended_by` point into the command. */
+    TRY(poll_flush(context));
     poll->reason = slice_of("", 0);
     poll->ended_by = slice_of("", 0);
     poll->held = false;

@@ -50,12 +50,8 @@ static enum conclave_code attach_proposal(struct machine_context *context, const
                       .proposal = option->proposal);
     }
     bool may_be_put = false;
-    if (code == CONCLAVE_OK) {
-        code = poll_may_ask_again(context->transaction, &proposal, &may_be_put);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(poll_may_ask_again(context->transaction, &proposal, &may_be_put));
     if (!may_be_put && !proposal_may_be_put(&proposal, false)) {
         return refuse(context, REFUSAL_QUESTION_PROPOSAL_STAGE, .question = question->id,
                       .proposal = option->proposal,
@@ -108,20 +104,11 @@ static enum conclave_code parse_option(struct machine_context *context, struct p
     struct option_body body = {0};
     size_t count = sizeof fields / sizeof fields[0] -
                    (context->head.state_version < STATE_VERSION_5 ? 2 : 0);
-    enum conclave_code code = codec_decode_map(&maps[question->option_count], fields, count, true,
-                                               &body, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_id(context, "questions.options.id", body.id);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "questions.options.title", body.title, 0, LIMIT_TITLE_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_note(context, question, maps, &body);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(&maps[question->option_count], fields, count, true, &body,
+                         &context->error));
+    TRY(check_id(context, "questions.options.id", body.id));
+    TRY(check_text(context, "questions.options.title", body.title, 0, LIMIT_TITLE_BYTES));
+    TRY(check_note(context, question, maps, &body));
     if (slice_is_text(body.id, "none") || slice_is_text(body.id, "abstain")) {
         return refuse(context, REFUSAL_OPTION_RESERVED, .value = body.id, .question = question->id);
     }
@@ -131,17 +118,15 @@ static enum conclave_code parse_option(struct machine_context *context, struct p
     struct poll_option *option = &poll->options[poll->option_count];
     *option = (struct poll_option){.id = body.id, .title = body.title, .proposal = body.proposal};
     if (body.proposal.size > 0) {
-        code = straw_refuse_field(context, "questions.options.proposal");
-        code = code == CONCLAVE_OK ? attach_proposal(context, poll, question, option) : code;
+        TRY(straw_refuse_field(context, "questions.options.proposal"));
+        TRY(attach_proposal(context, poll, question, option));
     }
-    if (code == CONCLAVE_OK && option->title.size == 0) {
+    if (option->title.size == 0) {
         return refuse(context, REFUSAL_OPTION_UNTITLED, .value = body.id, .question = question->id);
     }
-    if (code == CONCLAVE_OK) {
-        poll->option_count++;
-        question->option_count++;
-    }
-    return code;
+    poll->option_count++;
+    question->option_count++;
+    return CONCLAVE_OK;
 }
 
 /* --- The question --- */
@@ -163,11 +148,10 @@ static enum conclave_code parse_options(struct machine_context *context, struct 
         return refuse(context, REFUSAL_POLL_OPTIONS_FULL, .limit = LIMIT_POLL_OPTIONS);
     }
     question->first_option = poll->option_count;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
-        code = parse_option(context, poll, question, items);
+    for (uint32_t i = 0; i < count; i++) {
+        TRY(parse_option(context, poll, question, items));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static void take_choice(struct poll *poll, struct poll_question *question,

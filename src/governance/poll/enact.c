@@ -16,20 +16,20 @@ enum conclave_code decision_check_enact(struct machine_context *context, struct 
                                         uint32_t revision)
 {
     struct replaces replaces = {0};
-    enum conclave_code code = replaces_load(context->transaction, proposal, revision, &replaces);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < replaces.count; i++) {
-        code = standing_check_in_force(context, slice_of_text(replaces.ids[i]));
+    TRY(replaces_load(context->transaction, proposal, revision, &replaces));
+    for (uint32_t i = 0; i < replaces.count; i++) {
+        TRY(standing_check_in_force(context, slice_of_text(replaces.ids[i])));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code note_enactment(struct machine_context *context, struct slice proposal)
 {
     struct standing standing;
-    enum conclave_code code = standing_load(context->transaction, proposal, &standing);
+    TRY(standing_load(context->transaction, proposal, &standing));
     standing.enacted_index = context->index;
     standing.enacted_ms = context->head.time_ms;
-    return code == CONCLAVE_OK ? standing_save(context, proposal, &standing) : code;
+    return standing_save(context, proposal, &standing);
 }
 
 static enum conclave_code enact_without_vote(struct machine_context *context, struct slice proposal,
@@ -37,8 +37,8 @@ static enum conclave_code enact_without_vote(struct machine_context *context, st
 {
     const struct standing standing = {.enacted_index = context->index,
                                       .enacted_ms = context->head.time_ms};
-    enum conclave_code code = standing_save(context, proposal, &standing);
-    return code == CONCLAVE_OK ? replace_without_vote(context, proposal, revision) : code;
+    TRY(standing_save(context, proposal, &standing));
+    return replace_without_vote(context, proposal, revision);
 }
 
 enum conclave_code decision_enact(struct machine_context *context, struct slice id,

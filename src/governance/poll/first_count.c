@@ -33,12 +33,9 @@ static enum conclave_code save_question(struct machine_context *context, struct 
                                         uint32_t question, struct closing *closing)
 {
     struct tally_verdict verdict;
-    enum conclave_code code = closing_decide(closing, poll, question, &verdict);
-    if (code == CONCLAVE_OK && poll->metered) {
-        code = meter_save_first(context, poll, question);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(closing_decide(closing, poll, question, &verdict));
+    if (poll->metered) {
+        TRY(meter_save_first(context, poll, question));
     }
     struct buffer *record = record_begin(context, FIRST_COUNT_VERSION);
     tally_encode(record, &poll->counts[question].tally);
@@ -92,10 +89,7 @@ enum conclave_code first_count_load(struct kv_transaction *transaction, const st
     struct key key;
     struct slice value;
     count_key(&key, poll, question);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     tally_decode(&decoder, &count->cast);

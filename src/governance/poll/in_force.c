@@ -35,11 +35,9 @@ enum conclave_code in_force_key(struct kv_transaction *transaction, struct slice
     if (!decision_id_split(id, &poll, &question)) {
         return CONCLAVE_NOT_FOUND;
     }
-    enum conclave_code code = decision_load(transaction, poll, question, &decision);
-    if (code == CONCLAVE_OK) {
-        index_key(key, decision.index, decision.poll, decision.question);
-    }
-    return code;
+    TRY(decision_load(transaction, poll, question, &decision));
+    index_key(key, decision.index, decision.poll, decision.question);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code in_force_add(struct machine_context *context, struct slice decision)
@@ -82,8 +80,8 @@ static enum conclave_code set_accepted(struct machine_context *context, struct s
     }
     standing = (struct standing){0};
     standing_set_text(standing.decision, SUPERSEDE_ID_BYTES, id);
-    code = standing_save(context, proposal, &standing);
-    return code == CONCLAVE_OK ? in_force_add(context, id) : code;
+    TRY(standing_save(context, proposal, &standing));
+    return in_force_add(context, id);
 }
 
 /* Handles a failed vote on a proposal that was accepted earlier. Only imported minutes can revoke
@@ -106,9 +104,9 @@ static enum conclave_code not_accepted(struct machine_context *context, struct s
         return standing_save(context, id, &standing);
     }
     struct key key;
-    code = in_force_drop(context, slice_of_text(standing.decision));
+    TRY(in_force_drop(context, slice_of_text(standing.decision)));
     key_of_id(&key, KEY_STANDING, id);
-    return code == CONCLAVE_OK ? store_remove(context->transaction, &key) : code;
+    return store_remove(context->transaction, &key);
 }
 
 /* Handles a decided question without a proposal. */
@@ -116,15 +114,14 @@ static enum conclave_code decide_question(struct machine_context *context,
                                           const struct poll_question *question, struct slice id,
                                           bool passed)
 {
-    enum conclave_code code = CONCLAVE_OK;
     if (question->supersedes.size > 0) {
         struct supersede_links links;
-        code = supersede_load(context->transaction, question->supersedes, &links);
-        if (code == CONCLAVE_OK && slice_equal(links.superseded_by, id)) {
-            code = in_force_drop(context, question->supersedes);
+        TRY(supersede_load(context->transaction, question->supersedes, &links));
+        if (slice_equal(links.superseded_by, id)) {
+            TRY(in_force_drop(context, question->supersedes));
         }
     }
-    return code == CONCLAVE_OK && passed ? in_force_add(context, id) : code;
+    return passed ? in_force_add(context, id) : CONCLAVE_OK;
 }
 
 enum conclave_code in_force_decided(struct machine_context *context, const struct poll *poll,
@@ -233,35 +230,35 @@ static enum conclave_code begin_proposal(struct machine_context *context, struct
     if (stage != PROPOSAL_ACCEPTED) {
         return CONCLAVE_OK;
     }
-    code = is_newer(context, id, decision, &newer);
-    return code == CONCLAVE_OK && newer ? set_accepted(context, id, decision_id) : code;
+    TRY(is_newer(context, id, decision, &newer));
+    return newer ? set_accepted(context, id, decision_id) : CONCLAVE_OK;
 }
 
 static enum conclave_code begin_question(struct machine_context *context, struct slice id)
 {
     struct supersede_links links;
     bool superseded = false;
-    enum conclave_code code = supersede_load(context->transaction, id, &links);
-    if (code == CONCLAVE_OK && links.superseded_by.size > 0) {
-        code = supersede_is_about(context->transaction, links.superseded_by, slice_of("", 0),
-                                  &superseded);
+    TRY(supersede_load(context->transaction, id, &links));
+    if (links.superseded_by.size > 0) {
+        TRY(supersede_is_about(context->transaction, links.superseded_by, slice_of("", 0),
+                               &superseded));
     }
-    return code == CONCLAVE_OK && !superseded ? in_force_add(context, id) : code;
+    return !superseded ? in_force_add(context, id) : CONCLAVE_OK;
 }
 
 static enum conclave_code begin_decision(struct machine_context *context, struct slice record,
                                          struct poll *poll)
 {
     struct decision decision;
-    enum conclave_code code = decision_decode(record, &decision);
-    if (code != CONCLAVE_OK || decision.verdict.outcome != TALLY_PASSED) {
-        return code;
+    TRY(decision_decode(record, &decision));
+    if (decision.verdict.outcome != TALLY_PASSED) {
+        return CONCLAVE_OK;
     }
     if (poll->number != decision.poll) { /* consecutive decisions often share a poll */
-        code = poll_load(context->transaction, decision.poll, poll);
+        TRY(poll_load(context->transaction, decision.poll, poll));
     }
-    if (code != CONCLAVE_OK || decision.question >= poll->question_count) {
-        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    if (decision.question >= poll->question_count) {
+        return CONCLAVE_CORRUPT;
     }
     uint8_t bytes[SUPERSEDE_ID_BYTES];
     const struct poll_question *question = &poll->questions[decision.question];

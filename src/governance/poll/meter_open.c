@@ -53,11 +53,8 @@ static enum conclave_code count_affiliations(struct machine_context *context, st
     struct enrolled *voters = totals->voters;
     for (size_t i = 0; i < totals->voter_count; i++) {
         struct affiliation affiliation;
-        enum conclave_code code = affiliation_load(context->transaction, voters[i].member,
-                                                   affiliation_moment(context), &affiliation);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(affiliation_load(context->transaction, voters[i].member, affiliation_moment(context),
+                             &affiliation));
         voters[i].affiliation = affiliation.number;
     }
     qsort(voters, totals->voter_count, sizeof *voters, by_affiliation);
@@ -121,30 +118,27 @@ static enum conclave_code freeze(struct machine_context *context, const struct p
     whole->roll[CONDITION_HEADS] = poll->roll_heads;
     whole->roll[CONDITION_WEIGHT] = poll->roll_weight;
     whole->roll[CONDITION_AFFILIATIONS] = totals->all_affiliations;
-    enum conclave_code code =
-        count_seats(context, poll->electorate.items, poll->electorate.count, whole);
-    for (uint32_t i = 1; code == CONCLAVE_OK && i < meter->circle_count; i++) {
+    TRY(count_seats(context, poll->electorate.items, poll->electorate.count, whole));
+    for (uint32_t i = 1; i < meter->circle_count; i++) {
         struct meter_circle *circle = &meter->circles[i];
         ASSERT(circle->mask != 0);
         int label = __builtin_ctzll(circle->mask);
         circle->roll[CONDITION_HEADS] = poll->veto_heads[label];
         circle->roll[CONDITION_WEIGHT] = totals->weights[label];
         circle->roll[CONDITION_AFFILIATIONS] = totals->affiliations[label];
-        code = count_seats(context, &circle->group, 1, circle);
+        TRY(count_seats(context, &circle->group, 1, circle));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code poll_meter_open(struct machine_context *context, struct poll *poll)
 {
     struct totals totals = {0};
     ASSERT(poll->metered && poll->roll_heads > 0);
-    enum conclave_code code = meters_clear(poll);
-    if (code == CONCLAVE_OK) {
-        code = read_roll(context, poll, &totals);
+    TRY(meters_clear(poll));
+    TRY(read_roll(context, poll, &totals));
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        TRY(freeze(context, poll, &totals, &poll->meters[i]));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
-        code = freeze(context, poll, &totals, &poll->meters[i]);
-    }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -94,10 +94,7 @@ static enum conclave_code load_meter(struct kv_transaction *transaction, const s
     struct key key;
     struct slice value;
     meter_key(&key, poll, part, question, 0);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     copy_meter(&(struct figure_record){.read = &decoder}, poll, meter);
@@ -106,20 +103,19 @@ static enum conclave_code load_meter(struct kv_transaction *transaction, const s
 
 enum conclave_code meters_load(struct kv_transaction *transaction, struct poll *poll)
 {
-    enum conclave_code code = meters_clear(poll);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
-        code = load_meter(transaction, poll, METER_CURRENT, i, &poll->meters[i]);
+    TRY(meters_clear(poll));
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        TRY(load_meter(transaction, poll, METER_CURRENT, i, &poll->meters[i]));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code meters_save(struct machine_context *context, const struct poll *poll)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
-        code = save_meter(context, poll, METER_CURRENT, i);
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        TRY(save_meter(context, poll, METER_CURRENT, i));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code meter_save_first(struct machine_context *context, const struct poll *poll,

@@ -58,10 +58,10 @@ static enum conclave_code count_holder(struct machine_context *context, const st
     }
     absence.until_ms = poll->closes_at_ms > absence.until_ms ? poll->closes_at_ms
                                                              : absence.until_ms;
-    code = absence_save(context, group, member, &absence);
-    return code == CONCLAVE_OK && absence_is_too_long(group, &absence)
+    TRY(absence_save(context, group, member, &absence));
+    return absence_is_too_long(group, &absence)
                ? timer_set(context, context->head.time_ms, TIMER_ABSENCE, group->number)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code missed_count(struct machine_context *context, const struct poll *poll)

@@ -53,12 +53,14 @@ enum conclave_code open_polls_waits(struct open_polls *polls, bool *waits)
     bool has_voted = false;
     bool has_revised = false;
     *waits = false;
-    enum conclave_code code = polls->may_vote ? find_on_roll(polls) : CONCLAVE_OK;
-    if (code != CONCLAVE_OK || !polls->may_vote || !polls->on_roll) {
-        return code;
+    if (polls->may_vote) {
+        TRY(find_on_roll(polls));
+    }
+    if (!polls->may_vote || !polls->on_roll) {
+        return CONCLAVE_OK;
     }
     key_of_u32_u32(&key, KEY_BALLOT, polls->poll->number, polls->member);
-    code = store_has(polls->transaction, &key, &has_voted);
+    enum conclave_code code = store_has(polls->transaction, &key, &has_voted);
     if (code != CONCLAVE_OK || polls->poll->hidden.round < 2) {
         *waits = !has_voted;
         return code;

@@ -271,10 +271,7 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     }
     struct decoder decoder = decoder_of(buffer_slice(&poll->bytes));
     uint8_t version;
-    enum conclave_code code = decode_head(&decoder, poll, &version);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(decode_head(&decoder, poll, &version));
     poll->imported_source = decode_slice(&decoder);
     decode_bytes(&decoder, poll->imported_sha256, POLL_SHA256_BYTES);
     labels_decode(&decoder, &poll->electorate);
@@ -389,18 +386,11 @@ enum conclave_code poll_load(struct kv_transaction *transaction, uint32_t number
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_POLL, number);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code == CONCLAVE_OK) {
-        code = poll_decode(poll, value);
-    }
-    if (code == CONCLAVE_OK) {
-        code = load_hidden(transaction, value, poll);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
+    TRY(poll_decode(poll, value));
+    TRY(load_hidden(transaction, value, poll));
     key_of_u32(&key, KEY_PROGRESS, number);
-    code = store_get_known(transaction, &key, &value);
+    enum conclave_code code = store_get_known(transaction, &key, &value);
     if (code == CONCLAVE_OK) {
         code = decode_progress(poll, value);
     }
@@ -422,13 +412,11 @@ enum conclave_code poll_load_head(struct kv_transaction *transaction, uint32_t n
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_POLL, number);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code == CONCLAVE_OK) {
-        struct decoder decoder = decoder_of(value);
-        uint8_t version;
-        code = decode_head(&decoder, poll, &version);
-    }
-    return code == CONCLAVE_OK ? load_hidden(transaction, value, poll) : code;
+    TRY(store_get_known(transaction, &key, &value));
+    struct decoder decoder = decoder_of(value);
+    uint8_t version;
+    TRY(decode_head(&decoder, poll, &version));
+    return load_hidden(transaction, value, poll);
 }
 
 /* --- Sums --- */

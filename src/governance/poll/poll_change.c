@@ -49,13 +49,11 @@ static enum conclave_code check_extender(struct machine_context *context,
     struct slice proposal = poll->questions[0].proposal;
     struct member author;
     bool manages = false;
-    enum conclave_code code = member_load(context->transaction, command->author, &author);
-    if (code == CONCLAVE_OK) {
-        code = manager_is(context->transaction, proposal, &author, context->head.time_ms, &manages);
-    }
-    return code == CONCLAVE_OK && !manages
+    TRY(member_load(context->transaction, command->author, &author));
+    TRY(manager_is(context->transaction, proposal, &author, context->head.time_ms, &manages));
+    return !manages
                ? refuse(context, REFUSAL_EXTEND_NOT_MANAGER, .poll = poll->id, .proposal = proposal)
-               : code;
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code check_deadline(struct machine_context *context, const struct poll *poll,
@@ -89,40 +87,27 @@ static enum conclave_code extend(struct machine_context *context, const struct c
     enum conclave_code code =
         poll_note_save(context, poll->number, NOTE_EXTENSION, poll->extensions++, &note);
     poll->closes_at_ms = body->closes_at;
-    if (code == CONCLAVE_OK) {
-        code = poll_save_changed(context, poll);
+    TRY(code);
+    TRY(poll_save_changed(context, poll));
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        TRY(workflow_vote_extended(context, poll->questions[i].proposal, poll->id,
+                                   poll->closes_at_ms));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
-        code = workflow_vote_extended(context, poll->questions[i].proposal, poll->id,
-                                      poll->closes_at_ms);
-    }
-    if (code == CONCLAVE_OK) {
-        code = event_emit(context, "poll.extended", &event);
-    }
+    TRY(event_emit(context, "poll.extended", &event));
     /* A straw poll gets no notice, because every member may be allowed to hold many. */
-    return code == CONCLAVE_OK && is_binding(poll)
-               ? manager_acted(context, command, proposal, note.text)
-               : code;
+    return is_binding(poll) ? manager_acted(context, command, proposal, note.text) : CONCLAVE_OK;
 }
 
 enum conclave_code poll_apply_extend(struct machine_context *context, const struct command *command)
 {
     struct poll_extend_body body = {0};
     struct poll *poll = NULL;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = poll_hold(context, body.id, &poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_running(context, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_extender(context, command, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_deadline(context, poll, body.closes_at);
-    }
-    return code == CONCLAVE_OK ? extend(context, command, poll, &body) : code;
+    TRY(body_decode(context, command, &body));
+    TRY(poll_hold(context, body.id, &poll));
+    TRY(check_running(context, poll));
+    TRY(check_extender(context, command, poll));
+    TRY(check_deadline(context, poll, body.closes_at));
+    return extend(context, command, poll, &body);
 }
 
 /* --- poll.withdraw --- */
@@ -134,21 +119,20 @@ static enum conclave_code check_withdrawer(struct machine_context *context,
                                            uint32_t item)
 {
     struct poll_note note;
-    enum conclave_code code =
-        poll_note_load(context->transaction, poll->number, NOTE_OPTION, item, &note);
-    if (code != CONCLAVE_OK || slice_equal(note.member, command->envelope->author)) {
-        return code;
+    TRY(poll_note_load(context->transaction, poll->number, NOTE_OPTION, item, &note));
+    if (slice_equal(note.member, command->envelope->author)) {
+        return CONCLAVE_OK;
     }
     if (has_constitution(context)) {
-        code = straw_check_end(context, command, poll);
+        TRY(straw_check_end(context, command, poll));
     } else if ((command->author_roles & ROLES_CHAIRS) == 0) {
-        code = refuse(context, REFUSAL_AUTHOR_NOT_CHAIR, .kind = command->envelope->kind,
+        return refuse(context, REFUSAL_AUTHOR_NOT_CHAIR, .kind = command->envelope->kind,
                       .member = command->envelope->author);
     }
-    return code == CONCLAVE_OK && poll->voters > 0 && !MUTANT(officer_strikes_candidate)
+    return poll->voters > 0 && !MUTANT(officer_strikes_candidate)
                ? refuse(context, REFUSAL_WITHDRAW_NOT_CANDIDATE, .poll = poll->id,
                         .value = poll->options[item].id)
-               : code;
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code withdraw(struct machine_context *context, const struct command *command,
@@ -163,10 +147,7 @@ static enum conclave_code withdraw(struct machine_context *context, const struct
                       .question = body->question, .value = body->option);
     }
     uint32_t item = question->first_option + option;
-    enum conclave_code code = check_withdrawer(context, command, poll, item);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_withdrawer(context, command, poll, item));
     bool is_proposal = poll->options[item].proposal.size > 0;
     if (is_proposal || contest_set_has(&question->withdrawn, option)) {
         return refuse(context, is_proposal ? REFUSAL_CANDIDATE_PROPOSAL : REFUSAL_WITHDRAWN_ALREADY,
@@ -180,11 +161,9 @@ static enum conclave_code withdraw(struct machine_context *context, const struct
     contest_set_add(&question->withdrawn, option);
     /* An outcome that was settled with this option may be open without it. */
     poll->early_close = false;
-    code = poll_note_save(context, poll->number, NOTE_WITHDRAWAL, item, &note);
-    if (code == CONCLAVE_OK) {
-        code = poll_save_changed(context, poll);
-    }
-    return code == CONCLAVE_OK ? event_emit(context, "option.withdrawn", &event) : code;
+    TRY(poll_note_save(context, poll->number, NOTE_WITHDRAWAL, item, &note));
+    TRY(poll_save_changed(context, poll));
+    return event_emit(context, "option.withdrawn", &event);
 }
 
 enum conclave_code poll_apply_withdraw(struct machine_context *context,
@@ -192,12 +171,8 @@ enum conclave_code poll_apply_withdraw(struct machine_context *context,
 {
     struct poll_withdraw_body body = {0};
     struct poll *poll = NULL;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = poll_hold(context, body.id, &poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_running(context, poll);
-    }
-    return code == CONCLAVE_OK ? withdraw(context, command, poll, &body) : code;
+    TRY(body_decode(context, command, &body));
+    TRY(poll_hold(context, body.id, &poll));
+    TRY(check_running(context, poll));
+    return withdraw(context, command, poll, &body);
 }

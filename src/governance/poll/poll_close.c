@@ -51,13 +51,8 @@ static enum conclave_code check_open(struct machine_context *context, const stru
 static enum conclave_code hold_open(struct machine_context *context, const struct command *command,
                                     struct slice id, struct poll **poll, bool *reached)
 {
-    enum conclave_code code = poll_hold(context, id, poll);
-    if (code == CONCLAVE_OK) {
-        code = straw_check_end(context, command, *poll);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_hold(context, id, poll));
+    TRY(straw_check_end(context, command, *poll));
     *reached = command->enactment != NULL &&
                ((*poll)->state != POLL_STATE_OPEN ||
                 context->head.time_ms > (*poll)->closes_at_ms || poll_awaits_trustees(*poll));
@@ -80,15 +75,13 @@ enum conclave_code poll_apply_close(struct machine_context *context, const struc
     struct poll_close_body body = {0};
     struct poll *poll;
     bool reached = false;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = hold_open(context, command, body.id, &poll, &reached);
+    TRY(body_decode(context, command, &body));
+    TRY(hold_open(context, command, body.id, &poll, &reached));
+    if (!reached && poll_is_hidden(poll)) {
+        TRY(hidden_check_close(context, poll));
     }
-    if (code == CONCLAVE_OK && !reached && poll_is_hidden(poll)) {
-        code = hidden_check_close(context, poll);
-    }
-    if (code != CONCLAVE_OK || reached) {
-        return code;
+    if (reached) {
+        return CONCLAVE_OK;
     }
     /* After the deadline, the leader is about to close the poll anyway. So it counts as closed by
      * its deadline, not by the chair. */
@@ -97,7 +90,7 @@ enum conclave_code poll_apply_close(struct machine_context *context, const struc
     buffer_init(&decisions, KV_VALUE_BYTES);
     const struct decision_end end = {.by = past ? POLL_BY_DEADLINE : POLL_BY_CHAIR,
                                      .author = past ? slice_of("", 0) : command->envelope->author};
-    code = close_poll(context, poll, &end, &decisions);
+    enum conclave_code code = close_poll(context, poll, &end, &decisions);
     if (code == CONCLAVE_OK) {
         codec_write_map(&context->result, 1);
         codec_write_text(&context->result, "decisions");
@@ -112,12 +105,10 @@ enum conclave_code poll_apply_cancel(struct machine_context *context, const stru
     struct poll_cancel_body body = {0};
     struct poll *poll;
     bool reached = false;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = hold_open(context, command, body.id, &poll, &reached);
-    }
-    if (code != CONCLAVE_OK || reached) {
-        return code;
+    TRY(body_decode(context, command, &body));
+    TRY(hold_open(context, command, body.id, &poll, &reached));
+    if (reached) {
+        return CONCLAVE_OK;
     }
     if ((poll_awaits_trustees(poll) || poll->hidden.round > 1) && !poll_waits(poll) &&
         !MUTANT(cancelled_after_close)) {
@@ -136,9 +127,7 @@ enum conclave_code poll_cancel_requested(struct machine_context *context, struct
                                          struct slice by, struct slice reason)
 {
     struct poll *poll;
-    enum conclave_code code = poll_hold(context, id, &poll);
-    if (code == CONCLAVE_OK) {
-        code = check_open(context, poll);
-    }
-    return code == CONCLAVE_OK ? cancel(context, poll, by, reason) : code;
+    TRY(poll_hold(context, id, &poll));
+    TRY(check_open(context, poll));
+    return cancel(context, poll, by, reason);
 }

@@ -303,13 +303,13 @@ enum conclave_code poll_save_carried(struct machine_context *context, const stru
     }
     struct key key;
     key_of_u32(&key, KEY_CARRIED, poll->number);
-    enum conclave_code code = store_put(context->transaction, &key, record);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
+    TRY(store_put(context->transaction, &key, record));
+    for (uint32_t i = 0; i < poll->question_count; i++) {
         if (poll->questions[i].option_count > 0) {
-            code = save_sums(context, poll, i, PART_CARRIED);
+            TRY(save_sums(context, poll, i, PART_CARRIED));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code load_carried(struct kv_transaction *transaction, struct poll *poll)
@@ -318,10 +318,7 @@ static enum conclave_code load_carried(struct kv_transaction *transaction, struc
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_CARRIED, poll->number);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     carried->heads = decode_u64(&decoder);
@@ -335,12 +332,12 @@ static enum conclave_code load_carried(struct kv_transaction *transaction, struc
     if (!decoder_done(&decoder) || version != CARRIED_VERSION) {
         return CONCLAVE_CORRUPT;
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
+    for (uint32_t i = 0; i < poll->question_count; i++) {
         if (poll->questions[i].option_count > 0) {
-            code = load_sums(transaction, poll, i, PART_CARRIED);
+            TRY(load_sums(transaction, poll, i, PART_CARRIED));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code poll_load_sums(struct kv_transaction *transaction, struct poll *poll)

@@ -32,15 +32,14 @@ enum conclave_code poll_draft_place(struct machine_context *context, struct slic
     struct key key;
     key_of_id(&key, KEY_POLL_ID, id);
     bool taken;
-    enum conclave_code code = store_has(context->transaction, &key, &taken);
-    if (code == CONCLAVE_OK && taken) {
+    TRY(store_has(context->transaction, &key, &taken));
+    if (taken) {
         return refuse(context, REFUSAL_POLL_EXISTS, .poll = id);
     }
-    if (code == CONCLAVE_OK && has_constitution(context) && !context->in_effect) {
-        code = effects_want_poll_id(context->transaction, id, &taken);
+    if (has_constitution(context) && !context->in_effect) {
+        TRY(effects_want_poll_id(context->transaction, id, &taken));
     }
-    return code == CONCLAVE_OK && taken ? refuse(context, REFUSAL_POLL_ID_RESERVED, .poll = id)
-                                        : code;
+    return taken ? refuse(context, REFUSAL_POLL_ID_RESERVED, .poll = id) : CONCLAVE_OK;
 }
 
 enum conclave_code poll_draft_times(struct machine_context *context, struct poll *poll,
@@ -81,9 +80,7 @@ static enum conclave_code attach_policy(struct machine_context *context, struct 
         return refuse(context, REFUSAL_QUESTION_POLICY_UNKNOWN, .question = question->id,
                       .policy = question->policy_id);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     question->policy = found.policy;
     question->policy_version = found.version;
     question->veto_label = POLL_NO_LABEL;
@@ -117,19 +114,14 @@ static enum conclave_code attach_proposal(struct machine_context *context,
                       .proposal = question->proposal);
     }
     bool supersedes = false;
-    if (code == CONCLAVE_OK && question->supersedes.size > 0) {
-        code = supersede_is_about(context->transaction, question->supersedes, question->proposal,
-                                  &supersedes);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(code);
+    if (question->supersedes.size > 0) {
+        TRY(supersede_is_about(context->transaction, question->supersedes, question->proposal,
+                               &supersedes));
     }
     bool may_be_put = false;
     if (context->head.state_version >= STATE_VERSION_4 && !has_constitution(context)) {
-        code = poll_may_ask_again(context->transaction, &proposal, &may_be_put);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+        TRY(poll_may_ask_again(context->transaction, &proposal, &may_be_put));
     }
     if (!may_be_put && !proposal_may_be_put(&proposal, supersedes)) {
         bool supersedable = context->head.state_version >= STATE_VERSION_4 &&
@@ -191,34 +183,28 @@ enum conclave_code poll_draft_question(struct machine_context *context, struct p
                                        .proposal = body->proposal,
                                        .policy_id = body->policy,
                                        .supersedes = body->supersedes};
-    enum conclave_code code = check_unique(context, poll, question);
-    if (code == CONCLAVE_OK) {
-        code = attach_policy(context, poll, question);
+    TRY(check_unique(context, poll, question));
+    TRY(attach_policy(context, poll, question));
+    TRY(draft_options(context, poll, question, body));
+    if (body->proposal.data != NULL) {
+        TRY(replace_check_own(context, body->proposal));
     }
-    if (code == CONCLAVE_OK) {
-        code = draft_options(context, poll, question, body);
+    if (body->supersedes.data != NULL) {
+        TRY(supersede_check(context, poll, question));
     }
-    if (code == CONCLAVE_OK && body->proposal.data != NULL) {
-        code = replace_check_own(context, body->proposal);
+    if (body->proposal.data != NULL) {
+        TRY(attach_proposal(context, question));
     }
-    if (code == CONCLAVE_OK && body->supersedes.data != NULL) {
-        code = supersede_check(context, poll, question);
-    }
-    if (code == CONCLAVE_OK && body->proposal.data != NULL) {
-        code = attach_proposal(context, question);
-    }
-    if (code == CONCLAVE_OK && question->title.size == 0) {
+    if (question->title.size == 0) {
         return refuse(context, REFUSAL_QUESTION_EMPTY, .question = question->id);
     }
-    if (code == CONCLAVE_OK) {
-        const struct policy *policy = &question->policy;
-        poll->early_close = (poll->question_count == 0 || poll->early_close) &&
-                            may_close_early(poll, question);
-        poll->min_open_ms = policy->min_open_ms > poll->min_open_ms ? policy->min_open_ms
-                                                                    : poll->min_open_ms;
-        poll->question_count++;
-    }
-    return code;
+    const struct policy *policy = &question->policy;
+    poll->early_close = (poll->question_count == 0 || poll->early_close) &&
+                        may_close_early(poll, question);
+    poll->min_open_ms = policy->min_open_ms > poll->min_open_ms ? policy->min_open_ms
+                                                                : poll->min_open_ms;
+    poll->question_count++;
+    return CONCLAVE_OK;
 }
 
 /* Refuses a roll that is too large for reading the affiliation of each voter. */
@@ -249,10 +235,9 @@ enum conclave_code poll_draft_roll(struct machine_context *context, struct poll 
     if (poll->pool == POLL_POOL_AMENDMENT && poll->roll_heads > LIMIT_READ_ROLL) {
         poll->delegation_steps = 0;
     }
-    if (code == CONCLAVE_OK) {
-        code = check_affiliations(context, poll);
-    }
-    return code == CONCLAVE_OK ? draft_check_roll(context, poll) : code;
+    TRY(code);
+    TRY(check_affiliations(context, poll));
+    return draft_check_roll(context, poll);
 }
 
 /* --- Writing --- */
@@ -262,11 +247,11 @@ enum conclave_code poll_draft_roll(struct machine_context *context, struct poll 
 static enum conclave_code write_subject(struct machine_context *context, const struct poll *poll,
                                         const struct poll_question *question)
 {
-    enum conclave_code code = poll->constitution > 0 ? CONCLAVE_OK
-                                                     : replace_claim(context, poll, question);
-    return code == CONCLAVE_OK && question->proposal.size > 0
-               ? proposal_put_to_vote(context, question->proposal, poll->id)
-               : code;
+    if (poll->constitution == 0) {
+        TRY(replace_claim(context, poll, question));
+    }
+    return question->proposal.size > 0 ? proposal_put_to_vote(context, question->proposal, poll->id)
+                                       : CONCLAVE_OK;
 }
 
 /* Updates the proposals that the poll asks about. Reserves the decisions that it may supersede, so
@@ -276,19 +261,12 @@ static enum conclave_code write_links(struct machine_context *context, const str
     for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
         struct poll_question subject;
-        enum conclave_code code = CONCLAVE_OK;
         if (question->supersedes.size > 0) {
-            code = supersede_claim(context, poll->id, question);
+            TRY(supersede_claim(context, poll->id, question));
         }
-        if (code == CONCLAVE_OK) {
-            code = write_subject(context, poll, question);
-        }
-        for (uint32_t option = 0;
-             code == CONCLAVE_OK && poll_next_option(poll, question, &option, &subject);) {
-            code = write_subject(context, poll, &subject);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
+        TRY(write_subject(context, poll, question));
+        for (uint32_t option = 0; poll_next_option(poll, question, &option, &subject);) {
+            TRY(write_subject(context, poll, &subject));
         }
     }
     return CONCLAVE_OK;
@@ -305,13 +283,8 @@ static enum conclave_code write_records(struct machine_context *context, struct 
     poll->state = POLL_STATE_OPEN;
     poll->due_ms = poll_regular_due(poll);
     context->head.open_polls++;
-    enum conclave_code code = poll_set_text_hash(context, poll);
-    if (code == CONCLAVE_OK) {
-        code = poll_clear_sums(poll);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_set_text_hash(context, poll));
+    TRY(poll_clear_sums(poll));
 
     /* The poll's slices still point into the store and the command. Encode and decode the poll, so
      * that they point into its own bytes. */
@@ -320,15 +293,10 @@ static enum conclave_code write_records(struct machine_context *context, struct 
     if (context->record.status != CONCLAVE_OK) {
         return context->record.status;
     }
-    code = poll_decode(poll, buffer_slice(&context->record));
-    if (code == CONCLAVE_OK) {
-        code = roll_draft_write(context, poll, roll);
-    }
-    if (code == CONCLAVE_OK && poll->metered) {
-        code = poll_meter_open(context, poll);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(poll_decode(poll, buffer_slice(&context->record)));
+    TRY(roll_draft_write(context, poll, roll));
+    if (poll->metered) {
+        TRY(poll_meter_open(context, poll));
     }
     poll->held = true;
     poll->dirty = true;
@@ -336,32 +304,20 @@ static enum conclave_code write_records(struct machine_context *context, struct 
     poll_encode(&context->record, poll);
     struct key key;
     key_of_u32(&key, KEY_POLL, poll->number);
-    code = store_put(context->transaction, &key, &context->record);
-    if (code == CONCLAVE_OK) {
-        key_of_id(&key, KEY_POLL_ID, poll->id);
-        code = store_put_u32(context->transaction, &key, poll->number);
-    }
-    if (code == CONCLAVE_OK) {
-        code = poll_put_state(context->transaction, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = poll_put_due(context->transaction, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = poll_pool_take(context, poll);
-    }
-    return code == CONCLAVE_OK ? poll_recent_put(context, poll) : code;
+    TRY(store_put(context->transaction, &key, &context->record));
+    key_of_id(&key, KEY_POLL_ID, poll->id);
+    TRY(store_put_u32(context->transaction, &key, poll->number));
+    TRY(poll_put_state(context->transaction, poll));
+    TRY(poll_put_due(context->transaction, poll));
+    TRY(poll_pool_take(context, poll));
+    return poll_recent_put(context, poll);
 }
 
 enum conclave_code poll_draft_write(struct machine_context *context, struct poll *poll,
                                     const struct roll_draft *roll)
 {
-    enum conclave_code code = write_records(context, poll, roll);
-    if (code == CONCLAVE_OK) {
-        code = write_links(context, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = event_poll_opened(context, poll->id, poll->title, poll->closes_at_ms);
-    }
-    return code == CONCLAVE_OK && poll_is_hidden(poll) ? hidden_begin(context, poll) : code;
+    TRY(write_records(context, poll, roll));
+    TRY(write_links(context, poll));
+    TRY(event_poll_opened(context, poll->id, poll->title, poll->closes_at_ms));
+    return poll_is_hidden(poll) ? hidden_begin(context, poll) : CONCLAVE_OK;
 }

@@ -10,12 +10,11 @@
  * when they were stored. */
 static enum conclave_code check_policies(struct machine_context *context, const struct poll *poll)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
+    for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
-        code = policy_check_feasibility(context, question->policy_id, &question->policy);
+        TRY(policy_check_feasibility(context, question->policy_id, &question->policy));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Experts --- */
@@ -164,9 +163,7 @@ enum conclave_code poll_check_feasibility(struct machine_context *context, const
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = check_policies(context, poll);
-    if (code == CONCLAVE_OK) {
-        code = check_experts(context, poll);
-    }
-    return code == CONCLAVE_OK ? check_ballot(context, poll) : code;
+    TRY(check_policies(context, poll));
+    TRY(check_experts(context, poll));
+    return check_ballot(context, poll);
 }

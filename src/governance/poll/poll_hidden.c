@@ -120,6 +120,6 @@ enum conclave_code poll_hidden_load(struct kv_transaction *transaction, struct s
         return CONCLAVE_NOT_FOUND;
     }
     key_of_id(&key, KEY_HIDDEN, id);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK && !decode(value, hidden) ? CONCLAVE_CORRUPT : code;
+    TRY(store_get(transaction, &key, &value));
+    return !decode(value, hidden) ? CONCLAVE_CORRUPT : CONCLAVE_OK;
 }

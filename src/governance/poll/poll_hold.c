@@ -25,8 +25,8 @@ enum conclave_code poll_move_state(struct kv_transaction *transaction, const str
     key_begin(&key, KEY_POLL_STATE);
     key_u8(&key, (uint8_t)was);
     key_bytes(&key, poll->id);
-    enum conclave_code code = store_remove(transaction, &key);
-    return code == CONCLAVE_OK ? poll_put_state(transaction, poll) : code;
+    TRY(store_remove(transaction, &key));
+    return poll_put_state(transaction, poll);
 }
 
 static void due_key(struct key *key, uint64_t due_ms, uint32_t number)
@@ -109,9 +109,9 @@ enum conclave_code poll_let_wait(struct machine_context *context, struct slice i
     }
     struct key key;
     due_key(&key, due_ms, number);
-    code = store_remove(context->transaction, &key);
+    TRY(store_remove(context->transaction, &key));
     due_key(&key, POLL_DUE_NEVER, number);
-    return code == CONCLAVE_OK ? kv_put(context->transaction, key_slice(&key), id) : code;
+    return kv_put(context->transaction, key_slice(&key), id);
 }
 
 /* Sets the due time of a loaded poll to POLL_DUE_NEVER if its closing was set aside. poll_let_wait
@@ -137,12 +137,10 @@ enum conclave_code poll_hold_number(struct machine_context *context, uint32_t nu
         context->parts->uses_poll = true;
         return CONCLAVE_OK;
     }
-    enum conclave_code code = poll_flush(context);
-    if (code == CONCLAVE_OK) {
-        context->parts->uses_poll = true;
-        code = poll_load(context->transaction, number, held);
-    }
-    return code == CONCLAVE_OK ? note_waiting(context->transaction, held) : code;
+    TRY(poll_flush(context));
+    context->parts->uses_poll = true;
+    TRY(poll_load(context->transaction, number, held));
+    return note_waiting(context->transaction, held);
 }
 
 enum conclave_code poll_hold(struct machine_context *context, struct slice id, struct poll **poll)
@@ -215,14 +213,14 @@ static enum conclave_code write_progress(struct machine_context *context, struct
     poll_encode_progress(&context->record, poll);
     struct key key;
     key_of_u32(&key, KEY_PROGRESS, poll->number);
-    enum conclave_code code = store_put(context->transaction, &key, &context->record);
-    if (code == CONCLAVE_OK && poll_is_hidden(poll)) {
-        code = poll_hidden_save(context, poll);
+    TRY(store_put(context->transaction, &key, &context->record));
+    if (poll_is_hidden(poll)) {
+        TRY(poll_hidden_save(context, poll));
     }
-    if (code == CONCLAVE_OK && poll->metered) {
-        code = meters_save(context, poll);
+    if (poll->metered) {
+        TRY(meters_save(context, poll));
     }
-    return code == CONCLAVE_OK ? poll_save_sums(context, poll) : code;
+    return poll_save_sums(context, poll);
 }
 
 static enum conclave_code save(struct machine_context *context, struct poll *poll)
@@ -256,12 +254,9 @@ enum conclave_code poll_flush(struct machine_context *context)
     if (!parts->uses_poll && parts->unsaved.kind == PART_COMMAND) {
         parts->current = parts->unsaved;
     }
-    enum conclave_code code =
-        SEEDED_FAULT("saving", context->poll->id, context->transaction, &context->refusals);
-    code = code == CONCLAVE_OK ? save(context, context->poll) : code;
-    if (code == CONCLAVE_OK) {
-        parts->current = current;
-        parts->unsaved = (struct part){.kind = PART_ENTRY};
-    }
-    return code;
+    TRY(SEEDED_FAULT("saving", context->poll->id, context->transaction, &context->refusals));
+    TRY(save(context, context->poll));
+    parts->current = current;
+    parts->unsaved = (struct part){.kind = PART_ENTRY};
+    return CONCLAVE_OK;
 }

@@ -68,14 +68,9 @@ static enum conclave_code change_cast(struct machine_context *context, struct po
         change_cells(meter, NULL, voter, marks, adds);
         return CONCLAVE_OK;
     }
-    enum conclave_code code = affiliation_load(context->transaction, voter->member,
-                                               meter->affiliation_moment, &affiliation);
-    if (code == CONCLAVE_OK) {
-        code = meter_share_load(context->transaction, poll, question, affiliation.number, &share);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(affiliation_load(context->transaction, voter->member, meter->affiliation_moment,
+                         &affiliation));
+    TRY(meter_share_load(context->transaction, poll, question, affiliation.number, &share));
     change_cells(meter, &share, voter, marks, adds);
     return meter_share_save(context, poll, question, affiliation.number, &share);
 }
@@ -85,15 +80,14 @@ enum conclave_code poll_meter_answers(struct machine_context *context, struct po
                                       bool adds)
 {
     struct voter_marks marks;
-    enum conclave_code code = CONCLAVE_OK;
     ASSERT(poll->metered);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
+    for (uint32_t i = 0; i < poll->question_count; i++) {
         if (ballot->answers[i].choice != TALLY_NONE) {
             mark_answer(poll, i, ballot, &marks);
-            code = change_cast(context, poll, i, voter, &marks, adds);
+            TRY(change_cast(context, poll, i, voter, &marks, adds));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Presence --- */
@@ -102,14 +96,13 @@ static enum conclave_code change_present(struct machine_context *context, struct
                                          const struct roll_voter *voter, bool adds)
 {
     struct voter_marks marks = {0};
-    enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
         marks.options[i].of[MEASURE_PRESENT] = 1;
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
-        code = change_cast(context, poll, i, voter, &marks, adds);
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        TRY(change_cast(context, poll, i, voter, &marks, adds));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code poll_meter_voter(struct machine_context *context, struct poll *poll,
@@ -117,10 +110,8 @@ enum conclave_code poll_meter_voter(struct machine_context *context, struct poll
 {
     bool attends = false;
     ASSERT(poll->metered);
-    enum conclave_code code = meter_attends(context->transaction, poll, voter->member, &attends);
-    return code == CONCLAVE_OK && voter->elector && !attends
-               ? change_present(context, poll, voter, adds)
-               : code;
+    TRY(meter_attends(context->transaction, poll, voter->member, &attends));
+    return voter->elector && !attends ? change_present(context, poll, voter, adds) : CONCLAVE_OK;
 }
 
 bool poll_meter_counts_present(const struct poll *poll)
@@ -152,12 +143,9 @@ enum conclave_code poll_meter_attend(struct machine_context *context, struct pol
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     key_of_u32_u32(&ballot, KEY_BALLOT, poll->number, member);
-    code = store_has(context->transaction, &ballot, &has_voted);
-    if (code == CONCLAVE_OK) {
-        code = meter_set_attends(context->transaction, poll, member, attends);
-    }
-    return code == CONCLAVE_OK && !has_voted ? change_present(context, poll, &voter, attends)
-                                             : code;
+    TRY(store_has(context->transaction, &ballot, &has_voted));
+    TRY(meter_set_attends(context->transaction, poll, member, attends));
+    return !has_voted ? change_present(context, poll, &voter, attends) : CONCLAVE_OK;
 }
 
 /* --- Carried and secret votes --- */

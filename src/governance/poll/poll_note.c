@@ -53,9 +53,9 @@ enum conclave_code poll_statement_count(struct kv_transaction *transaction, uint
         struct key key;
         bool exists;
         note_key(&key, poll, NOTE_STATEMENT, poll_statement_item(question, *count));
-        enum conclave_code code = store_has(transaction, &key, &exists);
-        if (code != CONCLAVE_OK || !exists) {
-            return code;
+        TRY(store_has(transaction, &key, &exists));
+        if (!exists) {
+            return CONCLAVE_OK;
         }
     }
     return CONCLAVE_OK;
@@ -86,17 +86,17 @@ enum conclave_code poll_notes_open(struct machine_context *context, const struct
 {
     const msgpack_object *questions = query_map_value(body, "questions");
     ASSERT(questions != NULL && questions->via.array.size == poll->question_count);
-    enum conclave_code code = save_description(context, poll, NOTE_DESCRIPTION, 0, body);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
+    TRY(save_description(context, poll, NOTE_DESCRIPTION, 0, body));
+    for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
         const msgpack_object *options = query_map_value(&questions->via.array.ptr[i], "options");
-        for (uint32_t j = 0; code == CONCLAVE_OK && j < question->option_count; j++) {
+        for (uint32_t j = 0; j < question->option_count; j++) {
             ASSERT(options != NULL);
-            code = save_description(context, poll, NOTE_OPTION, question->first_option + j,
-                                    &options->via.array.ptr[j]);
+            TRY(save_description(context, poll, NOTE_OPTION, question->first_option + j,
+                                 &options->via.array.ptr[j]));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Answers --- */
@@ -139,24 +139,25 @@ enum conclave_code poll_notes_write(const struct query *query, const struct poll
         codec_write_array(pairs, poll->extensions);
         ++*count;
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->extensions; i++) {
-        code = write_note(query, poll->number, NOTE_EXTENSION, i, "reason", pairs);
+    TRY(code);
+    for (uint32_t i = 0; i < poll->extensions; i++) {
+        TRY(write_note(query, poll->number, NOTE_EXTENSION, i, "reason", pairs));
     }
-    return code == CONCLAVE_OK ? pairs->status : code;
+    return pairs->status;
 }
 
 enum conclave_code poll_options_write(const struct query *query, const struct poll *poll,
                                       const struct poll_question *question, struct buffer *buffer)
 {
-    enum conclave_code code = CONCLAVE_OK;
     codec_write_text(buffer, "options");
     codec_write_array(buffer, question->option_count);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < question->option_count; i++) {
+    for (uint32_t i = 0; i < question->option_count; i++) {
         const struct poll_option *option = &poll_options(poll, question)[i];
         uint32_t item = question->first_option + i;
         bool withdrawn = contest_set_has(&question->withdrawn, i);
         struct poll_note note;
-        code = poll_note_load(query->transaction, poll->number, NOTE_OPTION, item, &note);
+        enum conclave_code code =
+            poll_note_load(query->transaction, poll->number, NOTE_OPTION, item, &note);
         /* Only an open poll shows these, because many decisions must fit into one page. */
         bool has_effects = poll_has_slate(question) && poll->state == POLL_STATE_OPEN &&
                            note.member.size == 0;
@@ -177,15 +178,16 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
             codec_write_text(buffer, "conditions");
             condition_list_write(buffer, &option->conditions, CONDITION_OF_VOTE);
         }
-        if (code == CONCLAVE_OK && has_effects) {
-            code = option_write_effects(query, option, question->proposal, buffer);
+        TRY(code);
+        if (has_effects) {
+            TRY(option_write_effects(query, option, question->proposal, buffer));
         }
-        if (code == CONCLAVE_OK && withdrawn) {
+        if (withdrawn) {
             codec_write_text(buffer, "withdrawn");
-            code = write_note(query, poll->number, NOTE_WITHDRAWAL, item, "reason", buffer);
+            TRY(write_note(query, poll->number, NOTE_WITHDRAWAL, item, "reason", buffer));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code poll_statements_write(const struct query *query, uint32_t poll,

@@ -65,14 +65,9 @@ static enum conclave_code parse_imported(struct machine_context *context,
         {"sha256", CODEC_BYTES, true, offsetof(struct imported_body, sha256), 0, 0},
     };
     struct imported_body body = {0};
-    enum conclave_code code = codec_decode_map(imported, fields, sizeof fields / sizeof fields[0],
-                                               true, &body, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "imported.source", body.source, 1, LIMIT_TITLE_BYTES);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(imported, fields, sizeof fields / sizeof fields[0], true, &body,
+                         &context->error));
+    TRY(check_text(context, "imported.source", body.source, 1, LIMIT_TITLE_BYTES));
     if (body.sha256.size != POLL_SHA256_BYTES) {
         return refuse(context, REFUSAL_IMPORTED_SHA256_SIZE, .got = body.sha256.size);
     }
@@ -99,23 +94,15 @@ static enum conclave_code parse_question(struct machine_context *context, const 
     };
     struct poll_draft_question body = {.winners = UINT64_MAX};
     size_t field_count = count_fields(context, sizeof fields / sizeof fields[0], 4);
-    enum conclave_code code =
-        codec_decode_map(map, fields, field_count, true, &body, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_id(context, field_name(context, "questions.id", "the question's id"), body.id);
+    TRY(codec_decode_map(map, fields, field_count, true, &body, &context->error));
+    TRY(check_id(context, field_name(context, "questions.id", "the question's id"), body.id));
+    TRY(check_text(context, field_name(context, "questions.title", "the question's title"),
+                   body.title, 0, LIMIT_TITLE_BYTES));
+    if (body.proposal.data != NULL && !MUTANT(straw_poll_decides)) {
+        TRY(straw_refuse_field(context, "questions.proposal"));
     }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, field_name(context, "questions.title", "the question's title"),
-                          body.title, 0, LIMIT_TITLE_BYTES);
-    }
-    if (code == CONCLAVE_OK && body.proposal.data != NULL && !MUTANT(straw_poll_decides)) {
-        code = straw_refuse_field(context, "questions.proposal");
-    }
-    if (code == CONCLAVE_OK && body.supersedes.data != NULL) {
-        code = straw_refuse_field(context, "questions.supersedes");
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (body.supersedes.data != NULL) {
+        TRY(straw_refuse_field(context, "questions.supersedes"));
     }
     return poll_draft_question(context, poll, &body);
 }
@@ -135,10 +122,7 @@ static enum conclave_code parse_questions(struct machine_context *context,
         return refuse(context, REFUSAL_QUESTIONS_TOO_MANY, .got = count, .limit = LIMIT_QUESTIONS);
     }
     for (uint32_t i = 0; i < count; i++) {
-        enum conclave_code code = parse_question(context, &items[i], poll);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(parse_question(context, &items[i], poll));
     }
     return CONCLAVE_OK;
 }
@@ -155,10 +139,9 @@ static enum conclave_code parse_delegation(struct machine_context *context,
     if (body->delegation == NULL) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = poll_read_delegation(
-        context, body->delegation, &poll->delegation_steps, &poll->delegation_quorum);
-    return code == CONCLAVE_OK && poll->imported ? refuse(context, REFUSAL_DELEGATION_IMPORTED)
-                                                 : code;
+    TRY(poll_read_delegation(context, body->delegation, &poll->delegation_steps,
+                             &poll->delegation_quorum));
+    return poll->imported ? refuse(context, REFUSAL_DELEGATION_IMPORTED) : CONCLAVE_OK;
 }
 
 /* Reads the classes or groups that may vote. */
@@ -168,16 +151,14 @@ static enum conclave_code parse_electorate(struct machine_context *context,
     if (classes == NULL) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        labels_parse(context, "classes", classes, LIMIT_CLASSES, &poll->electorate);
-    if (code == CONCLAVE_OK && poll->electorate.count == 0) {
+    TRY(labels_parse(context, "classes", classes, LIMIT_CLASSES, &poll->electorate));
+    if (poll->electorate.count == 0) {
         return refuse(context, REFUSAL_CLASSES_EMPTY);
     }
-    if (code == CONCLAVE_OK && has_constitution(context) &&
-        labels_have(&poll->electorate, slice_of_text(GROUP_MEMBERS))) {
+    if (has_constitution(context) && labels_have(&poll->electorate, slice_of_text(GROUP_MEMBERS))) {
         poll->electorate.count = 0;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Reads an optional number. `number` is 0 if it is missing. */
@@ -228,8 +209,8 @@ static enum conclave_code check_straw(struct machine_context *context,
         return refuse(context, REFUSAL_POLL_IMPORT_BOUND);
     }
     poll->pool = command->enactment == NULL ? POLL_POOL_STRAW : POLL_POOL_COMMON;
-    enum conclave_code code = parse_electorate(context, body->classes, poll);
-    return code == CONCLAVE_OK ? straw_check_open(context, command, poll) : code;
+    TRY(parse_electorate(context, body->classes, poll));
+    return straw_check_open(context, command, poll);
 }
 
 static enum conclave_code parse_body(struct machine_context *context, const struct command *command,
@@ -334,27 +315,19 @@ static void write_result(struct machine_context *context, const struct poll *pol
 
 enum conclave_code poll_apply_open(struct machine_context *context, const struct command *command)
 {
-    enum conclave_code code = poll_flush(context);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_flush(context));
     struct poll *poll = context->poll;
     poll_clear(poll);
     struct roll_draft roll;
     roll_draft_open(&roll);
-    code = parse_poll(context, command, poll, &roll);
+    enum conclave_code code = parse_poll(context, command, poll, &roll);
     if (code == CONCLAVE_OK) {
         code = poll_draft_write(context, poll, &roll);
     }
     roll_draft_close(&roll);
-    if (code == CONCLAVE_OK) {
-        code = poll_notes_open(context, poll, command->envelope->body);
-    }
-    if (code == CONCLAVE_OK) {
-        code = straw_opened(context, command, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        write_result(context, poll);
-    }
-    return code;
+    TRY(code);
+    TRY(poll_notes_open(context, poll, command->envelope->body));
+    TRY(straw_opened(context, command, poll));
+    write_result(context, poll);
+    return CONCLAVE_OK;
 }

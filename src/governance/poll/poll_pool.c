@@ -28,20 +28,15 @@ enum conclave_code poll_pool_has_place(const struct machine_context *context, en
     if (pool == POLL_POOL_STRAW || pool == POLL_POOL_APPLICATION) {
         struct key key;
         uint32_t count;
-        enum conclave_code code = load_count(context->transaction, pool, &key, &count);
-        if (code != CONCLAVE_OK ||
-            count >= (pool == POLL_POOL_STRAW ? STRAW_PLACES : APPLICATION_PLACES)) {
-            return code;
+        TRY(load_count(context->transaction, pool, &key, &count));
+        if (count >= (pool == POLL_POOL_STRAW ? STRAW_PLACES : APPLICATION_PLACES)) {
+            return CONCLAVE_OK;
         }
     }
     for (int kept = POLL_POOL_AMENDMENT; kept <= POLL_POOL_ELECTION; kept++) {
         struct key key;
         uint32_t count;
-        enum conclave_code code =
-            load_count(context->transaction, (enum poll_pool)kept, &key, &count);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(load_count(context->transaction, (enum poll_pool)kept, &key, &count));
         common -= count < LIMIT_KEPT_POLLS ? count : LIMIT_KEPT_POLLS;
         has_kept = has_kept || (kept == (int)pool && count < LIMIT_KEPT_POLLS);
     }
@@ -78,9 +73,9 @@ static enum conclave_code count_poll(struct machine_context *context, enum poll_
     if (pool == POLL_POOL_COMMON) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = load_count(context->transaction, pool, &key, &count);
-    if (code != CONCLAVE_OK || (!opens && count == 0)) {
-        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    TRY(load_count(context->transaction, pool, &key, &count));
+    if (!opens && count == 0) {
+        return CONCLAVE_CORRUPT;
     }
     return store_put_u32(context->transaction, &key, opens ? count + 1 : count - 1);
 }
@@ -93,11 +88,9 @@ enum conclave_code poll_pool_take(struct machine_context *context, const struct 
 enum conclave_code poll_pool_release(struct machine_context *context, const struct poll *poll)
 {
     bool wait = false;
-    enum conclave_code code = count_poll(context, poll->pool, false);
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = votes_wait(context->transaction, POLL_POOL_APPLICATION, &wait);
+    TRY(count_poll(context, poll->pool, false));
+    if (has_constitution(context)) {
+        TRY(votes_wait(context->transaction, POLL_POOL_APPLICATION, &wait));
     }
-    return code == CONCLAVE_OK && wait
-               ? timer_set(context, context->head.time_ms - 1, TIMER_VOTES, 0)
-               : code;
+    return wait ? timer_set(context, context->head.time_ms - 1, TIMER_VOTES, 0) : CONCLAVE_OK;
 }

@@ -18,15 +18,15 @@ enum conclave_code poll_recent_put(struct machine_context *context, const struct
                                 .ended = true,
                                 .time_ms = poll->closed_at_ms,
                                 .number = poll->number};
-    enum conclave_code code = recent_put(context, &open, &ended);
+    TRY(recent_put(context, &open, &ended));
     ended.list = RECENT_DECISIONS;
     ended.group = 0;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
+    for (uint32_t i = 0; i < poll->question_count; i++) {
         uint8_t id[SUPERSEDE_ID_BYTES];
         ended.id = supersede_id(poll->id, poll->questions[i].id, id);
-        code = recent_put(context, NULL, &ended);
+        TRY(recent_put(context, NULL, &ended));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code poll_recent_begin(struct machine_context *context)

@@ -50,16 +50,9 @@ static enum conclave_code draft(struct machine_context *context, const struct po
                                                  .policy = request->policy,
                                                  .winners = UINT64_MAX,
                                                  .choice = request->choice};
-    enum conclave_code code = poll_draft_times(context, poll, request->open_for_ms);
-    if (code == CONCLAVE_OK) {
-        code = poll_draft_question(context, poll, &question);
-    }
-    if (code == CONCLAVE_OK) {
-        code = replace_check(context, poll);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_draft_times(context, poll, request->open_for_ms));
+    TRY(poll_draft_question(context, poll, &question));
+    TRY(replace_check(context, poll));
     if (request->classes != NULL && !MUTANT(track_classes_ignored)) {
         poll->electorate = *request->classes;
     }
@@ -78,24 +71,21 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     }
     poll->id = id;
     poll->title = poll->questions[0].title;
-    code = poll_draft_roll(context, poll, roll);
-    if (code == CONCLAVE_OK) {
-        code = hidden_draft(context, poll, roll, &request->hiding);
-    }
-    return code == CONCLAVE_OK ? poll_check_feasibility(context, poll) : code;
+    TRY(poll_draft_roll(context, poll, roll));
+    TRY(hidden_draft(context, poll, roll, &request->hiding));
+    return poll_check_feasibility(context, poll);
 }
 
 static enum conclave_code note_candidates(struct machine_context *context,
                                           const struct poll_choice *choice)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < choice->count; i++) {
+    for (uint32_t i = 0; i < choice->count; i++) {
         const struct poll_note note = {.member = choice->candidates[i], .text = slice_of("", 0)};
         if (note.member.size > 0) {
-            code = poll_note_save(context, context->poll->number, NOTE_OPTION, i, &note);
+            TRY(poll_note_save(context, context->poll->number, NOTE_OPTION, i, &note));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Opens the poll as context->poll, which is empty. */
@@ -112,10 +102,11 @@ static enum conclave_code open_current(struct machine_context *context,
         code = note_candidates(context, request->choice);
     }
     roll_draft_close(&roll);
-    if (code == CONCLAVE_OK && request->sitting != NULL) {
-        code = attendance_count(context, request->sitting, context->poll);
+    TRY(code);
+    if (request->sitting != NULL) {
+        TRY(attendance_count(context, request->sitting, context->poll));
     }
-    return code == CONCLAVE_OK ? poll_flush(context) : code;
+    return poll_flush(context);
 }
 
 enum conclave_code poll_request_waits(struct machine_context *context,
@@ -146,10 +137,9 @@ static enum conclave_code check_place(struct machine_context *context,
 {
     if (has_constitution(context)) {
         bool has_place;
-        enum conclave_code code = poll_pool_has_place(context, request->pool, &has_place);
-        return code == CONCLAVE_OK && !has_place
-                   ? refuse(context, REFUSAL_POLLS_FULL, .limit = context->head.open_polls)
-                   : code;
+        TRY(poll_pool_has_place(context, request->pool, &has_place));
+        return !has_place ? refuse(context, REFUSAL_POLLS_FULL, .limit = context->head.open_polls)
+                          : CONCLAVE_OK;
     }
     ASSERT(request->pool == POLL_POOL_COMMON && request->recused == 0 && request->call <= 1);
     if (context->head.state_version >= STATE_VERSION_5 && !request->by_chair &&
@@ -164,13 +154,8 @@ enum conclave_code poll_open_requested(struct machine_context *context,
                                        uint8_t id[LIMIT_ID_BYTES], size_t *id_size)
 {
     ASSERT(context->head.state_version >= STATE_VERSION_4);
-    enum conclave_code code = check_place(context, request);
-    if (code == CONCLAVE_OK) {
-        code = choose_id(context, request->proposal, id, id_size);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_place(context, request));
+    TRY(choose_id(context, request->proposal, id, id_size));
     /* The caller may be in the middle of closing context->poll, so open the new poll in a temporary
      * struct. */
     struct poll *current = context->poll;
@@ -179,7 +164,7 @@ enum conclave_code poll_open_requested(struct machine_context *context,
         context->poll = current;
         return CONCLAVE_NO_MEMORY;
     }
-    code = open_current(context, request, slice_of(id, *id_size));
+    enum conclave_code code = open_current(context, request, slice_of(id, *id_size));
     poll_free(context->poll);
     context->poll = current;
     return code;

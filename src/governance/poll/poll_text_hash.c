@@ -58,13 +58,12 @@ enum conclave_code poll_set_text_hash(struct machine_context *context, struct po
     codec_write_bytes(buffer, slice_of(context->cluster_id, ENVELOPE_CLUSTER_BYTES));
     codec_write_string(buffer, poll->id);
     codec_write_array(buffer, poll->question_count);
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
-        code = write_question(context, poll, &poll->questions[i], buffer);
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        TRY(write_question(context, poll, &poll->questions[i], buffer));
     }
-    if (code == CONCLAVE_OK && buffer->status == CONCLAVE_OK) {
+    if (buffer->status == CONCLAVE_OK) {
         auth_sha256(buffer_slice(buffer), poll->asked);
         poll->has_asked = true;
     }
-    return code == CONCLAVE_OK ? buffer->status : code;
+    return buffer->status;
 }

@@ -272,11 +272,7 @@ static enum conclave_code texts_open(const struct query *query, const struct pol
     if (query->log == NULL || ballot_is_hidden(ballot)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        query_command(query, ballot->index, ballot->position, &texts->bytes, &texts->envelope);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_command(query, ballot->index, ballot->position, &texts->bytes, &texts->envelope));
     texts->has_envelope = true;
     if (!poll_is_hidden(poll)) {
         texts->answers = query_map_value(texts->envelope.body, "answers");
@@ -284,7 +280,8 @@ static enum conclave_code texts_open(const struct query *query, const struct pol
         texts->imported = query_map_value(texts->envelope.body, "imported");
         return CONCLAVE_OK;
     }
-    code = unseal_command(&poll->hidden, &texts->envelope, round, &texts->sealed);
+    enum conclave_code code =
+        unseal_command(&poll->hidden, &texts->envelope, round, &texts->sealed);
     texts->answers = texts->sealed.answers;
     texts->by = texts->sealed.by;
     return code == CONCLAVE_BAD_VALUE ? CONCLAVE_CORRUPT : code;
@@ -439,10 +436,7 @@ static enum conclave_code refuse_missing(const struct query *query,
         return code;
     }
     struct slice why_void;
-    code = box_load_void(query->transaction, poll->number, number, &why_void);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(box_load_void(query->transaction, poll->number, number, &why_void));
     if (carried.delegate == 0 && why_void.size > 0) {
         return query_refuse(query, CONCLAVE_NOT_FOUND,
                             "member \"%.*s\" has no ballot in poll \"%.*s\": it was void (%.*s)",
@@ -454,14 +448,12 @@ static enum conclave_code refuse_missing(const struct query *query,
                             "member \"%.*s\" has no ballot in poll \"%.*s\"",
                             TEXT_ARGUMENTS(params->member), TEXT_ARGUMENTS(params->poll));
     }
-    code = member_load(query->transaction, carried.delegate, &delegate);
-    return code == CONCLAVE_OK
-               ? query_refuse(query, CONCLAVE_NOT_FOUND,
-                              "member \"%.*s\" has no ballot in poll \"%.*s\": the ballot of their "
-                              "delegate \"%.*s\" counts for them",
-                              TEXT_ARGUMENTS(params->member), TEXT_ARGUMENTS(params->poll),
-                              TEXT_ARGUMENTS(delegate.id))
-               : code;
+    TRY(member_load(query->transaction, carried.delegate, &delegate));
+    return query_refuse(query, CONCLAVE_NOT_FOUND,
+                        "member \"%.*s\" has no ballot in poll \"%.*s\": the ballot of their "
+                        "delegate \"%.*s\" counts for them",
+                        TEXT_ARGUMENTS(params->member), TEXT_ARGUMENTS(params->poll),
+                        TEXT_ARGUMENTS(delegate.id));
 }
 
 static enum conclave_code get_ballot(const struct query *query,
@@ -469,35 +461,25 @@ static enum conclave_code get_ballot(const struct query *query,
 {
     uint32_t member;
     struct ballot ballot;
-    enum conclave_code code = query_load_poll(query, params->poll, poll);
-    if (code == CONCLAVE_OK) {
-        code = query_member_number(query, params->member, &member);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = ballot_load(query->transaction, poll->number, member, &ballot);
+    TRY(query_load_poll(query, params->poll, poll));
+    TRY(query_member_number(query, params->member, &member));
+    enum conclave_code code = ballot_load(query->transaction, poll->number, member, &ballot);
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse_missing(query, params, poll, member);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     return write_ballot(query, query->answer, poll, member, &ballot);
 }
 
 enum conclave_code query_ballot_get(const struct query *query)
 {
     struct ballot_get_params params;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     struct poll *poll = poll_new();
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    code = get_ballot(query, &params, poll);
+    enum conclave_code code = get_ballot(query, &params, poll);
     poll_free(poll);
     return code;
 }
@@ -514,37 +496,32 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     struct listing *listing = context;
     struct ballot ballot;
     struct member voter;
-    enum conclave_code code = member.size == 4 ? ballot_decode(value, &ballot) : CONCLAVE_CORRUPT;
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (member.size != 4) {
+        return CONCLAVE_CORRUPT;
     }
+    TRY(ballot_decode(value, &ballot));
     if (ballot.time_ms >= listing->since_ms && ballot.time_ms < listing->until_ms) {
         return write_ballot(query, item, listing->poll, load_be32(member.data), &ballot);
     }
-    code = member_load(query->transaction, load_be32(member.data), &voter);
-    if (code == CONCLAVE_OK) {
-        buffer_clear(&listing->seen);
-        buffer_append(&listing->seen, voter.id.data, voter.id.size);
-    }
-    return code;
+    TRY(member_load(query->transaction, load_be32(member.data), &voter));
+    buffer_clear(&listing->seen);
+    buffer_append(&listing->seen, voter.id.data, voter.id.size);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_ballot_list(const struct query *query)
 {
     struct ballot_list_params params;
     uint32_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && params.after.size > 0) {
-        code = query_member_number(query, params.after, &after);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(query_decode(query, &params));
+    if (params.after.size > 0) {
+        TRY(query_member_number(query, params.after, &after));
     }
     struct poll *poll = poll_new();
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    code = query_load_poll(query, params.poll, poll);
+    enum conclave_code code = query_load_poll(query, params.poll, poll);
     if (code == CONCLAVE_OK) {
         struct key prefix;
         struct key from;

@@ -326,17 +326,16 @@ static enum conclave_code write_carriers(const struct query *query, struct buffe
     }
     codec_write_text(buffer, "carriers");
     codec_write_array(buffer, count);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
+    TRY(code);
+    for (uint32_t i = 0; i < count; i++) {
         struct member member;
-        code = member_load(query->transaction, carriers[i].member, &member);
-        if (code == CONCLAVE_OK) {
-            codec_write_map(buffer, 3);
-            pair_string(buffer, "member", member.id);
-            pair_u64(buffer, "heads", carriers[i].heads);
-            pair_u64(buffer, "weight", carriers[i].weight);
-        }
+        TRY(member_load(query->transaction, carriers[i].member, &member));
+        codec_write_map(buffer, 3);
+        pair_string(buffer, "member", member.id);
+        pair_u64(buffer, "heads", carriers[i].heads);
+        pair_u64(buffer, "weight", carriers[i].weight);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_write_delegation(const struct query *query, struct buffer *buffer,

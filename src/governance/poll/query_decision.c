@@ -37,10 +37,7 @@ static enum conclave_code write_changes(const struct query *query, struct buffer
     codec_write_array(buffer, count);
     for (uint32_t i = 0; i < count; i++) {
         struct member member;
-        code = member_load(query->transaction, changes[i].member, &member);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(member_load(query->transaction, changes[i].member, &member));
         codec_write_map(buffer, 3);
         pair_string(buffer, "member", member.id);
         pair_text(buffer, "what", roll_change_name(changes[i].kind));
@@ -84,13 +81,8 @@ static enum conclave_code write_links(const struct query *query, struct buffer *
                                       struct slice id, struct slice proposal)
 {
     struct supersede_links links;
-    enum conclave_code code = supersede_load(query->transaction, id, &links);
-    if (code == CONCLAVE_OK) {
-        code = drop_link_from_elsewhere(query, proposal, &links);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(supersede_load(query->transaction, id, &links));
+    TRY(drop_link_from_elsewhere(query, proposal, &links));
     pair_string_or_nil(buffer, "superseded_by", links.superseded_by);
     codec_write_text(buffer, "upheld_by");
     codec_write_array(buffer, links.upheld_count);
@@ -138,34 +130,26 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     memcpy(id + poll->id.size + 1, question->id.data, question->id.size);
     pair_string(buffer, "id", slice_of(id, size));
     pair_text(buffer, "outcome", tally_outcome_name(decision->verdict.outcome));
-    enum conclave_code code = decision_write_text(buffer, decision, poll, query->wording);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(decision_write_text(buffer, decision, poll, query->wording));
     codec_write_text(buffer, "tally");
-    code = query_write_tally(query, buffer, poll, decision->question);
+    enum conclave_code code = query_write_tally(query, buffer, poll, decision->question);
     pair_u64(buffer, "index", decision->index);
     pair_u64(buffer, "time", decision->time_ms);
     pair_string(buffer, "reason", poll->reason);
     query_write_early(buffer, poll);
-    if (code == CONCLAVE_OK) {
-        code = query_write_delegation(query, buffer, poll);
-    }
+    TRY(code);
+    TRY(query_write_delegation(query, buffer, poll));
     struct poll_question subject;
     bool is_chosen;
-    if (code == CONCLAVE_OK) {
-        code = poll_find_chosen(query->transaction, poll, decision->question, &subject, &is_chosen);
+    TRY(poll_find_chosen(query->transaction, poll, decision->question, &subject, &is_chosen));
+    TRY(write_links(query, buffer, slice_of(id, size), subject.proposal));
+    if (poll->constitution > 0) {
+        TRY(write_binding(query, buffer, poll, slice_of(id, size)));
     }
-    if (code == CONCLAVE_OK) {
-        code = write_links(query, buffer, slice_of(id, size), subject.proposal);
+    if (poll_is_hidden(poll)) {
+        TRY(query_write_hidden_decision(query, buffer, poll, decision->question));
     }
-    if (code == CONCLAVE_OK && poll->constitution > 0) {
-        code = write_binding(query, buffer, poll, slice_of(id, size));
-    }
-    if (code == CONCLAVE_OK && poll_is_hidden(poll)) {
-        code = query_write_hidden_decision(query, buffer, poll, decision->question);
-    }
-    return code == CONCLAVE_OK ? write_changes(query, buffer, poll) : code;
+    return write_changes(query, buffer, poll);
 }
 
 /* Sets `index` to the log entry that enacted the poll's decision, or to 0. */
@@ -193,29 +177,22 @@ static enum conclave_code get_decision(const struct query *query,
                                        const struct decision_get_params *params, struct poll *poll)
 {
     struct decision decision;
-    enum conclave_code code = query_load_poll(query, params->poll, poll);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_load_poll(query, params->poll, poll));
     if (poll_question_find(poll, params->question) == UINT32_MAX) {
         return query_refuse(query, CONCLAVE_NOT_FOUND, "poll \"%.*s\" has no question \"%.*s\"",
                             TEXT_ARGUMENTS(params->poll), TEXT_ARGUMENTS(params->question));
     }
-    code = decision_load(query->transaction, params->poll, params->question, &decision);
+    enum conclave_code code =
+        decision_load(query->transaction, params->poll, params->question, &decision);
     if (code == CONCLAVE_NOT_FOUND) {
         return query_refuse(query, code, "poll \"%.*s\" is open: nothing is decided yet",
                             TEXT_ARGUMENTS(params->poll));
     }
     uint64_t enacted_index = 0;
-    code = code == CONCLAVE_OK ? find_enactment(query, poll, params->poll, &enacted_index) : code;
+    TRY(code);
+    TRY(find_enactment(query, poll, params->poll, &enacted_index));
     uint32_t statements = 0;
-    if (code == CONCLAVE_OK) {
-        code =
-            poll_statement_count(query->transaction, poll->number, decision.question, &statements);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_statement_count(query->transaction, poll->number, decision.question, &statements));
     query_begin_shape(query,
                       count_pairs(poll) + 1 + (enacted_index != 0) + (statements > 0 ? 2 : 0));
     code = write_pairs(query, query->answer, &decision, poll);
@@ -232,10 +209,7 @@ static enum conclave_code get_decision(const struct query *query,
 enum conclave_code query_decision_get(const struct query *query)
 {
     struct decision_get_params params;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     struct poll *poll = poll_new();
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
@@ -244,7 +218,7 @@ enum conclave_code query_decision_get(const struct query *query)
     if (params.wording != 0 && params.wording < CONTEST_WORDING_LATEST) {
         worded.wording = (enum contest_wording)params.wording;
     }
-    code = get_decision(&worded, &params, poll);
+    enum conclave_code code = get_decision(&worded, &params, poll);
     poll_free(poll);
     return code;
 }
@@ -272,20 +246,13 @@ static enum conclave_code write_decision(const struct query *query, struct decis
     if (decision->time_ms < items->since_ms || decision->time_ms >= items->until_ms) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = load_poll(query, decision->poll, items->poll);
+    TRY(load_poll(query, decision->poll, items->poll));
     uint32_t statements = 0;
-    if (code == CONCLAVE_OK) {
-        code = poll_statement_count(query->transaction, decision->poll, decision->question,
-                                    &statements);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_statement_count(query->transaction, decision->poll, decision->question, &statements));
     codec_write_map(item, count_pairs(items->poll) + (statements > 0));
-    code = write_pairs(query, item, decision, items->poll);
-    return code == CONCLAVE_OK ? poll_statements_write(query, decision->poll, decision->question,
-                                                       statements, false, item)
-                               : code;
+    TRY(write_pairs(query, item, decision, items->poll));
+    return poll_statements_write(query, decision->poll, decision->question, statements, false,
+                                 item);
 }
 
 static enum conclave_code write_item(const struct query *query, void *context, struct slice id,
@@ -295,8 +262,8 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     struct decision decision;
     buffer_clear(&items->seen);
     buffer_append(&items->seen, id.data, id.size);
-    enum conclave_code code = decision_decode(value, &decision);
-    return code == CONCLAVE_OK ? write_decision(query, context, &decision, item) : code;
+    TRY(decision_decode(value, &decision));
+    return write_decision(query, context, &decision, item);
 }
 
 /* Writes the decision that belongs to a key of the index RECENT. */
@@ -310,8 +277,8 @@ static enum conclave_code write_recent(const struct query *query, void *context,
     if (!decision_id_split(id, &poll, &question)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = decision_load(query->transaction, poll, question, &decision);
-    return code == CONCLAVE_OK ? write_decision(query, context, &decision, item) : code;
+    TRY(decision_load(query->transaction, poll, question, &decision));
+    return write_decision(query, context, &decision, item);
 }
 
 /* Writes the decision that belongs to a key of the index IN_FORCE. Ends the scan when all further
@@ -328,24 +295,21 @@ static enum conclave_code write_in_force(const struct query *query, void *contex
     if (!in_force_decode(key, &number, &question)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = load_poll(query, number, poll);
-    if (code == CONCLAVE_OK && question >= poll->question_count) {
-        code = CONCLAVE_CORRUPT;
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(load_poll(query, number, poll));
+    if (question >= poll->question_count) {
+        return CONCLAVE_CORRUPT;
     }
     struct slice question_id = poll->questions[question].id;
     buffer_clear(&items->seen);
     buffer_append(&items->seen, poll->id.data, poll->id.size);
     buffer_append(&items->seen, "/", 1);
     buffer_append(&items->seen, question_id.data, question_id.size);
-    code = decision_load(query->transaction, poll->id, question_id, &decision);
-    if (code == CONCLAVE_OK && decision.time_ms + items->offset_ms < items->since_ms) {
+    TRY(decision_load(query->transaction, poll->id, question_id, &decision));
+    if (decision.time_ms + items->offset_ms < items->since_ms) {
         items->scan.next = items->scan.prefix;
         key_past_prefix(&items->scan.next);
     }
-    return code == CONCLAVE_OK ? write_decision(query, items, &decision, item) : code;
+    return write_decision(query, items, &decision, item);
 }
 
 /* Starts the scan of the decisions in force, the newest first. */
@@ -355,10 +319,7 @@ static enum conclave_code begin_in_force(const struct query *query,
 {
     struct key key;
     uint32_t version;
-    enum conclave_code code = machine_state_version(query->transaction, &version);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(machine_state_version(query->transaction, &version));
     if (version < STATE_VERSION_4) {
         return query_refuse(query, CONCLAVE_BAD_REQUEST,
                             "in_force needs state machine version 4, and this cluster has version "
@@ -373,7 +334,7 @@ static enum conclave_code begin_in_force(const struct query *query,
     if (params->after.size == 0) {
         return CONCLAVE_OK;
     }
-    code = in_force_key(query->transaction, params->after, &key);
+    enum conclave_code code = in_force_key(query->transaction, params->after, &key);
     if (code == CONCLAVE_NOT_FOUND) {
         return query_refuse(query, CONCLAVE_BAD_REQUEST, "after: there is no decision \"%.*s\"",
                             TEXT_ARGUMENTS(params->after));
@@ -394,10 +355,7 @@ static enum conclave_code begin_list(const struct query *query,
     key_begin(&prefix, KEY_DECISION);
     if (params->poll.data != NULL) {
         uint32_t number;
-        enum conclave_code code = query_poll_number(query, params->poll, &number);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(query_poll_number(query, params->poll, &number));
         key_bytes(&prefix, params->poll);
         key_u8(&prefix, '/');
         size_t size = params->poll.size + 1;
@@ -420,28 +378,21 @@ static enum conclave_code list_by_scan(const struct query *query,
                                        struct decision_items *items)
 {
     struct machine_head head;
-    enum conclave_code code = head_load(query->transaction, &head);
-    if (code == CONCLAVE_OK) {
-        items->offset_ms = head.offset_ms;
-        code = params->in_force ? begin_in_force(query, params, &items->scan)
-                                : begin_list(query, params, &items->scan);
-    }
-    return code == CONCLAVE_OK ? query_list_matching(query, params->limit, &items->scan,
-                                                     params->in_force ? write_in_force : write_item,
-                                                     items, &items->seen)
-                               : code;
+    TRY(head_load(query->transaction, &head));
+    items->offset_ms = head.offset_ms;
+    TRY(params->in_force ? begin_in_force(query, params, &items->scan)
+                         : begin_list(query, params, &items->scan));
+    return query_list_matching(query, params->limit, &items->scan,
+                               params->in_force ? write_in_force : write_item, items, &items->seen);
 }
 
 enum conclave_code query_decision_list(const struct query *query)
 {
     struct decision_list_params params;
     bool recent = false;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && params.recent && !params.in_force && params.poll.data == NULL) {
-        code = recent_exists(query, &recent);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(query_decode(query, &params));
+    if (params.recent && !params.in_force && params.poll.data == NULL) {
+        TRY(recent_exists(query, &recent));
     }
     struct decision_items items = {.since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since,
                                    .until_ms = params.until,
@@ -452,8 +403,8 @@ enum conclave_code query_decision_list(const struct query *query)
     const struct recent_range range = {
         RECENT_DECISIONS, 0, items.since_ms, items.until_ms, params.after, params.limit};
     buffer_init(&items.seen, 2 * LIMIT_ID_BYTES + 1);
-    code = recent ? recent_answer(query, &range, write_recent, &items)
-                  : list_by_scan(query, &params, &items);
+    enum conclave_code code = recent ? recent_answer(query, &range, write_recent, &items)
+                                     : list_by_scan(query, &params, &items);
     buffer_close(&items.seen);
     poll_free(items.poll);
     return code;

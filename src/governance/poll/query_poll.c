@@ -122,11 +122,9 @@ enum conclave_code query_write_recused(const struct query *query, struct buffer 
     if (poll->recused == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = member_load(query->transaction, poll->recused, &member);
-    if (code == CONCLAVE_OK) {
-        pair_string(buffer, "recused", member.id);
-    }
-    return code;
+    TRY(member_load(query->transaction, poll->recused, &member));
+    pair_string(buffer, "recused", member.id);
+    return CONCLAVE_OK;
 }
 
 /* Sets `is_casting` if the poll is an open casting vote among the options of an earlier tie. */
@@ -182,15 +180,12 @@ static enum conclave_code write_poll(const struct query *query, const struct pol
 enum conclave_code query_poll_get(const struct query *query)
 {
     struct poll_get_params params;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     struct poll *poll = poll_new();
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    code = query_load_poll(query, params.id, poll);
+    enum conclave_code code = query_load_poll(query, params.id, poll);
     if (code == CONCLAVE_OK) {
         code = write_poll(query, poll);
     }
@@ -237,15 +232,16 @@ static enum conclave_code write_matching(const struct query *query, struct poll_
     wanted = wanted && (items->state == 0 || (int)poll->state == items->state);
     wanted = wanted && !(items->binding && poll_is_straw(poll));
     wanted = wanted && !(items->ended && poll->state == POLL_STATE_OPEN);
-    if (code == CONCLAVE_OK && wanted && items->member != 0) {
-        code = find_on_roll(query->transaction, items);
+    TRY(code);
+    if (wanted && items->member != 0) {
+        TRY(find_on_roll(query->transaction, items));
         wanted = items->on_roll;
     }
-    if (code == CONCLAVE_OK && wanted) {
+    if (wanted) {
         codec_write_map(item, count_pairs(poll));
-        code = write_pairs(query, item, items->poll);
+        TRY(write_pairs(query, item, items->poll));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code write_item(const struct query *query, void *context, struct slice id,
@@ -283,10 +279,8 @@ static enum conclave_code list_by_id(const struct query *query,
         key_u8(&prefix, (uint8_t)items->state);
     }
     scan_begin(&scan, &prefix);
-    enum conclave_code code = query_scan_after(query, &scan, params->after);
-    return code == CONCLAVE_OK
-               ? query_list_matching(query, params->limit, &scan, write_item, items, &items->seen)
-               : code;
+    TRY(query_scan_after(query, &scan, params->after));
+    return query_list_matching(query, params->limit, &scan, write_item, items, &items->seen);
 }
 
 /* Fills the page with the polls before number `before`, backwards. Polls are numbered without gaps
@@ -325,17 +319,14 @@ static enum conclave_code list_newest(const struct query *query,
 {
     struct machine_head head;
     uint32_t before;
-    enum conclave_code code = head_load(query->transaction, &head);
-    if (code == CONCLAVE_OK) {
-        before = head.polls + 1;
-        code = params->after.size == 0 ? code : query_poll_number(query, params->after, &before);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(head_load(query->transaction, &head));
+    before = head.polls + 1;
+    if (params->after.size != 0) {
+        TRY(query_poll_number(query, params->after, &before));
     }
     struct page page;
     page_open(&page, params->limit);
-    code = fill_newest(query, items, before, &page);
+    enum conclave_code code = fill_newest(query, items, before, &page);
     if (code == CONCLAVE_OK) {
         code = page_write(&page, query, 0);
     }
@@ -348,15 +339,12 @@ enum conclave_code query_poll_list(const struct query *query)
     struct poll_list_params params;
     struct poll_items items = {.poll = NULL};
     bool recent = false;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && params.recent) {
-        code = recent_exists(query, &recent);
+    TRY(query_decode(query, &params));
+    if (params.recent) {
+        TRY(recent_exists(query, &recent));
     }
-    if (code == CONCLAVE_OK && params.member.size > 0) {
-        code = query_member_number(query, params.member, &items.member);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (params.member.size > 0) {
+        TRY(query_member_number(query, params.member, &items.member));
     }
     items.state = params.state.data == NULL ? 0 : state_from_name(params.state);
     if (params.state.data != NULL && items.state == 0) {
@@ -375,9 +363,9 @@ enum conclave_code query_poll_list(const struct query *query)
     buffer_init(&items.seen, LIMIT_ID_BYTES);
     const struct recent_range range = {RECENT_POLLS,   (uint32_t)items.state, items.since_ms,
                                        items.until_ms, params.after,          params.limit};
-    code = recent          ? recent_answer(query, &range, write_item, &items)
-           : params.newest ? list_newest(query, &params, &items)
-                           : list_by_id(query, &params, &items);
+    enum conclave_code code = recent          ? recent_answer(query, &range, write_item, &items)
+                              : params.newest ? list_newest(query, &params, &items)
+                                              : list_by_id(query, &params, &items);
     buffer_close(&items.seen);
     poll_free(items.poll);
     return code;
@@ -424,25 +412,17 @@ static enum conclave_code write_voter(const struct query *query, struct buffer *
     struct member member;
     struct labels classes;
     struct ballot ballot;
-    enum conclave_code code = member_load(query->transaction, voter->member, &member);
-    if (code == CONCLAVE_OK) {
-        code = class_set_load(query->transaction, voter->class_set, &classes);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = ballot_load(query->transaction, poll->number, voter->member, &ballot);
+    TRY(member_load(query->transaction, voter->member, &member));
+    TRY(class_set_load(query->transaction, voter->class_set, &classes));
+    enum conclave_code code = ballot_load(query->transaction, poll->number, voter->member, &ballot);
     if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
         return code;
     }
     bool voted = code == CONCLAVE_OK;
     bool sealed = poll->hidden.hiding.mode == HIDING_SEALED;
     struct slice why_void = slice_of("", 0);
-    code = poll->hidden.void_count > 0
-               ? box_load_void(query->transaction, poll->number, voter->member, &why_void)
-               : CONCLAVE_OK;
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (poll->hidden.void_count > 0) {
+        TRY(box_load_void(query->transaction, poll->number, voter->member, &why_void));
     }
     codec_write_map(buffer, ROLL_PAIRS + sealed + (why_void.size > 0));
     pair_string(buffer, "member", member.id);
@@ -491,9 +471,8 @@ static enum conclave_code fill_roll(const struct query *query, const struct poll
     while ((code = roll_next(query->transaction, poll->roll, after, &voter)) == CONCLAVE_OK) {
         bool wanted = true;
         after = voter.member;
-        code = only_missing ? is_missing(query, poll, &voter, &wanted) : CONCLAVE_OK;
-        if (code != CONCLAVE_OK) {
-            return code;
+        if (only_missing) {
+            TRY(is_missing(query, poll, &voter, &wanted));
         }
         if (!wanted && ++left_out == LIMIT_PAGE_ITEMS) {
             return end_after(query, after, page);
@@ -504,10 +483,7 @@ static enum conclave_code fill_roll(const struct query *query, const struct poll
         if (page_full(page)) {
             return CONCLAVE_OK;
         }
-        code = write_voter(query, &page->item, poll, &voter);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(write_voter(query, &page->item, poll, &voter));
         if (!page_claim_item(page)) {
             return CONCLAVE_OK;
         }
@@ -534,15 +510,12 @@ enum conclave_code query_poll_roll(const struct query *query)
     struct poll_roll_params params;
     uint32_t after = 0;
     uint32_t member = 0;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && params.after.size > 0) {
-        code = query_member_number(query, params.after, &after);
+    TRY(query_decode(query, &params));
+    if (params.after.size > 0) {
+        TRY(query_member_number(query, params.after, &after));
     }
-    if (code == CONCLAVE_OK && params.member.size > 0) {
-        code = query_member_number(query, params.member, &member);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (params.member.size > 0) {
+        TRY(query_member_number(query, params.member, &member));
     }
     struct poll *poll = poll_new();
     if (poll == NULL) {
@@ -550,7 +523,7 @@ enum conclave_code query_poll_roll(const struct query *query)
     }
     struct page page;
     page_open(&page, params.limit);
-    code = query_load_poll(query, params.id, poll);
+    enum conclave_code code = query_load_poll(query, params.id, poll);
     if (code == CONCLAVE_OK) {
         code = member != 0 ? add_one_voter(query, poll, member, &page)
                            : fill_roll(query, poll, after, params.missing, &page);

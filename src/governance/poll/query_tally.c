@@ -19,8 +19,8 @@
 enum conclave_code query_load_poll(const struct query *query, struct slice id, struct poll *poll)
 {
     uint32_t number;
-    enum conclave_code code = query_poll_number(query, id, &number);
-    return code == CONCLAVE_OK ? poll_load(query->transaction, number, poll) : code;
+    TRY(query_poll_number(query, id, &number));
+    return poll_load(query->transaction, number, poll);
 }
 
 static void write_verdict(struct buffer *buffer, const struct tally_verdict *verdict,
@@ -83,18 +83,16 @@ static enum conclave_code write_verdict_of(const struct query *query, struct buf
 {
     struct contest_result result = {0};
     struct decision decision = {0};
-    enum conclave_code code = CONCLAVE_OK;
     if (poll->state == POLL_STATE_OPEN) {
         poll_verdict_now(poll, question, &decision.verdict, &result);
     } else {
-        code = load_decision(query, poll, question, &decision);
-        if (code == CONCLAVE_OK && poll->questions[question].option_count > 0) {
-            code = decision_result(&decision, poll, &result);
+        TRY(load_decision(query, poll, question, &decision));
+        if (poll->questions[question].option_count > 0) {
+            TRY(decision_result(&decision, poll, &result));
         }
     }
     result.verdict = decision.verdict;
-    return code == CONCLAVE_OK ? write_result(query, buffer, poll, question, &result, decision.text)
-                               : code;
+    return write_result(query, buffer, poll, question, &result, decision.text);
 }
 
 static void write_figures(struct buffer *buffer, const struct poll *poll, uint32_t question)
@@ -146,8 +144,8 @@ static enum conclave_code write_election(const struct query *query, struct buffe
                                          struct slice id)
 {
     struct proposal proposal;
-    enum conclave_code code = proposal_load(query->transaction, id, &proposal);
-    return code == CONCLAVE_OK ? election_write(query->transaction, proposal.number, buffer) : code;
+    TRY(proposal_load(query->transaction, id, &proposal));
+    return election_write(query->transaction, proposal.number, buffer);
 }
 
 /* Begins the map "tally", and writes all pairs but those of write_result. `is_final` is false for
@@ -204,10 +202,11 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
         pair_string(buffer, "next", tie.next);
         pair_string(buffer, "step", tie.step);
     }
-    if (code == CONCLAVE_OK && may_elect) {
-        code = write_election(query, buffer, asked->proposal);
+    TRY(code);
+    if (may_elect) {
+        TRY(write_election(query, buffer, asked->proposal));
     }
-    return code == CONCLAVE_OK ? write_effects(query, buffer, poll, asked, is_chosen) : code;
+    return write_effects(query, buffer, poll, asked, is_chosen);
 }
 
 /* --- Hidden polls --- */
@@ -278,8 +277,8 @@ enum conclave_code query_write_tally(const struct query *query, struct buffer *b
         return (poll->hidden.round > 1 ? query_write_first_tally : write_masked)(query, buffer,
                                                                                  poll, question);
     }
-    enum conclave_code code = begin_tally(query, buffer, poll, question, true);
-    return code == CONCLAVE_OK ? write_verdict_of(query, buffer, poll, question) : code;
+    TRY(begin_tally(query, buffer, poll, question, true));
+    return write_verdict_of(query, buffer, poll, question);
 }
 
 /* --- The query --- */
@@ -303,25 +302,21 @@ static enum conclave_code write_tallies(const struct query *query,
     query_write_early(query->answer, poll);
     codec_write_text(query->answer, "questions");
     codec_write_array(query->answer, count);
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = first; code == CONCLAVE_OK && i < first + count; i++) {
-        code = query_write_tally(query, query->answer, poll, i);
+    for (uint32_t i = first; i < first + count; i++) {
+        TRY(query_write_tally(query, query->answer, poll, i));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_tally(const struct query *query)
 {
     struct tally_params params;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     struct poll *poll = poll_new();
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    code = query_load_poll(query, params.poll, poll);
+    enum conclave_code code = query_load_poll(query, params.poll, poll);
     if (code == CONCLAVE_OK) {
         code = write_tallies(query, &params, poll);
     }

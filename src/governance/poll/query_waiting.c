@@ -9,10 +9,7 @@ static enum conclave_code fill_page(const struct query *query, struct open_polls
     enum conclave_code code;
     while ((code = open_polls_next(polls)) == CONCLAVE_OK) {
         bool waits;
-        code = open_polls_waits(polls, &waits);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(open_polls_waits(polls, &waits));
         if (!waits) {
             continue;
         }
@@ -37,17 +34,10 @@ enum conclave_code query_poll_waiting(const struct query *query)
     struct open_polls polls;
     struct page page;
     uint32_t number;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = query_member_number(query, params.member, &number);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, number, &member);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = open_polls_begin(&polls, query->transaction, &member);
+    TRY(query_decode(query, &params));
+    TRY(query_member_number(query, params.member, &number));
+    TRY(member_load(query->transaction, number, &member));
+    enum conclave_code code = open_polls_begin(&polls, query->transaction, &member);
     if (code == CONCLAVE_OK) {
         code = query_scan_after(query, &polls.scan, params.after);
     }

@@ -64,13 +64,9 @@ static enum conclave_code check_questions(struct machine_context *context, const
     struct poll_question other;
     for (uint32_t next = 0; poll_next_subject(poll, &next, &other);) {
         struct replaces replaces = {0};
-        enum conclave_code code = CONCLAVE_OK;
         bool is_rival = slice_equal(other.id, question->id) && question->seats == 1;
         if (!is_rival && !slice_equal(other.proposal, question->proposal)) {
-            code = load_list(context, &other, &replaces);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
+            TRY(load_list(context, &other, &replaces));
         }
         if (slice_equal(other.proposal, id) || replaces_has(&replaces, id)) {
             return refuse(context, REFUSAL_REPLACES_UNDER_VOTE, .proposal = id, .other = other.id);
@@ -90,27 +86,24 @@ static enum conclave_code check_one(struct machine_context *context, const struc
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) {
         code = standing_check_in_force(context, id);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     struct supersede_links links = {0};
     if (standing_has_decision(&standing)) {
-        code = supersede_load(context->transaction, slice_of_text(standing.decision), &links);
+        TRY(supersede_load(context->transaction, slice_of_text(standing.decision), &links));
     }
-    if (code == CONCLAVE_OK && links.claimed_by.size > 0) {
+    if (links.claimed_by.size > 0) {
         return refuse(context, REFUSAL_REPLACES_UNDER_VOTE, .proposal = id,
                       .other = links.claimed_by);
     }
-    if (code == CONCLAVE_OK && poll->imported) {
-        code = supersede_check_imported(context, slice_of_text(standing.decision));
+    if (poll->imported) {
+        TRY(supersede_check_imported(context, slice_of_text(standing.decision)));
     }
-    return code == CONCLAVE_OK ? check_questions(context, poll, question, id) : code;
+    return check_questions(context, poll, question, id);
 }
 
 enum conclave_code replace_check(struct machine_context *context, const struct poll *poll)
 {
     struct poll_question question;
-    enum conclave_code code = CONCLAVE_OK;
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
     }
@@ -118,14 +111,14 @@ enum conclave_code replace_check(struct machine_context *context, const struct p
         return refuse(context, REFUSAL_PROPOSALS_TOO_MANY, .got = poll_count_proposals(poll),
                       .limit = LIMIT_QUESTIONS);
     }
-    for (uint32_t next = 0; code == CONCLAVE_OK && poll_next_subject(poll, &next, &question);) {
+    for (uint32_t next = 0; poll_next_subject(poll, &next, &question);) {
         struct replaces replaces;
-        code = load_list(context, &question, &replaces);
-        for (uint32_t j = 0; code == CONCLAVE_OK && j < replaces.count; j++) {
-            code = check_one(context, poll, &question, slice_of_text(replaces.ids[j]));
+        TRY(load_list(context, &question, &replaces));
+        for (uint32_t j = 0; j < replaces.count; j++) {
+            TRY(check_one(context, poll, &question, slice_of_text(replaces.ids[j])));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code replace_claim(struct machine_context *context, const struct poll *poll,
@@ -133,24 +126,21 @@ enum conclave_code replace_claim(struct machine_context *context, const struct p
 {
     uint8_t bytes[SUPERSEDE_ID_BYTES];
     struct replaces replaces;
-    enum conclave_code code = load_list(context, question, &replaces);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < replaces.count; i++) {
+    TRY(load_list(context, question, &replaces));
+    for (uint32_t i = 0; i < replaces.count; i++) {
         struct standing standing;
         struct supersede_links links;
-        code = load_known(context, replaces.ids[i], &standing);
-        if (code != CONCLAVE_OK || standing.replaced_by[0] != '\0' ||
-            !standing_has_decision(&standing)) {
+        TRY(load_known(context, replaces.ids[i], &standing));
+        if (standing.replaced_by[0] != '\0' || !standing_has_decision(&standing)) {
             continue;
         }
         struct slice decision = slice_of_text(standing.decision);
-        code = supersede_load(context->transaction, decision, &links);
-        if (code == CONCLAVE_OK) {
-            links.superseded_by = slice_of("", 0); /* drop a link from an unrelated question */
-            links.claimed_by = supersede_id(poll->id, question->id, bytes);
-            code = supersede_save(context, decision, &links);
-        }
+        TRY(supersede_load(context->transaction, decision, &links));
+        links.superseded_by = slice_of("", 0); /* drop a link from an unrelated question */
+        links.claimed_by = supersede_id(poll->id, question->id, bytes);
+        TRY(supersede_save(context, decision, &links));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Closing --- */
@@ -163,12 +153,12 @@ static enum conclave_code replace(struct machine_context *context, struct slice 
 {
     memcpy(standing->replaced_by, by_proposal.data, by_proposal.size);
     standing->replaced_by[by_proposal.size] = '\0';
-    enum conclave_code code = standing_save(context, id, standing);
-    if (code == CONCLAVE_OK && !decision_holds && standing_has_decision(standing)) {
-        code = in_force_drop(context, slice_of_text(standing->decision));
+    TRY(standing_save(context, id, standing));
+    if (!decision_holds && standing_has_decision(standing)) {
+        TRY(in_force_drop(context, slice_of_text(standing->decision)));
     }
     const struct proposal_replaced_event event = {.proposal = id, .by = by_proposal};
-    return code == CONCLAVE_OK ? event_emit(context, "proposal.replaced", &event) : code;
+    return event_emit(context, "proposal.replaced", &event);
 }
 
 /* Returns true if the vote revokes an earlier one that accepted the proposal. Only imported minutes
@@ -185,10 +175,7 @@ static enum conclave_code link_decision(struct machine_context *context, struct 
                                         bool decision_holds)
 {
     struct supersede_links links;
-    enum conclave_code code = supersede_load(context->transaction, decision, &links);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(supersede_load(context->transaction, decision, &links));
     links.claimed_by = slice_of("", 0);
     links.superseded_by = outcome == TALLY_PASSED && !decision_holds ? by : slice_of("", 0);
     if (tally_decides(outcome) && outcome != TALLY_PASSED) {
@@ -215,50 +202,47 @@ static enum conclave_code settle_one(struct machine_context *context, const stru
     }
     struct slice decision = slice_of_text(standing.decision);
     if (standing_has_decision(&standing)) {
-        code = in_force_has_others(context, decision, id, &decision_holds);
-        code = code == CONCLAVE_OK ? link_decision(context, decision, by, outcome, decision_holds)
-                                   : code;
+        TRY(in_force_has_others(context, decision, id, &decision_holds));
+        TRY(link_decision(context, decision, by, outcome, decision_holds));
     }
-    if (code != CONCLAVE_OK || !attempted) {
-        return code;
+    if (!attempted) {
+        return CONCLAVE_OK;
     }
     if (outcome == TALLY_PASSED) {
         return replace(context, id, &standing, question->proposal, decision_holds);
     }
     standing.replaced_by[0] = '\0';
     standing_uphold(&standing, question->proposal);
-    code = standing_save(context, id, &standing);
-    return code == CONCLAVE_OK && was_replaced ? in_force_add(context, decision) : code;
+    TRY(standing_save(context, id, &standing));
+    return was_replaced ? in_force_add(context, decision) : CONCLAVE_OK;
 }
 
 enum conclave_code replace_settle(struct machine_context *context, const struct poll *poll,
                                   const struct poll_question *question, enum tally_outcome outcome)
 {
     struct replaces replaces;
-    enum conclave_code code = load_list(context, question, &replaces);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < replaces.count; i++) {
-        code = settle_one(context, poll, question, replaces.ids[i], outcome);
+    TRY(load_list(context, question, &replaces));
+    for (uint32_t i = 0; i < replaces.count; i++) {
+        TRY(settle_one(context, poll, question, replaces.ids[i], outcome));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code replace_without_vote(struct machine_context *context, struct slice proposal,
                                         uint32_t revision)
 {
     struct replaces replaces;
-    enum conclave_code code = replaces_load(context->transaction, proposal, revision, &replaces);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < replaces.count; i++) {
+    TRY(replaces_load(context->transaction, proposal, revision, &replaces));
+    for (uint32_t i = 0; i < replaces.count; i++) {
         struct slice id = slice_of_text(replaces.ids[i]);
         struct standing standing;
         bool decision_holds = false;
-        code = load_known(context, replaces.ids[i], &standing);
-        if (code == CONCLAVE_OK && standing_has_decision(&standing)) {
-            code =
-                in_force_has_others(context, slice_of_text(standing.decision), id, &decision_holds);
+        TRY(load_known(context, replaces.ids[i], &standing));
+        if (standing_has_decision(&standing)) {
+            TRY(in_force_has_others(context, slice_of_text(standing.decision), id,
+                                    &decision_holds));
         }
-        if (code == CONCLAVE_OK) {
-            code = replace(context, id, &standing, proposal, decision_holds);
-        }
+        TRY(replace(context, id, &standing, proposal, decision_holds));
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -81,10 +81,7 @@ static enum conclave_code chunk_of(struct kv_transaction *transaction, uint32_t 
     key_u8(&before, 0); /* the smallest key after that of `member` */
     struct slice key;
     struct slice value;
-    enum conclave_code code = kv_seek_last(transaction, key_slice(&before), &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(kv_seek_last(transaction, key_slice(&before), &key, &value));
     struct key prefix;
     key_of_u32(&prefix, KEY_ROLL, roll);
     return key_starts(key, &prefix) ? chunk_open(value, chunk) : CONCLAVE_NOT_FOUND;
@@ -94,10 +91,7 @@ enum conclave_code roll_find(struct kv_transaction *transaction, uint32_t roll, 
                              struct roll_voter *voter)
 {
     struct chunk chunk;
-    enum conclave_code code = chunk_of(transaction, roll, member, &chunk);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(chunk_of(transaction, roll, member, &chunk));
     uint32_t place = chunk_search(&chunk, member);
     if (place == chunk.count || chunk_member(&chunk, place) != member) {
         return CONCLAVE_NOT_FOUND;
@@ -128,14 +122,10 @@ enum conclave_code roll_next(struct kv_transaction *transaction, uint32_t roll, 
     scan_begin(&scan, &prefix);
     scan_after(&scan, &last);
     struct slice value;
-    code = scan_next(transaction, &scan, NULL, &value);
-    if (code == CONCLAVE_OK) {
-        code = chunk_open(value, &chunk);
-    }
-    if (code == CONCLAVE_OK) {
-        chunk_voter(&chunk, 0, voter);
-    }
-    return code;
+    TRY(scan_next(transaction, &scan, NULL, &value));
+    TRY(chunk_open(value, &chunk));
+    chunk_voter(&chunk, 0, voter);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code roll_visit_all(struct kv_transaction *transaction, uint32_t roll,
@@ -150,10 +140,7 @@ enum conclave_code roll_visit_all(struct kv_transaction *transaction, uint32_t r
     while ((code = scan_next(transaction, &scan, NULL, &value)) == CONCLAVE_OK) {
         struct chunk chunk;
         struct roll_voter voter;
-        code = chunk_open(value, &chunk);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(chunk_open(value, &chunk));
         for (uint32_t i = 0; i < chunk.count; i++) {
             chunk_voter(&chunk, i, &voter);
             visit(context, &voter);

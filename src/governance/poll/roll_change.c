@@ -50,8 +50,8 @@ static enum conclave_code mark_renewed(struct machine_context *context, uint32_t
 {
     struct key key;
     key_of_u32_u32(&key, KEY_ROLL_RENEWED, roll, member);
-    enum conclave_code code = store_has(context->transaction, &key, listed);
-    return code == CONCLAVE_OK && !*listed ? store_put_empty(context->transaction, &key) : code;
+    TRY(store_has(context->transaction, &key, listed));
+    return !*listed ? store_put_empty(context->transaction, &key) : CONCLAVE_OK;
 }
 
 /* Sets `room` to how many more changes of this kind a roll with `count` changes may get. Counts a
@@ -87,27 +87,25 @@ static enum conclave_code note_at_roll(struct machine_context *context, uint32_t
     }
     bool listed = false;
     if (set->kinds[0] == ROLL_CHANGE_REINVITED) {
-        code = mark_renewed(context, roll, member, &listed);
+        TRY(mark_renewed(context, roll, member, &listed));
     }
-    if (code != CONCLAVE_OK || listed) {
-        return code;
+    if (listed) {
+        return CONCLAVE_OK;
     }
     uint32_t count;
-    code = count_changes(context->transaction, roll, &count);
+    TRY(count_changes(context->transaction, roll, &count));
     uint32_t room = 0;
-    if (code == CONCLAVE_OK) {
-        code = take_room(context, roll, count, set->kinds[0], &room); /* a join comes alone */
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < set->count && i < room; i++) {
+    TRY(take_room(context, roll, count, set->kinds[0], &room)); /* a join comes alone */
+    for (uint32_t i = 0; i < set->count && i < room; i++) {
         struct buffer *record = record_begin(context, ROLL_CHANGE_VERSION);
         encode_u32(record, member);
         encode_u8(record, (uint8_t)set->kinds[i]);
         encode_u64(record, context->index);
         struct key key;
         key_of_u32_u32(&key, KEY_ROLL_CHANGE, roll, count++);
-        code = store_put(context->transaction, &key, record);
+        TRY(store_put(context->transaction, &key, record));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code roll_change_note(struct machine_context *context, uint32_t member,
@@ -124,10 +122,7 @@ enum conclave_code roll_change_note(struct machine_context *context, uint32_t me
         if (has_constitution(context) && ++context->roll_lookups > ROLL_LOOKUPS_MAX) {
             return CONCLAVE_OK;
         }
-        code = note_at_roll(context, roll, member, set);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(note_at_roll(context, roll, member, set));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -145,8 +140,8 @@ enum conclave_code roll_change_end(struct machine_context *context, struct poll 
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = count_changes(context->transaction, poll->roll, &poll->roll_changes);
-    return code == CONCLAVE_OK ? roll_open_remove(context, poll->roll) : code;
+    TRY(count_changes(context->transaction, poll->roll, &poll->roll_changes));
+    return roll_open_remove(context, poll->roll);
 }
 
 enum conclave_code roll_change_next(struct kv_transaction *transaction, uint32_t roll,
@@ -155,10 +150,7 @@ enum conclave_code roll_change_next(struct kv_transaction *transaction, uint32_t
     struct key key;
     key_of_u32_u32(&key, KEY_ROLL_CHANGE, roll, *sequence);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     change->member = decode_u32(&decoder);

@@ -140,10 +140,7 @@ static enum conclave_code enrol_records(struct machine_context *context, struct 
     enum conclave_code code;
     while ((code = scan_next(context->transaction, &scan, NULL, &value)) == CONCLAVE_OK) {
         struct member member;
-        code = member_decode(value, &member);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(member_decode(value, &member));
         const struct member_row row = {.member = member.number,
                                        .weight = member.weight,
                                        .class_set = member.class_set,
@@ -169,16 +166,12 @@ static enum conclave_code find_rights(struct kv_transaction *transaction, const 
     }
     struct labels classes;
     struct labels roles;
-    enum conclave_code code = class_set_load(transaction, row->class_set, &classes);
-    if (code == CONCLAVE_OK) {
-        code = class_set_load(transaction, row->role_set, &roles);
-    }
-    if (code == CONCLAVE_OK) {
-        *known = (struct known_rights){.class_set = row->class_set,
-                                       .role_set = row->role_set,
-                                       .rights = rights_of(poll, &classes, &roles)};
-    }
-    return code;
+    TRY(class_set_load(transaction, row->class_set, &classes));
+    TRY(class_set_load(transaction, row->role_set, &roles));
+    *known = (struct known_rights){.class_set = row->class_set,
+                                   .role_set = row->role_set,
+                                   .rights = rights_of(poll, &classes, &roles)};
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code enrol_table(struct machine_context *context, struct poll *poll,
@@ -212,21 +205,20 @@ struct expert_groups {
 static enum conclave_code grant_rights(const struct poll *poll, const struct roll_voting *voting,
                                        struct expert_groups *experts, struct roll_groups *groups)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->electorate.count; i++) {
-        code = roll_groups_grant(groups, poll->electorate.items[i],
-                                 &(struct roll_rights){.elector = true});
+    for (uint32_t i = 0; i < poll->electorate.count; i++) {
+        TRY(roll_groups_grant(groups, poll->electorate.items[i],
+                              &(struct roll_rights){.elector = true}));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->veto_class_count; i++) {
+    for (uint32_t i = 0; i < poll->veto_class_count; i++) {
         const struct roll_rights rights = {.veto_mask = voting->veto_mask & UINT64_C(1) << i};
-        code = roll_groups_grant(groups, poll->veto_classes[i], &rights);
+        TRY(roll_groups_grant(groups, poll->veto_classes[i], &rights));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->domain_count; i++) {
+    for (uint32_t i = 0; i < poll->domain_count; i++) {
         const struct roll_rights rights = {.expert_mask = voting->expert_mask & UINT64_C(1) << i};
-        code = roll_groups_grant(groups, roll_expert_group(poll->domains[i], experts->names[i]),
-                                 &rights);
+        TRY(roll_groups_grant(groups, roll_expert_group(poll->domains[i], experts->names[i]),
+                              &rights));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Returns the rights that every active member has. */
@@ -288,22 +280,20 @@ enum conclave_code roll_draft_make(struct machine_context *context, struct poll 
                                    struct roll_draft *draft)
 {
     ASSERT(poll->roll == 0 && poll->roll_heads == 0 && poll->roll_weight == 0);
-    enum conclave_code code =
-        poll->constitution > 0 ? roll_voting_find(context, poll, &draft->voting) : CONCLAVE_OK;
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (poll->constitution > 0) {
+        TRY(roll_voting_find(context, poll, &draft->voting));
     }
-    code = roll_share_find(context, poll);
+    enum conclave_code code = roll_share_find(context, poll);
     if (code != CONCLAVE_NOT_FOUND) {
         return code;
     }
     draft->any_status = context->head.state_version >= STATE_VERSION_4 && roll_ignores_status(poll);
     draft->veto_bytes = (poll->veto_class_count + 7) / 8;
     draft->expert_bytes = (poll->domain_count + 7) / 8;
-    code = poll->constitution > 0                          ? enrol_groups(context, poll, draft)
-           : context->head.state_version < STATE_VERSION_4 ? enrol_records(context, poll, draft)
-                                                           : enrol_table(context, poll, draft);
-    return code == CONCLAVE_OK ? draft->voters.status : code;
+    TRY(poll->constitution > 0                          ? enrol_groups(context, poll, draft)
+        : context->head.state_version < STATE_VERSION_4 ? enrol_records(context, poll, draft)
+                                                        : enrol_table(context, poll, draft));
+    return draft->voters.status;
 }
 
 static enum conclave_code write_voters(struct machine_context *context, uint32_t roll,
@@ -312,8 +302,7 @@ static enum conclave_code write_voters(struct machine_context *context, uint32_t
     size_t voter_bytes = ROLL_VOTER_BYTES + draft->veto_bytes + draft->expert_bytes;
     size_t chunk_bytes = ROLL_CHUNK_VOTERS * voter_bytes;
     struct slice rest = buffer_slice(&draft->voters);
-    enum conclave_code code = CONCLAVE_OK;
-    while (code == CONCLAVE_OK && rest.size > 0) {
+    while (rest.size > 0) {
         size_t size = rest.size < chunk_bytes ? rest.size : chunk_bytes;
         struct buffer *record = record_begin(context, ROLL_VERSION);
         encode_u8(record, (uint8_t)draft->veto_bytes);
@@ -321,26 +310,23 @@ static enum conclave_code write_voters(struct machine_context *context, uint32_t
         encode_bytes(record, rest.data, size);
         struct key key;
         key_of_u32_u32(&key, KEY_ROLL, roll, load_be32(rest.data));
-        code = store_put(context->transaction, &key, record);
+        TRY(store_put(context->transaction, &key, record));
         rest = slice_of(rest.data + size, rest.size - size);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code roll_draft_write(struct machine_context *context, const struct poll *poll,
                                     const struct roll_draft *draft)
 {
-    enum conclave_code code = CONCLAVE_OK;
     if (poll->roll == poll->number) {
-        code = write_voters(context, poll->roll, draft);
-        if (code == CONCLAVE_OK) {
-            code = roll_share_put(context, poll);
-        }
-        if (code == CONCLAVE_OK && poll->constitution > 0) {
+        TRY(write_voters(context, poll->roll, draft));
+        TRY(roll_share_put(context, poll));
+        if (poll->constitution > 0) {
             struct key key;
             key_of_u32(&key, KEY_ROLL_GROUPS, poll->roll);
-            code = store_put(context->transaction, &key, &draft->groups);
+            TRY(store_put(context->transaction, &key, &draft->groups));
         }
     }
-    return code == CONCLAVE_OK ? roll_open_add(context, poll->roll) : code;
+    return roll_open_add(context, poll->roll);
 }

@@ -63,15 +63,16 @@ static enum conclave_code find_group(void *context, struct slice label, uint16_t
                                   ? group_exists(groups->transaction, label, &counts)
                                   : CONCLAVE_OK;
     *group = PLACE_NONE;
-    if (code == CONCLAVE_OK && counts) {
+    TRY(code);
+    if (counts) {
         *group = (uint16_t)groups->count++;
         groups->counted[*group].name = label;
         *slot = (struct label_slot){.label = label, .group = *group};
-    } else if (code == CONCLAVE_OK && groups->others < OTHERS_MAX) {
+    } else if (groups->others < OTHERS_MAX) {
         groups->others++;
         *slot = (struct label_slot){.label = label, .group = PLACE_NONE};
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 struct roll_groups *roll_groups_new(struct kv_transaction *transaction)
@@ -106,11 +107,11 @@ enum conclave_code roll_groups_grant(struct roll_groups *groups, struct slice na
                                      const struct roll_rights *rights)
 {
     uint16_t group;
-    enum conclave_code code = find_group(groups, name, &group);
-    if (code == CONCLAVE_OK && group != PLACE_NONE) {
+    TRY(find_group(groups, name, &group));
+    if (group != PLACE_NONE) {
         add_rights(&groups->counted[group].rights, rights);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static bool set_has(const struct places *set, uint16_t group)
@@ -151,15 +152,13 @@ enum conclave_code roll_groups_enrol(struct roll_groups *groups, const struct me
 {
     struct places classes;
     struct places roles;
-    enum conclave_code code = read_set(groups, row->class_set, &classes, rights);
-    if (code == CONCLAVE_OK) {
-        code = read_set(groups, row->role_set, &roles, rights);
-    }
-    if (code == CONCLAVE_OK && rights->elector) {
+    TRY(read_set(groups, row->class_set, &classes, rights));
+    TRY(read_set(groups, row->role_set, &roles, rights));
+    if (rights->elector) {
         count_in(groups, &classes, NULL, row->weight);
         count_in(groups, &roles, &classes, row->weight);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Answers --- */
@@ -225,9 +224,7 @@ enum conclave_code roll_groups_write(struct kv_transaction *transaction, const s
         return write_by_class(transaction, poll->roll, buffer);
     }
     key_of_u32(&key, KEY_ROLL_GROUPS, poll->roll);
-    enum conclave_code code = store_get_known(transaction, &key, &packed);
-    if (code == CONCLAVE_OK) {
-        codec_write_raw(buffer, packed);
-    }
-    return code;
+    TRY(store_get_known(transaction, &key, &packed));
+    codec_write_raw(buffer, packed);
+    return CONCLAVE_OK;
 }

@@ -48,10 +48,7 @@ static enum conclave_code next_open_poll(struct machine_context *context, struct
                                          uint32_t *poll)
 {
     struct slice value;
-    enum conclave_code code = scan_next(context->transaction, scan, NULL, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(context->transaction, scan, NULL, &value));
     if (value.size != 4) {
         return CONCLAVE_CORRUPT;
     }
@@ -66,10 +63,7 @@ enum conclave_code roll_open_begin(struct machine_context *context)
     uint32_t poll;
     enum conclave_code code;
     while ((code = next_open_poll(context, &scan, &poll)) == CONCLAVE_OK) {
-        code = roll_open_add(context, poll);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(roll_open_add(context, poll));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -92,10 +86,7 @@ enum conclave_code roll_open_next(struct machine_context *context, struct scan *
         return next_open_poll(context, scan, roll);
     }
     struct slice number;
-    enum conclave_code code = scan_next(context->transaction, scan, &number, NULL);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(context->transaction, scan, &number, NULL));
     if (number.size != 4) {
         return CONCLAVE_CORRUPT;
     }

@@ -82,13 +82,8 @@ enum conclave_code roll_share_find(struct machine_context *context, struct poll 
     }
     struct key key;
     struct slice value;
-    enum conclave_code code = shared_key(context, poll, &key);
-    if (code == CONCLAVE_OK) {
-        code = store_get(context->transaction, &key, &value);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(shared_key(context, poll, &key));
+    TRY(store_get(context->transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     struct shared_roll shared;
@@ -111,10 +106,7 @@ enum conclave_code roll_share_put(struct machine_context *context, const struct 
         return CONCLAVE_OK;
     }
     struct key key;
-    enum conclave_code code = shared_key(context, poll, &key);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(shared_key(context, poll, &key));
     struct buffer *record = record_begin(context, SHARED_VERSION);
     shared_roll_encode(record,
                        &(const struct shared_roll){.member_changes = context->head.member_changes,

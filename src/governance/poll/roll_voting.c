@@ -38,13 +38,14 @@ enum conclave_code roll_voting_lapsed(const struct machine_context *context,
         code = note_lapsed(context, policy->veto_class, lapsed);
     }
     const struct policy_needs needs = policy_needs_of(policy);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < needs.group_count; i++) {
-        code = note_lapsed(context, needs.groups[i], lapsed);
+    TRY(code);
+    for (uint32_t i = 0; i < needs.group_count; i++) {
+        TRY(note_lapsed(context, needs.groups[i], lapsed));
     }
-    if (code == CONCLAVE_OK && policy->rule.has_experts) {
-        code = note_lapsed(context, roll_expert_group(policy->expert_domain, bytes), lapsed);
+    if (policy->rule.has_experts) {
+        TRY(note_lapsed(context, roll_expert_group(policy->expert_domain, bytes), lapsed));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code check_lapsed(struct machine_context *context, const struct poll *poll)
@@ -52,11 +53,10 @@ static enum conclave_code check_lapsed(struct machine_context *context, const st
     for (uint32_t i = 0; i < poll->question_count; i++) {
         uint8_t bytes[EXPERT_GROUP_BYTES];
         struct slice lapsed;
-        enum conclave_code code = roll_voting_lapsed(context, &poll->electorate,
-                                                     &poll->questions[i].policy, bytes, &lapsed);
-        if (code != CONCLAVE_OK || lapsed.size > 0) {
-            return code != CONCLAVE_OK ? code
-                                       : refuse(context, REFUSAL_ROLL_LAPSED, .group = lapsed);
+        TRY(roll_voting_lapsed(context, &poll->electorate, &poll->questions[i].policy, bytes,
+                               &lapsed));
+        if (lapsed.size > 0) {
+            return refuse(context, REFUSAL_ROLL_LAPSED, .group = lapsed);
         }
     }
     return CONCLAVE_OK;
@@ -93,17 +93,15 @@ enum conclave_code roll_voting_find(struct machine_context *context, struct poll
                                     struct roll_voting *voting)
 {
     *voting = (struct roll_voting){0};
-    enum conclave_code code = check_lapsed(context, poll);
-    if (code == CONCLAVE_OK) {
-        code = narrow_electorate(context, poll);
+    TRY(check_lapsed(context, poll));
+    TRY(narrow_electorate(context, poll));
+    for (uint32_t i = 0; i < poll->veto_class_count; i++) {
+        TRY(note_voting(context, poll->veto_classes[i], i, &voting->veto_mask));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->veto_class_count; i++) {
-        code = note_voting(context, poll->veto_classes[i], i, &voting->veto_mask);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->domain_count; i++) {
+    for (uint32_t i = 0; i < poll->domain_count; i++) {
         uint8_t bytes[EXPERT_GROUP_BYTES];
-        code = note_voting(context, roll_expert_group(poll->domains[i], bytes), i,
-                           &voting->expert_mask);
+        TRY(note_voting(context, roll_expert_group(poll->domains[i], bytes), i,
+                        &voting->expert_mask));
     }
-    return code;
+    return CONCLAVE_OK;
 }

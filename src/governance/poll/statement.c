@@ -12,18 +12,18 @@ static enum conclave_code find_number(struct machine_context *context, struct sl
                                       uint32_t poll, uint32_t question, uint32_t *number)
 {
     uint32_t own = 0;
-    enum conclave_code code = poll_statement_count(context->transaction, poll, question, number);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < *number; i++) {
+    TRY(poll_statement_count(context->transaction, poll, question, number));
+    for (uint32_t i = 0; i < *number; i++) {
         struct poll_note note;
-        code = poll_note_load(context->transaction, poll, NOTE_STATEMENT,
-                              poll_statement_item(question, i), &note);
+        TRY(poll_note_load(context->transaction, poll, NOTE_STATEMENT,
+                           poll_statement_item(question, i), &note));
         own += slice_equal(note.member, author);
     }
-    if (code == CONCLAVE_OK && (own == LIMIT_OWN_STATEMENTS || *number == LIMIT_STATEMENTS)) {
+    if (own == LIMIT_OWN_STATEMENTS || *number == LIMIT_STATEMENTS) {
         return refuse(context, REFUSAL_STATEMENTS_FULL, .member = author,
                       .limit = own == LIMIT_OWN_STATEMENTS ? own : *number);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code decision_apply_state(struct machine_context *context,
@@ -32,16 +32,10 @@ enum conclave_code decision_apply_state(struct machine_context *context,
     struct decision_state_body body = {0};
     struct slice author = command->envelope->author;
     struct poll *poll = NULL;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = poll_hold(context, body.poll, &poll);
-    }
-    if (code == CONCLAVE_OK && has_constitution(context) &&
-        !(poll_is_straw(poll) && slice_equal(poll->author, author))) {
-        code = power_require(context, command, POWER_MODERATE, slice_of("", 0));
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(body_decode(context, command, &body));
+    TRY(poll_hold(context, body.poll, &poll));
+    if (has_constitution(context) && !(poll_is_straw(poll) && slice_equal(poll->author, author))) {
+        TRY(power_require(context, command, POWER_MODERATE, slice_of("", 0)));
     }
     uint32_t question = poll_question_find(poll, body.question);
     if (question == UINT32_MAX || poll->state == POLL_STATE_OPEN) {
@@ -53,10 +47,8 @@ enum conclave_code decision_apply_state(struct machine_context *context,
     const struct decision_stated_event event = {
         .poll = body.poll, .question = body.question, .by = author};
     uint32_t number;
-    code = find_number(context, author, poll->number, question, &number);
-    if (code == CONCLAVE_OK) {
-        code = poll_note_save(context, poll->number, NOTE_STATEMENT,
-                              poll_statement_item(question, number), &note);
-    }
-    return code == CONCLAVE_OK ? event_emit(context, "decision.stated", &event) : code;
+    TRY(find_number(context, author, poll->number, question, &number));
+    TRY(poll_note_save(context, poll->number, NOTE_STATEMENT, poll_statement_item(question, number),
+                       &note));
+    return event_emit(context, "decision.stated", &event);
 }

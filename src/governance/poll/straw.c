@@ -24,11 +24,10 @@ static struct slice scope_of(const struct poll *poll, uint32_t i)
 static enum conclave_code require_power(struct machine_context *context,
                                         const struct command *command, const struct poll *poll)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < count_scopes(poll); i++) {
-        code = power_require(context, command, POWER_POLLS, scope_of(poll, i));
+    for (uint32_t i = 0; i < count_scopes(poll); i++) {
+        TRY(power_require(context, command, POWER_POLLS, scope_of(poll, i)));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Opening --- */
@@ -37,11 +36,9 @@ static enum conclave_code check_groups(struct machine_context *context, const st
 {
     for (uint32_t i = 0; i < groups->count; i++) {
         bool exists;
-        enum conclave_code code = group_exists(context->transaction, groups->items[i], &exists);
-        if (code != CONCLAVE_OK || !exists) {
-            return code != CONCLAVE_OK
-                       ? code
-                       : refuse(context, REFUSAL_STRAW_GROUP_UNKNOWN, .group = groups->items[i]);
+        TRY(group_exists(context->transaction, groups->items[i], &exists));
+        if (!exists) {
+            return refuse(context, REFUSAL_STRAW_GROUP_UNKNOWN, .group = groups->items[i]);
         }
     }
     return CONCLAVE_OK;
@@ -55,31 +52,27 @@ static enum conclave_code check_place(struct machine_context *context,
     bool votes_wait = false;
     bool full = false;
     share_key(&share, SHARE_STRAW_POLLS, command->author);
-    enum conclave_code code = poll_pool_has_place(context, pool, &has_place);
-    if (code == CONCLAVE_OK && command->enactment == NULL) {
-        code = poll_pool_votes_wait(context->transaction, &votes_wait);
+    TRY(poll_pool_has_place(context, pool, &has_place));
+    if (command->enactment == NULL) {
+        TRY(poll_pool_votes_wait(context->transaction, &votes_wait));
     }
-    if (code == CONCLAVE_OK && command->enactment == NULL) {
-        code = share_is_full(context->transaction, &share, LIMIT_STRAW_POLLS, &full);
+    if (command->enactment == NULL) {
+        TRY(share_is_full(context->transaction, &share, LIMIT_STRAW_POLLS, &full));
     }
-    if (code == CONCLAVE_OK && full) {
+    if (full) {
         return refuse(context, REFUSAL_STRAW_TOO_MANY, .member = command->envelope->author,
                       .limit = LIMIT_STRAW_POLLS);
     }
-    return code == CONCLAVE_OK && (!has_place || votes_wait)
-               ? refuse(context, REFUSAL_STRAW_NO_PLACE)
-               : code;
+    return !has_place || votes_wait ? refuse(context, REFUSAL_STRAW_NO_PLACE) : CONCLAVE_OK;
 }
 
 enum conclave_code straw_check_open(struct machine_context *context, const struct command *command,
                                     const struct poll *poll)
 {
     ASSERT(has_constitution(context));
-    enum conclave_code code = check_groups(context, &poll->electorate);
-    if (code == CONCLAVE_OK) {
-        code = require_power(context, command, poll);
-    }
-    return code == CONCLAVE_OK ? check_place(context, command, poll->pool) : code;
+    TRY(check_groups(context, &poll->electorate));
+    TRY(require_power(context, command, poll));
+    return check_place(context, command, poll->pool);
 }
 
 enum conclave_code straw_refuse_field(struct machine_context *context, const char *field)
@@ -114,9 +107,8 @@ enum conclave_code straw_opened(struct machine_context *context, const struct co
         return CONCLAVE_OK;
     }
     share_key(&share, SHARE_STRAW_POLLS, command->author);
-    enum conclave_code code = share_hold(context, &share, &item);
-    return code == CONCLAVE_OK ? daily_count(context, command, DAILY_STRAW, poll->question_count)
-                               : code;
+    TRY(share_hold(context, &share, &item));
+    return daily_count(context, command, DAILY_STRAW, poll->question_count);
 }
 
 enum conclave_code straw_ended(struct machine_context *context, const struct poll *poll)
@@ -134,16 +126,14 @@ static enum conclave_code holds_office(struct machine_context *context, const st
 {
     struct labels groups;
     struct labels named = {0};
-    enum conclave_code code = power_groups(context->transaction, POWER_POLLS, scope, &groups);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups.count; i++) {
+    TRY(power_groups(context->transaction, POWER_POLLS, scope, &groups));
+    for (uint32_t i = 0; i < groups.count; i++) {
         if (!slice_is_text(groups.items[i], GROUP_MEMBERS) &&
             !slice_is_text(groups.items[i], GROUP_APPLICANTS)) {
             named.items[named.count++] = groups.items[i];
         }
     }
-    return code == CONCLAVE_OK
-               ? groups_include(context->transaction, &named, member, context->head.time_ms, holds)
-               : code;
+    return groups_include(context->transaction, &named, member, context->head.time_ms, holds);
 }
 
 /* Refuses to end the straw poll of another member, unless the author holds an office for it. */
@@ -153,16 +143,14 @@ static enum conclave_code require_office(struct machine_context *context,
     struct member member;
     bool for_all = false;
     bool holds = true;
-    enum conclave_code code = member_load(context->transaction, command->author, &member);
-    if (code == CONCLAVE_OK) {
-        code = holds_office(context, &member, slice_of("", 0), &for_all);
+    TRY(member_load(context->transaction, command->author, &member));
+    TRY(holds_office(context, &member, slice_of("", 0), &for_all));
+    for (uint32_t i = 0; !for_all && holds && i < count_scopes(poll); i++) {
+        TRY(holds_office(context, &member, scope_of(poll, i), &holds));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && !for_all && holds && i < count_scopes(poll); i++) {
-        code = holds_office(context, &member, scope_of(poll, i), &holds);
-    }
-    return code == CONCLAVE_OK && !holds
+    return !holds
                ? refuse(context, REFUSAL_STRAW_OF_OTHER, .poll = poll->id, .member = poll->author)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code straw_check_end(struct machine_context *context, const struct command *command,
@@ -182,8 +170,8 @@ enum conclave_code straw_check_end(struct machine_context *context, const struct
     if (!poll_is_straw(poll)) {
         return refuse(context, REFUSAL_POLL_BINDING, .poll = poll->id);
     }
-    enum conclave_code code = require_power(context, command, poll);
+    TRY(require_power(context, command, poll));
     bool by_other = command->enactment == NULL &&
                     !slice_equal(poll->author, command->envelope->author);
-    return code == CONCLAVE_OK && by_other ? require_office(context, command, poll) : code;
+    return by_other ? require_office(context, command, poll) : CONCLAVE_OK;
 }

@@ -124,15 +124,12 @@ static enum conclave_code load_decided(struct kv_transaction *transaction, struc
     if (!decision_id_split(id, &poll_id, &question_id)) {
         return CONCLAVE_NOT_FOUND;
     }
-    enum conclave_code code = decision_load(transaction, poll_id, question_id, &decision);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(decision_load(transaction, poll_id, question_id, &decision));
     struct poll *poll = poll_new();
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    code = poll_load(transaction, decision.poll, poll);
+    enum conclave_code code = poll_load(transaction, decision.poll, poll);
     if (code == CONCLAVE_OK && decision.question >= poll->question_count) {
         code = CONCLAVE_CORRUPT;
     }
@@ -180,9 +177,7 @@ static enum conclave_code check_decided(struct machine_context *context, struct 
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_SUPERSEDES_POLL_UNKNOWN, .poll = poll);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     struct decision decision;
     code = decision_load(context->transaction, poll, question, &decision);
     if (code != CONCLAVE_NOT_FOUND) {
@@ -193,10 +188,7 @@ static enum conclave_code check_decided(struct machine_context *context, struct 
     key_u8(&open, POLL_STATE_OPEN);
     key_bytes(&open, poll);
     bool is_open;
-    code = store_has(context->transaction, &open, &is_open);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_has(context->transaction, &open, &is_open));
     return is_open ? refuse(context, REFUSAL_SUPERSEDES_POLL_OPEN, .poll = poll)
                    : refuse(context, REFUSAL_SUPERSEDES_QUESTION_UNKNOWN, .poll = poll,
                             .question = question);
@@ -216,15 +208,14 @@ static enum conclave_code check_took_over(struct machine_context *context, struc
         return CONCLAVE_OK;
     }
     bool same;
-    enum conclave_code code =
-        supersede_is_about(context->transaction, old->supersedes, old->proposal, &same);
-    if (code != CONCLAVE_OK || !same) {
-        return code;
+    TRY(supersede_is_about(context->transaction, old->supersedes, old->proposal, &same));
+    if (!same) {
+        return CONCLAVE_OK;
     }
     struct supersede_links links;
-    code = supersede_load(context->transaction, old->supersedes, &links);
-    if (code != CONCLAVE_OK || slice_equal(links.superseded_by, id)) {
-        return code;
+    TRY(supersede_load(context->transaction, old->supersedes, &links));
+    if (slice_equal(links.superseded_by, id)) {
+        return CONCLAVE_OK;
     }
     return refuse(context, REFUSAL_SUPERSEDES_NOT_PASSED, .decision = id, .other = old->supersedes);
 }
@@ -256,19 +247,16 @@ static enum conclave_code check_free(struct machine_context *context, struct sli
                                      const struct decided *old)
 {
     struct supersede_links links;
-    enum conclave_code code = supersede_load(context->transaction, id, &links);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(supersede_load(context->transaction, id, &links));
     if (links.claimed_by.size > 0) {
         return refuse(context, REFUSAL_SUPERSEDES_UNDER_VOTE, .decision = id,
                       .other = links.claimed_by);
     }
     bool same = links.superseded_by.size > 0;
     if (same && links.any_matter) {
-        code = supersede_is_about(context->transaction, links.superseded_by, old->proposal, &same);
+        TRY(supersede_is_about(context->transaction, links.superseded_by, old->proposal, &same));
     }
-    return code == CONCLAVE_OK && same ? refuse_superseded(context, id, links.superseded_by) : code;
+    return same ? refuse_superseded(context, id, links.superseded_by) : CONCLAVE_OK;
 }
 
 /* Refuses to supersede a decision that is not the one in force on the question's matter. */
@@ -289,11 +277,9 @@ static enum conclave_code check_in_force(struct machine_context *context, struct
         return refuse(context, REFUSAL_SUPERSEDES_NOT_IN_FORCE, .decision = id,
                       .state = slice_of_text(tally_outcome_name(old->outcome)));
     }
-    enum conclave_code code = check_free(context, id, old);
-    if (code == CONCLAVE_OK) {
-        code = check_took_over(context, id, old);
-    }
-    return code == CONCLAVE_OK ? check_stage(context, id, old) : code;
+    TRY(check_free(context, id, old));
+    TRY(check_took_over(context, id, old));
+    return check_stage(context, id, old);
 }
 
 /* Refuses imported minutes that would supersede a decision that was voted on in this cluster, or
@@ -305,10 +291,10 @@ static enum conclave_code check_correctable(struct machine_context *context, str
         return refuse(context, REFUSAL_SUPERSEDES_VOTED_HERE, .decision = id);
     }
     struct supersede_links links;
-    enum conclave_code code = supersede_load(context->transaction, id, &links);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < links.upheld_count; i++) {
+    TRY(supersede_load(context->transaction, id, &links));
+    for (uint32_t i = 0; i < links.upheld_count; i++) {
         struct decided by;
-        code = load_decided(context->transaction, links.upheld_by[i], &by);
+        enum conclave_code code = load_decided(context->transaction, links.upheld_by[i], &by);
         if (code != CONCLAVE_OK) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
         }
@@ -319,7 +305,7 @@ static enum conclave_code check_correctable(struct machine_context *context, str
                           .other = links.upheld_by[i]);
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code supersede_check_imported(struct machine_context *context, struct slice id)
@@ -338,22 +324,16 @@ enum conclave_code supersede_check(struct machine_context *context, const struct
                                    const struct poll_question *question)
 {
     struct slice id = question->supersedes;
-    enum conclave_code code = check_decided(context, id);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_decided(context, id));
     if (context->head.state_version < STATE_VERSION_4) {
         struct supersede_links links;
-        code = supersede_load(context->transaction, id, &links);
+        TRY(supersede_load(context->transaction, id, &links));
         struct slice by = links.claimed_by.size > 0 ? links.claimed_by : links.superseded_by;
-        return code == CONCLAVE_OK && by.size > 0 ? refuse_superseded(context, id, by) : code;
+        return by.size > 0 ? refuse_superseded(context, id, by) : CONCLAVE_OK;
     }
     struct decided old;
-    code = load_decided(context->transaction, id, &old);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = poll->imported ? check_correctable(context, id, &old) : CONCLAVE_OK;
+    TRY(load_decided(context->transaction, id, &old));
+    enum conclave_code code = poll->imported ? check_correctable(context, id, &old) : CONCLAVE_OK;
     if (code == CONCLAVE_OK) {
         code = check_in_force(context, id, question, &old);
     }
@@ -366,10 +346,7 @@ enum conclave_code supersede_claim(struct machine_context *context, struct slice
 {
     uint8_t bytes[SUPERSEDE_ID_BYTES];
     struct supersede_links links;
-    enum conclave_code code = supersede_load(context->transaction, question->supersedes, &links);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(supersede_load(context->transaction, question->supersedes, &links));
     links.superseded_by = slice_of("", 0); /* drop a link from an unrelated question */
     links.claimed_by = supersede_id(poll, question->id, bytes);
     return supersede_save(context, question->supersedes, &links);
@@ -437,19 +414,16 @@ enum conclave_code supersede_settle(struct machine_context *context, const struc
     uint8_t bytes[SUPERSEDE_ID_BYTES];
     struct supersede_links links;
     struct slice by = supersede_id(poll->id, question->id, bytes);
-    enum conclave_code code = supersede_load(context->transaction, question->supersedes, &links);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(supersede_load(context->transaction, question->supersedes, &links));
     links.claimed_by = slice_of("", 0);
     bool decided = tally_decides(outcome);
     if (decided && context->head.state_version < STATE_VERSION_4) {
         /* Versions 2 and 3 write the reservation again before the link. The state's digest covers
          * every write, so this must stay. */
-        code = supersede_claim(context, poll->id, question);
+        TRY(supersede_claim(context, poll->id, question));
         links.superseded_by = by;
     } else if (decided) {
-        code = add_link(context, poll, question, by, outcome, &links);
+        TRY(add_link(context, poll, question, by, outcome, &links));
     }
-    return code == CONCLAVE_OK ? supersede_save(context, question->supersedes, &links) : code;
+    return supersede_save(context, question->supersedes, &links);
 }

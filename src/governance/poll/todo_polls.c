@@ -85,9 +85,11 @@ static enum conclave_code add_if_short(const struct todo *todo, const struct pol
     uint64_t missing;
     bool warned = false;
     uint32_t count = count_short(poll, &first, &missing);
-    enum conclave_code code = count > 0 ? is_warned(todo, poll, &warned) : CONCLAVE_OK;
-    if (code != CONCLAVE_OK || !warned) {
-        return code;
+    if (count > 0) {
+        TRY(is_warned(todo, poll, &warned));
+    }
+    if (!warned) {
+        return CONCLAVE_OK;
     }
     write_detail(poll, count, first, missing, detail);
     return todo_add(todo, &(struct todo_waiting){.kind = "quorum",
@@ -125,19 +127,19 @@ static enum conclave_code add_poll(const struct todo *todo, struct open_polls *p
         /* the poll accepts no ballots, but stays open if its closing was set aside */
         return CONCLAVE_OK;
     }
-    enum conclave_code code = open_polls_waits(polls, &waits);
-    if (code == CONCLAVE_OK && waits) {
-        code = todo_add(todo, &(struct todo_waiting){.kind = revises ? "reconsider" : "vote",
-                                                     .id = poll->id,
-                                                     .title = poll->title,
-                                                     .since_ms = revises ? poll->hidden.ready_at_ms
-                                                                         : poll->opened_at_ms,
-                                                     .due_ms = poll->closes_at_ms});
+    TRY(open_polls_waits(polls, &waits));
+    if (waits) {
+        TRY(todo_add(todo, &(struct todo_waiting){.kind = revises ? "reconsider" : "vote",
+                                                  .id = poll->id,
+                                                  .title = poll->title,
+                                                  .since_ms = revises ? poll->hidden.ready_at_ms
+                                                                      : poll->opened_at_ms,
+                                                  .due_ms = poll->closes_at_ms}));
     }
     bool may_be_warned = todo->has_constitution ? todo->member->status == MEMBER_ACTIVE
                                                 : todo->is_chair;
     /* No further member can vote in a second round. */
-    return code == CONCLAVE_OK && may_be_warned && !revises ? add_quorum(todo, poll) : code;
+    return may_be_warned && !revises ? add_quorum(todo, poll) : CONCLAVE_OK;
 }
 
 enum conclave_code todo_polls(const struct todo *todo)
