@@ -82,8 +82,8 @@ enum conclave_code proposal_load(struct kv_transaction *transaction, struct slic
     struct key key;
     key_of_id(&key, KEY_PROPOSAL, id);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? proposal_decode(value, proposal) : code;
+    TRY(store_get(transaction, &key, &value));
+    return proposal_decode(value, proposal);
 }
 
 enum conclave_code proposal_load_copy(struct kv_transaction *transaction, struct slice id,
@@ -95,10 +95,7 @@ enum conclave_code proposal_load_copy(struct kv_transaction *transaction, struct
     struct key key;
     key_of_id(&key, KEY_PROPOSAL, id);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     buffer_append(copy, value.data, value.size);
     return copy->status == CONCLAVE_OK ? proposal_decode(buffer_slice(copy), proposal)
                                        : copy->status;
@@ -110,10 +107,7 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
     struct key key;
     key_of_u32_u32(&key, KEY_REVISION, number, revision);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     out->title = decode_slice(&decoder);
@@ -152,9 +146,9 @@ enum conclave_code proposal_recent_begin(struct machine_context *context)
     struct key prefix;
     struct scan scan;
     struct slice record;
-    enum conclave_code code;
     key_begin(&prefix, KEY_PROPOSAL);
     scan_begin(&scan, &prefix);
+    enum conclave_code code;
     while ((code = scan_next(context->transaction, &scan, NULL, &record)) == CONCLAVE_OK) {
         struct proposal proposal;
         uint8_t id[LIMIT_ID_BYTES];
@@ -164,10 +158,7 @@ enum conclave_code proposal_recent_begin(struct machine_context *context)
         memcpy(id, proposal.id.data, proposal.id.size);
         proposal.id.data = id;
         const struct recent_item item = recent_item_of(&proposal, proposal.stage);
-        code = recent_put(context, NULL, &item);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(recent_put(context, NULL, &item));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -208,12 +199,9 @@ enum conclave_code proposal_save(struct machine_context *context, const struct p
     encode_slice(record, proposal->poll);
     struct key key;
     key_of_id(&key, KEY_PROPOSAL, proposal->id);
-    enum conclave_code code = store_put(context->transaction, &key, record);
-    if (code == CONCLAVE_OK && stage_was != proposal->stage) {
-        code = move_stage(context, proposal, stage_was);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(store_put(context->transaction, &key, record));
+    if (stage_was != proposal->stage) {
+        TRY(move_stage(context, proposal, stage_was));
     }
     return event_proposal_changed(context, proposal->id, proposal_stage_name(proposal->stage),
                                   proposal->revision);

@@ -38,18 +38,16 @@ static enum conclave_code decode(struct machine_context *context, const struct c
 {
     count -= context->head.state_version < STATE_VERSION_5 ? since_5 : 0;
     count -= context->head.state_version < STATE_VERSION_4 ? since_4 : 0;
-    enum conclave_code code =
-        codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
-    if (code == CONCLAVE_OK && !has_constitution(context) &&
-        (body->effects != NULL || body->member.data != NULL || body->main.data != NULL ||
-         body->main_revision != 0)) {
+    TRY(codec_decode_map(command->envelope->body, fields, count, true, body, &context->error));
+    if (!has_constitution(context) && (body->effects != NULL || body->member.data != NULL ||
+                                       body->main.data != NULL || body->main_revision != 0)) {
         const char *field = body->effects != NULL       ? "effects"
                             : body->member.data != NULL ? "member"
                             : body->main.data != NULL   ? "main"
                                                         : "main_revision";
         return refuse(context, REFUSAL_EFFECTS_NEED_CONSTITUTION, .field = slice_of_text(field));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code check_replaces(struct machine_context *context,
@@ -121,14 +119,11 @@ static enum conclave_code save_revision(struct machine_context *context,
     revision->time_ms = context->head.time_ms;
     hash_revision(revision, effects);
     memcpy(proposal->sha256, revision->sha256, PROPOSAL_SHA256_BYTES);
-    enum conclave_code code =
-        proposal_revision_save(context, proposal->number, proposal->revision, revision);
-    if (code == CONCLAVE_OK) {
-        code = replaces_save(context, proposal->id, proposal->revision, replaces);
-    }
-    return code == CONCLAVE_OK && has_constitution(context)
+    TRY(proposal_revision_save(context, proposal->number, proposal->revision, revision));
+    TRY(replaces_save(context, proposal->id, proposal->revision, replaces));
+    return has_constitution(context)
                ? effects_save(context, proposal->id, proposal->revision, effects)
-               : code;
+               : CONCLAVE_OK;
 }
 
 /* Like save_revision, for a command. If the command has no body, `revision` keeps the body of the
@@ -147,10 +142,8 @@ static enum conclave_code write_revision(struct machine_context *context,
         revision->body_position = context->position;
     }
     revision->author = command->envelope->author;
-    enum conclave_code code = save_revision(context, replaces, placement, proposal, revision);
-    return code == CONCLAVE_OK && placement->is_heavy
-               ? daily_count(context, command, DAILY_AMENDMENTS, 1)
-               : code;
+    TRY(save_revision(context, replaces, placement, proposal, revision));
+    return placement->is_heavy ? daily_count(context, command, DAILY_AMENDMENTS, 1) : CONCLAVE_OK;
 }
 
 static void write_result(struct machine_context *context, const struct proposal *proposal)
@@ -209,9 +202,8 @@ enum conclave_code proposal_insert_own(struct machine_context *context, struct p
     *proposal = proposal_new(context, proposal->id, proposal->title);
     proposal->author = none;
     crypto_hash_sha256(revision.body_sha256, none.data, 0);
-    enum conclave_code code =
-        save_revision(context, &(struct replaces){0}, placement, proposal, &revision);
-    return code == CONCLAVE_OK ? proposal_save(context, proposal, 0) : code;
+    TRY(save_revision(context, &(struct replaces){0}, placement, proposal, &revision));
+    return proposal_save(context, proposal, 0);
 }
 
 enum conclave_code proposal_apply_submit(struct machine_context *context,
@@ -231,40 +223,23 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
          LIMIT_REVISIONS},
     };
     struct proposal_body body = {0};
-    enum conclave_code code =
-        decode(context, command, fields, sizeof fields / sizeof fields[0], 2, 4, &body);
-    if (code == CONCLAVE_OK) {
-        code = check_id(context, "id", body.id);
-    }
-    if (code == CONCLAVE_OK) {
-        code = election_check_id(context, body.id);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "title", body.title, 1, LIMIT_TITLE_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "category", body.category, 0, LIMIT_NAME_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_body(context, body.body);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(decode(context, command, fields, sizeof fields / sizeof fields[0], 2, 4, &body));
+    TRY(check_id(context, "id", body.id));
+    TRY(election_check_id(context, body.id));
+    TRY(check_text(context, "title", body.title, 1, LIMIT_TITLE_BYTES));
+    TRY(check_text(context, "category", body.category, 0, LIMIT_NAME_BYTES));
+    TRY(check_body(context, body.body));
     struct key key;
     key_of_id(&key, KEY_PROPOSAL, body.id);
     bool taken;
-    code = store_has(context->transaction, &key, &taken);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_has(context->transaction, &key, &taken));
     if (taken) {
         return refuse(context, REFUSAL_PROPOSAL_EXISTS, .proposal = body.id);
     }
     struct replaces replaces;
     struct placement placement;
     placement_open(&placement);
-    code = check_replaces(context, &body, &replaces);
+    enum conclave_code code = check_replaces(context, &body, &replaces);
     if (code == CONCLAVE_OK && has_constitution(context)) {
         const struct placement_request request = request_of(command, &body, &replaces);
         code = placement_for_submit(context, &request, &placement);
@@ -290,17 +265,12 @@ enum conclave_code proposal_load_editable(struct machine_context *context,
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_PROPOSAL_UNKNOWN, .proposal = id);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     if (proposal->author.size == 0) {
         return refuse(context, REFUSAL_ELECTION_WITHOUT_AUTHOR, .proposal = id);
     }
     bool declines = false;
-    code = option_check_change(context, command, proposal, &declines);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(option_check_change(context, command, proposal, &declines));
     bool author = declines || slice_equal(proposal->author, command->envelope->author);
     role_set roles = (role_set)(command->author_roles | (author ? ROLE_SET(ROLE_AUTHOR) : 0u));
     if (!role_allows(command->rule, roles, false)) {
@@ -319,8 +289,8 @@ enum conclave_code proposal_load_editable(struct machine_context *context,
 /* Refuses to revise or withdraw a proposal whose step is over, or that attached proposals lock. */
 static enum conclave_code check_changeable(struct machine_context *context, uint32_t proposal)
 {
-    enum conclave_code code = workflow_check_in_time(context, proposal);
-    return code == CONCLAVE_OK ? attached_check_unlocked(context, proposal) : code;
+    TRY(workflow_check_in_time(context, proposal));
+    return attached_check_unlocked(context, proposal);
 }
 
 static enum conclave_code revise(struct machine_context *context, const struct command *command,
@@ -333,30 +303,29 @@ static enum conclave_code revise(struct machine_context *context, const struct c
     }
     struct proposal_revision last;
     struct replaces replaces;
-    enum conclave_code code = check_replaces(context, body, &replaces);
-    if (code == CONCLAVE_OK && body->replaces == NULL) {
-        code = replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
+    TRY(check_replaces(context, body, &replaces));
+    if (body->replaces == NULL) {
+        TRY(replaces_load(context->transaction, proposal->id, proposal->revision, &replaces));
     }
-    if (code == CONCLAVE_OK && replaces.count > 0) {
-        code = workflow_check_replacing(context, proposal);
+    if (replaces.count > 0) {
+        TRY(workflow_check_replacing(context, proposal));
     }
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = check_changeable(context, proposal->number);
+    if (has_constitution(context)) {
+        TRY(check_changeable(context, proposal->number));
     }
     bool categorized = body->category.data != NULL &&
                        !slice_equal(body->category, proposal->category);
-    if (code == CONCLAVE_OK && has_constitution(context)) {
+    enum conclave_code code = CONCLAVE_OK;
+    if (has_constitution(context)) {
         const struct placement_request request = request_of(command, body, &replaces);
         code = placement_for_revision(context, proposal, &request, true, placement);
         categorized = !track_category_equal(slice_of_text(placement->category), proposal->category);
-    } else if (code == CONCLAVE_OK && categorized && (command->author_roles & ROLES_CHAIRS) == 0) {
-        code = workflow_check_category(context, proposal);
+    } else if (categorized && (command->author_roles & ROLES_CHAIRS) == 0) {
+        TRY(workflow_check_category(context, proposal));
     }
-    if (code == CONCLAVE_OK && placement->is_heavy) {
-        code = daily_check(context, command, DAILY_AMENDMENTS, 1);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(code);
+    if (placement->is_heavy) {
+        TRY(daily_check(context, command, DAILY_AMENDMENTS, 1));
     }
     code =
         proposal_revision_load(context->transaction, proposal->number, proposal->revision, &last);
@@ -398,29 +367,20 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
          LIMIT_REVISIONS},
     };
     struct proposal_body body = {0};
-    enum conclave_code code =
-        decode(context, command, fields, sizeof fields / sizeof fields[0], 1, 3, &body);
-    if (code == CONCLAVE_OK && body.title.data == NULL && body.category.data == NULL &&
-        body.body.data == NULL && body.replaces == NULL && body.effects == NULL &&
-        body.member.data == NULL) {
+    TRY(decode(context, command, fields, sizeof fields / sizeof fields[0], 1, 3, &body));
+    if (body.title.data == NULL && body.category.data == NULL && body.body.data == NULL &&
+        body.replaces == NULL && body.effects == NULL && body.member.data == NULL) {
         return refuse(context, REFUSAL_REVISION_EMPTY);
     }
-    if (code == CONCLAVE_OK && body.title.data != NULL) {
-        code = check_text(context, "title", body.title, 1, LIMIT_TITLE_BYTES);
+    if (body.title.data != NULL) {
+        TRY(check_text(context, "title", body.title, 1, LIMIT_TITLE_BYTES));
     }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "category", body.category, 0, LIMIT_NAME_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_body(context, body.body);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_text(context, "category", body.category, 0, LIMIT_NAME_BYTES));
+    TRY(check_body(context, body.body));
     struct buffer copy;
     buffer_init(&copy, KV_VALUE_BYTES);
     struct proposal proposal;
-    code = proposal_load_editable(context, command, body.id, &copy, &proposal);
+    enum conclave_code code = proposal_load_editable(context, command, body.id, &copy, &proposal);
     if (code == CONCLAVE_OK) {
         struct placement placement;
         placement_open(&placement);
@@ -448,26 +408,20 @@ enum conclave_code proposal_amend(struct machine_context *context, struct propos
     }
     revision.author = amendment->author;
     proposal->revision++;
-    code = save_revision(context, &replaces, placement, proposal, &revision);
-    if (code == CONCLAVE_OK) {
-        code = proposal_save(context, proposal, proposal->stage);
-    }
-    return code == CONCLAVE_OK ? workflow_revised_placed(context, proposal, placement, false)
-                               : code;
+    TRY(save_revision(context, &replaces, placement, proposal, &revision));
+    TRY(proposal_save(context, proposal, proposal->stage));
+    return workflow_revised_placed(context, proposal, placement, false);
 }
 
 enum conclave_code proposal_apply_withdraw(struct machine_context *context,
                                            const struct command *command)
 {
     struct proposal_withdraw_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     struct buffer copy;
     buffer_init(&copy, KV_VALUE_BYTES);
     struct proposal proposal;
-    code = proposal_load_editable(context, command, body.id, &copy, &proposal);
+    enum conclave_code code = proposal_load_editable(context, command, body.id, &copy, &proposal);
     if (code == CONCLAVE_OK && has_constitution(context)) {
         code = check_changeable(context, proposal.number);
     }

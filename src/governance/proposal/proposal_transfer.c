@@ -12,12 +12,12 @@
 static enum conclave_code load_new_author(struct machine_context *context, struct slice id,
                                           struct buffer *record, struct member *member)
 {
-    enum conclave_code code = member_named(context, id, record, member);
-    if (code == CONCLAVE_OK && member->status != MEMBER_ACTIVE) {
+    TRY(member_named(context, id, record, member));
+    if (member->status != MEMBER_ACTIVE) {
         return refuse(context, REFUSAL_NEW_AUTHOR_NOT_ACTIVE, .member = id,
                       .state = slice_of_text(member_status_name(member->status)));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Sets `manages` to whether the command comes from a manager of the proposal under a constitution,
@@ -37,12 +37,10 @@ static enum conclave_code check_manager(struct machine_context *context,
     if (code != CONCLAVE_OK || slice_equal(proposal.author, command->envelope->author)) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = member_load(context->transaction, command->author, &member);
-    if (code == CONCLAVE_OK) {
-        code = manager_is(context->transaction, id, &member, context->head.time_ms, manages);
-    }
-    if (code != CONCLAVE_OK || !*manages) {
-        return code;
+    TRY(member_load(context->transaction, command->author, &member));
+    TRY(manager_is(context->transaction, id, &member, context->head.time_ms, manages));
+    if (!*manages) {
+        return CONCLAVE_OK;
     }
     code = member_find(context->transaction, proposal.author, &author, &key_ended);
     if (code == CONCLAVE_OK) {
@@ -64,13 +62,10 @@ enum conclave_code proposal_apply_transfer(struct machine_context *context,
     struct buffer copy;
     struct buffer record;
     bool manages = false;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     buffer_init(&copy, KV_VALUE_BYTES);
     buffer_init(&record, KV_VALUE_BYTES);
-    code = check_manager(context, command, body.id, &manages);
+    enum conclave_code code = check_manager(context, command, body.id, &manages);
     if (code == CONCLAVE_OK) {
         struct command acting = *command; /* a manager acts in place of the author */
         acting.author_roles |= manages ? ROLE_SET(ROLE_AUTHOR) : 0u;

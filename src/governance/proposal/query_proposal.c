@@ -27,13 +27,8 @@ static enum conclave_code write_pairs(const struct query *query, struct reviewer
 {
     struct proposal_revision revision;
     struct slice effects;
-    enum conclave_code code = load_revision(query, proposal, proposal->revision, &revision);
-    if (code == CONCLAVE_OK) {
-        code = effects_load(query->transaction, proposal->id, proposal->revision, &effects);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(load_revision(query, proposal, proposal->revision, &revision));
+    TRY(effects_load(query->transaction, proposal->id, proposal->revision, &effects));
     pair_string(buffer, "id", proposal->id);
     pair_u64(buffer, "number", proposal->number);
     pair_string(buffer, "title", proposal->title);
@@ -49,11 +44,10 @@ static enum conclave_code write_pairs(const struct query *query, struct reviewer
     codec_write_text(buffer, "effects");
     effects_write(buffer, effects);
     pair_string_or_nil(buffer, "member", revision.member);
-    code = query_write_standing(query, buffer, proposal);
-    code = code == CONCLAVE_OK ? election_write(query->transaction, proposal->number, buffer)
-                               : code;
-    code = code == CONCLAVE_OK ? attached_write(query, proposal, buffer) : code;
-    return code == CONCLAVE_OK ? workflow_write(query, known, proposal, buffer) : code;
+    TRY(query_write_standing(query, buffer, proposal));
+    TRY(election_write(query->transaction, proposal->number, buffer));
+    TRY(attached_write(query, proposal, buffer));
+    return workflow_write(query, known, proposal, buffer);
 }
 
 /* Writes the body of a revision, from the command that contains it. With `brief`, writes nil. */
@@ -95,10 +89,7 @@ static enum conclave_code write_history(const struct query *query, const struct 
     codec_write_array(answer, proposal->revision);
     for (uint32_t i = 1; i <= proposal->revision; i++) {
         struct proposal_revision revision;
-        enum conclave_code code = load_revision(query, proposal, i, &revision);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(load_revision(query, proposal, i, &revision));
         codec_write_map(answer, 7);
         pair_u64(answer, "revision", i);
         pair_string(answer, "title", revision.title);
@@ -123,10 +114,7 @@ static enum conclave_code load_shown(const struct query *query, uint64_t number,
                             proposal->revision);
     }
     uint32_t wanted = number == 0 ? proposal->revision : (uint32_t)number;
-    enum conclave_code code = load_revision(query, proposal, wanted, revision);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(load_revision(query, proposal, wanted, revision));
     proposal->title = revision->title;
     proposal->category = revision->category;
     memcpy(proposal->sha256, revision->sha256, PROPOSAL_SHA256_BYTES);
@@ -138,30 +126,21 @@ enum conclave_code query_proposal_get(const struct query *query)
     struct proposal_get_params params;
     struct proposal proposal;
     struct proposal_revision revision;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = proposal_load(query->transaction, params.id, &proposal);
+    TRY(query_decode(query, &params));
+    enum conclave_code code = proposal_load(query->transaction, params.id, &proposal);
     if (code == CONCLAVE_NOT_FOUND) {
         return query_refuse(query, CONCLAVE_UNKNOWN_PROPOSAL, "there is no proposal \"%.*s\"",
                             TEXT_ARGUMENTS(params.id));
     }
-    if (code == CONCLAVE_OK) {
-        code = load_shown(query, params.revision, &proposal, &revision);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(load_shown(query, params.revision, &proposal, &revision));
     uint32_t newest = proposal.revision;
     proposal.revision = params.revision == 0 ? newest : (uint32_t)params.revision;
     query_begin_shape(query, PROPOSAL_PAIRS + 2);
-    code = write_pairs(query, NULL, query->answer, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = write_body(query, &revision, params.brief);
-    }
+    TRY(write_pairs(query, NULL, query->answer, &proposal));
+    TRY(write_body(query, &revision, params.brief));
     proposal.revision = newest;
-    return code == CONCLAVE_OK ? write_history(query, &proposal) : code;
+    return write_history(query, &proposal);
 }
 
 /* --- proposal.list --- */
@@ -232,18 +211,18 @@ static enum conclave_code write_proposal(const struct query *query, void *contex
     if (wanted && items->underway) {
         code = underway_is(query->transaction, &proposal, &wanted);
     }
-    if (code == CONCLAVE_OK && wanted && items->unvoted) {
-        code = is_unvoted(query, id, &wanted);
+    TRY(code);
+    if (wanted && items->unvoted) {
+        TRY(is_unvoted(query, id, &wanted));
     }
-    if (code == CONCLAVE_OK && wanted && items->search.size > 0) {
-        code = is_found(query, &proposal, items->search, &wanted);
+    if (wanted && items->search.size > 0) {
+        TRY(is_found(query, &proposal, items->search, &wanted));
     }
-    if (code == CONCLAVE_OK && wanted && proposal.time_ms >= items->since_ms &&
-        proposal.time_ms < items->until_ms) {
+    if (wanted && proposal.time_ms >= items->since_ms && proposal.time_ms < items->until_ms) {
         codec_write_map(item, PROPOSAL_PAIRS);
-        code = write_pairs(query, &items->reviewers, item, &proposal);
+        TRY(write_pairs(query, &items->reviewers, item, &proposal));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Answers with a page in the order of ids. `stage` is 0 for all proposals. */
@@ -258,22 +237,17 @@ static enum conclave_code list_by_id(const struct query *query,
         key_u8(&prefix, (uint8_t)stage);
     }
     scan_begin(&scan, &prefix);
-    enum conclave_code code = query_scan_after(query, &scan, params->after);
-    return code == CONCLAVE_OK ? query_list_matching(query, params->limit, &scan, write_proposal,
-                                                     items, &items->seen)
-                               : code;
+    TRY(query_scan_after(query, &scan, params->after));
+    return query_list_matching(query, params->limit, &scan, write_proposal, items, &items->seen);
 }
 
 enum conclave_code query_proposal_list(const struct query *query)
 {
     struct proposal_list_params params;
     bool recent = false;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && params.recent) {
-        code = recent_exists(query, &recent);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(query_decode(query, &params));
+    if (params.recent) {
+        TRY(recent_exists(query, &recent));
     }
     int stage = params.stage.data == NULL ? 0 : proposal_stage_from_name(params.stage);
     if (params.stage.data != NULL && stage == 0) {
@@ -292,6 +266,7 @@ enum conclave_code query_proposal_list(const struct query *query)
     const struct recent_range range = {RECENT_PROPOSALS, (uint32_t)stage, items.since_ms,
                                        items.until_ms,   params.after,    params.limit};
     buffer_init(&items.seen, LIMIT_ID_BYTES);
+    enum conclave_code code;
     if (params.main.data != NULL) {
         code = attached_answer(query, params.main, params.after, params.limit, write_proposal,
                                &items, &items.seen);

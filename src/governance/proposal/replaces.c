@@ -50,10 +50,7 @@ enum conclave_code replaces_parse(struct machine_context *context, const msgpack
         if (replaces_has(replaces, id)) {
             return refuse(context, REFUSAL_REPLACES_TWICE, .proposal = id);
         }
-        enum conclave_code code = standing_check_in_force(context, id);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(standing_check_in_force(context, id));
         add(replaces, id);
     }
     return CONCLAVE_OK;

@@ -36,10 +36,7 @@ enum conclave_code standing_load(struct kv_transaction *transaction, struct slic
         return CONCLAVE_NOT_FOUND;
     }
     key_of_id(&key, KEY_STANDING, proposal);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     decode_text(&decoder, standing->decision, STANDING_ID_BYTES);

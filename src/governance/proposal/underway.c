@@ -39,39 +39,35 @@ static enum conclave_code advance(const struct query *query, struct merge *merge
 static enum conclave_code merge_begin(const struct query *query, struct slice after,
                                       struct merge *merge)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; code == CONCLAVE_OK && i < INDEXES; i++) {
+    for (size_t i = 0; i < INDEXES; i++) {
         struct key prefix;
         key_begin(&prefix, i < STAGES ? KEY_PROPOSAL_STAGE : KEY_RUN_OPEN);
         if (i < STAGES) {
             key_u8(&prefix, (uint8_t)undecided[i]);
         }
         scan_begin(&merge->scans[i], &prefix);
-        code = query_scan_after(query, &merge->scans[i], after);
-        if (code == CONCLAVE_OK) {
-            code = advance(query, merge, i);
-        }
+        TRY(query_scan_after(query, &merge->scans[i], after));
+        TRY(advance(query, merge, i));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Sets `id` to the next id, which points into the store. It is empty at the end. */
 static enum conclave_code merge_next(const struct query *query, struct merge *merge,
                                      struct slice *id)
 {
-    enum conclave_code code = CONCLAVE_OK;
     *id = slice_of("", 0);
     for (size_t i = 0; i < INDEXES; i++) {
         if (merge->ids[i].size > 0 && (id->size == 0 || slice_compare(merge->ids[i], *id) < 0)) {
             *id = merge->ids[i];
         }
     }
-    for (size_t i = 0; code == CONCLAVE_OK && id->size > 0 && i < INDEXES; i++) {
+    for (size_t i = 0; id->size > 0 && i < INDEXES; i++) {
         if (slice_equal(merge->ids[i], *id)) {
-            code = advance(query, merge, i);
+            TRY(advance(query, merge, i));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code fill_page(const struct query *query, struct merge *merge,
@@ -102,12 +98,9 @@ enum conclave_code underway_answer(const struct query *query, struct slice after
 {
     struct merge merge;
     struct page page;
-    enum conclave_code code = merge_begin(query, after, &merge);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(merge_begin(query, after, &merge));
     page_open(&page, limit);
-    code = fill_page(query, &merge, write, context, &page);
+    enum conclave_code code = fill_page(query, &merge, write, context, &page);
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);
     }
