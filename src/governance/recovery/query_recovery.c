@@ -25,21 +25,18 @@ static enum conclave_code begin(const struct query *query, struct reading *readi
     key_begin(&prefix, KEY_RECOVERY);
     scan_begin(&reading->scan, &prefix);
     reading->transaction = query->transaction;
-    enum conclave_code code = head_load(query->transaction, &reading->head);
-    return code == CONCLAVE_OK ? query_now(query, &reading->now_ms) : code;
+    TRY(head_load(query->transaction, &reading->head));
+    return query_now(query, &reading->now_ms);
 }
 
 /* Loads the recovery of the member with this number. Returns NOT_FOUND if there is none. */
 static enum conclave_code find(const struct reading *reading, uint32_t number, struct found *found)
 {
     struct kv_transaction *transaction = reading->transaction;
-    enum conclave_code code = member_load(transaction, number, &found->member);
-    if (code == CONCLAVE_OK) {
-        code = recovery_load(transaction, &found->member, reading->now_ms, &found->recovery);
-    }
-    return code == CONCLAVE_OK ? recovery_count(transaction, &reading->head, &found->member,
-                                                &found->recovery, reading->now_ms, &found->count)
-                               : code;
+    TRY(member_load(transaction, number, &found->member));
+    TRY(recovery_load(transaction, &found->member, reading->now_ms, &found->recovery));
+    return recovery_count(transaction, &reading->head, &found->member, &found->recovery,
+                          reading->now_ms, &found->count);
 }
 
 /* Reads the next recovery that is not over. Returns NOT_FOUND at the end. */
@@ -83,10 +80,7 @@ static enum conclave_code write_recovery(struct kv_transaction *transaction,
     for (uint32_t i = 0; i < recovery->count; i++) {
         const struct recovery_confirmation *confirmation = &recovery->confirmations[i];
         struct member officer;
-        enum conclave_code code = member_load(transaction, confirmation->officer, &officer);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(member_load(transaction, confirmation->officer, &officer));
         codec_write_map(item, 4);
         pair_string(item, "by", officer.id);
         pair_bytes(item, "key", slice_of(confirmation->key, sizeof confirmation->key));
@@ -103,13 +97,11 @@ static enum conclave_code list_one(const struct query *query, const struct readi
 {
     struct found found;
     uint32_t number = 0;
-    enum conclave_code code = query_member_number(query, id, &number);
-    code = code == CONCLAVE_OK ? find(reading, number, &found) : code;
-    code = code == CONCLAVE_OK ? write_recovery(query->transaction, &found, &page->item) : code;
-    if (code == CONCLAVE_OK) {
-        (void)page_claim_item(page); /* one item always fits */
-    }
-    return code;
+    TRY(query_member_number(query, id, &number));
+    TRY(find(reading, number, &found));
+    TRY(write_recovery(query->transaction, &found, &page->item));
+    (void)page_claim_item(page); /* one item always fits */
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code list_all(struct reading *reading, struct page *page)
@@ -129,15 +121,13 @@ enum conclave_code query_recovery_list(const struct query *query)
 {
     struct recovery_list_params params;
     struct reading reading;
-    enum conclave_code code = query_decode(query, &params);
-    code = code == CONCLAVE_OK ? begin(query, &reading) : code;
-    code = code == CONCLAVE_OK ? query_scan_after(query, &reading.scan, params.after) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(begin(query, &reading));
+    TRY(query_scan_after(query, &reading.scan, params.after));
     struct page page;
     page_open(&page, params.limit);
-    code = params.member.size > 0 ? list_one(query, &reading, params.member, &page)
+    enum conclave_code code = params.member.size > 0
+                                  ? list_one(query, &reading, params.member, &page)
                                   : list_all(&reading, &page);
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) {
         code = page_finish(&page, query);

@@ -68,8 +68,8 @@ enum conclave_code recovery_load(struct kv_transaction *transaction, const struc
         return CONCLAVE_NOT_FOUND;
     }
     key_of_id(&key, KEY_RECOVERY, member->id);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? recovery_read(value, now_ms, recovery) : code;
+    TRY(store_get(transaction, &key, &value));
+    return recovery_read(value, now_ms, recovery);
 }
 
 static enum conclave_code clear_timer(struct machine_context *context, const struct member *member,
@@ -113,8 +113,8 @@ enum conclave_code recovery_remove(struct machine_context *context, const struct
 {
     struct key key;
     key_of_id(&key, KEY_RECOVERY, member->id);
-    enum conclave_code code = clear_timer(context, member, recovery);
-    return code == CONCLAVE_OK ? store_remove(context->transaction, &key) : code;
+    TRY(clear_timer(context, member, recovery));
+    return store_remove(context->transaction, &key);
 }
 
 enum conclave_code recovery_emit(struct machine_context *context, const struct member *member,

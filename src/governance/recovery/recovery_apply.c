@@ -29,23 +29,18 @@ static enum conclave_code begin_wait(struct machine_context *context, const stru
                                      struct slice by)
 {
     recovery_keep_key(recovery, count->leading);
-    enum conclave_code code =
-        recovery_enter(context, member, recovery, RECOVERY_WAITING,
-                       MUTANT(recovery_without_wait) ? 1 : count->rule.wait_ms);
-    if (code == CONCLAVE_OK) {
-        code = recovery_save(context, member, recovery);
-    }
-    return code == CONCLAVE_OK
-               ? recovery_emit(context, member, "waiting", recovery->confirmations[0].key, by,
-                               recovery->until_ms)
-               : code;
+    TRY(recovery_enter(context, member, recovery, RECOVERY_WAITING,
+                       MUTANT(recovery_without_wait) ? 1 : count->rule.wait_ms));
+    TRY(recovery_save(context, member, recovery));
+    return recovery_emit(context, member, "waiting", recovery->confirmations[0].key, by,
+                         recovery->until_ms);
 }
 
 static enum conclave_code lapse(struct machine_context *context, const struct member *member,
                                 const struct recovery *recovery, const uint8_t *key)
 {
-    enum conclave_code code = recovery_remove(context, member, recovery);
-    return code == CONCLAVE_OK ? recovery_emit(context, member, "lapsed", key, NOBODY, 0) : code;
+    TRY(recovery_remove(context, member, recovery));
+    return recovery_emit(context, member, "lapsed", key, NOBODY, 0);
 }
 
 /* Saves a recovery whose confirmations have changed, and tells of the change. */
@@ -57,9 +52,8 @@ static enum conclave_code save_change(struct machine_context *context, const str
         recovery->until_ms = recovery->confirmations[recovery->count - 1].time_ms +
                              RECOVERY_CONFIRMATION_MS;
     }
-    enum conclave_code code = recovery_save(context, member, recovery);
-    return code == CONCLAVE_OK ? recovery_emit(context, member, change, key, by, recovery->until_ms)
-                               : code;
+    TRY(recovery_save(context, member, recovery));
+    return recovery_emit(context, member, change, key, by, recovery->until_ms);
 }
 
 /* --- member.recover --- */
@@ -76,16 +70,13 @@ static enum conclave_code check_people(struct machine_context *context,
         return refuse(context, REFUSAL_RECOVERY_STATUS, .member = member->id,
                       .state = slice_of_text(member_status_name(member->status)));
     }
-    enum conclave_code code = member_load(context->transaction, command->author, &officer);
-    if (code == CONCLAVE_OK) {
-        code = recovery_stoppable_until(context->transaction, &officer, context->head.time_ms,
-                                        &until_ms);
-    }
-    if (code == CONCLAVE_OK && until_ms != 0) {
+    TRY(member_load(context->transaction, command->author, &officer));
+    TRY(recovery_stoppable_until(context->transaction, &officer, context->head.time_ms, &until_ms));
+    if (until_ms != 0) {
         return refuse(context, REFUSAL_RECOVERY_OFFICER_NEW, .member = officer.id,
                       .time = until_ms);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Makes room for the officer's confirmation, in place of an earlier one of another key. Writes
@@ -122,11 +113,9 @@ static enum conclave_code check_key(struct machine_context *context, const struc
 {
     struct access_key facts;
     uint32_t reserved_for = 0;
-    enum conclave_code code = member_key_check_holder(context, member->id, body->key, body->proof);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = recovery_key_member(context->transaction, body->key.data, &reserved_for);
+    TRY(member_key_check_holder(context, member->id, body->key, body->proof));
+    enum conclave_code code =
+        recovery_key_member(context->transaction, body->key.data, &reserved_for);
     if (code == CONCLAVE_OK && reserved_for == member->number) {
         code = member_key_facts(context->transaction, body->key.data, &facts);
         if (code == CONCLAVE_NOT_FOUND) {
@@ -142,8 +131,8 @@ static enum conclave_code reserve_key(struct machine_context *context, uint32_t 
 {
     struct key key;
     key_of_id(&key, KEY_RECOVERY_KEY, public_key);
-    enum conclave_code code = store_put_u32(context->transaction, &key, member);
-    return code == CONCLAVE_OK ? member_save_key(context, member, public_key.data) : code;
+    TRY(store_put_u32(context->transaction, &key, member));
+    return member_save_key(context, member, public_key.data);
 }
 
 static enum conclave_code confirm(struct machine_context *context, const struct command *command,
@@ -160,26 +149,20 @@ static enum conclave_code confirm(struct machine_context *context, const struct 
             .state = RECOVERY_CONFIRMING, .index = context->index, .since_ms = now_ms};
         code = CONCLAVE_OK;
     }
-    code = code == CONCLAVE_OK ? check_key(context, member, body) : code;
-    code = code == CONCLAVE_OK ? make_room(context, command->author, member, body->key, &recovery)
-                               : code;
-    code = code == CONCLAVE_OK ? daily_take(context, command, DAILY_CONFIRMED, 1) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(check_key(context, member, body));
+    TRY(make_room(context, command->author, member, body->key, &recovery));
+    TRY(daily_take(context, command, DAILY_CONFIRMED, 1));
     struct recovery_confirmation *added = &recovery.confirmations[recovery.count++];
     *added = (struct recovery_confirmation){.officer = command->author, .time_ms = now_ms};
     memcpy(added->key, body->key.data, sizeof added->key);
     memcpy(added->proof, body->proof.data, sizeof added->proof);
-    code = reserve_key(context, member->number, body->key);
-    if (code == CONCLAVE_OK) {
-        code = save_change(context, member, &recovery, "confirmed", body->key.data, by);
-    }
-    code = code == CONCLAVE_OK ? count_now(context, member, &recovery, &count) : code;
-    return code == CONCLAVE_OK && recovery.state == RECOVERY_CONFIRMING &&
-                   count.confirmed >= count.rule.officers
+    TRY(reserve_key(context, member->number, body->key));
+    TRY(save_change(context, member, &recovery, "confirmed", body->key.data, by));
+    TRY(count_now(context, member, &recovery, &count));
+    return recovery.state == RECOVERY_CONFIRMING && count.confirmed >= count.rule.officers
                ? begin_wait(context, member, &recovery, &count, by)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code member_apply_recover(struct machine_context *context,
@@ -216,16 +199,13 @@ static enum conclave_code withdraw(struct machine_context *context, const struct
     }
     const struct recovery_confirmation withdrawn = recovery.confirmations[own];
     recovery_drop(&recovery, own);
-    code = count_now(context, member, &recovery, &count);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(count_now(context, member, &recovery, &count));
     if (recovery.state == RECOVERY_WAITING ? count.confirmed >= count.rule.officers
                                            : recovery.count > 0) {
         return save_change(context, member, &recovery, "withdrawn", withdrawn.key, by);
     }
-    code = recovery_emit(context, member, "withdrawn", withdrawn.key, by, 0);
-    return code == CONCLAVE_OK ? lapse(context, member, &recovery, withdrawn.key) : code;
+    TRY(recovery_emit(context, member, "withdrawn", withdrawn.key, by, 0));
+    return lapse(context, member, &recovery, withdrawn.key);
 }
 
 enum conclave_code recovery_apply_withdraw(struct machine_context *context,
@@ -250,23 +230,16 @@ static enum conclave_code grant(struct machine_context *context, const struct me
                                 const struct member_keys *keys, struct recovery *recovery)
 {
     const uint8_t *key = recovery->confirmations[0].key;
-    enum conclave_code code =
-        recovery_enter(context, member, recovery, RECOVERY_GRANTED, RECOVERY_AFTERWARDS_MS);
-    if (code == CONCLAVE_OK && keys->count == LIMIT_KEYS_IN_FORCE) {
-        code = recovery_keep_stopper(context, member->number,
-                                     slice_of(keys->items[0].public_key, MEMBER_KEY_BYTES),
-                                     recovery->until_ms);
+    TRY(recovery_enter(context, member, recovery, RECOVERY_GRANTED, RECOVERY_AFTERWARDS_MS));
+    if (keys->count == LIMIT_KEYS_IN_FORCE) {
+        TRY(recovery_keep_stopper(context, member->number,
+                                  slice_of(keys->items[0].public_key, MEMBER_KEY_BYTES),
+                                  recovery->until_ms));
     }
-    if (code == CONCLAVE_OK) {
-        code = member_device_add(context, member->number, slice_of(key, MEMBER_KEY_BYTES), NOBODY);
-    }
-    code = code == CONCLAVE_OK ? recovery_save(context, member, recovery) : code;
-    if (code == CONCLAVE_OK) {
-        code = roll_change_tell(context, member->number, ROLL_CHANGE_RECOVERED);
-    }
-    return code == CONCLAVE_OK
-               ? recovery_emit(context, member, "granted", key, NOBODY, recovery->until_ms)
-               : code;
+    TRY(member_device_add(context, member->number, slice_of(key, MEMBER_KEY_BYTES), NOBODY));
+    TRY(recovery_save(context, member, recovery));
+    TRY(roll_change_tell(context, member->number, ROLL_CHANGE_RECOVERED));
+    return recovery_emit(context, member, "granted", key, NOBODY, recovery->until_ms);
 }
 
 static enum conclave_code end_wait(struct machine_context *context, const struct member *member,
@@ -278,11 +251,9 @@ static enum conclave_code end_wait(struct machine_context *context, const struct
     struct restore_record restore = {0};
     enum conclave_code code = restore_load(context->transaction, &restore);
     code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-    code = code == CONCLAVE_OK ? count_now(context, member, recovery, &count) : code;
-    code = code == CONCLAVE_OK ? member_keys_load(context->transaction, member, &keys) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(count_now(context, member, recovery, &count));
+    TRY(member_keys_load(context->transaction, member, &keys));
     bool too_few = count.confirmed < count.rule.officers && !MUTANT(recalled_officers_count);
     if (too_few || !recovery_is_possible(member)) {
         return lapse(context, member, recovery, key);

@@ -63,10 +63,9 @@ enum conclave_code recovery_key_taken(struct machine_context *context, const str
     if (store_failed(code) || (code == CONCLAVE_OK && spare.purpose == PURPOSE_LINK)) {
         return code;
     }
-    code = recovery_stoppable_until(context->transaction, member, context->head.time_ms, &until_ms);
-    return code == CONCLAVE_OK && until_ms == 0
-               ? recovery_keep_stopper(context, member->number, key, UINT64_MAX)
-               : code;
+    TRY(recovery_stoppable_until(context->transaction, member, context->head.time_ms, &until_ms));
+    return until_ms == 0 ? recovery_keep_stopper(context, member->number, key, UINT64_MAX)
+                         : CONCLAVE_OK;
 }
 
 /* Loads the member's granted recovery. Its index is 0 if there is none. */
@@ -94,11 +93,10 @@ enum conclave_code recovery_guard(struct machine_context *context, const struct 
                                   uint64_t from_index)
 {
     struct recovery recovery;
-    enum conclave_code code = load_granted(context, member, &recovery);
-    return code == CONCLAVE_OK && from_index < recovery.index
-               ? refuse(context, REFUSAL_RECOVERY_KEEPS_KEY, .member = member->id,
-                        .time = recovery.until_ms)
-               : code;
+    TRY(load_granted(context, member, &recovery));
+    return from_index < recovery.index ? refuse(context, REFUSAL_RECOVERY_KEEPS_KEY,
+                                                .member = member->id, .time = recovery.until_ms)
+                                       : CONCLAVE_OK;
 }
 
 /* --- Ending keys --- */
@@ -112,8 +110,8 @@ struct all_keys {
 static enum conclave_code load_keys(struct kv_transaction *transaction, const struct member *member,
                                     struct all_keys *keys)
 {
-    enum conclave_code code = member_keys_load(transaction, member, &keys->devices);
-    return code == CONCLAVE_OK ? spare_keys_load(transaction, member->number, &keys->spares) : code;
+    TRY(member_keys_load(transaction, member, &keys->devices));
+    return spare_keys_load(transaction, member->number, &keys->spares);
 }
 
 static enum conclave_code end_key(struct machine_context *context, uint32_t member,
@@ -126,13 +124,12 @@ static enum conclave_code end_key(struct machine_context *context, uint32_t memb
 static enum conclave_code end_spares(struct machine_context *context, uint32_t member,
                                      const struct spare_keys *spares, uint64_t from_index)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < spares->count; i++) {
+    for (uint32_t i = 0; i < spares->count; i++) {
         if (spares->items[i].from_index >= from_index) {
-            code = end_key(context, member, spares->items[i].public_key, slice_of_text(""));
+            TRY(end_key(context, member, spares->items[i].public_key, slice_of_text("")));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- member.stop --- */
@@ -184,34 +181,28 @@ static enum conclave_code stop(struct machine_context *context, const struct com
         return refuse(context, REFUSAL_RECOVERY_NONE, .member = member->id);
     }
     const uint64_t newer_from = recovery.state == RECOVERY_GRANTED ? recovery.index : UINT64_MAX;
-    code = code == CONCLAVE_OK ? load_keys(context->transaction, member, &keys) : code;
+    TRY(code);
+    TRY(load_keys(context->transaction, member, &keys));
     /* The older device keys can all have ended after the 30 days, before cluster.time brought those
      * days back. A stop would then leave no key. */
-    if (code == CONCLAVE_OK && keys.devices.count > 0 &&
-        keys.devices.items[0].from_index >= newer_from) {
+    if (keys.devices.count > 0 && keys.devices.items[0].from_index >= newer_from) {
         return refuse(context, REFUSAL_RECOVERY_NONE, .member = member->id);
     }
-    code = code == CONCLAVE_OK ? may_stop(context, member->number, &keys, by, newer_from, &may)
-                               : code;
-    if (code == CONCLAVE_OK && !may) {
+    TRY(may_stop(context, member->number, &keys, by, newer_from, &may));
+    if (!may) {
         return refuse(context, REFUSAL_RECOVERY_KEY_CANNOT_STOP, .member = member->id);
     }
-    code = code == CONCLAVE_OK ? end_newer(context, member->number, &keys, newer_from) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(end_newer(context, member->number, &keys, newer_from));
     const struct notice notice = {.kind = NOTICE_ACT,
                                   .by = member->id,
                                   .command = command->envelope->kind,
                                   .body = command->envelope->body};
     recovery_keep_key(&recovery, 0);
-    code = recovery_enter(context, member, &recovery, RECOVERY_STOPPED, RECOVERY_AFTERWARDS_MS);
-    code = code == CONCLAVE_OK ? recovery_save(context, member, &recovery) : code;
-    code = code == CONCLAVE_OK ? notice_add(context, &notice) : code;
-    return code == CONCLAVE_OK
-               ? recovery_emit(context, member, "stopped", recovery.confirmations[0].key,
-                               member->id, recovery.until_ms)
-               : code;
+    TRY(recovery_enter(context, member, &recovery, RECOVERY_STOPPED, RECOVERY_AFTERWARDS_MS));
+    TRY(recovery_save(context, member, &recovery));
+    TRY(notice_add(context, &notice));
+    return recovery_emit(context, member, "stopped", recovery.confirmations[0].key, member->id,
+                         recovery.until_ms);
 }
 
 enum conclave_code member_apply_stop(struct machine_context *context, const struct command *command)
@@ -251,17 +242,17 @@ static enum conclave_code replace_devices(struct machine_context *context, uint3
     const struct slice reason = body->reason.size > 0 ? body->reason : slice_of_text("");
     const uint32_t kept = member_keys_find(devices, body->key.data);
     const uint32_t last = kept < devices->count ? kept : 0;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < devices->count; i++) {
-        code = i == last ? code : end_key(context, member, devices->items[i].public_key, reason);
+    for (uint32_t i = 0; i < devices->count; i++) {
+        if (i != last) {
+            TRY(end_key(context, member, devices->items[i].public_key, reason));
+        }
     }
-    if (code != CONCLAVE_OK || kept < devices->count) {
-        return code;
+    if (kept < devices->count) {
+        return CONCLAVE_OK;
     }
-    code = member_device_add(context, member, body->key, slice_of_text(""));
-    return code == CONCLAVE_OK && devices->count > 0
-               ? end_key(context, member, devices->items[last].public_key, reason)
-               : code;
+    TRY(member_device_add(context, member, body->key, slice_of_text("")));
+    return devices->count > 0 ? end_key(context, member, devices->items[last].public_key, reason)
+                              : CONCLAVE_OK;
 }
 
 /* The key need not be free. It is public from the submission on, so a thief could otherwise make
@@ -274,35 +265,27 @@ static enum conclave_code replace(struct machine_context *context, const struct 
         return refuse(context, REFUSAL_RECOVERY_STATUS, .member = member->id,
                       .state = slice_of_text(member_status_name(member->status)));
     }
-    enum conclave_code code = member_key_check_holder(context, member->id, body->key, body->proof);
-    code = code == CONCLAVE_OK ? load_keys(context->transaction, member, &keys) : code;
-    code = code == CONCLAVE_OK ? forget_recovery(context, member) : code;
-    code = code == CONCLAVE_OK ? end_spares(context, member->number, &keys.spares, 0) : code;
-    code = code == CONCLAVE_OK ? replace_devices(context, member->number, &keys.devices, body)
-                               : code;
-    if (code == CONCLAVE_OK) {
-        code = roll_change_tell(context, member->number, ROLL_CHANGE_RECOVERED);
-    }
-    return code == CONCLAVE_OK
-               ? recovery_emit(context, member, "replaced", body->key.data, slice_of_text(""), 0)
-               : code;
+    TRY(member_key_check_holder(context, member->id, body->key, body->proof));
+    TRY(load_keys(context->transaction, member, &keys));
+    TRY(forget_recovery(context, member));
+    TRY(end_spares(context, member->number, &keys.spares, 0));
+    TRY(replace_devices(context, member->number, &keys.devices, body));
+    TRY(roll_change_tell(context, member->number, ROLL_CHANGE_RECOVERED));
+    return recovery_emit(context, member, "replaced", body->key.data, slice_of_text(""), 0);
 }
 
 enum conclave_code member_apply_replace_keys(struct machine_context *context,
                                              const struct command *command)
 {
     struct member_replace_keys_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     if (command->enactment == NULL) {
         return refuse(context, REFUSAL_RECOVERY_ONLY_BY_VOTE, .member = body.id);
     }
     struct buffer record;
     struct member member;
     buffer_init(&record, KV_VALUE_BYTES);
-    code = power_require(context, command, POWER_RECOVER, slice_of("", 0));
+    enum conclave_code code = power_require(context, command, POWER_RECOVER, slice_of("", 0));
     code = code == CONCLAVE_OK ? member_named(context, body.id, &record, &member) : code;
     code = code == CONCLAVE_OK ? replace(context, &member, &body) : code;
     buffer_close(&record);
