@@ -112,15 +112,13 @@ static enum conclave_code visit_member(struct search *search, struct slice id)
     struct member member = {0};
     uint32_t number;
     bool key_ended;
-    enum conclave_code code = member_find(search->query->transaction, id, &number, &key_ended);
-    if (code == CONCLAVE_OK) {
-        code = member_load(search->query->transaction, number, &member);
-    }
-    if (code == CONCLAVE_OK && member.status != MEMBER_TRUSTEE) {
+    TRY(member_find(search->query->transaction, id, &number, &key_ended));
+    TRY(member_load(search->query->transaction, number, &member));
+    if (member.status != MEMBER_TRUSTEE) {
         begin(search, member.name, id);
         finish(search, "member", id, member.name, slice_of("", 0));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code visit_proposal(struct search *search, struct slice id)
@@ -128,16 +126,12 @@ static enum conclave_code visit_proposal(struct search *search, struct slice id)
     struct kv_transaction *transaction = search->query->transaction;
     struct proposal proposal;
     struct proposal_revision revision;
-    enum conclave_code code = proposal_load(transaction, id, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = proposal_revision_load(transaction, proposal.number, proposal.revision, &revision);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(proposal_load(transaction, id, &proposal));
+    TRY(proposal_revision_load(transaction, proposal.number, proposal.revision, &revision));
     begin(search, proposal.title, NOBODY);
     match_add_id(&search->match, id);
     (void)match_add(&search->match, proposal.category, NOBODY);
+    enum conclave_code code = CONCLAVE_OK;
     if (revision.author.size > 0) { /* an election has no text */
         code = add_logged(search, revision.body_index, revision.body_position);
     }
@@ -185,16 +179,15 @@ static enum conclave_code add_question(struct search *search, uint32_t index)
     const struct poll *poll = search->poll;
     const struct poll_question *question = &poll->questions[index];
     uint32_t count;
-    enum conclave_code code =
-        poll_statement_count(search->query->transaction, poll->number, index, &count);
-    if (code == CONCLAVE_OK && count > 0) {
-        code = add_note(search, NOTE_STATEMENT, poll_statement_item(index, count - 1));
+    TRY(poll_statement_count(search->query->transaction, poll->number, index, &count));
+    if (count > 0) {
+        TRY(add_note(search, NOTE_STATEMENT, poll_statement_item(index, count - 1)));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < question->option_count; i++) {
+    for (uint32_t i = 0; i < question->option_count; i++) {
         add_text(search, poll_options(poll, question)[i].title);
-        code = add_note(search, NOTE_OPTION, question->first_option + i);
+        TRY(add_note(search, NOTE_OPTION, question->first_option + i));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Searches a poll that has no decisions: it is open or was cancelled. */
@@ -238,10 +231,7 @@ static enum conclave_code visit_poll(struct search *search, uint64_t *place)
     uint64_t first = (*place - 2) / LIMIT_QUESTIONS * LIMIT_QUESTIONS + 1;
     uint32_t number = (uint32_t)(first / LIMIT_QUESTIONS + 1);
     if (!poll->held || poll->number != number) {
-        enum conclave_code code = poll_load(search->query->transaction, number, poll);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(poll_load(search->query->transaction, number, poll));
         search->match.work += poll->bytes.size + poll->contest_count * COMMAND_WORK / 4;
     }
     uint64_t count = poll->state == POLL_STATE_CLOSED ? poll->question_count : 1;
@@ -295,17 +285,15 @@ static enum conclave_code visit_comment(struct search *search, uint64_t *number)
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     search->of = comment.author;
-    code = add_logged(search, comment.text_index, comment.text_position);
-    if (code != CONCLAVE_OK || !match_is_complete(&search->match)) {
-        return code;
+    TRY(add_logged(search, comment.text_index, comment.text_position));
+    if (!match_is_complete(&search->match)) {
+        return CONCLAVE_OK;
     }
     const struct subject subject = comment_subject(&comment);
-    code = find_title(search, &subject, &title);
-    if (code == CONCLAVE_OK) {
-        (void)snprintf(id, sizeof id, "%" PRIu64, *number);
-        finish(search, "comment", slice_of_text(id), title, comment.on);
-    }
-    return code;
+    TRY(find_title(search, &subject, &title));
+    (void)snprintf(id, sizeof id, "%" PRIu64, *number);
+    finish(search, "comment", slice_of_text(id), title, comment.on);
+    return CONCLAVE_OK;
 }
 
 /* A kind of object is read in the order of its ids, or else by number, the newest first. */
@@ -404,16 +392,13 @@ static enum conclave_code answer(struct search *search, struct slice after)
     if (after.size > 0) {
         memcpy(search->place, after.data + 1, after.size - 1);
     }
-    enum conclave_code code = fill_page(search, &kind);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(fill_page(search, &kind));
     search->page.more = kind < KIND_COUNT;
     if (search->page.more) {
         (void)snprintf(next, sizeof next, "%c%s", KINDS[kind].letter, search->place);
         search->page.next = slice_of_text(next);
     }
-    code = page_write(&search->page, query, 1);
+    enum conclave_code code = page_write(&search->page, query, 1);
     search->page.next = slice_of("", 0);
     pair_bool(query->answer, "archived", search->archived);
     return code;
@@ -422,15 +407,12 @@ static enum conclave_code answer(struct search *search, struct slice after)
 enum conclave_code query_text_search(const struct query *query)
 {
     struct text_search_params params;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     struct search search = {.query = query, .poll = poll_new()};
     buffer_init(&search.command, LIMIT_FRAME_BYTES);
     buffer_init(&search.excerpt, LIMIT_PAGE_BYTES);
     page_open(&search.page, params.limit);
-    code = match_open(&search.match, query, "q", params.q);
+    enum conclave_code code = match_open(&search.match, query, "q", params.q);
     if (code == CONCLAVE_OK) {
         code = search.poll == NULL ? CONCLAVE_NO_MEMORY : answer(&search, params.after);
     }
