@@ -49,22 +49,24 @@ static enum conclave_code check_number(struct machine_context *context,
 static enum conclave_code decode(struct machine_context *context, const struct command *command,
                                  const struct schema_field *fields, void *body)
 {
-    enum conclave_code code =
-        schema_decode(fields, command->envelope->body, true, body, &context->error);
-    for (const struct schema_field *field = fields; code == CONCLAVE_OK && field->name != NULL;
-         field++) {
+    TRY(schema_decode(fields, command->envelope->body, true, body, &context->error));
+    for (const struct schema_field *field = fields; field->name != NULL; field++) {
         const uint8_t *place = (const uint8_t *)body + field->offset;
         struct slice text;
         uint64_t number;
         if (field->type == SCHEMA_NUMBER) {
             memcpy(&number, place, sizeof number);
-            code = number == SCHEMA_ABSENT ? CONCLAVE_OK : check_number(context, field, number);
+            if (number != SCHEMA_ABSENT) {
+                TRY(check_number(context, field, number));
+            }
         } else if (schema_is_slice(field->type)) {
             memcpy(&text, place, sizeof text);
-            code = text.data == NULL ? CONCLAVE_OK : check_slice(context, field, text);
+            if (text.data != NULL) {
+                TRY(check_slice(context, field, text));
+            }
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code body_decode(struct machine_context *context, const struct command *command,

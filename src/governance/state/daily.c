@@ -66,9 +66,9 @@ enum conclave_code daily_check(struct machine_context *context, const struct com
     struct day day;
     uint32_t limit = KINDS[kind].limit;
     ASSERT(count <= limit);
-    enum conclave_code code = load(context, command->author, kind, &day);
-    if (code != CONCLAVE_OK || day.count + count <= limit) {
-        return code;
+    TRY(load(context, command->author, kind, &day));
+    if (day.count + count <= limit) {
+        return CONCLAVE_OK;
     }
     uint32_t excess = day.count + count - limit;
     return refuse(context, KINDS[kind].refusal, .member = command->envelope->author, .limit = limit,
@@ -79,10 +79,7 @@ enum conclave_code daily_count(struct machine_context *context, const struct com
                                enum daily_kind kind, uint32_t count)
 {
     struct day day;
-    enum conclave_code code = load(context, command->author, kind, &day);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(load(context, command->author, kind, &day));
     ASSERT(day.count + count <= KINDS[kind].limit);
     for (uint32_t i = 0; i < count; i++) {
         day.times_ms[day.count++] = context->head.time_ms;
@@ -98,6 +95,6 @@ enum conclave_code daily_count(struct machine_context *context, const struct com
 enum conclave_code daily_take(struct machine_context *context, const struct command *command,
                               enum daily_kind kind, uint32_t count)
 {
-    enum conclave_code code = daily_check(context, command, kind, count);
-    return code == CONCLAVE_OK ? daily_count(context, command, kind, count) : code;
+    TRY(daily_check(context, command, kind, count));
+    return daily_count(context, command, kind, count);
 }

@@ -56,11 +56,9 @@ static enum conclave_code emit(struct machine_context *context)
 
 static enum conclave_code end(struct machine_context *context)
 {
-    enum conclave_code code = emit(context);
-    if (code == CONCLAVE_OK) {
-        event_list_add(&context->events, buffer_slice(&context->event));
-    }
-    return code;
+    TRY(emit(context));
+    event_list_add(&context->events, buffer_slice(&context->event));
+    return CONCLAVE_OK;
 }
 
 enum conclave_code events_begin(struct machine_context *context)
@@ -79,10 +77,7 @@ static enum conclave_code load_begin(struct kv_transaction *transaction, uint64_
     struct key key;
     key_begin(&key, KEY_EVENTS);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     *index = decode_u64(&decoder);
     *repairs_ms = value.size > sizeof *index ? decode_u64(&decoder) : 0;

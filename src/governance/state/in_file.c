@@ -20,9 +20,9 @@ enum conclave_code in_file_begin(struct kv_transaction *transaction, enum key_sp
 {
     struct key key;
     key_begin(&key, KEY_IN_FILE);
-    enum conclave_code code = store_put_empty(transaction, &key);
+    TRY(store_put_empty(transaction, &key));
     list_key(&key, space);
-    return code == CONCLAVE_OK ? store_remove_prefix(transaction, &key) : code;
+    return store_remove_prefix(transaction, &key);
 }
 
 enum conclave_code in_file_add(struct kv_transaction *transaction, enum key_space space,
@@ -38,9 +38,9 @@ enum conclave_code in_file_find(struct kv_transaction *transaction, enum key_spa
                                 struct slice id)
 {
     bool has;
-    enum conclave_code code = has_file(transaction, &has);
-    if (code != CONCLAVE_OK || !has) {
-        return code;
+    TRY(has_file(transaction, &has));
+    if (!has) {
+        return CONCLAVE_OK;
     }
     if (id.size > LIMIT_ID_BYTES) {
         return CONCLAVE_NOT_FOUND;

@@ -57,16 +57,15 @@ static enum conclave_code remove_labels(struct machine_context *context, struct 
                                         struct labels *labels)
 {
     struct labels removed;
-    enum conclave_code code =
-        labels_parse(context, change->field, change->remove, count_max, &removed);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < removed.count; i++) {
+    TRY(labels_parse(context, change->field, change->remove, count_max, &removed));
+    for (uint32_t i = 0; i < removed.count; i++) {
         if (!labels_have(labels, removed.items[i])) {
             return refuse(context, REFUSAL_LABEL_MISSING, .member = member,
                           .field = slice_of_text(change->one), .label = removed.items[i]);
         }
         labels_remove(labels, removed.items[i]);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code add_labels(struct machine_context *context, struct slice member,
@@ -74,8 +73,8 @@ static enum conclave_code add_labels(struct machine_context *context, struct sli
                                      struct labels *labels)
 {
     struct labels added;
-    enum conclave_code code = labels_parse(context, change->field, change->add, count_max, &added);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < added.count; i++) {
+    TRY(labels_parse(context, change->field, change->add, count_max, &added));
+    for (uint32_t i = 0; i < added.count; i++) {
         if (labels_have(labels, added.items[i])) {
             continue;
         }
@@ -85,7 +84,7 @@ static enum conclave_code add_labels(struct machine_context *context, struct sli
         }
         labels->items[labels->count++] = added.items[i];
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Refuses a label that is both added and removed, because the command is ambiguous. */
@@ -94,17 +93,15 @@ static enum conclave_code check_apart(struct machine_context *context,
 {
     struct labels added;
     struct labels removed;
-    enum conclave_code code = labels_parse(context, change->field, change->add, count_max, &added);
-    if (code == CONCLAVE_OK) {
-        code = labels_parse(context, change->field, change->remove, count_max, &removed);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < added.count; i++) {
+    TRY(labels_parse(context, change->field, change->add, count_max, &added));
+    TRY(labels_parse(context, change->field, change->remove, count_max, &removed));
+    for (uint32_t i = 0; i < added.count; i++) {
         if (labels_have(&removed, added.items[i])) {
             return refuse(context, REFUSAL_LABEL_BOTH_WAYS, .field = slice_of_text(change->field),
                           .label = added.items[i]);
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code labels_apply(struct machine_context *context, struct slice member,
@@ -112,18 +109,17 @@ enum conclave_code labels_apply(struct machine_context *context, struct slice me
                                 struct labels *labels)
 {
     ASSERT(count_max <= LABELS_MAX);
-    enum conclave_code code = CONCLAVE_OK;
     if (change->add != NULL && change->remove != NULL) {
-        code = check_apart(context, change, count_max);
+        TRY(check_apart(context, change, count_max));
     }
     /* Remove labels first, so that a full set has room for the new ones. */
-    if (code == CONCLAVE_OK && change->remove != NULL) {
-        code = remove_labels(context, member, change, count_max, labels);
+    if (change->remove != NULL) {
+        TRY(remove_labels(context, member, change, count_max, labels));
     }
-    if (code == CONCLAVE_OK && change->add != NULL) {
-        code = add_labels(context, member, change, count_max, labels);
+    if (change->add != NULL) {
+        TRY(add_labels(context, member, change, count_max, labels));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 bool labels_have(const struct labels *labels, struct slice label)
@@ -221,13 +217,9 @@ enum conclave_code class_set_number(struct machine_context *context, const struc
     *number = ++context->head.class_sets;
     struct key key;
     key_of_u32(&key, KEY_CLASS_SET, *number);
-    code = store_put(context->transaction, &key, record);
-    if (code == CONCLAVE_OK && *number % PACK_SETS == 0 &&
-        context->head.state_version >= STATE_VERSION_5) {
-        code = set_pack_write(context->transaction, *number / PACK_SETS - 1);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(store_put(context->transaction, &key, record));
+    if (*number % PACK_SETS == 0 && context->head.state_version >= STATE_VERSION_5) {
+        TRY(set_pack_write(context->transaction, *number / PACK_SETS - 1));
     }
     return store_put_u32(context->transaction, &hash_key, *number);
 }
@@ -248,8 +240,8 @@ enum conclave_code class_set_load(struct kv_transaction *transaction, uint32_t n
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_CLASS_SET, number);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    return code == CONCLAVE_OK ? decode_class_set(value, labels) : code;
+    TRY(store_get_known(transaction, &key, &value));
+    return decode_class_set(value, labels);
 }
 
 enum conclave_code class_set_load_near(struct kv_transaction *transaction, uint32_t number,

@@ -228,11 +228,9 @@ static enum conclave_code read_effect(const struct query *query, uint64_t index,
     struct slice command;
     key_of_u64(&key, KEY_EFFECT_COMMAND, index);
     key_u32(&key, position);
-    enum conclave_code code = store_get_known(query->transaction, &key, &command);
-    if (code == CONCLAVE_OK) {
-        buffer_append(bytes, command.data, command.size);
-    }
-    return code;
+    TRY(store_get_known(query->transaction, &key, &command));
+    buffer_append(bytes, command.data, command.size);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_command(const struct query *query, uint64_t index, uint32_t position,

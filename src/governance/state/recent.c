@@ -37,9 +37,9 @@ static enum conclave_code change_keys(struct kv_transaction *transaction,
 {
     struct key key;
     item_key(&key, item, 0);
-    enum conclave_code code = change(transaction, &key);
-    if (code != CONCLAVE_OK || item->group == 0) {
-        return code;
+    TRY(change(transaction, &key));
+    if (item->group == 0) {
+        return CONCLAVE_OK;
     }
     item_key(&key, item, item->group);
     return change(transaction, &key);
@@ -52,9 +52,10 @@ enum conclave_code recent_put(struct machine_context *context, const struct rece
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        was == NULL ? CONCLAVE_OK : change_keys(context->transaction, was, store_remove_if_present);
-    return code == CONCLAVE_OK ? change_keys(context->transaction, item, store_put_empty) : code;
+    if (was != NULL) {
+        TRY(change_keys(context->transaction, was, store_remove_if_present));
+    }
+    return change_keys(context->transaction, item, store_put_empty);
 }
 
 /* --- Reading --- */
@@ -166,15 +167,13 @@ enum conclave_code recent_answer(const struct query *query, const struct recent_
     struct scan scan;
     group_key(&prefix, range->list, range->group);
     scan_begin(&scan, &prefix);
-    enum conclave_code code =
-        range->after.size == 0 ? CONCLAVE_OK : scan_after_cursor(query, &scan, range->after);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (range->after.size != 0) {
+        TRY(scan_after_cursor(query, &scan, range->after));
     }
     struct page page;
     struct cursor last = {.size = 0};
     page_open(&page, range->limit);
-    code = fill_page(query, &scan, range, write, context, &page, &last);
+    enum conclave_code code = fill_page(query, &scan, range, write, context, &page, &last);
     if (code == CONCLAVE_OK) {
         page.next = slice_of(last.text, page.more ? last.size : 0);
         code = page_write(&page, query, 1);

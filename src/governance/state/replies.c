@@ -43,11 +43,8 @@ static enum conclave_code write_sentence_3(struct machine_context *context,
         text[whole.size] = '\0';
         return CONCLAVE_OK;
     }
-    enum conclave_code code = codec_parse(&tree, slice_of(refusal->details, refusal->size));
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = refusal_unpack(&tree.root, &details);
+    TRY(codec_parse(&tree, slice_of(refusal->details, refusal->size)));
+    enum conclave_code code = refusal_unpack(&tree.root, &details);
     ASSERT(code == CONCLAVE_OK); /* the details were packed by this node */
     refusal_write(text, CODEC_ERROR_BYTES, sentence, &details, REFUSAL_MILLISECONDS);
     codec_tree_close(&tree);
@@ -125,10 +122,7 @@ enum conclave_code reply_load(struct kv_transaction *transaction, struct slice n
     struct key key;
     reply_key(&key, nonce, author);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     stored_reply_decode(&decoder, reply);
@@ -158,10 +152,7 @@ static enum conclave_code drop_batch(struct machine_context *context, struct sli
     for (size_t i = 0; i < keys.size; i += REPLY_KEY_BYTES) {
         struct key key;
         key_of_id(&key, KEY_REPLY, slice_of(keys.data + i, REPLY_KEY_BYTES));
-        enum conclave_code code = store_remove(context->transaction, &key);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(store_remove(context->transaction, &key));
         context->head.replies_dropped++;
     }
     return CONCLAVE_OK;
@@ -202,13 +193,8 @@ enum conclave_code replies_drop_old(struct machine_context *context)
         if (context->record.status != CONCLAVE_OK) {
             return context->record.status;
         }
-        code = drop_batch(context, buffer_slice(&context->record));
-        if (code == CONCLAVE_OK) {
-            code = store_remove(context->transaction, &key);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(drop_batch(context, buffer_slice(&context->record)));
+        TRY(store_remove(context->transaction, &key));
     }
 }
 
@@ -225,8 +211,7 @@ void batch_note_code(struct machine_context *context, enum conclave_code decided
 static enum conclave_code save_more_events(struct machine_context *context)
 {
     const struct event_list *events = &context->events;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 1; code == CONCLAVE_OK && i <= events->last_record; i++) {
+    for (uint32_t i = 1; i <= events->last_record; i++) {
         struct key key;
         struct buffer *record = record_begin(context, BATCH_WITH_EVENTS);
         encode_u32(record, 0); /* number of commands */
@@ -234,9 +219,9 @@ static enum conclave_code save_more_events(struct machine_context *context)
         event_list_encode(record, events, i, context->head.time_ms);
         key_of_u64(&key, KEY_BATCH, context->index);
         key_u32(&key, events->records[i].position);
-        code = store_put(context->transaction, &key, record);
+        TRY(store_put(context->transaction, &key, record));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code batch_save(struct machine_context *context, uint32_t count)
@@ -257,12 +242,12 @@ enum conclave_code batch_save(struct machine_context *context, uint32_t count)
         }
     }
     key_of_u64(&key, KEY_BATCH, context->index);
-    enum conclave_code code = store_put(context->transaction, &key, record);
-    if (code == CONCLAVE_OK && has_events) {
-        code = save_more_events(context);
+    TRY(store_put(context->transaction, &key, record));
+    if (has_events) {
+        TRY(save_more_events(context));
     }
-    if (code != CONCLAVE_OK || context->replies.size == 0) {
-        return code;
+    if (context->replies.size == 0) {
+        return CONCLAVE_OK;
     }
     record = record_begin(context, REPLY_QUEUE_VERSION);
     encode_u64(record, context->head.stamp_ms);
@@ -288,10 +273,7 @@ enum conclave_code machine_codes(struct kv_transaction *transaction, uint64_t in
     struct key key;
     key_of_u64(&key, KEY_BATCH, index);
     struct slice value;
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version;
     uint32_t refused;

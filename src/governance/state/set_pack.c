@@ -46,10 +46,7 @@ static enum conclave_code encode_pack(struct kv_transaction *transaction, uint32
     encode_u8(record, PACK_VERSION);
     for (uint32_t set = first; set < first + PACK_SETS; set++) {
         struct labels labels;
-        enum conclave_code code = class_set_load_near(transaction, set, &labels);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(class_set_load_near(transaction, set, &labels));
         encode_u16(record, (uint16_t)count);
         for (uint32_t i = 0; i < labels.count; i++) {
             if (!find_name(&names, labels.items[i], &positions[count++])) {
@@ -86,11 +83,10 @@ enum conclave_code set_pack_write(struct kv_transaction *transaction, uint32_t n
 
 enum conclave_code set_packs_begin(struct machine_context *context)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < context->head.class_sets / PACK_SETS; i++) {
-        code = set_pack_write(context->transaction, i);
+    for (uint32_t i = 0; i < context->head.class_sets / PACK_SETS; i++) {
+        TRY(set_pack_write(context->transaction, i));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code set_pack_load(struct kv_transaction *transaction, uint32_t number,
@@ -99,10 +95,7 @@ enum conclave_code set_pack_load(struct kv_transaction *transaction, uint32_t nu
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_SET_PACK, number);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     bool valid = decode_u8(&decoder) == PACK_VERSION;
     pack->starts = decode_view(&decoder, (PACK_SETS + 1) * sizeof(uint16_t)).data;

@@ -99,21 +99,21 @@ static enum conclave_code resolve(struct set_reader *reader, struct name *name)
         name->place = known->place;
         return CONCLAVE_OK;
     }
-    enum conclave_code code = reader->find_place(reader->context, name->label, &name->place);
-    if (code == CONCLAVE_OK) {
-        *known = *name;
-    }
-    return code;
+    TRY(reader->find_place(reader->context, name->label, &name->place));
+    *known = *name;
+    return CONCLAVE_OK;
 }
 
 static inline enum conclave_code add_place(struct set_reader *reader, struct name *name,
                                            struct places *places)
 {
-    enum conclave_code code = name->place == PLACE_UNKNOWN ? resolve(reader, name) : CONCLAVE_OK;
-    if (code == CONCLAVE_OK && name->place != PLACE_NONE) {
+    if (name->place == PLACE_UNKNOWN) {
+        TRY(resolve(reader, name));
+    }
+    if (name->place != PLACE_NONE) {
         places->items[places->count++] = name->place;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code read_packed(struct set_reader *reader, const struct open_pack *pack,
@@ -121,29 +121,27 @@ static enum conclave_code read_packed(struct set_reader *reader, const struct op
 {
     const uint8_t *start = pack->stored.starts + row * sizeof(uint16_t);
     size_t end = load_be16(start + sizeof(uint16_t));
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = load_be16(start); code == CONCLAVE_OK && i < end; i++) {
+    for (size_t i = load_be16(start); i < end; i++) {
         uint16_t position = load_be16(pack->stored.labels + i * sizeof(uint16_t));
-        code = position < pack->stored.name_count
-                   ? add_place(reader, &pack->names[position], places)
-                   : CONCLAVE_CORRUPT;
+        if (position >= pack->stored.name_count) {
+            return CONCLAVE_CORRUPT;
+        }
+        TRY(add_place(reader, &pack->names[position], places));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code read_record(struct set_reader *reader, uint32_t number,
                                       struct places *places)
 {
     struct labels labels;
-    enum conclave_code code = class_set_load_near(reader->transaction, number, &labels);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < labels.count; i++) {
+    TRY(class_set_load_near(reader->transaction, number, &labels));
+    for (uint32_t i = 0; i < labels.count; i++) {
         struct name name = {labels.items[i], PLACE_UNKNOWN};
-        code = add_place(reader, &name, places);
+        TRY(add_place(reader, &name, places));
     }
-    if (code == CONCLAVE_OK) {
-        reader->cache[number % CACHED_SETS] = (struct cached_set){number, *places};
-    }
-    return code;
+    reader->cache[number % CACHED_SETS] = (struct cached_set){number, *places};
+    return CONCLAVE_OK;
 }
 
 enum conclave_code set_reader_read(struct set_reader *reader, uint32_t number,
@@ -158,10 +156,7 @@ enum conclave_code set_reader_read(struct set_reader *reader, uint32_t number,
         *places = cached->places;
         return CONCLAVE_OK;
     }
-    enum conclave_code code = open_pack(reader, (number - 1) / PACK_SETS);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(open_pack(reader, (number - 1) / PACK_SETS));
     const struct open_pack *pack = &reader->packs[(number - 1) / PACK_SETS];
     return pack->names != NULL ? read_packed(reader, pack, (number - 1) % PACK_SETS, places)
                                : read_record(reader, number, places);
@@ -170,30 +165,26 @@ enum conclave_code set_reader_read(struct set_reader *reader, uint32_t number,
 /* Visits the labels of a pack, or of its sets up to `last` if it was not written. */
 static enum conclave_code visit_pack(struct set_reader *reader, uint32_t number, uint32_t last)
 {
-    enum conclave_code code = open_pack(reader, number);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(open_pack(reader, number));
     const struct open_pack *pack = &reader->packs[number];
     if (pack->names != NULL) {
-        for (uint32_t i = 0; code == CONCLAVE_OK && i < pack->stored.name_count; i++) {
-            code = resolve(reader, &pack->names[i]);
+        for (uint32_t i = 0; i < pack->stored.name_count; i++) {
+            TRY(resolve(reader, &pack->names[i]));
         }
-        return code;
+        return CONCLAVE_OK;
     }
-    for (uint32_t set = number * PACK_SETS + 1; code == CONCLAVE_OK && set <= last; set++) {
+    for (uint32_t set = number * PACK_SETS + 1; set <= last; set++) {
         struct places ignored;
-        code = set_reader_read(reader, set, &ignored);
+        TRY(set_reader_read(reader, set, &ignored));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code set_reader_visit(struct set_reader *reader, uint32_t sets)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t done = 0; code == CONCLAVE_OK && done < sets; done += PACK_SETS) {
-        code =
-            visit_pack(reader, done / PACK_SETS, sets - done < PACK_SETS ? sets : done + PACK_SETS);
+    for (uint32_t done = 0; done < sets; done += PACK_SETS) {
+        TRY(visit_pack(reader, done / PACK_SETS,
+                       sets - done < PACK_SETS ? sets : done + PACK_SETS));
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -53,8 +53,8 @@ enum conclave_code share_add(struct machine_context *context, const struct key *
     if (!has_shares(context)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = load_count(context->transaction, share, &count);
-    return code == CONCLAVE_OK ? store_put_u32(context->transaction, share, count + 1) : code;
+    TRY(load_count(context->transaction, share, &count));
+    return store_put_u32(context->transaction, share, count + 1);
 }
 
 enum conclave_code share_hold(struct machine_context *context, const struct key *share,
@@ -65,8 +65,8 @@ enum conclave_code share_hold(struct machine_context *context, const struct key 
         return CONCLAVE_OK;
     }
     item_key(&key, item);
-    enum conclave_code code = kv_put(context->transaction, key_slice(&key), key_slice(share));
-    return code == CONCLAVE_OK ? share_add(context, share) : code;
+    TRY(kv_put(context->transaction, key_slice(&key), key_slice(share)));
+    return share_add(context, share);
 }
 
 enum conclave_code share_release(struct machine_context *context, const struct share_item *item)
@@ -87,10 +87,8 @@ enum conclave_code share_release(struct machine_context *context, const struct s
         return CONCLAVE_CORRUPT;
     }
     key_bytes(&share, value);
-    code = load_count(context->transaction, &share, &count);
-    if (code == CONCLAVE_OK) {
-        code = count > 1 ? store_put_u32(context->transaction, &share, count - 1)
-                         : store_remove(context->transaction, &share);
-    }
-    return code == CONCLAVE_OK ? store_remove(context->transaction, &key) : code;
+    TRY(load_count(context->transaction, &share, &count));
+    TRY(count > 1 ? store_put_u32(context->transaction, &share, count - 1)
+                  : store_remove(context->transaction, &share));
+    return store_remove(context->transaction, &key);
 }

@@ -41,10 +41,7 @@ enum conclave_code store_get_u32(struct kv_transaction *transaction, const struc
                                  uint32_t *number)
 {
     struct slice value;
-    enum conclave_code code = store_get(transaction, key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, key, &value));
     if (value.size != 4) {
         return CONCLAVE_CORRUPT;
     }
@@ -62,10 +59,7 @@ enum conclave_code store_get_version(struct kv_transaction *transaction, enum ke
     struct key key;
     uint32_t newest;
     key_of_id(&key, numbers, id);
-    enum conclave_code code = store_get_u32(transaction, &key, &newest);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_u32(transaction, &key, &newest));
     if (*version > newest) {
         return CONCLAVE_NOT_FOUND;
     }
@@ -89,8 +83,8 @@ enum conclave_code store_remove_if_present(struct kv_transaction *transaction,
                                            const struct key *key)
 {
     bool exists;
-    enum conclave_code code = store_has(transaction, key, &exists);
-    return code == CONCLAVE_OK && exists ? store_remove(transaction, key) : code;
+    TRY(store_has(transaction, key, &exists));
+    return exists ? store_remove(transaction, key) : CONCLAVE_OK;
 }
 
 void scan_begin(struct scan *scan, const struct key *prefix)
@@ -111,10 +105,7 @@ enum conclave_code scan_next(struct kv_transaction *transaction, struct scan *sc
 {
     struct slice found;
     struct slice found_value;
-    enum conclave_code code = kv_seek(transaction, key_slice(&scan->next), &found, &found_value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(kv_seek(transaction, key_slice(&scan->next), &found, &found_value));
     if (!key_starts(found, &scan->prefix)) {
         return CONCLAVE_NOT_FOUND;
     }
@@ -135,15 +126,12 @@ enum conclave_code store_remove_prefix(struct kv_transaction *transaction, const
 {
     struct scan scan;
     struct slice rest;
-    enum conclave_code code;
     scan_begin(&scan, prefix);
+    enum conclave_code code;
     while ((code = scan_next(transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
         struct key key = *prefix;
         key_bytes(&key, rest);
-        code = store_remove(transaction, &key);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(store_remove(transaction, &key));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

@@ -80,9 +80,9 @@ enum conclave_code subject_check(struct machine_context *context, const char *fi
                       .value = reference);
     }
     bool exists;
-    enum conclave_code code = subject_exists(context->transaction, subject, &exists);
-    if (code != CONCLAVE_OK || exists) {
-        return code;
+    TRY(subject_exists(context->transaction, subject, &exists));
+    if (exists) {
+        return CONCLAVE_OK;
     }
     switch (subject->kind) {
     case SUBJECT_PROPOSAL:

@@ -56,10 +56,7 @@ static enum conclave_code read_next(struct kv_transaction *transaction, struct s
                                     struct timer *timer)
 {
     struct slice rest;
-    enum conclave_code code = scan_next(transaction, scan, &rest, NULL);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(transaction, scan, &rest, NULL));
     if (rest.size != TIMER_KEY_BYTES) {
         return CONCLAVE_CORRUPT;
     }
@@ -73,11 +70,9 @@ enum conclave_code timer_next(struct kv_transaction *transaction, uint64_t *due_
     struct scan scan;
     struct timer timer;
     scan_timers(&scan);
-    enum conclave_code code = read_next(transaction, &scan, &timer);
-    if (code == CONCLAVE_OK) {
-        *due_ms = timer.run_ms;
-    }
-    return code;
+    TRY(read_next(transaction, &scan, &timer));
+    *due_ms = timer.run_ms;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code timer_count_due(struct kv_transaction *transaction, uint64_t now_ms,
@@ -122,9 +117,8 @@ static enum conclave_code make_up_for(struct machine_context *context, const str
         return track_timer_step_lost(context, timer->number);
     }
     uint64_t again_ms = context->head.time_ms + AGAIN_AFTER_MS;
-    enum conclave_code code =
-        timer_set(context, again_ms, (enum timer_kind)timer->kind, timer->number);
-    return code == CONCLAVE_OK ? timer_set(context, again_ms, TIMER_VOTES, 0) : code;
+    TRY(timer_set(context, again_ms, (enum timer_kind)timer->kind, timer->number));
+    return timer_set(context, again_ms, TIMER_VOTES, 0);
 }
 
 void timer_add_load(struct machine_context *context, uint32_t load)
