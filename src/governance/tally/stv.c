@@ -45,10 +45,7 @@ enum conclave_code stv_papers_add(struct stv_papers *papers, const struct contes
                                   uint64_t weight)
 {
     if (papers->count == papers->capacity) {
-        enum conclave_code code = grow(papers);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(grow(papers));
     }
     contest_index *order = papers->orders + (size_t)papers->count * papers->options;
     memset(order, 0xff, papers->options * sizeof *order); /* fills the ranking with STV_END */
