@@ -24,19 +24,17 @@ static enum conclave_code write_decision(const struct query *query, struct buffe
     if (!decision_id_split(id, &poll_id, &question_id)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = query_load_poll(query, poll_id, poll);
-    if (code == CONCLAVE_OK) {
-        code = decision_load(query->transaction, poll_id, question_id, &decision);
-    }
-    if (code != CONCLAVE_OK || decision.question >= poll->question_count) {
-        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    TRY(query_load_poll(query, poll_id, poll));
+    TRY(decision_load(query->transaction, poll_id, question_id, &decision));
+    if (decision.question >= poll->question_count) {
+        return CONCLAVE_CORRUPT;
     }
     pair_string(item, "id", id);
     pair_string(item, "poll", poll_id);
     pair_string(item, "question", question_id);
     pair_string(item, "title", poll->questions[decision.question].title);
     pair_text(item, "outcome", tally_outcome_name(decision.verdict.outcome));
-    code = decision_write_text(item, &decision, poll, query->wording);
+    enum conclave_code code = decision_write_text(item, &decision, poll, query->wording);
     pair_u64(item, "time", decision.time_ms);
     return code;
 }
@@ -46,10 +44,7 @@ static enum conclave_code write_unvoted(const struct query *query, struct buffer
                                         struct slice id, const struct standing *standing)
 {
     struct proposal proposal;
-    enum conclave_code code = proposal_load(query->transaction, id, &proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(proposal_load(query->transaction, id, &proposal));
     pair_string(item, "id", id);
     pair_text(item, "poll", "");
     pair_text(item, "question", "");
@@ -77,10 +72,8 @@ static enum conclave_code write_subject(const struct query *query, struct slice 
     if (code == CONCLAVE_NOT_FOUND || subject.kind == SUBJECT_MEETING) {
         return CONCLAVE_OK;
     }
-    code = code == CONCLAVE_OK ? task_subject_load(query->transaction, on, &tasks) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
+    TRY(task_subject_load(query->transaction, on, &tasks));
     codec_write_map(item, OVERDUE_PAIRS);
     query_write_place(item, place);
     pair_string(item, "on", on);
@@ -123,25 +116,19 @@ enum conclave_code query_decision_overdue(const struct query *query)
     struct key prefix;
     struct scan scan;
     struct page page;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && params.due_before == SCHEMA_ABSENT) {
-        code = query_now(query, &params.due_before);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(query_decode(query, &params));
+    if (params.due_before == SCHEMA_ABSENT) {
+        TRY(query_now(query, &params.due_before));
     }
     key_begin(&prefix, KEY_TASK_DUE);
     scan_begin(&scan, &prefix);
-    code = query_scan_after_place(query, &scan, params.after, DUE_PLACE_BYTES);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_scan_after_place(query, &scan, params.after, DUE_PLACE_BYTES));
     struct poll *poll = poll_new();
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     page_open(&page, params.limit);
-    code = fill(query, &scan, params.due_before, poll, &page);
+    enum conclave_code code = fill(query, &scan, params.due_before, poll, &page);
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);
     }

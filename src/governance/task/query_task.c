@@ -51,11 +51,9 @@ static enum conclave_code write_member(const struct query *query, struct buffer 
                                        const char *name, uint32_t number)
 {
     struct member member;
-    enum conclave_code code = member_load(query->transaction, number, &member);
-    if (code == CONCLAVE_OK) {
-        pair_string(buffer, name, member.id);
-    }
-    return code;
+    TRY(member_load(query->transaction, number, &member));
+    pair_string(buffer, name, member.id);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code write_task(const struct query *query, struct buffer *buffer,
@@ -73,8 +71,8 @@ static enum conclave_code write_task(const struct query *query, struct buffer *b
     pair_u64(buffer, "time", task->time_ms);
     pair_u64(buffer, "changed", task->changed_ms);
     pair_u64(buffer, "changes", task->changes);
-    enum conclave_code code = write_member(query, buffer, "owner", task->owner);
-    return code == CONCLAVE_OK ? write_member(query, buffer, "author", task->author) : code;
+    TRY(write_member(query, buffer, "owner", task->owner));
+    return write_member(query, buffer, "author", task->author);
 }
 
 static enum conclave_code load_task(const struct query *query, uint64_t number, struct task *task)
@@ -89,13 +87,8 @@ enum conclave_code query_task_get(const struct query *query)
 {
     struct task_get_params params;
     struct task task;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = load_task(query, params.task, &task);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(load_task(query, params.task, &task));
     query_begin_shape(query, TASK_PAIRS);
     return write_task(query, query->answer, &task);
 }
@@ -120,10 +113,7 @@ static enum conclave_code write_recent(const struct query *query, void *context,
     (void)id;
     const struct task_list_params *params = context;
     struct task task;
-    enum conclave_code code = task_load(query->transaction, load_be32(number.data), &task);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(task_load(query->transaction, load_be32(number.data), &task));
     const struct task_place place = task_place_of(&task);
     if (!place_matches(&place, params) ||
         (params->on.size > 0 && !slice_equal(params->on, task.on))) {
@@ -150,9 +140,9 @@ static enum conclave_code list_tasks(const struct query *query, struct scan *sca
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
         }
         codec_write_map(&page->item, TASK_PAIRS);
-        code = write_task(query, &page->item, &task);
-        if (code != CONCLAVE_OK || !page_claim_item(page)) {
-            return code;
+        TRY(write_task(query, &page->item, &task));
+        if (!page_claim_item(page)) {
+            return CONCLAVE_OK;
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -171,10 +161,9 @@ static enum conclave_code check_subject(const struct query *query, struct slice 
                             "on \"%.*s\" is not proposal/ID, decision/POLL/QUESTION or meeting/ID",
                             TEXT_ARGUMENTS(on));
     }
-    enum conclave_code code = subject_exists(query->transaction, &subject, &exists);
-    return code == CONCLAVE_OK && !exists
-               ? query_refuse(query, CONCLAVE_NOT_FOUND, "there is no %.*s", TEXT_ARGUMENTS(on))
-               : code;
+    TRY(subject_exists(query->transaction, &subject, &exists));
+    return !exists ? query_refuse(query, CONCLAVE_NOT_FOUND, "there is no %.*s", TEXT_ARGUMENTS(on))
+                   : CONCLAVE_OK;
 }
 
 enum conclave_code query_task_list(const struct query *query)
@@ -184,15 +173,10 @@ enum conclave_code query_task_list(const struct query *query)
     struct scan scan;
     struct page page;
     uint32_t owner = 0;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = check_subject(query, params.on);
-    }
-    if (code == CONCLAVE_OK && params.owner.size > 0) {
-        code = query_member_number(query, params.owner, &owner);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(query_decode(query, &params));
+    TRY(check_subject(query, params.on));
+    if (params.owner.size > 0) {
+        TRY(query_member_number(query, params.owner, &owner));
     }
     if (params.recent || params.since != SCHEMA_ABSENT) {
         const struct recent_range range = {
@@ -210,12 +194,9 @@ enum conclave_code query_task_list(const struct query *query)
                           &(struct task_place){.finished = true, .due_ms = params.finished_since});
         scan_after(&scan, &key);
     }
-    code = query_scan_after_place(query, &scan, params.after, TASK_PLACE_BYTES);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_scan_after_place(query, &scan, params.after, TASK_PLACE_BYTES));
     page_open(&page, params.limit);
-    code = list_tasks(query, &scan, &params, &page);
+    enum conclave_code code = list_tasks(query, &scan, &params, &page);
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);
     }
@@ -267,11 +248,9 @@ static enum conclave_code write_change(const struct query *query, struct buffer 
     pair_u64(buffer, "time", change->time_ms);
     pair_text(buffer, "status", task_status_name(change->status));
     pair_u64(buffer, "due", change->due_ms);
-    enum conclave_code code = write_member(query, buffer, "author", change->author);
-    if (code == CONCLAVE_OK) {
-        code = write_member(query, buffer, "owner", change->owner);
-    }
-    return code == CONCLAVE_OK ? write_texts(query, buffer, change) : code;
+    TRY(write_member(query, buffer, "author", change->author));
+    TRY(write_member(query, buffer, "owner", change->owner));
+    return write_texts(query, buffer, change);
 }
 
 static enum conclave_code list_changes(const struct query *query, const struct task *task,
@@ -296,15 +275,10 @@ enum conclave_code query_task_history(const struct query *query)
     struct task_history_params params;
     struct task task;
     struct page page;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = load_task(query, params.task, &task);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(load_task(query, params.task, &task));
     page_open(&page, params.limit);
-    code = list_changes(query, &task, (uint32_t)params.after, &page);
+    enum conclave_code code = list_changes(query, &task, (uint32_t)params.after, &page);
     if (code == CONCLAVE_OK) {
         code = page_finish(&page, query);
     }

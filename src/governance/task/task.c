@@ -83,8 +83,8 @@ enum conclave_code task_load(struct kv_transaction *transaction, uint32_t number
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_TASK, number);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? decode(value, number, task) : code;
+    TRY(store_get(transaction, &key, &value));
+    return decode(value, number, task);
 }
 
 enum conclave_code task_load_copy(struct kv_transaction *transaction, uint32_t number,
@@ -93,10 +93,7 @@ enum conclave_code task_load_copy(struct kv_transaction *transaction, uint32_t n
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_TASK, number);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     buffer_clear(copy);
     buffer_append(copy, value.data, value.size);
     return copy->status == CONCLAVE_OK ? decode(buffer_slice(copy), number, task) : copy->status;
@@ -108,10 +105,7 @@ enum conclave_code task_change_load(struct kv_transaction *transaction, uint32_t
     struct key key;
     struct slice value;
     key_of_u32_u32(&key, KEY_TASK, number, change);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     task_change_decode(&decoder, out);
@@ -201,14 +195,13 @@ static enum conclave_code write_places(struct kv_transaction *transaction, const
     const struct task_place place = task_place_of(task);
     const struct slice subjects[] = {slice_of("", 0), task->on};
     const uint32_t owners[] = {0, task->owner};
-    enum conclave_code code = CONCLAVE_OK;
-    for (unsigned i = 0; i < 4 && code == CONCLAVE_OK; i++) {
+    for (unsigned i = 0; i < 4; i++) {
         struct key key;
         task_order_key(&key, subjects[i / 2], owners[i % 2]);
         task_place_append(&key, &place);
-        code = put ? store_put_empty(transaction, &key) : store_remove(transaction, &key);
+        TRY(put ? store_put_empty(transaction, &key) : store_remove(transaction, &key));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Finds the unfinished task of the subject with the earliest deadline. */
@@ -246,19 +239,18 @@ static enum conclave_code move_due(struct kv_transaction *transaction, struct sl
                                    const struct task_subject *was, const struct task_subject *now)
 {
     struct key key;
-    enum conclave_code code = CONCLAVE_OK;
     if (was->due_ms == now->due_ms && was->due_task == now->due_task) {
         return CONCLAVE_OK;
     }
     if (was->due_ms != TASK_NEVER) {
         due_key(&key, was);
-        code = store_remove(transaction, &key);
+        TRY(store_remove(transaction, &key));
     }
-    if (code == CONCLAVE_OK && now->due_ms != TASK_NEVER) {
+    if (now->due_ms != TASK_NEVER) {
         due_key(&key, now);
-        code = kv_put(transaction, key_slice(&key), on);
+        TRY(kv_put(transaction, key_slice(&key), on));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Updates the counts and the earliest deadline of the subject. Call this after write_places. */
@@ -266,10 +258,7 @@ static enum conclave_code save_subject(struct machine_context *context, const st
                                        const struct task *task)
 {
     struct task_subject before;
-    enum conclave_code code = task_subject_load(context->transaction, task->on, &before);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(task_subject_load(context->transaction, task->on, &before));
     struct task_subject after = before;
     if (was == NULL) {
         after.tasks++;
@@ -283,13 +272,8 @@ static enum conclave_code save_subject(struct machine_context *context, const st
         after.unplanned_unfinished = after.unplanned_unfinished + after.unfinished -
                                      before.unfinished;
     }
-    code = find_due(context->transaction, task->on, &after);
-    if (code == CONCLAVE_OK) {
-        code = move_due(context->transaction, task->on, &before, &after);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_due(context->transaction, task->on, &after));
+    TRY(move_due(context->transaction, task->on, &before, &after));
     struct key key;
     struct buffer *record =
         record_begin(context, after.unplanned > 0 ? UNPLANNED_VERSION : TASK_SUBJECT_VERSION);
@@ -346,34 +330,25 @@ enum conclave_code task_save(struct machine_context *context, uint32_t author,
     struct key key;
     ASSERT(task->number > 0 && task->changes > 0 && (was == NULL || was->number == task->number));
     key_begin(&key, KEY_TASK);
-    enum conclave_code code = was == NULL ? store_put_u32(context->transaction, &key, task->number)
-                                          : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        struct buffer *record =
-            record_begin(context, task->unplanned ? UNPLANNED_VERSION : TASK_VERSION);
-        task_encode(record, task);
-        key_of_u32(&key, KEY_TASK, task->number);
-        code = store_put(context->transaction, &key, record);
+    if (was == NULL) {
+        TRY(store_put_u32(context->transaction, &key, task->number));
     }
-    if (code == CONCLAVE_OK) {
-        code = save_change(context, task, author);
+    struct buffer *record =
+        record_begin(context, task->unplanned ? UNPLANNED_VERSION : TASK_VERSION);
+    task_encode(record, task);
+    key_of_u32(&key, KEY_TASK, task->number);
+    TRY(store_put(context->transaction, &key, record));
+    TRY(save_change(context, task, author));
+    if (was != NULL) {
+        TRY(write_places(context->transaction, was, false));
     }
-    if (code == CONCLAVE_OK && was != NULL) {
-        code = write_places(context->transaction, was, false);
+    TRY(write_places(context->transaction, task, true));
+    const struct recent_item before = recent_item_of(was == NULL ? task : was);
+    const struct recent_item item = recent_item_of(task);
+    TRY(recent_put(context, was == NULL ? NULL : &before, &item));
+    TRY(save_subject(context, was, task));
+    if (was != NULL && was->owner != task->owner) {
+        TRY(task_update_abandoned(context, was->owner));
     }
-    if (code == CONCLAVE_OK) {
-        code = write_places(context->transaction, task, true);
-    }
-    if (code == CONCLAVE_OK) {
-        const struct recent_item before = recent_item_of(was == NULL ? task : was);
-        const struct recent_item item = recent_item_of(task);
-        code = recent_put(context, was == NULL ? NULL : &before, &item);
-    }
-    if (code == CONCLAVE_OK) {
-        code = save_subject(context, was, task);
-    }
-    if (code == CONCLAVE_OK && was != NULL && was->owner != task->owner) {
-        code = task_update_abandoned(context, was->owner);
-    }
-    return code == CONCLAVE_OK ? task_update_abandoned(context, task->owner) : code;
+    return task_update_abandoned(context, task->owner);
 }

@@ -28,15 +28,13 @@ enum conclave_code task_update_abandoned(struct machine_context *context, uint32
     bool listed = false;
     bool abandoned = false;
     key_of_u32(&key, KEY_TASK_ABANDONED, owner);
-    enum conclave_code code = member_load(context->transaction, owner, &member);
-    if (code == CONCLAVE_OK) {
-        code = store_has(context->transaction, &key, &listed);
+    TRY(member_load(context->transaction, owner, &member));
+    TRY(store_has(context->transaction, &key, &listed));
+    if (!member_contributes(&member)) {
+        TRY(has_unfinished(context->transaction, owner, &abandoned));
     }
-    if (code == CONCLAVE_OK && !member_contributes(&member)) {
-        code = has_unfinished(context->transaction, owner, &abandoned);
-    }
-    if (code != CONCLAVE_OK || listed == abandoned) {
-        return code;
+    if (listed == abandoned) {
+        return CONCLAVE_OK;
     }
     return abandoned ? store_put_empty(context->transaction, &key)
                      : store_remove(context->transaction, &key);

@@ -23,11 +23,9 @@ static enum conclave_code find_rights(struct machine_context *context,
         *rights = (struct task_rights){.moderates = true};
         return power_require(context, command, POWER_MODERATE, slice_of("", 0));
     }
-    enum conclave_code code = member_load(context->transaction, command->author, &member);
-    return code == CONCLAVE_OK
-               ? task_subject_rights(context->transaction, has_constitution(context),
-                                     context->head.time_ms, subject, &member, rights)
-               : code;
+    TRY(member_load(context->transaction, command->author, &member));
+    return task_subject_rights(context->transaction, has_constitution(context),
+                               context->head.time_ms, subject, &member, rights);
 }
 
 static enum conclave_code note_manager(struct machine_context *context,
@@ -95,20 +93,18 @@ static enum conclave_code check_subject(struct machine_context *context, struct 
                                         struct subject *subject)
 {
     struct task_counts counts;
-    enum conclave_code code = subject_check(context, "on", on, subject);
-    if (code == CONCLAVE_OK && subject->kind == SUBJECT_POLL) {
+    TRY(subject_check(context, "on", on, subject));
+    if (subject->kind == SUBJECT_POLL) {
         return refuse(context, REFUSAL_TASK_ON_POLL, .poll = subject->id);
     }
-    if (code == CONCLAVE_OK && subject->kind == SUBJECT_DECISION) {
-        code = check_passed(context, subject);
+    if (subject->kind == SUBJECT_DECISION) {
+        TRY(check_passed(context, subject));
     }
-    if (code == CONCLAVE_OK) {
-        code = task_count(context->transaction, on, &counts);
-    }
-    if (code == CONCLAVE_OK && counts.tasks >= LIMIT_SUBJECT_TASKS) {
+    TRY(task_count(context->transaction, on, &counts));
+    if (counts.tasks >= LIMIT_SUBJECT_TASKS) {
         return refuse(context, REFUSAL_TASKS_FULL, .limit = LIMIT_SUBJECT_TASKS);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Returns whether work steps count a new task. The power `moderate` does not plan work. */
@@ -132,18 +128,11 @@ static enum conclave_code insert(struct machine_context *context, const struct c
                         .time_ms = context->head.time_ms,
                         .changed_ms = context->head.time_ms,
                         .unplanned = !is_planned(context, rights)};
-    enum conclave_code code = task_next_number(context->transaction, &task.number);
-    if (code == CONCLAVE_OK) {
-        code = task_share_charge(context, command, NULL, &task, false);
-    }
-    if (code == CONCLAVE_OK) {
-        code = task_save(context, command->author, NULL, &task);
-    }
-    if (code == CONCLAVE_OK && rights->manages && !rights->is_author) {
-        code = note_manager(context, command, rights);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(task_next_number(context->transaction, &task.number));
+    TRY(task_share_charge(context, command, NULL, &task, false));
+    TRY(task_save(context, command->author, NULL, &task));
+    if (rights->manages && !rights->is_author) {
+        TRY(note_manager(context, command, rights));
     }
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "task");
@@ -163,20 +152,14 @@ enum conclave_code task_apply_add(struct machine_context *context, const struct 
     struct subject subject;
     struct task_rights rights;
     uint32_t owner = 0;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = check_subject(context, body.on, &subject);
+    TRY(body_decode(context, command, &body));
+    TRY(check_subject(context, body.on, &subject));
+    TRY(find_rights(context, command, &subject, &rights));
+    TRY(check_owner(context, command, body.owner, task_rights_any(&rights), &owner));
+    if (body.due != SCHEMA_ABSENT) {
+        TRY(check_due(context, body.due));
     }
-    if (code == CONCLAVE_OK) {
-        code = find_rights(context, command, &subject, &rights);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_owner(context, command, body.owner, task_rights_any(&rights), &owner);
-    }
-    if (code == CONCLAVE_OK && body.due != SCHEMA_ABSENT) {
-        code = check_due(context, body.due);
-    }
-    return code == CONCLAVE_OK ? insert(context, command, &body, owner, &rights) : code;
+    return insert(context, command, &body, owner, &rights);
 }
 
 /* --- task.update --- */
@@ -191,16 +174,14 @@ static enum conclave_code check_author(struct machine_context *context,
     if (!subject_parse(task->on, &subject)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = find_rights(context, command, &subject, rights);
-    if (code != CONCLAVE_OK || task_rights_any(rights) || task->owner == command->author) {
-        return code;
+    TRY(find_rights(context, command, &subject, rights));
+    if (task_rights_any(rights) || task->owner == command->author) {
+        return CONCLAVE_OK;
     }
-    code = member_load(context->transaction, task->owner, &owner);
-    return code == CONCLAVE_OK ? refuse(context,
-                                        has_constitution(context) ? REFUSAL_TASK_NOT_MANAGED
-                                                                  : REFUSAL_TASK_BY_OTHER,
-                                        .task = task->number, .member = owner.id)
-                               : code;
+    TRY(member_load(context->transaction, task->owner, &owner));
+    return refuse(context,
+                  has_constitution(context) ? REFUSAL_TASK_NOT_MANAGED : REFUSAL_TASK_BY_OTHER,
+                  .task = task->number, .member = owner.id);
 }
 
 /* Returns whether the command finishes the task and changes nothing else. From version 5 on no
@@ -253,10 +234,7 @@ static enum conclave_code emit_changed(struct machine_context *context,
                                        const struct command *command, const struct task *task)
 {
     struct member owner;
-    enum conclave_code code = member_load(context->transaction, task->owner, &owner);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_load(context->transaction, task->owner, &owner));
     const struct task_changed_event event = {
         .task = task->number,
         .on = task->on,
@@ -293,49 +271,36 @@ static enum conclave_code update(struct machine_context *context, const struct c
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_TASK_UNKNOWN, .task = body->task);
     }
-    if (code == CONCLAVE_OK) {
-        code = check_author(context, command, &was, &rights);
-    }
-    if (code == CONCLAVE_OK && command->enactment != NULL && only_finishes(context, body) &&
+    TRY(code);
+    TRY(check_author(context, command, &was, &rights));
+    if (command->enactment != NULL && only_finishes(context, body) &&
         task_is_finished(was.status)) {
         return CONCLAVE_OK; /* the aim is reached */
     }
     struct task task = was;
-    if (code == CONCLAVE_OK) {
-        code = change(context, command, body, task_rights_any(&rights), &task);
-    }
-    if (code == CONCLAVE_OK) {
-        code = task_share_charge(context, command, &was, &task, only_finishes(context, body));
-    }
-    if (code == CONCLAVE_OK) {
-        code = task_save(context, command->author, &was, &task);
-    }
-    if (code == CONCLAVE_OK && rights.manages && !rights.is_author && !rights.moderates &&
+    TRY(change(context, command, body, task_rights_any(&rights), &task));
+    TRY(task_share_charge(context, command, &was, &task, only_finishes(context, body)));
+    TRY(task_save(context, command->author, &was, &task));
+    if (rights.manages && !rights.is_author && !rights.moderates &&
         (was.owner != command->author || task.owner != command->author)) {
-        code = note_manager(context, command, &rights);
+        TRY(note_manager(context, command, &rights));
     }
-    if (code == CONCLAVE_OK) {
-        code = emit_changed(context, command, &task);
-    }
-    return code == CONCLAVE_OK && task_is_finished(task.status) && !task.unplanned
-               ? report_finished(context, &task)
-               : code;
+    TRY(emit_changed(context, command, &task));
+    return task_is_finished(task.status) && !task.unplanned ? report_finished(context, &task)
+                                                            : CONCLAVE_OK;
 }
 
 enum conclave_code task_apply_update(struct machine_context *context, const struct command *command)
 {
     struct task_update_body body = {0};
     struct buffer copy;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(body_decode(context, command, &body));
     if (body.status.data == NULL && body.note.data == NULL && body.title.data == NULL &&
         body.owner.data == NULL && body.due == SCHEMA_ABSENT) {
         return refuse(context, REFUSAL_TASK_EMPTY);
     }
     buffer_init(&copy, KV_VALUE_BYTES);
-    code = update(context, command, &body, &copy);
+    enum conclave_code code = update(context, command, &body, &copy);
     buffer_close(&copy);
     return code;
 }

@@ -60,10 +60,9 @@ static enum conclave_code check_given(struct machine_context *context,
     if (!full) {
         return code;
     }
-    code = member_load(context->transaction, task->owner, &owner);
-    return code == CONCLAVE_OK ? refuse(context, REFUSAL_SHARE_GIVEN_TASKS, .member = owner.id,
-                                        .limit = LIMIT_SHARE_GIVEN_TASKS)
-                               : code;
+    TRY(member_load(context->transaction, task->owner, &owner));
+    return refuse(context, REFUSAL_SHARE_GIVEN_TASKS, .member = owner.id,
+                  .limit = LIMIT_SHARE_GIVEN_TASKS);
 }
 
 enum conclave_code task_share_charge(struct machine_context *context, const struct command *command,
@@ -77,19 +76,18 @@ enum conclave_code task_share_charge(struct machine_context *context, const stru
     bool gives = !finished &&
                  (was == NULL || was->owner != task->owner || task_is_finished(was->status));
     bool limited = share_limits(context, command) && !only_finishes;
-    enum conclave_code code = CONCLAVE_OK;
     if (limited) {
-        code = was == NULL ? check_added(context, command, task, &used)
-                           : check_changed(context, command, task, &used);
+        TRY(was == NULL ? check_added(context, command, task, &used)
+                        : check_changed(context, command, task, &used));
     }
-    if (code == CONCLAVE_OK && limited && gives) {
-        code = check_given(context, command, task, &given);
+    if (limited && gives) {
+        TRY(check_given(context, command, task, &given));
     }
-    if (code == CONCLAVE_OK && was != NULL && (finished || gives)) {
-        code = share_release(context, &item);
+    if (was != NULL && (finished || gives)) {
+        TRY(share_release(context, &item));
     }
-    if (code == CONCLAVE_OK && limited && gives) {
-        code = share_hold(context, &given, &item);
+    if (limited && gives) {
+        TRY(share_hold(context, &given, &item));
     }
-    return code == CONCLAVE_OK && limited ? share_add(context, &used) : code;
+    return limited ? share_add(context, &used) : CONCLAVE_OK;
 }

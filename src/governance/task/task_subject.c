@@ -65,8 +65,8 @@ enum conclave_code task_subject_proposals(struct kv_transaction *transaction,
     if (!decision_id_split(subject->id, &poll, &question)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = decision_load(transaction, poll, question, &decision);
-    return code == CONCLAVE_OK ? add_decided(transaction, &decision, proposals) : code;
+    TRY(decision_load(transaction, poll, question, &decision));
+    return add_decided(transaction, &decision, proposals);
 }
 
 enum conclave_code task_subject_rights(struct kv_transaction *transaction, bool has_constitution,

@@ -78,10 +78,10 @@ static enum conclave_code add_abandoned(const struct todo *todo, const struct me
     if (!subject_parse(task->on, &subject)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = task_subject_rights(todo->query->transaction, todo->has_constitution,
-                                                  todo->now_ms, &subject, todo->member, &rights);
-    if (code != CONCLAVE_OK || !task_rights_any(&rights)) {
-        return code;
+    TRY(task_subject_rights(todo->query->transaction, todo->has_constitution, todo->now_ms,
+                            &subject, todo->member, &rights));
+    if (!task_rights_any(&rights)) {
+        return CONCLAVE_OK;
     }
     (void)snprintf(detail, sizeof detail, "%.*s is %s", (int)owner->id.size,
                    (const char *)owner->id.data, member_status_name(owner->status));
@@ -96,23 +96,20 @@ enum conclave_code todo_abandoned_tasks(const struct todo *todo)
     struct scan scan;
     struct slice rest;
     uint32_t left = LIMIT_PAGE_ITEMS + 1;
-    enum conclave_code code = CONCLAVE_OK;
     if (todo->member->status != MEMBER_ACTIVE) {
         return CONCLAVE_OK;
     }
     key_begin(&prefix, KEY_TASK_ABANDONED);
     scan_begin(&scan, &prefix);
-    while (left > 0 && code == CONCLAVE_OK) {
+    while (left > 0) {
         struct member owner;
-        code = scan_next(todo->query->transaction, &scan, &rest, NULL);
+        enum conclave_code code = scan_next(todo->query->transaction, &scan, &rest, NULL);
         if (code != CONCLAVE_OK) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
         }
         ASSERT(rest.size == 4);
-        code = member_load(todo->query->transaction, load_be32(rest.data), &owner);
-        if (code == CONCLAVE_OK) {
-            code = for_each_task(todo, &owner, &left, add_abandoned);
-        }
+        TRY(member_load(todo->query->transaction, load_be32(rest.data), &owner));
+        TRY(for_each_task(todo, &owner, &left, add_abandoned));
     }
-    return code;
+    return CONCLAVE_OK;
 }
