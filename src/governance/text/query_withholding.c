@@ -10,10 +10,7 @@ static enum conclave_code write_item(const struct query *query, uint32_t number,
 {
     struct withholding withholding;
     char id[sizeof "4294967295"];
-    enum conclave_code code = withholding_load(query->transaction, number, &withholding);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(withholding_load(query->transaction, number, &withholding));
     (void)snprintf(id, sizeof id, "%u", number);
     const struct text_withholdings_item item = {.id = slice_of_text(id),
                                                 .time = withholding.time_ms,
@@ -33,11 +30,8 @@ enum conclave_code query_text_withholdings(const struct query *query)
     struct text_withholdings_params params;
     struct withholding_counts counts = {0};
     uint32_t after = UINT32_MAX;
-    enum conclave_code code = query_decode(query, &params);
-    code = code == CONCLAVE_OK ? withholding_counts(query->transaction, &counts) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(withholding_counts(query->transaction, &counts));
     if (params.after.size > 0 && query_read_number(params.after, &after) != params.after.size) {
         return query_refuse(query, CONCLAVE_BAD_REQUEST,
                             "after is not the number of a withholding");
@@ -45,6 +39,7 @@ enum conclave_code query_text_withholdings(const struct query *query)
     struct page page;
     page_open(&page, params.limit);
     uint32_t number = after > counts.latest ? counts.latest : (after > 0 ? after - 1 : 0);
+    enum conclave_code code = CONCLAVE_OK;
     for (; number > 0 && !page_full(&page); number--) {
         code = write_item(query, number, &page.item);
         if (code != CONCLAVE_OK || !page_claim_item(&page)) {

@@ -54,17 +54,13 @@ static enum conclave_code search_scope(struct search *search, struct slice of)
     withholding_scan_begin(&scan, search->digest, of);
     for (unsigned i = 0; i < HITS_MAX && search->number == 0; i++) {
         struct withholding_hit hit;
-        enum conclave_code code =
-            withholding_scan_next(search->transaction, &scan, search->digest, &hit);
-        if (code != CONCLAVE_OK || hit.number == 0) {
-            return code;
+        TRY(withholding_scan_next(search->transaction, &scan, search->digest, &hit));
+        if (hit.number == 0) {
+            return CONCLAVE_OK;
         }
         bool shown = i > 0 && slice_equal(hit.by, powerless);
         if (!shown && search->judged != NULL) {
-            code = protected_text(search->transaction, search->judged, hit.by, &shown);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
+            TRY(protected_text(search->transaction, search->judged, hit.by, &shown));
         }
         powerless = hit.by;
         search->number = shown ? 0 : hit.number;
@@ -86,12 +82,13 @@ static enum conclave_code find(struct search *search, struct slice text, struct 
     static const char *const owners[] = {"id", "member", "author", "by"};
     bool any;
     sha256(text, search->digest);
-    enum conclave_code code = withholding_names(search->transaction, search->digest, &any);
-    if (code != CONCLAVE_OK || !any) {
-        return code;
+    TRY(withholding_names(search->transaction, search->digest, &any));
+    if (!any) {
+        return CONCLAVE_OK;
     }
-    code = search_scope(search, slice_of("", 0));
-    code = code == CONCLAVE_OK ? search_member(search, member) : code;
+    TRY(search_scope(search, slice_of("", 0)));
+    TRY(search_member(search, member));
+    enum conclave_code code = CONCLAVE_OK;
     for (; code == CONCLAVE_OK && place != NULL; place = place->outer) {
         for (size_t i = 0; code == CONCLAVE_OK && i < sizeof owners / sizeof owners[0]; i++) {
             code = search_member(search, texts_bytes(texts_field(place->map, owners[i])));
@@ -163,8 +160,8 @@ static enum conclave_code filter_text(void *context, msgpack_object *text,
     if (strcmp(place->field, "digests") == 0) {
         return filter_digests(filter, text, place);
     }
-    enum conclave_code code = find(&search, texts_bytes(text), filter->author, place);
-    return code == CONCLAVE_OK && search.number != 0 ? replace(filter, text, search.number) : code;
+    TRY(find(&search, texts_bytes(text), filter->author, place));
+    return search.number != 0 ? replace(filter, text, search.number) : CONCLAVE_OK;
 }
 
 /* --- Commands --- */
@@ -177,12 +174,12 @@ static enum conclave_code search_refused(struct filter *filter, const msgpack_ob
     const struct texts_place place = {.outer = outer, .map = value};
     enum conclave_code code = CONCLAVE_OK;
     if (value->type == MSGPACK_OBJECT_MAP) {
-        for (uint32_t i = 0; code == CONCLAVE_OK && i < value->via.map.size; i++) {
-            code = search_refused(filter, &value->via.map.ptr[i].val, &place);
+        for (uint32_t i = 0; i < value->via.map.size; i++) {
+            TRY(search_refused(filter, &value->via.map.ptr[i].val, &place));
         }
     } else if (value->type == MSGPACK_OBJECT_ARRAY) {
-        for (uint32_t i = 0; code == CONCLAVE_OK && i < value->via.array.size; i++) {
-            code = search_refused(filter, &value->via.array.ptr[i], outer);
+        for (uint32_t i = 0; i < value->via.array.size; i++) {
+            TRY(search_refused(filter, &value->via.array.ptr[i], outer));
         }
     } else if (filter->number == 0 && texts_bytes(value).size > 0 &&
                filter->values++ < REFUSED_VALUES_MAX) {
@@ -200,10 +197,11 @@ static enum conclave_code filter_refused(struct filter *filter, const struct env
     struct search search = {.transaction = filter->transaction};
     enum conclave_code code = find(&search, envelope->bytes, filter->author, NULL);
     filter->number = search.number;
-    if (code == CONCLAVE_OK && slice_is_text(envelope->kind, "text.withhold")) {
-        code = texts_of_command(envelope->kind, envelope->body, filter_text, filter);
+    TRY(code);
+    if (slice_is_text(envelope->kind, "text.withhold")) {
+        TRY(texts_of_command(envelope->kind, envelope->body, filter_text, filter));
     }
-    return code == CONCLAVE_OK ? search_refused(filter, envelope->body, NULL) : code;
+    return search_refused(filter, envelope->body, NULL);
 }
 
 /* Searches the texts in a sealed ballot, and empties the ciphertext if one is withheld. Anybody can

@@ -59,8 +59,8 @@ enum conclave_code withholding_load(struct kv_transaction *transaction, uint32_t
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_WITHHOLDING, number);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    return code == CONCLAVE_OK ? decode(value, withholding) : code;
+    TRY(store_get_known(transaction, &key, &value));
+    return decode(value, withholding);
 }
 
 static void key_of_digest(struct key *key, enum key_space space, const uint8_t *digest)
@@ -176,11 +176,11 @@ static enum conclave_code check_power(struct machine_context *context,
     if (MUTANT(anybody_withholds)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = power_require(context, command, POWER_MODERATE, slice_of("", 0));
-    if (code == CONCLAVE_OK && has_constitution(context) && command->enactment == NULL) {
+    TRY(power_require(context, command, POWER_MODERATE, slice_of("", 0)));
+    if (has_constitution(context) && command->enactment == NULL) {
         memcpy(context->power_used, power, sizeof power);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code check_body(struct machine_context *context,
@@ -220,15 +220,12 @@ enum conclave_code text_apply_withhold(struct machine_context *context,
 {
     struct text_withhold_body body = {0};
     struct withholding_counts counts = {0};
-    enum conclave_code code = check_power(context, command);
-    code = code == CONCLAVE_OK ? body_decode(context, command, &body) : code;
-    code = code == CONCLAVE_OK ? check_body(context, &body) : code;
-    code = code == CONCLAVE_OK ? withholding_counts(context->transaction, &counts) : code;
-    if (code == CONCLAVE_OK && has_constitution(context) && command->enactment == NULL) {
-        code = limit_officer(context, command, body.digests);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(check_power(context, command));
+    TRY(body_decode(context, command, &body));
+    TRY(check_body(context, &body));
+    TRY(withholding_counts(context->transaction, &counts));
+    if (has_constitution(context) && command->enactment == NULL) {
+        TRY(limit_officer(context, command, body.digests));
     }
     const struct withholding withholding = {
         .time_ms = context->head.time_ms,
@@ -240,7 +237,7 @@ enum conclave_code text_apply_withhold(struct machine_context *context,
         .digests = body.digests};
     counts.latest++;
     counts.in_force++;
-    code = save(context, counts.latest, &withholding, &counts);
+    enum conclave_code code = save(context, counts.latest, &withholding, &counts);
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "withholding");
     codec_write_u64(&context->result, counts.latest);
@@ -253,13 +250,12 @@ enum conclave_code text_apply_withhold(struct machine_context *context,
 static enum conclave_code protect(struct machine_context *context, uint32_t number,
                                   struct slice digests)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t at = 0; code == CONCLAVE_OK && at < digests.size; at += SHA256_BYTES) {
+    for (size_t at = 0; at < digests.size; at += SHA256_BYTES) {
         struct key key;
         key_of_digest(&key, KEY_RESTORED, digests.data + at);
-        code = store_put_u32(context->transaction, &key, number);
+        TRY(store_put_u32(context->transaction, &key, number));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code restore(struct machine_context *context, const struct command *command,
@@ -268,9 +264,9 @@ static enum conclave_code restore(struct machine_context *context, const struct 
 {
     bool has_ended = withholding->restored_ms != 0;
     if (command->enactment != NULL) {
-        enum conclave_code code = protect(context, number, withholding->digests);
-        if (code != CONCLAVE_OK || has_ended) {
-            return code;
+        TRY(protect(context, number, withholding->digests));
+        if (has_ended) {
+            return CONCLAVE_OK;
         }
     } else if (has_ended) {
         return refuse(context, REFUSAL_WITHHOLDING_ENDED, .got = number);
@@ -281,8 +277,8 @@ static enum conclave_code restore(struct machine_context *context, const struct 
     withholding->restored_ms = context->head.time_ms > 0 ? context->head.time_ms : 1;
     counts->in_force--;
     const struct text_restored_event event = {.withholding = number, .by = by_hand(command)};
-    enum conclave_code code = save(context, number, withholding, counts);
-    return code == CONCLAVE_OK ? event_emit(context, "text.restored", &event) : code;
+    TRY(save(context, number, withholding, counts));
+    return event_emit(context, "text.restored", &event);
 }
 
 enum conclave_code text_apply_restore(struct machine_context *context,
@@ -290,12 +286,9 @@ enum conclave_code text_apply_restore(struct machine_context *context,
 {
     struct text_restore_body body = {0};
     struct withholding_counts counts = {0};
-    enum conclave_code code = check_power(context, command);
-    code = code == CONCLAVE_OK ? body_decode(context, command, &body) : code;
-    code = code == CONCLAVE_OK ? withholding_counts(context->transaction, &counts) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_power(context, command));
+    TRY(body_decode(context, command, &body));
+    TRY(withholding_counts(context->transaction, &counts));
     if (body.withholding == 0 || body.withholding > counts.latest) {
         return refuse(context, REFUSAL_WITHHOLDING_UNKNOWN, .got = body.withholding,
                       .count = counts.latest);
@@ -306,7 +299,7 @@ enum conclave_code text_apply_restore(struct machine_context *context,
     struct withholding withholding;
     buffer_init(&copy, KV_VALUE_BYTES);
     key_of_u32(&key, KEY_WITHHOLDING, (uint32_t)body.withholding);
-    code = store_get_known(context->transaction, &key, &value);
+    enum conclave_code code = store_get_known(context->transaction, &key, &value);
     if (code == CONCLAVE_OK) {
         buffer_append(&copy, value.data, value.size);
         code = copy.status == CONCLAVE_OK ? decode(buffer_slice(&copy), &withholding)
