@@ -258,19 +258,15 @@ enum conclave_code query_todo(const struct query *query)
     uint32_t number;
     struct todo_list list = {0};
     struct page page;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = query_member_number(query, params.member, &number);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
+    TRY(query_member_number(query, params.member, &number));
     page_open(&page, params.limit);
     list.limit = page.limit;
     list.all_votes = params.limit == 0 || params.limit == LIMIT_PAGE_ITEMS;
     list.entries = memory_allocate((2 * list.limit + LIMIT_OPEN_POLLS) * sizeof *list.entries);
     buffer_init(&list.items, LIMIT_ANSWER_BYTES);
-    code = list.entries == NULL ? CONCLAVE_NO_MEMORY : collect(query, number, &list);
+    enum conclave_code code = list.entries == NULL ? CONCLAVE_NO_MEMORY
+                                                   : collect(query, number, &list);
     if (code == CONCLAVE_OK) {
         code = answer(query, &list, &page);
     }
