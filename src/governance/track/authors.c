@@ -28,10 +28,7 @@ enum conclave_code former_author_next(struct kv_transaction *transaction, struct
                                       uint32_t *member)
 {
     struct slice rest;
-    enum conclave_code code = scan_next(transaction, scan, &rest, NULL);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(transaction, scan, &rest, NULL));
     if (rest.size != sizeof *member) {
         return CONCLAVE_CORRUPT;
     }

@@ -59,8 +59,8 @@ static enum conclave_code load_count(struct kv_transaction *transaction, uint32_
     struct slice value;
     key_of_u32(key, KEY_CONCERN_COUNT, proposal);
     key_bytes(key, hash);
-    enum conclave_code code = store_get(transaction, key, &value);
-    return code == CONCLAVE_OK ? decode_count(value, count, names) : code;
+    TRY(store_get(transaction, key, &value));
+    return decode_count(value, count, names);
 }
 
 static enum conclave_code save_count(struct machine_context *context, const struct key *key,
@@ -116,8 +116,8 @@ enum conclave_code concerns_remove(struct machine_context *context, uint32_t pro
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
     *counted = names_one_of(names, groups);
-    code = save_count(context, &counter, count - 1, names);
-    return code == CONCLAVE_OK ? store_remove(context->transaction, &key) : code;
+    TRY(save_count(context, &counter, count - 1, names));
+    return store_remove(context->transaction, &key);
 }
 
 enum conclave_code concerns_count(struct kv_transaction *transaction, uint32_t proposal,
@@ -126,17 +126,14 @@ enum conclave_code concerns_count(struct kv_transaction *transaction, uint32_t p
     struct key prefix;
     struct scan scan;
     struct slice value;
-    enum conclave_code code;
     *count = 0;
     key_of_u32(&prefix, KEY_CONCERN_COUNT, proposal);
     scan_begin(&scan, &prefix);
+    enum conclave_code code;
     while ((code = scan_next(transaction, &scan, NULL, &value)) == CONCLAVE_OK) {
         struct slice names;
         uint64_t open;
-        code = decode_count(value, &open, &names);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(decode_count(value, &open, &names));
         *count += names_one_of(names, groups) ? open : 0;
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;

@@ -106,18 +106,16 @@ enum conclave_code manager_find_tracks(struct kv_transaction *transaction,
     struct scan scan;
     struct slice id;
     struct slice newest;
-    enum conclave_code code;
     *tracks = (struct manager_tracks){0};
     key_begin(&prefix, KEY_TRACK_ID);
     scan_begin(&scan, &prefix);
+    enum conclave_code code;
     while ((code = scan_next(transaction, &scan, &id, &newest)) == CONCLAVE_OK) {
         bool named = false;
-        code = newest.size == sizeof(uint32_t) && load_be32(newest.data) > 0
-                   ? may_manage(transaction, id, load_be32(newest.data), member, now_ms, &named)
-                   : CONCLAVE_CORRUPT;
-        if (code != CONCLAVE_OK) {
-            return code;
+        if (newest.size != sizeof(uint32_t) || load_be32(newest.data) == 0) {
+            return CONCLAVE_CORRUPT;
         }
+        TRY(may_manage(transaction, id, load_be32(newest.data), member, now_ms, &named));
         if (named && tracks->count == LIMIT_CONSTITUTION_ITEMS) {
             tracks->has_more = true;
         } else if (named) {

@@ -17,13 +17,10 @@ static enum conclave_code check_manager(const struct workflow *workflow,
     const struct workflow_run *run = &workflow->run;
     struct member member;
     enum manager_relation relation = MANAGER_NOT;
-    enum conclave_code code = member_load(context->transaction, command->author, &member);
-    if (code == CONCLAVE_OK) {
-        code = manager_relation(context->transaction, run->id, &member, context->head.time_ms,
-                                &relation);
-    }
-    if (code != CONCLAVE_OK || relation == MANAGER_IS) {
-        return code;
+    TRY(member_load(context->transaction, command->author, &member));
+    TRY(manager_relation(context->transaction, run->id, &member, context->head.time_ms, &relation));
+    if (relation == MANAGER_IS) {
+        return CONCLAVE_OK;
     }
     if (relation == MANAGER_CONCERNED) {
         return refuse(context, REFUSAL_MANAGER_CONCERNED, .proposal = run->id);
@@ -80,10 +77,7 @@ static enum conclave_code check_managers_move(const struct workflow *workflow,
     bool ends_work = run->state == RUN_ACTIVE && run->kind == STEP_WORK && to != run->step &&
                      to == workflow_onward(workflow, run->step);
     bool stuck;
-    enum conclave_code code = is_stuck(workflow, &stuck);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(is_stuck(workflow, &stuck));
     if (!ends_work && !(stuck && to == run->step)) {
         return refuse(workflow->context, REFUSAL_MOVE_SKIPS, .proposal = run->id,
                       .step = run->name);
@@ -109,20 +103,18 @@ static enum conclave_code move(struct workflow *workflow, const struct command *
         /* `done` also stands for a route to `author`, `reject` or `postpone`. */
         to = workflow_onward(workflow, run->step);
     }
-    if (code == CONCLAVE_OK && bound) {
-        code = check_managers_move(workflow, proposal, to);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(code);
+    if (bound) {
+        TRY(check_managers_move(workflow, proposal, to));
     }
     if (!bound) { /* after a chair's move, every review begins anew */
         run->done = 0;
         run->kept_round = 0;
     }
     const struct departure departure = {.end = END_MOVED, .by = command->envelope->author};
-    code = bound && to == run->step ? workflow_repeat(workflow, &departure)
-                                    : workflow_route(workflow, to, &departure);
-    return code == CONCLAVE_OK ? manager_acted(context, command, body->id, body->why) : code;
+    TRY(bound && to == run->step ? workflow_repeat(workflow, &departure)
+                                 : workflow_route(workflow, to, &departure));
+    return manager_acted(context, command, body->id, body->why);
 }
 
 enum conclave_code proposal_apply_move(struct machine_context *context,
@@ -131,11 +123,8 @@ enum conclave_code proposal_apply_move(struct machine_context *context,
     struct proposal_move_body body = {0};
     struct workflow workflow;
     struct proposal proposal;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = workflow_open_named(&workflow, context, body.id, &proposal);
+    TRY(body_decode(context, command, &body));
+    enum conclave_code code = workflow_open_named(&workflow, context, body.id, &proposal);
     if (code == CONCLAVE_OK) {
         code = move(&workflow, command, &proposal, &body);
     }
@@ -172,14 +161,14 @@ static enum conclave_code check_rejection(const struct workflow *workflow,
     }
     /* A late timer gives a manager no more time. */
     bool is_over = false;
-    enum conclave_code code = option_check_unfixed(context, run);
-    if (code == CONCLAVE_OK && under_vote && run->kind == STEP_VOTE) {
-        code = has_closed_hidden(workflow, &is_over);
+    TRY(option_check_unfixed(context, run));
+    if (under_vote && run->kind == STEP_VOTE) {
+        TRY(has_closed_hidden(workflow, &is_over));
         is_over = is_over || context->head.time_ms > run->due_ms;
     }
-    return code == CONCLAVE_OK && is_over ? refuse(context, REFUSAL_STEP_OVER, .proposal = run->id,
-                                                   .step = run->name, .time = run->due_ms)
-                                          : code;
+    return is_over ? refuse(context, REFUSAL_STEP_OVER, .proposal = run->id, .step = run->name,
+                            .time = run->due_ms)
+                   : CONCLAVE_OK;
 }
 
 static enum conclave_code reject(struct workflow *workflow, const struct command *command,
@@ -189,14 +178,12 @@ static enum conclave_code reject(struct workflow *workflow, const struct command
     const struct workflow_run *run = &workflow->run;
     const struct departure departure = {.end = END_REJECTED, .by = command->envelope->author};
     /* The run ends first, so that the cancelled poll does not make it stuck. */
-    enum conclave_code code = workflow_stop(workflow, &departure, RUN_REJECTED);
-    if (code == CONCLAVE_OK && under_vote && run->kind == STEP_VOTE) {
-        code = poll_cancel_requested(context, run->poll, departure.by, reason);
+    TRY(workflow_stop(workflow, &departure, RUN_REJECTED));
+    if (under_vote && run->kind == STEP_VOTE) {
+        TRY(poll_cancel_requested(context, run->poll, departure.by, reason));
     }
-    if (code == CONCLAVE_OK) {
-        code = proposal_put_stage(context, run->id, PROPOSAL_REJECTED);
-    }
-    return code == CONCLAVE_OK ? manager_acted(context, command, run->id, reason) : code;
+    TRY(proposal_put_stage(context, run->id, PROPOSAL_REJECTED));
+    return manager_acted(context, command, run->id, reason);
 }
 
 enum conclave_code proposal_apply_reject(struct machine_context *context,
@@ -205,11 +192,8 @@ enum conclave_code proposal_apply_reject(struct machine_context *context,
     struct proposal_reject_body body = {0};
     struct workflow workflow;
     struct proposal proposal = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = open_bound(&workflow, context, command, body.id, &proposal);
+    TRY(body_decode(context, command, &body));
+    enum conclave_code code = open_bound(&workflow, context, command, body.id, &proposal);
     if (code == CONCLAVE_OK) {
         code = check_manager(&workflow, command);
     }
@@ -230,9 +214,9 @@ static enum conclave_code repeat_as_author(struct workflow *workflow,
 {
     struct workflow_run *run = &workflow->run;
     bool moved = false;
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    if (code != CONCLAVE_OK || moved) {
-        return code;
+    TRY(workflow_follow_constitution(workflow, &moved));
+    if (moved) {
+        return CONCLAVE_OK;
     }
     if (workflow_run_repeat_is_attempt(run)) {
         run->begun[run->step]++;
@@ -241,13 +225,13 @@ static enum conclave_code repeat_as_author(struct workflow *workflow,
         run->call = run->call == 0 ? 2 : (uint8_t)(run->call + (run->call < CALLS_COUNTED ? 1 : 0));
     }
     if (run->call != 0 && !MUTANT(further_call_unnoticed)) {
-        code = notice_add(workflow->context, &(struct notice){.kind = NOTICE_CALL,
-                                                              .by = departure->by,
-                                                              .proposal = run->id,
-                                                              .version = run->call,
-                                                              .reason = reason});
+        TRY(notice_add(workflow->context, &(struct notice){.kind = NOTICE_CALL,
+                                                           .by = departure->by,
+                                                           .proposal = run->id,
+                                                           .version = run->call,
+                                                           .reason = reason}));
     }
-    return code == CONCLAVE_OK ? workflow_repeat(workflow, departure) : code;
+    return workflow_repeat(workflow, departure);
 }
 
 /* Starts the track of a postponed proposal again, for its author or a manager. */
@@ -255,11 +239,12 @@ static enum conclave_code resume(struct workflow *workflow, const struct command
                                  struct slice reason)
 {
     bool is_author = workflow->run.author == command->author;
-    enum conclave_code code = is_author ? CONCLAVE_OK : check_manager(workflow, command);
-    code = code == CONCLAVE_OK ? workflow_resume(workflow, command) : code;
-    return code == CONCLAVE_OK && !is_author
-               ? manager_acted(workflow->context, command, workflow->run.id, reason)
-               : code;
+    if (!is_author) {
+        TRY(check_manager(workflow, command));
+    }
+    TRY(workflow_resume(workflow, command));
+    return !is_author ? manager_acted(workflow->context, command, workflow->run.id, reason)
+                      : CONCLAVE_OK;
 }
 
 static enum conclave_code repeat(struct workflow *workflow, const struct command *command,
@@ -270,28 +255,22 @@ static enum conclave_code repeat(struct workflow *workflow, const struct command
     const struct departure departure = {.end = END_REPEATED, .by = command->envelope->author};
     bool is_author = run->author == command->author;
     bool stuck;
-    enum conclave_code code = is_stuck(workflow, &stuck);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(is_stuck(workflow, &stuck));
     if (!stuck) {
         return refuse(context, REFUSAL_REPEAT_NOT_STUCK, .proposal = run->id);
     }
     if (is_author && workflow_run_author_repeats(run)) {
         return repeat_as_author(workflow, &departure, reason);
     }
-    code = check_manager(workflow, command);
+    enum conclave_code code = check_manager(workflow, command);
     if (code == CONCLAVE_NOT_CHAIR && is_author && workflow_run_repeat_is_attempt(run)) {
         return refuse(context, REFUSAL_REPEATS_USED, .proposal = run->id,
                       .limit = run->attempts - 1u);
     }
-    if (code == CONCLAVE_OK) {
-        code = check_managers_move(workflow, proposal, run->step);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_repeat(workflow, &departure);
-    }
-    return code == CONCLAVE_OK ? manager_acted(context, command, run->id, reason) : code;
+    TRY(code);
+    TRY(check_managers_move(workflow, proposal, run->step));
+    TRY(workflow_repeat(workflow, &departure));
+    return manager_acted(context, command, run->id, reason);
 }
 
 enum conclave_code proposal_apply_repeat(struct machine_context *context,
@@ -300,11 +279,8 @@ enum conclave_code proposal_apply_repeat(struct machine_context *context,
     struct proposal_repeat_body body = {0};
     struct workflow workflow;
     struct proposal proposal;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = open_bound(&workflow, context, command, body.id, &proposal);
+    TRY(body_decode(context, command, &body));
+    enum conclave_code code = open_bound(&workflow, context, command, body.id, &proposal);
     if (code == CONCLAVE_OK) {
         code = workflow.run.state == RUN_POSTPONED
                    ? resume(&workflow, command, body.reason)

@@ -101,12 +101,9 @@ enum conclave_code placement_policy_version(struct kv_transaction *transaction,
 /* Makes a track of the file the one of the placement. Returns NOT_FOUND if there is none. */
 static enum conclave_code take_track(struct search *search, struct slice id)
 {
-    enum conclave_code code =
-        track_load(search->context->transaction, id, 0, &search->track_bytes, &search->version);
-    if (code == CONCLAVE_OK) {
-        COPY_TEXT(search->placement->track, id);
-    }
-    return code;
+    TRY(track_load(search->context->transaction, id, 0, &search->track_bytes, &search->version));
+    COPY_TEXT(search->placement->track, id);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code choose_by_category(struct search *search, struct slice category)
@@ -169,13 +166,11 @@ static enum conclave_code make_effects(struct search *search)
                    : attached_make_effects(search->context, search->request, track,
                                            search->author.id, search->placement);
     }
-    enum conclave_code code = effects_make(search->context, enactment.track, track,
-                                           search->author.id, search->request->member,
-                                           search->written, effects);
-    return code == CONCLAVE_OK && effects->size > 0
-               ? effects_check(search->context, &enactment, search->author.id,
-                               buffer_slice(effects))
-               : code;
+    TRY(effects_make(search->context, enactment.track, track, search->author.id,
+                     search->request->member, search->written, effects));
+    return effects->size > 0 ? effects_check(search->context, &enactment, search->author.id,
+                                             buffer_slice(effects))
+                             : CONCLAVE_OK;
 }
 
 /* Sets `takes` to whether the track is one for written effects, and open to the author. */
@@ -223,14 +218,11 @@ static enum conclave_code choose_by_effects(struct search *search)
     struct slice id;
     uint32_t tried = 0;
     bool takes = false;
-    enum conclave_code code;
     key_begin(&prefix, KEY_TRACK_ID);
     scan_begin(&scan, &prefix);
+    enum conclave_code code;
     while ((code = scan_next(search->context->transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
-        code = take_if_open(search, id, &takes);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(take_if_open(search, id, &takes));
         if (!takes || search->version.track.amends) {
             continue;
         }
@@ -246,8 +238,8 @@ static enum conclave_code choose_by_effects(struct search *search)
     if (code != CONCLAVE_NOT_FOUND) {
         return code;
     }
-    code = take_if_open(search, slice_of_text(search->amending_track), &takes);
-    return code != CONCLAVE_OK || takes ? code : choose_by_default(search);
+    TRY(take_if_open(search, slice_of_text(search->amending_track), &takes));
+    return takes ? CONCLAVE_OK : choose_by_default(search);
 }
 
 static enum conclave_code choose_attached(struct search *search)
@@ -286,10 +278,10 @@ static enum conclave_code check_author(struct search *search)
     struct slice id = slice_of_text(search->placement->track);
     char names[PLACEMENT_NAMES_BYTES];
     bool may = false;
-    enum conclave_code code = placement_may_submit(context->transaction, track, &search->author,
-                                                   context->head.time_ms, &may);
-    if (code != CONCLAVE_OK || may) {
-        return code;
+    TRY(placement_may_submit(context->transaction, track, &search->author, context->head.time_ms,
+                             &may));
+    if (may) {
+        return CONCLAVE_OK;
     }
     if (track->elects_group.size > 0) {
         return refuse(context, REFUSAL_ELECTION_NOT_BY_HAND, .track = id);
@@ -314,18 +306,14 @@ static enum conclave_code check_content(struct search *search)
         (placement->of_applicant || (track->effects.size > 0 && !is_option))) {
         return refuse(context, REFUSAL_TRACK_REPLACES_NOTHING, .track = id);
     }
-    enum conclave_code code =
-        is_option
+    TRY(is_option
             ? option_check_replaces(context, placement->main, replaces)
-            : placement_check_replaces(context, id, slice_of_text(placement->category), replaces);
-    if (code == CONCLAVE_OK) {
-        code = make_effects(search);
-    }
-    if (code == CONCLAVE_OK && track->category_count == 0 && placement->effects.size == 0 &&
-        replaces->count == 0) {
+            : placement_check_replaces(context, id, slice_of_text(placement->category), replaces));
+    TRY(make_effects(search));
+    if (track->category_count == 0 && placement->effects.size == 0 && replaces->count == 0) {
         return refuse(context, REFUSAL_TRACK_NEEDS_EFFECTS, .track = id);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Completes the placement. The effects have passed their check, so the member's id is valid. */
@@ -462,8 +450,9 @@ static enum conclave_code keep_attached(struct kv_transaction *transaction, uint
     if (kept->effects.size == 0) {
         codec_write_array(&kept->effects, 0);
     }
-    code = code == CONCLAVE_OK ? kept->effects.status : code;
-    return code == CONCLAVE_OK ? codec_parse(&kept->tree, buffer_slice(&kept->effects)) : code;
+    TRY(code);
+    TRY(kept->effects.status);
+    return codec_parse(&kept->tree, buffer_slice(&kept->effects));
 }
 
 static enum conclave_code load_kept(struct machine_context *context,
@@ -500,8 +489,8 @@ static enum conclave_code load_kept(struct machine_context *context,
         return CONCLAVE_OK;
     }
     buffer_append(&kept->effects, effects.data, effects.size);
-    code = kept->effects.status;
-    return code == CONCLAVE_OK ? codec_parse(&kept->tree, buffer_slice(&kept->effects)) : code;
+    TRY(kept->effects.status);
+    return codec_parse(&kept->tree, buffer_slice(&kept->effects));
 }
 
 enum conclave_code placement_for_revision(struct machine_context *context,

@@ -33,16 +33,13 @@ static enum conclave_code load_decided(struct kv_transaction *transaction, struc
                                        struct proposal *proposal)
 {
     struct workflow_run run;
-    enum conclave_code code = proposal_load(transaction, id, proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = workflow_run_load(transaction, proposal->number, NULL, &run);
+    TRY(proposal_load(transaction, id, proposal));
+    enum conclave_code code = workflow_run_load(transaction, proposal->number, NULL, &run);
     if (code != CONCLAVE_OK || run.main == 0) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = workflow_run_load(transaction, run.main, NULL, &run);
-    return code == CONCLAVE_OK ? proposal_load(transaction, run.id, proposal) : code;
+    TRY(workflow_run_load(transaction, run.main, NULL, &run));
+    return proposal_load(transaction, run.id, proposal);
 }
 
 static enum conclave_code check_replaced(struct machine_context *context, struct slice track,
@@ -83,9 +80,8 @@ static enum conclave_code check_replaced(struct machine_context *context, struct
 enum conclave_code placement_check_replaces(struct machine_context *context, struct slice track,
                                             struct slice category, const struct replaces *replaces)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < replaces->count; i++) {
-        code = check_replaced(context, track, category, slice_of_text(replaces->ids[i]));
+    for (uint32_t i = 0; i < replaces->count; i++) {
+        TRY(check_replaced(context, track, category, slice_of_text(replaces->ids[i])));
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -173,8 +173,8 @@ static enum conclave_code write_quorum(const struct query *query,
 enum conclave_code meeting_steps_write(const struct query *query,
                                        const struct meeting_steps_asked *asked)
 {
-    enum conclave_code code = write_waiting(query, asked);
-    return code == CONCLAVE_OK ? write_quorum(query, asked) : code;
+    TRY(write_waiting(query, asked));
+    return write_quorum(query, asked);
 }
 
 /* --- The meeting for which a step waits --- */
@@ -196,14 +196,12 @@ static enum conclave_code write_next(const struct query *query, const struct mee
         codec_write_nil(buffer);
         return code;
     }
-    code = meeting_load(query->transaction, sitting_meeting(&id), &meeting);
-    if (code == CONCLAVE_OK) {
-        codec_write_map(buffer, 3);
-        pair_string(buffer, "id", meeting.id);
-        pair_string(buffer, "title", meeting.title);
-        pair_u64(buffer, "at", id.at_ms);
-    }
-    return code;
+    TRY(meeting_load(query->transaction, sitting_meeting(&id), &meeting));
+    codec_write_map(buffer, 3);
+    pair_string(buffer, "id", meeting.id);
+    pair_string(buffer, "title", meeting.title);
+    pair_u64(buffer, "at", id.at_ms);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code meeting_steps_write_awaited(const struct query *query, const struct track *track,

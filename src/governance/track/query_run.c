@@ -197,17 +197,11 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
         code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
         step = &version.track.steps[run.step];
     }
-    if (code == CONCLAVE_OK) {
-        code = step_count(transaction, proposal, step, &counts);
-    }
-    if (code == CONCLAVE_OK) {
-        code = confirm_stuck(query, known, &run);
-    }
-    if (code == CONCLAVE_OK && run.constitution == 0) {
-        code = groups_in_force(transaction, &is_older);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(code);
+    TRY(step_count(transaction, proposal, step, &counts));
+    TRY(confirm_stuck(query, known, &run));
+    if (run.constitution == 0) {
+        TRY(groups_in_force(transaction, &is_older));
     }
     if (step_has_other_poll(&run, proposal)) {
         run.stuck = STUCK_NOT;

@@ -30,9 +30,7 @@ static enum conclave_code open_history(const struct query *query, struct slice i
         return query_refuse(query, CONCLAVE_UNKNOWN_PROPOSAL, "there is no proposal \"%.*s\"",
                             TEXT_ARGUMENTS(id));
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     history->proposal = proposal.number;
     history->revision = proposal.revision;
     return workflow_run_load(query->transaction, proposal.number, NULL, &history->run);
@@ -44,10 +42,7 @@ static enum conclave_code read_reason(const struct query *query, struct history 
                                       uint64_t index, uint32_t position, struct envelope *envelope,
                                       struct slice *reason)
 {
-    enum conclave_code code = query_command(query, index, position, &history->command, envelope);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_command(query, index, position, &history->command, envelope));
     const char *field = slice_is_text(envelope->kind, "proposal.move") ? "why" : "reason";
     const msgpack_object *value = query_map_value(envelope->body, field);
     if (value != NULL && codec_get_string(value, reason) != CONCLAVE_OK) {
@@ -108,9 +103,7 @@ static enum conclave_code write_past(const struct query *query, struct history *
     if (has_reason) {
         code = read_reason(query, history, past.why_index, past.why_position, &envelope, &why);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     snprintf(id, sizeof id, "%u", number);
     if (past.step >= history->version.track.step_count) {
         return CONCLAVE_CORRUPT;
@@ -172,15 +165,12 @@ enum conclave_code query_proposal_steps(const struct query *query)
     struct proposal_steps_params params;
     struct history history = {0};
     uint32_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && query_read_number(params.after, &after) != params.after.size) {
+    TRY(query_decode(query, &params));
+    if (query_read_number(params.after, &after) != params.after.size) {
         return query_refuse(query, CONCLAVE_BAD_REQUEST, "after \"%.*s\" is not a number",
                             TEXT_ARGUMENTS(params.after));
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = open_history(query, params.id, &history);
+    enum conclave_code code = open_history(query, params.id, &history);
     if (code == CONCLAVE_OK) {
         code = list_steps(query, &history, after, params.limit);
     } else if (code == CONCLAVE_NOT_FOUND) {
@@ -203,18 +193,11 @@ static enum conclave_code write_review(const struct query *query, void *context,
         return CONCLAVE_CORRUPT;
     }
     uint32_t round = load_be32(rest.data);
-    enum conclave_code code = review_read(value, &review);
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, load_be32(rest.data + 4), &member);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_run_track_at(query->transaction, &history->run, round, &history->version);
-    }
-    if (code == CONCLAVE_OK && query->log != NULL) {
-        code = read_reason(query, history, review.index, review.position, &envelope, &reason);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(review_read(value, &review));
+    TRY(member_load(query->transaction, load_be32(rest.data + 4), &member));
+    TRY(workflow_run_track_at(query->transaction, &history->run, round, &history->version));
+    if (query->log != NULL) {
+        TRY(read_reason(query, history, review.index, review.position, &envelope, &reason));
     }
     snprintf(id, sizeof id, "%u/%.*s", round, (int)member.id.size, (const char *)member.id.data);
     const struct proposal_reviews_item reviews_item = {
@@ -268,11 +251,8 @@ enum conclave_code query_proposal_reviews(const struct query *query)
     struct history history = {0};
     struct key prefix;
     struct scan scan;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = open_history(query, params.id, &history);
+    TRY(query_decode(query, &params));
+    enum conclave_code code = open_history(query, params.id, &history);
     if (code == CONCLAVE_OK) {
         key_of_u32(&prefix, KEY_REVIEW, history.proposal);
         scan_begin(&scan, &prefix);

@@ -21,12 +21,9 @@ enum conclave_code query_track_get(const struct query *query)
 {
     struct track_get_params params;
     struct track_version version;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     uint32_t number = params.version > UINT32_MAX ? UINT32_MAX : (uint32_t)params.version;
-    code = track_load(query->transaction, params.id, number, NULL, &version);
+    enum conclave_code code = track_load(query->transaction, params.id, number, NULL, &version);
     if (code == CONCLAVE_NOT_FOUND && number > 0) {
         return query_refuse(query, CONCLAVE_UNKNOWN_TRACK,
                             "there is no track \"%.*s\" with a version %llu",
@@ -36,9 +33,7 @@ enum conclave_code query_track_get(const struct query *query)
         return query_refuse(query, CONCLAVE_UNKNOWN_TRACK, "there is no track \"%.*s\"",
                             TEXT_ARGUMENTS(params.id));
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     query_begin_shape(query, TRACK_PAIRS);
     write_pairs(query->answer, params.id, &version);
     return CONCLAVE_OK;
@@ -50,25 +45,18 @@ static enum conclave_code write_track(const struct query *query, void *context, 
     (void)context;
     (void)value;
     struct track_version version;
-    enum conclave_code code = track_load(query->transaction, id, 0, NULL, &version);
-    if (code == CONCLAVE_OK) {
-        codec_write_map(item, TRACK_PAIRS);
-        write_pairs(item, id, &version);
-    }
-    return code;
+    TRY(track_load(query->transaction, id, 0, NULL, &version));
+    codec_write_map(item, TRACK_PAIRS);
+    write_pairs(item, id, &version);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_track_list(const struct query *query)
 {
     struct track_list_params params;
-    enum conclave_code code = query_decode(query, &params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(query_decode(query, &params));
     struct scan scan;
-    code = in_file_scan(query->transaction, KEY_TRACK_ID, &scan);
-    if (code == CONCLAVE_OK) {
-        code = query_scan_after(query, &scan, params.after);
-    }
-    return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_track, NULL) : code;
+    TRY(in_file_scan(query->transaction, KEY_TRACK_ID, &scan));
+    TRY(query_scan_after(query, &scan, params.after));
+    return query_list(query, params.limit, &scan, write_track, NULL);
 }

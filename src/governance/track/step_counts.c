@@ -19,12 +19,10 @@ static enum conclave_code add_tasks(struct kv_transaction *transaction, const ch
     struct task_counts tasks;
     int size =
         snprintf(subject, sizeof subject, "%s/%.*s", kind, (int)id.size, (const char *)id.data);
-    enum conclave_code code = task_count(transaction, slice_of(subject, (size_t)size), &tasks);
-    if (code == CONCLAVE_OK) {
-        counts->tasks += tasks.planned;
-        counts->unfinished += tasks.planned_unfinished;
-    }
-    return code;
+    TRY(task_count(transaction, slice_of(subject, (size_t)size), &tasks));
+    counts->tasks += tasks.planned;
+    counts->unfinished += tasks.planned_unfinished;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code step_count(struct kv_transaction *transaction, const struct proposal *proposal,

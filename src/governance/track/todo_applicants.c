@@ -90,16 +90,16 @@ static enum conclave_code add_applicant(const struct todo *todo, const struct ap
     struct member member;
     bool has = false;
     struct reason reason = {.detail = "has not applied yet"};
-    enum conclave_code code = has_application(todo, applicant->member, &has);
-    if (code == CONCLAVE_OK && !has && applicant->proposal.size > 0) {
-        code = explain(todo, applicant->proposal, &reason);
-    } else if (code == CONCLAVE_OK && todo->now_ms >= applicant->since_ms + PATIENCE_MS) {
+    TRY(has_application(todo, applicant->member, &has));
+    if (!has && applicant->proposal.size > 0) {
+        TRY(explain(todo, applicant->proposal, &reason));
+    } else if (todo->now_ms >= applicant->since_ms + PATIENCE_MS) {
         reason.since_ms = applicant->since_ms;
     }
-    if (code != CONCLAVE_OK || has || reason.since_ms == 0) {
-        return code;
+    if (has || reason.since_ms == 0) {
+        return CONCLAVE_OK;
     }
-    code = member_load(todo->query->transaction, applicant->member, &member);
+    enum conclave_code code = member_load(todo->query->transaction, applicant->member, &member);
     if (code == CONCLAVE_OK && only_operates(todo, &member)) {
         return CONCLAVE_OK;
     }
@@ -166,11 +166,12 @@ static enum conclave_code remind(const struct todo *todo)
         code = applicant_load(todo->query->transaction, todo->member->number, &applicant);
     }
     bool first = code == CONCLAVE_OK && applicant.proposal.size == 0;
-    if (code == CONCLAVE_OK && !has && !first) {
-        code = find_failed(todo, applicant.proposal, detail, &applicant.since_ms);
+    TRY(code);
+    if (!has && !first) {
+        TRY(find_failed(todo, applicant.proposal, detail, &applicant.since_ms));
     }
-    if (code != CONCLAVE_OK || has || (!first && detail[0] == '\0')) {
-        return code;
+    if (has || (!first && detail[0] == '\0')) {
+        return CONCLAVE_OK;
     }
     char on[TRACK_BYTES] = "";
     code = todo->has_constitution ? find_track(todo, on) : CONCLAVE_OK;
@@ -192,25 +193,24 @@ enum conclave_code todo_applicants(const struct todo *todo)
     struct scan scan;
     struct applicant applicant;
     uint32_t left = LIMIT_PAGE_ITEMS + 1;
-    enum conclave_code code = CONCLAVE_OK;
     if (todo->member->status == MEMBER_APPLICANT) {
         return only_operates(todo, todo->member) ? CONCLAVE_OK : remind(todo);
     }
     bool registers = todo->is_chair;
     if (todo->has_constitution) {
-        code = power_holds(todo->query->transaction, todo->member, POWER_REGISTER, slice_of("", 0),
-                           todo->now_ms, &registers);
+        TRY(power_holds(todo->query->transaction, todo->member, POWER_REGISTER, slice_of("", 0),
+                        todo->now_ms, &registers));
     }
-    if (code != CONCLAVE_OK || !registers) {
-        return code;
+    if (!registers) {
+        return CONCLAVE_OK;
     }
     applicant_scan(&scan);
-    while (left > 0 && code == CONCLAVE_OK) {
-        code = applicant_next(todo->query->transaction, &scan, &applicant);
+    while (left > 0) {
+        enum conclave_code code = applicant_next(todo->query->transaction, &scan, &applicant);
         if (code != CONCLAVE_OK) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
         }
-        code = add_applicant(todo, &applicant, &left);
+        TRY(add_applicant(todo, &applicant, &left));
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -95,41 +95,32 @@ static enum conclave_code add_review(const struct todo *todo, const struct workf
     if (!todo_has_room(todo, run->author, due_ms, run->since_ms)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers);
-    if (code == CONCLAVE_OK) {
-        code = reviewers_admit(&reviewers, run, todo->member, &admitted);
-    }
-    if (code != CONCLAVE_OK || !admitted) {
-        return code;
+    TRY(reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers));
+    TRY(reviewers_admit(&reviewers, run, todo->member, &admitted));
+    if (!admitted) {
+        return CONCLAVE_OK;
     }
     const char *detail = reviewers.sponsors ? "needs sponsors"
                          : waits && !reviewers.rule.written && run->approvals >= run->needed
                              ? "passes unless somebody objects"
                              : NULL;
-    code = load_proposal(todo, run, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = is_asked(todo, run, &proposal, reviewers.sponsors, &asked, &detail);
-    }
-    return code == CONCLAVE_OK && asked
-               ? add_due(todo, "review", run, proposal.title, detail, run->since_ms, due_ms)
-               : code;
+    TRY(load_proposal(todo, run, &proposal));
+    TRY(is_asked(todo, run, &proposal, reviewers.sponsors, &asked, &detail));
+    return asked ? add_due(todo, "review", run, proposal.title, detail, run->since_ms, due_ms)
+                 : CONCLAVE_OK;
 }
 
 enum conclave_code todo_reviews(const struct todo *todo)
 {
     struct scan scan;
     struct workflow_run run;
-    enum conclave_code code;
     if (todo->member->status != MEMBER_ACTIVE) {
         return CONCLAVE_OK;
     }
     workflow_run_scan(&scan, LIST_REVIEWS, 0);
+    enum conclave_code code;
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
-        code = add_review(todo, &run);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(add_review(todo, &run));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -155,33 +146,29 @@ static enum conclave_code add_discussion(const struct todo *todo, const struct w
 {
     struct proposal proposal;
     bool has_commented = false;
-    enum conclave_code code =
-        discussed_has(todo->query->transaction, run, todo->member->number, &has_commented);
-    if (code != CONCLAVE_OK || has_commented || run->author == todo->member->number) {
-        return code;
+    TRY(discussed_has(todo->query->transaction, run, todo->member->number, &has_commented));
+    if (has_commented || run->author == todo->member->number) {
+        return CONCLAVE_OK;
     }
     const char *detail = NULL;
-    code = workflow_run_is_election(run) ? find_nominations(todo, run, &detail) : CONCLAVE_OK;
-    code = code == CONCLAVE_OK ? load_proposal(todo, run, &proposal) : code;
-    return code == CONCLAVE_OK
-               ? add_due(todo, "discuss", run, proposal.title, detail, run->since_ms, run->timer_ms)
-               : code;
+    if (workflow_run_is_election(run)) {
+        TRY(find_nominations(todo, run, &detail));
+    }
+    TRY(load_proposal(todo, run, &proposal));
+    return add_due(todo, "discuss", run, proposal.title, detail, run->since_ms, run->timer_ms);
 }
 
 enum conclave_code todo_discussions(const struct todo *todo)
 {
     struct scan scan;
     struct workflow_run run;
-    enum conclave_code code;
     if (todo->member->status != MEMBER_ACTIVE) {
         return CONCLAVE_OK;
     }
     workflow_run_scan(&scan, LIST_DISCUSSIONS, 0);
+    enum conclave_code code;
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
-        code = add_discussion(todo, &run);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(add_discussion(todo, &run));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -223,13 +210,13 @@ static enum conclave_code add_stuck(const struct todo *todo, struct reviewers_kn
     struct proposal proposal;
     char detail[DETAIL_BYTES];
     bool waits = false;
-    enum conclave_code code = load_proposal(todo, run, &proposal);
-    if (code == CONCLAVE_OK && !step_has_other_poll(run, &proposal)) {
-        code = reviewers_confirm_stuck(todo->query->transaction, todo->now_ms, todo->state_version,
-                                       run, known, &waits);
+    TRY(load_proposal(todo, run, &proposal));
+    if (!step_has_other_poll(run, &proposal)) {
+        TRY(reviewers_confirm_stuck(todo->query->transaction, todo->now_ms, todo->state_version,
+                                    run, known, &waits));
     }
-    if (code != CONCLAVE_OK || !waits) {
-        return code;
+    if (!waits) {
+        return CONCLAVE_OK;
     }
     snprintf(detail, sizeof detail, "%.*s: %s", (int)run->name.size, (const char *)run->name.data,
              reason_of(run));
@@ -247,12 +234,10 @@ static enum conclave_code add_plan(const struct todo *todo, const struct workflo
     struct proposal proposal;
     struct step_counts counts = {0};
     char detail[DETAIL_BYTES];
-    enum conclave_code code = load_proposal(todo, run, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = step_count(todo->query->transaction, &proposal, NULL, &counts);
-    }
-    if (code != CONCLAVE_OK || counts.unfinished > 0) {
-        return code;
+    TRY(load_proposal(todo, run, &proposal));
+    TRY(step_count(todo->query->transaction, &proposal, NULL, &counts));
+    if (counts.unfinished > 0) {
+        return CONCLAVE_OK;
     }
     snprintf(detail, sizeof detail, "%.*s%s%.*s", (int)run->name.size, (const char *)run->name.data,
              applicant == NULL ? "" : ": tasks for ",
@@ -277,11 +262,9 @@ static enum conclave_code add_nomination(const struct todo *todo, const struct w
     if (code != CONCLAVE_OK || election.state != RUN_ACTIVE) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    code = load_proposal(todo, run, &proposal);
-    return code == CONCLAVE_OK
-               ? add_due(todo, "nominated", run, proposal.title, NULL, proposal.time_ms,
-                         election.kind == STEP_DISCUSSION ? election.timer_ms : 0)
-               : code;
+    TRY(load_proposal(todo, run, &proposal));
+    return add_due(todo, "nominated", run, proposal.title, NULL, proposal.time_ms,
+                   election.kind == STEP_DISCUSSION ? election.timer_ms : 0);
 }
 
 /* Adds the member's postponed proposal. It may stay postponed for ever, so the item has no deadline
@@ -295,10 +278,8 @@ static enum conclave_code add_postponed(const struct todo *todo, const struct wo
     if (code != CONCLAVE_OK || todo->now_ms >= last.until_ms + POSTPONED_MS) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    code = load_proposal(todo, run, &proposal);
-    return code == CONCLAVE_OK
-               ? add_due(todo, "postponed", run, proposal.title, NULL, last.until_ms, 0)
-               : code;
+    TRY(load_proposal(todo, run, &proposal));
+    return add_due(todo, "postponed", run, proposal.title, NULL, last.until_ms, 0);
 }
 
 /* Adds the member's proposal if its late review has conditions. They can stay unmet although every
@@ -308,10 +289,9 @@ static enum conclave_code add_late_review(const struct todo *todo, const struct 
 {
     struct reviewers reviewers;
     char detail[DETAIL_BYTES];
-    enum conclave_code code =
-        reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers);
-    if (code != CONCLAVE_OK || !reviewers.rule.written) {
-        return code;
+    TRY(reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers));
+    if (!reviewers.rule.written) {
+        return CONCLAVE_OK;
     }
     snprintf(detail, sizeof detail, "%.*s: it is late", (int)run->name.size,
              (const char *)run->name.data);
@@ -324,43 +304,39 @@ static enum conclave_code add_own(const struct todo *todo, const struct workflow
 {
     struct proposal proposal;
     char detail[DETAIL_BYTES];
-    enum conclave_code code = load_proposal(todo, run, &proposal);
-    if (code != CONCLAVE_OK || run->state == RUN_RETURNED) {
-        return code == CONCLAVE_OK ? add(todo, "revise", run, proposal.title, NULL) : code;
+    TRY(load_proposal(todo, run, &proposal));
+    if (run->state == RUN_RETURNED) {
+        return add(todo, "revise", run, proposal.title, NULL);
     }
     if (run->kind == STEP_REVIEW && run->stuck == STUCK_NOT) {
         return add_late_review(todo, run, proposal.title);
     }
     if (run->constitution != 0) {
-        code = add_stuck(todo, NULL, workflow_run_author_repeats(run) ? "repeat" : "stuck", run);
+        TRY(add_stuck(todo, NULL, workflow_run_author_repeats(run) ? "repeat" : "stuck", run));
     }
-    if (code != CONCLAVE_OK || run->kind != STEP_WORK) {
-        return code;
+    if (run->kind != STEP_WORK) {
+        return CONCLAVE_OK;
     }
     if (run->asked_ms != 0) {
         snprintf(detail, sizeof detail, "%.*s", (int)run->name.size, (const char *)run->name.data);
-        code = add_due(todo, "report", run, proposal.title, detail, run->asked_ms, run->asked_ms);
+        TRY(add_due(todo, "report", run, proposal.title, detail, run->asked_ms, run->asked_ms));
     }
-    return code == CONCLAVE_OK && todo->member->status == MEMBER_ACTIVE ? add_plan(todo, run, NULL)
-                                                                        : code;
+    return todo->member->status == MEMBER_ACTIVE ? add_plan(todo, run, NULL) : CONCLAVE_OK;
 }
 
 enum conclave_code todo_own_proposals(const struct todo *todo)
 {
     struct scan scan;
     struct workflow_run run;
-    enum conclave_code code;
     if (!member_contributes(todo->member)) {
         return CONCLAVE_OK;
     }
     workflow_run_scan(&scan, LIST_AUTHOR, todo->member->number);
+    enum conclave_code code;
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
-        code = run.author != todo->member->number ? add_nomination(todo, &run)
-               : run.state == RUN_POSTPONED       ? add_postponed(todo, &run)
-                                                  : add_own(todo, &run);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(run.author != todo->member->number ? add_nomination(todo, &run)
+            : run.state == RUN_POSTPONED       ? add_postponed(todo, &run)
+                                               : add_own(todo, &run));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -384,25 +360,22 @@ static enum conclave_code add_of_other(const struct todo *todo, const struct wor
     struct proposal proposal;
     char detail[DETAIL_BYTES];
     bool manages = false;
-    enum conclave_code code = member_load(todo->query->transaction, run->author, &author);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_load(todo->query->transaction, run->author, &author));
     bool is_returned = run->state == RUN_RETURNED;
     if (is_returned ? !member_contributes(&author)
                     : run->kind == STEP_WORK && author.status == MEMBER_APPLICANT) {
-        code = is_managed(todo, run, &manages);
+        TRY(is_managed(todo, run, &manages));
     }
-    if (code != CONCLAVE_OK || !manages) {
-        return code;
+    if (!manages) {
+        return CONCLAVE_OK;
     }
     if (!is_returned) {
         return add_plan(todo, run, &author);
     }
     snprintf(detail, sizeof detail, "%.*s: its author is %s", (int)run->name.size,
              (const char *)run->name.data, member_status_name(author.status));
-    code = load_proposal(todo, run, &proposal);
-    return code == CONCLAVE_OK ? add(todo, "stuck", run, proposal.title, detail) : code;
+    TRY(load_proposal(todo, run, &proposal));
+    return add(todo, "stuck", run, proposal.title, detail);
 }
 
 /* Returns false if the proposal can be skipped without reading more about it. There can be
@@ -420,16 +393,15 @@ static enum conclave_code add_managed(const struct todo *todo, const struct mana
     struct scan scan;
     struct workflow_run run;
     struct reviewers_known known = {0};
-    enum conclave_code code;
     workflow_run_scan(&scan, LIST_STUCK, 0);
+    enum conclave_code code;
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
         bool manages = false;
-        code = may_be_listed(todo, tracks, &run) ? is_managed(todo, &run, &manages) : CONCLAVE_OK;
-        if (code == CONCLAVE_OK && manages) {
-            code = add_stuck(todo, &known, "stuck", &run);
+        if (may_be_listed(todo, tracks, &run)) {
+            TRY(is_managed(todo, &run, &manages));
         }
-        if (code != CONCLAVE_OK) {
-            return code;
+        if (manages) {
+            TRY(add_stuck(todo, &known, "stuck", &run));
         }
     }
     if (code != CONCLAVE_NOT_FOUND) {
@@ -437,9 +409,8 @@ static enum conclave_code add_managed(const struct todo *todo, const struct mana
     }
     workflow_run_scan(&scan, LIST_AUTHOR, 0);
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
-        code = may_be_listed(todo, tracks, &run) ? add_of_other(todo, &run) : CONCLAVE_OK;
-        if (code != CONCLAVE_OK) {
-            return code;
+        if (may_be_listed(todo, tracks, &run)) {
+            TRY(add_of_other(todo, &run));
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -448,10 +419,8 @@ static enum conclave_code add_managed(const struct todo *todo, const struct mana
 enum conclave_code todo_stuck(const struct todo *todo)
 {
     struct manager_tracks tracks = {0};
-    enum conclave_code code = CONCLAVE_OK;
     if (todo->has_constitution && todo->member->status == MEMBER_ACTIVE) {
-        code = manager_find_tracks(todo->query->transaction, todo->member, todo->now_ms, &tracks);
+        TRY(manager_find_tracks(todo->query->transaction, todo->member, todo->now_ms, &tracks));
     }
-    return code == CONCLAVE_OK && (todo->is_chair || tracks.count > 0) ? add_managed(todo, &tracks)
-                                                                       : code;
+    return todo->is_chair || tracks.count > 0 ? add_managed(todo, &tracks) : CONCLAVE_OK;
 }

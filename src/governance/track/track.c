@@ -253,11 +253,11 @@ static enum conclave_code parse_groups(struct machine_context *context, const ms
 {
     msgpack_object name = *by;
     const msgpack_object one = {.type = MSGPACK_OBJECT_ARRAY, .via.array = {1, &name}};
-    enum conclave_code code = labels_parse(
-        context, "by", by->type == MSGPACK_OBJECT_STR ? &one : by, LIMIT_CLASSES, &step->classes);
-    return code == CONCLAVE_OK && step->classes.count == 0
+    TRY(labels_parse(context, "by", by->type == MSGPACK_OBJECT_STR ? &one : by, LIMIT_CLASSES,
+                     &step->classes));
+    return step->classes.count == 0
                ? refuse(context, REFUSAL_FILE_NOBODY, .field = slice_of_text("by"))
-               : code;
+               : CONCLAVE_OK;
 }
 
 /* Reads `objections` of a review in a constitution: a number, or "ignore". */
@@ -344,14 +344,8 @@ static enum conclave_code parse_policies(struct machine_context *context, const 
             return refuse(context, REFUSAL_STEP_POLICIES, .step = step->name,
                           .limit = LIMIT_STEP_POLICIES);
         }
-        enum conclave_code code =
-            check_text(context, "policies", policy->category, 1, LIMIT_NAME_BYTES);
-        if (code == CONCLAVE_OK) {
-            code = check_policy(context, step, "policies", policy->policy);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(check_text(context, "policies", policy->category, 1, LIMIT_NAME_BYTES));
+        TRY(check_policy(context, step, "policies", policy->policy));
     }
     step->policy_count = map->via.map.size;
     return CONCLAVE_OK;
@@ -401,25 +395,24 @@ static enum conclave_code parse_vote(struct machine_context *context, const stru
     enum conclave_code code = check_policy(context, step, "policy", map->policy);
     step->policy = map->policy;
     step->extend_ms = map->extend_ms;
-    if (code == CONCLAVE_OK && map->extend_ms > 0) {
-        code = check_time(context, step, "extend", map->extend_ms);
+    TRY(code);
+    if (map->extend_ms > 0) {
+        TRY(check_time(context, step, "extend", map->extend_ms));
     }
-    if (code == CONCLAVE_OK) {
-        code = parse_hiding(context, map, step);
+    TRY(parse_hiding(context, map, step));
+    if (map->policies != NULL) {
+        TRY(parse_policies(context, map->policies, step));
     }
-    if (code == CONCLAVE_OK && map->policies != NULL) {
-        code = parse_policies(context, map->policies, step);
-    }
-    if (code == CONCLAVE_OK && map->classes != NULL) {
-        code = labels_parse(context, "classes", map->classes, LIMIT_CLASSES, &step->classes);
-        if (code == CONCLAVE_OK && step->classes.count == 0) {
+    if (map->classes != NULL) {
+        TRY(labels_parse(context, "classes", map->classes, LIMIT_CLASSES, &step->classes));
+        if (step->classes.count == 0) {
             return refuse(context, REFUSAL_CLASSES_EMPTY);
         }
     }
-    return code == CONCLAVE_OK && map->delegation != NULL
+    return map->delegation != NULL
                ? poll_read_delegation(context, map->delegation, &step->delegation_steps,
                                       &step->delegation_quorum)
-               : code;
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code parse_work(struct machine_context *context, const struct step_map *map,
@@ -461,10 +454,7 @@ static enum conclave_code decode_fields(struct machine_context *context,
         return code;
     }
     const struct refusal refusal = context->error.refusal;
-    code = codec_parse(&tree, slice_of(refusal.details, refusal.size));
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_parse(&tree, slice_of(refusal.details, refusal.size)));
     code = refusal_unpack(&tree.root, &details);
     ASSERT(code == CONCLAVE_OK); /* codec_decode_map has packed the details */
     (void)snprintf(field, sizeof field, "step %" PRIu32 ": %.*s", number, (int)details.field.size,
@@ -480,14 +470,8 @@ static enum conclave_code decode_step(struct machine_context *context, const msg
                                       const struct track *track, struct step_map *map, int *kind)
 {
     uint32_t number = track->step_count + 1;
-    enum conclave_code code =
-        decode_fields(context, object, head_fields, COUNT_OF(head_fields), false, number, map);
-    if (code == CONCLAVE_OK) {
-        code = check_id(context, "steps.name", map->name);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(decode_fields(context, object, head_fields, COUNT_OF(head_fields), false, number, map));
+    TRY(check_id(context, "steps.name", map->name));
     if (slice_is_text(map->name, TRACK_DONE) ||
         track_find_step(track, map->name) < track->step_count) {
         return refuse(context, REFUSAL_STEP_NAME, .step = map->name);
@@ -515,10 +499,7 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
                            .second_ms = UINT64_MAX};
     struct track_step *step = &track->steps[track->step_count];
     int kind = 0;
-    enum conclave_code code = decode_step(context, object, track, &map, &kind);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(decode_step(context, object, track, &map, &kind));
     int late = find_name(late_names, COUNT_OF(late_names), map.late);
     if (late == 0 && track->of_constitution) {
         return refuse(context, REFUSAL_FILE_STEP_LATE, .field = slice_of_text("late"),
@@ -539,13 +520,10 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
                                 .within_ms = map.within_ms,
                                 .late = (enum step_late)late};
     if (form_of(track, kind)->within != NULL) {
-        code = check_time(context, step, form_of(track, kind)->within, map.within_ms);
+        TRY(check_time(context, step, form_of(track, kind)->within, map.within_ms));
     }
-    if (code == CONCLAVE_OK && map.groups != NULL) {
-        code = parse_groups(context, map.groups, step);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (map.groups != NULL) {
+        TRY(parse_groups(context, map.groups, step));
     }
     switch (step->kind) {
     case STEP_REVIEW:
@@ -592,10 +570,7 @@ static enum conclave_code parse_categories(struct machine_context *context,
         if (codec_get_string(&array->via.array.ptr[i], &category) != CONCLAVE_OK) {
             return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("categories"));
         }
-        enum conclave_code code = check_text(context, "categories", category, 1, LIMIT_NAME_BYTES);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(check_text(context, "categories", category, 1, LIMIT_NAME_BYTES));
         for (uint32_t j = 0; j < track->category_count; j++) {
             if (track_category_equal(track->categories[j], category)) {
                 return refuse(context, REFUSAL_LABEL_TWICE, .field = slice_of_text("categories"),
@@ -643,12 +618,9 @@ enum conclave_code track_parse(struct machine_context *context, const msgpack_ob
 {
     const msgpack_object *steps;
     *track = (struct track){0};
-    enum conclave_code code = track_parse_head(context, map, track, &steps);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < steps->via.array.size; i++) {
-        code = track_parse_step(context, &steps->via.array.ptr[i], track);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(track_parse_head(context, map, track, &steps));
+    for (uint32_t i = 0; i < steps->via.array.size; i++) {
+        TRY(track_parse_step(context, &steps->via.array.ptr[i], track));
     }
     uint32_t vote = track_find_vote(track);
     if (vote < track->step_count) {

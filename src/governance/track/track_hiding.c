@@ -43,9 +43,9 @@ static enum conclave_code check_under(struct machine_context *context,
     }
     enum hiding_mode mode = found.policy.hidden > step->hiding.mode ? found.policy.hidden
                                                                     : step->hiding.mode;
-    code = check_keys(context, step, mode);
-    if (code != CONCLAVE_OK || mode == HIDING_NONE) {
-        return code;
+    TRY(check_keys(context, step, mode));
+    if (mode == HIDING_NONE) {
+        return CONCLAVE_OK;
     }
     const char *excluded = policy_excluded(&found.policy, mode);
     if (excluded != NULL) {
@@ -64,9 +64,9 @@ enum conclave_code track_check_hiding(struct machine_context *context,
                                       const struct track_step *step, uint64_t voters_most)
 {
     ASSERT(step->kind == STEP_VOTE);
-    enum conclave_code code = check_under(context, step, step->policy, voters_most);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < step->policy_count; i++) {
-        code = check_under(context, step, step->policies[i].policy, voters_most);
+    TRY(check_under(context, step, step->policy, voters_most));
+    for (uint32_t i = 0; i < step->policy_count; i++) {
+        TRY(check_under(context, step, step->policies[i].policy, voters_most));
     }
-    return code;
+    return CONCLAVE_OK;
 }

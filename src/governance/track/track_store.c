@@ -35,19 +35,15 @@ enum conclave_code track_load(struct kv_transaction *transaction, struct slice i
 {
     struct slice value;
     out->version = version;
-    enum conclave_code code = version == 0 ? in_file_find(transaction, KEY_TRACK_ID, id)
-                                           : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        code = store_get_version(transaction, KEY_TRACK_ID, KEY_TRACK, id, &out->version, &value);
+    if (version == 0) {
+        TRY(in_file_find(transaction, KEY_TRACK_ID, id));
     }
-    if (code == CONCLAVE_OK && copy != NULL) {
+    TRY(store_get_version(transaction, KEY_TRACK_ID, KEY_TRACK, id, &out->version, &value));
+    if (copy != NULL) {
         buffer_clear(copy);
         buffer_append(copy, value.data, value.size);
         value = buffer_slice(copy);
-        code = copy->status;
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+        TRY(copy->status);
     }
     struct decoder decoder = decoder_of(value);
     uint8_t record_version = decode_origin(&decoder, out);
@@ -89,14 +85,13 @@ static enum conclave_code add_categories(struct machine_context *context, struct
                                          const struct track *track)
 {
     struct key key;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->category_count; i++) {
+    for (uint32_t i = 0; i < track->category_count; i++) {
         category_key(&key, track->categories[i]);
         buffer_clear(&context->record);
         encode_bytes(&context->record, id.data, id.size);
-        code = store_put(context->transaction, &key, &context->record);
+        TRY(store_put(context->transaction, &key, &context->record));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Updates the index of categories: removes those of the track's previous version, and adds those of
@@ -105,12 +100,11 @@ static enum conclave_code write_categories(struct machine_context *context, stru
                                            const struct track *before, const struct track *track)
 {
     struct key key;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < before->category_count; i++) {
+    for (uint32_t i = 0; i < before->category_count; i++) {
         category_key(&key, before->categories[i]);
-        code = store_remove(context->transaction, &key);
+        TRY(store_remove(context->transaction, &key));
     }
-    return code == CONCLAVE_OK ? add_categories(context, id, track) : code;
+    return add_categories(context, id, track);
 }
 
 /* Writes a version of a track that has passed all checks, and sends the event. */
@@ -119,10 +113,7 @@ static enum conclave_code write_version(struct machine_context *context, struct 
 {
     struct key key;
     key_of_id(&key, KEY_TRACK_ID, id);
-    enum conclave_code code = store_put_u32(context->transaction, &key, version->version);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_put_u32(context->transaction, &key, version->version));
     struct buffer *record = record_begin(
         context, version->track.of_constitution ? TRACK_VERSION_CONSTITUTION : TRACK_VERSION);
     encode_slice(record, version->author);
@@ -130,10 +121,7 @@ static enum conclave_code write_version(struct machine_context *context, struct 
     encode_u64(record, version->time_ms);
     track_encode(record, &version->track);
     key_of_version(&key, KEY_TRACK, id, version->version);
-    code = store_put(context->transaction, &key, record);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_put(context->transaction, &key, record));
     const struct track_changed_event event = {.track = id, .version = version->version};
     return event_emit(context, "track.changed", &event);
 }
@@ -172,30 +160,24 @@ enum conclave_code track_apply_put(struct machine_context *context, const struct
 {
     struct track_put_body body = {0};
     struct track_version version = {.author = command->envelope->author};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code == CONCLAVE_OK && slice_is_text(body.id, TRACK_DIRECT)) {
+    TRY(body_decode(context, command, &body));
+    if (slice_is_text(body.id, TRACK_DIRECT)) {
         return refuse(context, REFUSAL_TRACK_DIRECT);
     }
-    if (code == CONCLAVE_OK) {
-        code = track_parse(context, body.track, &version.track);
-    }
-    if (code == CONCLAVE_OK) {
-        code = insert(context, body.id, &version);
-    }
-    if (code == CONCLAVE_OK) {
-        codec_write_map(&context->result, 1);
-        codec_write_text(&context->result, "version");
-        codec_write_u64(&context->result, version.version);
-    }
-    return code;
+    TRY(track_parse(context, body.track, &version.track));
+    TRY(insert(context, body.id, &version));
+    codec_write_map(&context->result, 1);
+    codec_write_text(&context->result, "version");
+    codec_write_u64(&context->result, version.version);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code tracks_begin_file(struct machine_context *context)
 {
     struct key categories;
     key_begin(&categories, KEY_TRACK_CATEGORY);
-    enum conclave_code code = in_file_begin(context->transaction, KEY_TRACK_ID);
-    return code == CONCLAVE_OK ? store_remove_prefix(context->transaction, &categories) : code;
+    TRY(in_file_begin(context->transaction, KEY_TRACK_ID));
+    return store_remove_prefix(context->transaction, &categories);
 }
 
 /* Stores the track as its next version, unless it is equal to the newest one. */
@@ -236,24 +218,19 @@ enum conclave_code track_adopt(struct machine_context *context, struct slice id,
                                struct slice author, const struct track *track)
 {
     ASSERT(track->of_constitution);
-    enum conclave_code code = check_categories(context, id, track);
-    if (code == CONCLAVE_OK) {
-        code = add_categories(context, id, track);
-    }
-    if (code == CONCLAVE_OK) {
-        code = in_file_add(context->transaction, KEY_TRACK_ID, id);
-    }
-    return code == CONCLAVE_OK ? write_if_changed(context, id, author, track) : code;
+    TRY(check_categories(context, id, track));
+    TRY(add_categories(context, id, track));
+    TRY(in_file_add(context->transaction, KEY_TRACK_ID, id));
+    return write_if_changed(context, id, author, track);
 }
 
 enum conclave_code track_begin_presets(struct machine_context *context, struct slice author)
 {
     size_t count;
     const struct track_preset *presets = track_presets(&count);
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; code == CONCLAVE_OK && i < count; i++) {
+    for (size_t i = 0; i < count; i++) {
         struct track_version version = {.author = author, .track = presets[i].track};
-        code = insert(context, slice_of_text(presets[i].id), &version);
+        TRY(insert(context, slice_of_text(presets[i].id), &version));
     }
-    return code;
+    return CONCLAVE_OK;
 }

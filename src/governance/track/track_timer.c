@@ -36,21 +36,18 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
         .due = run->due_ms,
         .late = slice_of_text(step_late_name(late_word(workflow)))};
     run->late = 1;
-    enum conclave_code code = event_emit(workflow->context, "proposal.late", &event);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(event_emit(workflow->context, "proposal.late", &event));
     if (workflow_target(workflow, ROUTE_LATE) == ROUTE_DEFAULT ||
         (MUTANT(late_step_stays) && step->late == LATE_NEXT)) {
         return step->late == LATE_ESCALATE ? workflow_stuck(workflow, STUCK_LATE) : CONCLAVE_OK;
     }
     bool is_held = false;
-    code = attached_hold_discussion(workflow, true, &is_held);
-    if (code != CONCLAVE_OK || is_held) {
-        return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
+    TRY(attached_hold_discussion(workflow, true, &is_held));
+    if (is_held) {
+        return workflow_run_save(workflow->context, run);
     }
     uint32_t steps = run->steps;
-    code = workflow_leave(workflow, ROUTE_LATE);
+    enum conclave_code code = workflow_leave(workflow, ROUTE_LATE);
     *moved = run->steps != steps || run->state != RUN_ACTIVE;
     return code;
 }
@@ -58,12 +55,13 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
 enum conclave_code workflow_try_in_time(struct workflow *workflow)
 {
     bool moved = false;
-    enum conclave_code code = CONCLAVE_OK;
     if (workflow_step_is_over(workflow)) {
-        code = workflow_follow_constitution(workflow, &moved);
-        code = code == CONCLAVE_OK && !moved ? handle_late(workflow, &moved) : code;
+        TRY(workflow_follow_constitution(workflow, &moved));
+        if (!moved) {
+            TRY(handle_late(workflow, &moved));
+        }
     }
-    return code == CONCLAVE_OK && !moved ? workflow_try(workflow, &moved) : code;
+    return !moved ? workflow_try(workflow, &moved) : CONCLAVE_OK;
 }
 
 /* Asks for a report on the work, and sets the time of the next one. Asks only once if several
@@ -89,25 +87,25 @@ static enum conclave_code handle(struct workflow *workflow)
     if (run->kind == STEP_ENACT) {
         return workflow_enact(workflow);
     }
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    if (code == CONCLAVE_OK && !moved && run->kind == STEP_DISCUSSION) {
-        code = workflow_try(workflow, &moved);
+    TRY(workflow_follow_constitution(workflow, &moved));
+    if (!moved && run->kind == STEP_DISCUSSION) {
+        TRY(workflow_try(workflow, &moved));
     }
-    if (code == CONCLAVE_OK && !moved && run->kind == STEP_REVIEW) {
+    if (!moved && run->kind == STEP_REVIEW) {
         uint32_t steps = run->steps;
-        code = review_timer(workflow);
+        TRY(review_timer(workflow));
         moved = run->steps != steps || run->state != RUN_ACTIVE;
     }
-    if (code == CONCLAVE_OK && !moved && run->report_ms != 0 && now_ms > run->report_ms) {
-        code = ask_for_report(workflow);
+    if (!moved && run->report_ms != 0 && now_ms > run->report_ms) {
+        TRY(ask_for_report(workflow));
     }
-    if (code == CONCLAVE_OK && !moved && run->late == 0 && now_ms > run->due_ms) {
-        code = handle_late(workflow, &moved);
+    if (!moved && run->late == 0 && now_ms > run->due_ms) {
+        TRY(handle_late(workflow, &moved));
     }
-    if (code == CONCLAVE_OK && !moved) {
-        code = workflow_set_timer(workflow);
+    if (!moved) {
+        TRY(workflow_set_timer(workflow));
     }
-    return code == CONCLAVE_OK && !moved ? workflow_run_save(workflow->context, run) : code;
+    return !moved ? workflow_run_save(workflow->context, run) : CONCLAVE_OK;
 }
 
 enum conclave_code track_timer_step(struct machine_context *context, uint32_t number)

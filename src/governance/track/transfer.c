@@ -55,10 +55,7 @@ enum conclave_code workflow_check_new_author(struct machine_context *context,
 static enum conclave_code count_again(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
-    enum conclave_code code = review_drop(workflow, run->author);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(review_drop(workflow, run->author));
     return run->state == RUN_RETURNED ? workflow_run_save(workflow->context, run)
                                       : review_recount(workflow);
 }

@@ -39,10 +39,9 @@ static enum conclave_code passed(struct workflow *workflow)
     uint32_t next = vote == track->step_count ? run->step : vote + 1;
     bool over = run->state == RUN_DONE || run->state == RUN_WITHDRAWN;
     bool is_there = run->state == RUN_ACTIVE && run->step >= next;
-    enum conclave_code code = workflow_admit(workflow);
-    if (code != CONCLAVE_OK || over || is_there ||
-        (MUTANT(chair_poll_does_not_advance) && run->kind != STEP_VOTE)) {
-        return code;
+    TRY(workflow_admit(workflow));
+    if (over || is_there || (MUTANT(chair_poll_does_not_advance) && run->kind != STEP_VOTE)) {
+        return CONCLAVE_OK;
     }
     enum step_end end = run->kind == STEP_VOTE ? END_DONE : END_DECIDED;
     return workflow_to(workflow, next, &(struct departure){.end = end});
@@ -54,9 +53,9 @@ static enum conclave_code not_passed(struct workflow *workflow)
 {
     struct proposal proposal;
     uint8_t state = workflow->run.state;
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code != CONCLAVE_OK || state == RUN_DONE || state == RUN_WITHDRAWN) {
-        return code;
+    TRY(workflow_proposal(workflow, &proposal));
+    if (state == RUN_DONE || state == RUN_WITHDRAWN) {
+        return CONCLAVE_OK;
     }
     if (proposal.stage == PROPOSAL_REJECTED && state != RUN_REJECTED) {
         return workflow_stop(workflow, &(struct departure){.end = END_REJECTED}, RUN_REJECTED);
@@ -80,8 +79,8 @@ static enum conclave_code undecided(struct workflow *workflow, enum workflow_run
         return CONCLAVE_OK;
     }
     workflow->run.due_ms = 0;
-    enum conclave_code code = workflow_resubmit(workflow);
-    return code == CONCLAVE_OK ? workflow_stuck(workflow, stuck) : code;
+    TRY(workflow_resubmit(workflow));
+    return workflow_stuck(workflow, stuck);
 }
 
 static enum conclave_code without_quorum(struct workflow *workflow)
@@ -111,8 +110,8 @@ static enum conclave_code not_chosen(struct workflow *workflow)
     if (workflow->run.constitution == 0) {
         return undecided(workflow, STUCK_NO_POLL);
     }
-    enum conclave_code code = undecided(workflow, STUCK_TIED);
-    return code == CONCLAVE_OK ? option_record_tie(workflow) : code;
+    TRY(undecided(workflow, STUCK_TIED));
+    return option_record_tie(workflow);
 }
 
 static enum conclave_code cancelled(struct workflow *workflow)

@@ -23,13 +23,12 @@ enum conclave_code workflow_discussion_keep_open(struct workflow *workflow, uint
 {
     struct workflow_run *run = &workflow->run;
     uint64_t now_ms = workflow->context->head.time_ms;
-    enum conclave_code code = CONCLAVE_OK;
     if (now_ms <= run->due_ms) {
         uint64_t until_ms = now_ms + for_ms < run->due_ms ? now_ms + for_ms : run->due_ms;
         run->least_ms = until_ms > run->least_ms ? until_ms : run->least_ms;
-        code = workflow_set_timer(workflow);
+        TRY(workflow_set_timer(workflow));
     }
-    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
+    return workflow_run_save(workflow->context, run);
 }
 
 enum conclave_code workflow_discussion_restart_quiet(struct workflow *workflow)

@@ -93,11 +93,8 @@ static enum conclave_code check_may_replace(const struct workflow *workflow,
 {
     struct machine_context *context = workflow->context;
     struct replaces replaces;
-    enum conclave_code code =
-        replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
-    return code == CONCLAVE_OK ? placement_check_replaces(context, workflow->run.track,
-                                                          proposal->category, &replaces)
-                               : code;
+    TRY(replaces_load(context->transaction, proposal->id, proposal->revision, &replaces));
+    return placement_check_replaces(context, workflow->run.track, proposal->category, &replaces);
 }
 
 enum conclave_code workflow_check_enact(struct workflow *workflow)
@@ -107,10 +104,8 @@ enum conclave_code workflow_check_enact(struct workflow *workflow)
     if (workflow->run.main != 0) {
         return attached_check_enact(workflow, proposal);
     }
-    enum conclave_code code = check_may_replace(workflow, proposal);
-    return code == CONCLAVE_OK
-               ? carry_out(workflow, proposal, slice_of("", 0), effects_check, &count)
-               : code;
+    TRY(check_may_replace(workflow, proposal));
+    return carry_out(workflow, proposal, slice_of("", 0), effects_check, &count);
 }
 
 /* Enacts the workflow run's own proposal, or the rival text that has won its vote. */
@@ -187,19 +182,19 @@ enum conclave_code workflow_enact(struct workflow *workflow)
         return workflow_run_save(workflow->context, &workflow->run);
     }
     bool moved = false;
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    if (code == CONCLAVE_OK && !moved) {
-        code = workflow_wait_is_void(workflow, &is_void);
+    TRY(workflow_follow_constitution(workflow, &moved));
+    if (!moved) {
+        TRY(workflow_wait_is_void(workflow, &is_void));
     }
-    if (code != CONCLAVE_OK || moved) {
-        return code;
+    if (moved) {
+        return CONCLAVE_OK;
     }
     if (is_void) {
         return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
     }
     buffer_init(&copy, KV_VALUE_BYTES);
-    code = slate_load_winner(workflow->context->transaction, workflow->run.number, workflow->run.id,
-                             &copy, &proposal);
+    enum conclave_code code = slate_load_winner(
+        workflow->context->transaction, workflow->run.number, workflow->run.id, &copy, &proposal);
     if (code == CONCLAVE_OK) {
         code = enact(workflow, &proposal);
     }

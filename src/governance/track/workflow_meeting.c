@@ -51,8 +51,8 @@ static enum conclave_code wait_for_meeting(struct workflow *workflow, uint64_t c
     const struct meeting_need need = workflow_meeting_need(&workflow->version.track, run->step);
     run->awaits_meeting = 1;
     run->due_ms = 0;
-    enum conclave_code code = meeting_queue_enter(workflow->context, run->number, &need);
-    return code == CONCLAVE_OK ? meeting_queue_look_at(workflow->context, chance_ms) : code;
+    TRY(meeting_queue_enter(workflow->context, run->number, &need));
+    return meeting_queue_look_at(workflow->context, chance_ms);
 }
 
 enum conclave_code workflow_meeting_begin(struct workflow *workflow, const struct sitting_id *id)
@@ -62,10 +62,7 @@ enum conclave_code workflow_meeting_begin(struct workflow *workflow, const struc
     if (id->meeting_size == 0) {
         return wait_for_meeting(workflow, id->at_ms);
     }
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(workflow_proposal(workflow, &proposal));
     const struct sitting_item item = {.proposal = run->id,
                                       .revision = proposal.revision,
                                       .step = run->steps,
@@ -81,8 +78,8 @@ enum conclave_code workflow_meeting_discuss(struct workflow *workflow)
     if (step->kind != STEP_DISCUSSION || !step->at_meeting) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = workflow_meeting_find(workflow, step, &id);
-    return code == CONCLAVE_OK ? workflow_meeting_begin(workflow, &id) : code;
+    TRY(workflow_meeting_find(workflow, step, &id));
+    return workflow_meeting_begin(workflow, &id);
 }
 
 enum conclave_code workflow_meeting_unqueue(struct workflow *workflow)
@@ -99,14 +96,11 @@ enum conclave_code workflow_meeting_unqueue(struct workflow *workflow)
 static enum conclave_code convene(struct workflow *workflow)
 {
     bool moved = false;
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    if (code != CONCLAVE_OK || moved) {
-        return code;
+    TRY(workflow_follow_constitution(workflow, &moved));
+    if (moved) {
+        return CONCLAVE_OK;
     }
-    code = workflow_meeting_unqueue(workflow);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(workflow_meeting_unqueue(workflow));
     return workflow->run.kind == STEP_VOTE ? workflow_vote_enqueue(workflow)
                                            : workflow_discussion_convene(workflow);
 }
@@ -132,17 +126,16 @@ enum conclave_code track_timer_meetings(struct machine_context *context, uint32_
 {
     struct meeting_running running;
     uint32_t proposal = 0;
-    enum conclave_code code = CONCLAVE_OK;
     (void)number;
-    while (code == CONCLAVE_OK && context->timer_load < TIMER_LOAD_MAX &&
-           !context->timer_built_roll) {
+    while (context->timer_load < TIMER_LOAD_MAX && !context->timer_built_roll) {
         meeting_running_begin(&running, context->transaction, context->head.time_ms);
-        code = find_ready(&running, &proposal);
+        enum conclave_code code = find_ready(&running, &proposal);
         timer_add_load(context, CONVENING_LOAD + running.read / MEETINGS_A_LOAD);
         if (code == CONCLAVE_NOT_FOUND) {
             return meeting_queue_look_at(context, running.change_ms);
         }
-        code = code == CONCLAVE_OK ? workflow_with_run(context, proposal, convene) : code;
+        TRY(code);
+        TRY(workflow_with_run(context, proposal, convene));
     }
-    return code == CONCLAVE_OK ? meeting_queue_look_at(context, context->head.time_ms) : code;
+    return meeting_queue_look_at(context, context->head.time_ms);
 }

@@ -78,10 +78,7 @@ static enum conclave_code stop_at(struct workflow *workflow, uint32_t target,
 {
     struct proposal proposal;
     ASSERT(target == ROUTE_AUTHOR || target == ROUTE_REJECT || target == ROUTE_POSTPONE);
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(workflow_proposal(workflow, &proposal));
     if (proposal.stage != PROPOSAL_SUBMITTED &&
         (proposal.stage != PROPOSAL_VOTING || workflow->run.constitution == 0)) {
         bool objected = departure->cause == ROUTE_OBJECTED + 1;
@@ -111,8 +108,10 @@ static enum conclave_code attempt(struct workflow *workflow, uint32_t to,
     run->attempts = (uint8_t)step->attempts;
     run->came_by = departure.cause;
     run->call = run->everybody = run->open_ballots = 0; /* each vote has its own calls */
-    enum conclave_code code = workflow->poll_closes ? stage_after_vote(workflow, to) : CONCLAVE_OK;
-    return code == CONCLAVE_OK ? workflow_enter(workflow, to, &departure) : code;
+    if (workflow->poll_closes) {
+        TRY(stage_after_vote(workflow, to));
+    }
+    return workflow_enter(workflow, to, &departure);
 }
 
 enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
@@ -120,9 +119,9 @@ enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
 {
     struct workflow_run *run = &workflow->run;
     bool moved = false;
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    if (code != CONCLAVE_OK || moved) {
-        return code;
+    TRY(workflow_follow_constitution(workflow, &moved));
+    if (moved) {
+        return CONCLAVE_OK;
     }
     /* A motion, or the route of a step that did not succeed, repeats even a kept review. */
     bool is_detour = departure->end == END_ROUTED ||
@@ -144,9 +143,8 @@ enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
 enum conclave_code workflow_repeat(struct workflow *workflow, const struct departure *departure)
 {
     bool moved = false;
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    return code == CONCLAVE_OK && !moved ? workflow_enter(workflow, workflow->run.step, departure)
-                                         : code;
+    TRY(workflow_follow_constitution(workflow, &moved));
+    return !moved ? workflow_enter(workflow, workflow->run.step, departure) : CONCLAVE_OK;
 }
 
 enum conclave_code workflow_route(struct workflow *workflow, uint32_t target,
@@ -156,8 +154,8 @@ enum conclave_code workflow_route(struct workflow *workflow, uint32_t target,
     if (target <= workflow->version.track.step_count) {
         return workflow_to(workflow, target, departure);
     }
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    return code == CONCLAVE_OK && !moved ? stop_at(workflow, target, departure) : code;
+    TRY(workflow_follow_constitution(workflow, &moved));
+    return !moved ? stop_at(workflow, target, departure) : CONCLAVE_OK;
 }
 
 enum conclave_code workflow_leave(struct workflow *workflow, enum route_end end)

@@ -143,15 +143,12 @@ enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_
     struct key key;
     struct slice value;
     key_of_u32(&key, KEY_RUN, proposal);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code == CONCLAVE_OK && copy != NULL) {
+    TRY(store_get(transaction, &key, &value));
+    if (copy != NULL) {
         buffer_clear(copy);
         buffer_append(copy, value.data, value.size);
         value = buffer_slice(copy);
-        code = copy->status;
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+        TRY(copy->status);
     }
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
@@ -254,12 +251,9 @@ static enum conclave_code update_lists(struct machine_context *context, struct w
 enum conclave_code workflow_run_save(struct machine_context *context, struct workflow_run *run)
 {
     bool is_5 = context->head.state_version >= STATE_VERSION_5;
-    enum conclave_code code = update_lists(context, run, lists_of(run, is_5));
-    if (code == CONCLAVE_OK && run->main != 0) {
-        code = attached_index(context, run);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(update_lists(context, run, lists_of(run, is_5)));
+    if (run->main != 0) {
+        TRY(attached_index(context, run));
     }
     workflow_run_encode(record_begin(context, is_5 ? RUN_VERSION_5 : RUN_VERSION), run);
     if (is_5) {
@@ -267,8 +261,8 @@ enum conclave_code workflow_run_save(struct machine_context *context, struct wor
     }
     struct key key;
     key_of_u32(&key, KEY_RUN, run->number);
-    code = store_put(context->transaction, &key, &context->record);
-    return code == CONCLAVE_OK ? election_follow(context, run) : code;
+    TRY(store_put(context->transaction, &key, &context->record));
+    return election_follow(context, run);
 }
 
 enum conclave_code workflow_run_transfer(struct machine_context *context, struct workflow_run *run,
@@ -361,10 +355,7 @@ enum conclave_code past_step_load(struct kv_transaction *transaction, uint32_t p
     struct key key;
     struct slice value;
     key_of_u32_u32(&key, KEY_STEP, proposal, number);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     past_step_decode(&decoder, past);
@@ -390,13 +381,11 @@ enum conclave_code workflow_run_next(struct kv_transaction *transaction, struct 
                                      struct workflow_run *run)
 {
     struct slice rest;
-    enum conclave_code code = scan_next(transaction, scan, &rest, NULL);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(transaction, scan, &rest, NULL));
     if (rest.size < 4) {
         return CONCLAVE_CORRUPT;
     }
-    code = workflow_run_load(transaction, load_be32(rest.data + rest.size - 4), NULL, run);
+    enum conclave_code code =
+        workflow_run_load(transaction, load_be32(rest.data + rest.size - 4), NULL, run);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }

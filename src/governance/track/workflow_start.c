@@ -58,8 +58,9 @@ static enum conclave_code take_placement(struct workflow *workflow,
     run->main = placement->main;
     run->main_revision = placement->main_revision;
     run->attaches = (uint8_t)workflow->version.track.attaches;
-    code = code == CONCLAVE_OK ? slate_release(workflow) : code;
-    return code == CONCLAVE_OK ? option_record(workflow) : code;
+    TRY(code);
+    TRY(slate_release(workflow));
+    return option_record(workflow);
 }
 
 enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement,
@@ -81,11 +82,10 @@ enum conclave_code workflow_start(struct workflow *workflow, const struct placem
     }
     run->done = 0;
     run->kept_round = 0;
-    if (code == CONCLAVE_OK) {
-        code = hold_share(context, run);
-    }
+    TRY(code);
+    TRY(hold_share(context, run));
     const struct departure departure = {.end = is_new ? END_NONE : END_RESTARTED, .by = by};
-    return code == CONCLAVE_OK ? workflow_to(workflow, 0, &departure) : code;
+    return workflow_to(workflow, 0, &departure);
 }
 
 /* Tells all members that an amendment was submitted or revised. */
@@ -263,10 +263,11 @@ static enum conclave_code revised(struct workflow *workflow)
         run->begun[run->step] = 1;
         return workflow_discussion_restart_quiet(workflow);
     }
-    enum conclave_code code = run->state == RUN_DONE ? hold_share(workflow->context, run)
-                                                     : CONCLAVE_OK;
+    if (run->state == RUN_DONE) {
+        TRY(hold_share(workflow->context, run));
+    }
     const struct departure departure = {.end = run->state == RUN_ACTIVE ? END_REVISED : END_NONE};
-    return code == CONCLAVE_OK ? workflow_to(workflow, first, &departure) : code;
+    return workflow_to(workflow, first, &departure);
 }
 
 /* Like `revised`, after an attached amendment. If no earlier step must be repeated, the discussion

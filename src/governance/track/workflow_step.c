@@ -54,11 +54,13 @@ static enum conclave_code check_in_time(struct workflow *workflow)
     bool is_void = false;
     bool is_due = run->kind == STEP_ENACT && run->timer_ms != 0 && !option_is_qualified(run) &&
                   workflow->context->head.time_ms >= run->due_ms;
-    enum conclave_code code = is_due ? workflow_wait_is_void(workflow, &is_void) : CONCLAVE_OK;
-    return code == CONCLAVE_OK && (is_due ? !is_void : workflow_step_is_over(workflow))
-               ? refuse(workflow->context, REFUSAL_STEP_OVER, .proposal = run->id,
-                        .step = run->name, .time = run->due_ms)
-               : code;
+    if (is_due) {
+        TRY(workflow_wait_is_void(workflow, &is_void));
+    }
+    bool is_over = is_due ? !is_void : workflow_step_is_over(workflow);
+    return is_over ? refuse(workflow->context, REFUSAL_STEP_OVER, .proposal = run->id,
+                            .step = run->name, .time = run->due_ms)
+                   : CONCLAVE_OK;
 }
 
 enum conclave_code workflow_check_in_time(struct machine_context *context, uint32_t proposal)
@@ -148,10 +150,10 @@ enum conclave_code workflow_set_timer(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     const struct track_step *step = &workflow->version.track.steps[run->step];
     uint64_t soonest_ms = 0;
-    enum conclave_code code = clear_timer(workflow);
+    TRY(clear_timer(workflow));
     /* A vote uses its poll's deadline. */
-    if (code != CONCLAVE_OK || step->kind == STEP_VOTE || run->awaits_meeting != 0) {
-        return code;
+    if (step->kind == STEP_VOTE || run->awaits_meeting != 0) {
+        return CONCLAVE_OK;
     }
     if (step->kind == STEP_ENACT) { /* a timer runs after its time, but this one at `due_ms` */
         run->timer_ms = (MUTANT(enactment_does_not_wait) ? run->since_ms : run->due_ms) - 1;
@@ -203,14 +205,10 @@ static enum conclave_code end_step(struct workflow *workflow, const struct depar
                                    .why_position = by_hand ? context->position : 0,
                                    .cause = run->constitution != 0 ? departure->cause : 0,
                                    .exhausted = departure->exhausted};
-    enum conclave_code code = past_step_save(context, run->number, run->steps, &past);
-    if (code == CONCLAVE_OK) {
-        code = workflow_vote_unqueue(workflow);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_meeting_unqueue(workflow);
-    }
-    return code == CONCLAVE_OK ? clear_timer(workflow) : code;
+    TRY(past_step_save(context, run->number, run->steps, &past));
+    TRY(workflow_vote_unqueue(workflow));
+    TRY(workflow_meeting_unqueue(workflow));
+    return clear_timer(workflow);
 }
 
 /* Sends the event that a step ended, began or both. */
@@ -245,25 +243,22 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
                                  enum workflow_run_state state)
 {
     struct workflow_run *run = &workflow->run;
-    enum conclave_code code = end_step(workflow, departure);
-    if (code == CONCLAVE_OK && run->constitution != 0) {
-        code = attached_close(workflow->context, run->number, 0);
+    TRY(end_step(workflow, departure));
+    if (run->constitution != 0) {
+        TRY(attached_close(workflow->context, run->number, 0));
     }
-    if (code == CONCLAVE_OK && state != RUN_RETURNED) {
-        code = workflow_release_share(workflow);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (state != RUN_RETURNED) {
+        TRY(workflow_release_share(workflow));
     }
     run->state = (uint8_t)state;
     run->stuck = STUCK_NOT;
     run->due_ms = 0;
     run->report_ms = 0;
     run->asked_ms = 0;
-    code = workflow_run_save(workflow->context, run);
-    code = code == CONCLAVE_OK ? emit_step(workflow, run->name, departure) : code;
-    if (code != CONCLAVE_OK || run->constitution == 0) {
-        return code;
+    TRY(workflow_run_save(workflow->context, run));
+    TRY(emit_step(workflow, run->name, departure));
+    if (run->constitution == 0) {
+        return CONCLAVE_OK;
     }
     return state == RUN_RETURNED || state == RUN_POSTPONED ? slate_release(workflow)
                                                            : slate_end(workflow, false);
@@ -286,8 +281,8 @@ enum conclave_code workflow_stuck(struct workflow *workflow, enum workflow_run_s
 {
     bool is_new = workflow->run.stuck != stuck;
     workflow->run.stuck = (uint8_t)stuck;
-    enum conclave_code code = workflow_run_save(workflow->context, &workflow->run);
-    return code == CONCLAVE_OK && is_new ? workflow_emit_stuck(workflow) : code;
+    TRY(workflow_run_save(workflow->context, &workflow->run));
+    return is_new ? workflow_emit_stuck(workflow) : CONCLAVE_OK;
 }
 
 enum conclave_code workflow_halt(struct workflow *workflow, enum workflow_run_state state,
@@ -305,11 +300,11 @@ enum conclave_code workflow_halt(struct workflow *workflow, enum workflow_run_st
     struct proposal proposal;
     ASSERT(state > RUN_ACTIVE && state <= RUN_POSTPONED);
     ending.end = halts[state].end;
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code == CONCLAVE_OK && proposal.stage != halts[state].stage) {
-        code = proposal_put_stage(workflow->context, workflow->run.id, halts[state].stage);
+    TRY(workflow_proposal(workflow, &proposal));
+    if (proposal.stage != halts[state].stage) {
+        TRY(proposal_put_stage(workflow->context, workflow->run.id, halts[state].stage));
     }
-    return code == CONCLAVE_OK ? workflow_stop(workflow, &ending, state) : code;
+    return workflow_stop(workflow, &ending, state);
 }
 
 enum conclave_code workflow_send_back(struct workflow *workflow, const struct refusal *why)
@@ -351,11 +346,12 @@ static enum conclave_code begin_step(struct workflow *workflow, uint32_t to)
     if (step->kind == STEP_VOTE) {
         code = workflow_vote_begin(workflow);
     }
-    if (code == CONCLAVE_OK && run->constitution != 0) {
-        code = workflow_count_restores(workflow->context->transaction, &run->restores);
+    TRY(code);
+    if (run->constitution != 0) {
+        TRY(workflow_count_restores(workflow->context->transaction, &run->restores));
     }
-    code = code == CONCLAVE_OK ? workflow_meeting_discuss(workflow) : code;
-    return code == CONCLAVE_OK ? workflow_set_timer(workflow) : code;
+    TRY(workflow_meeting_discuss(workflow));
+    return workflow_set_timer(workflow);
 }
 
 enum conclave_code workflow_discussion_convene(struct workflow *workflow)
@@ -363,28 +359,20 @@ enum conclave_code workflow_discussion_convene(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     run->since_ms = workflow->context->head.time_ms;
     run->due_ms = run->since_ms + workflow->version.track.steps[run->step].within_ms;
-    enum conclave_code code = workflow_meeting_discuss(workflow);
-    if (code == CONCLAVE_OK) {
-        code = attached_wake(workflow->context, run->number);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_set_timer(workflow);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_run_save(workflow->context, run);
-    }
-    return code == CONCLAVE_OK
-               ? emit_step(workflow, slice_of("", 0), &(struct departure){.end = END_CONVENED})
-               : code;
+    TRY(workflow_meeting_discuss(workflow));
+    TRY(attached_wake(workflow->context, run->number));
+    TRY(workflow_set_timer(workflow));
+    TRY(workflow_run_save(workflow->context, run));
+    return emit_step(workflow, slice_of("", 0), &(struct departure){.end = END_CONVENED});
 }
 
 enum conclave_code workflow_resubmit(struct workflow *workflow)
 {
     struct proposal proposal;
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    return code == CONCLAVE_OK && proposal.stage == PROPOSAL_REVISION
+    TRY(workflow_proposal(workflow, &proposal));
+    return proposal.stage == PROPOSAL_REVISION
                ? proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_SUBMITTED)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
@@ -403,33 +391,21 @@ enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
         run->kept_round = 0; /* only a revision interrupts a review without ending its round */
     }
     struct slice from = run->state == RUN_ACTIVE || by_hand ? run->name : slice_of("", 0);
-    if (code == CONCLAVE_OK) {
-        code = end_step(workflow, departure);
-    }
+    TRY(code);
+    TRY(end_step(workflow, departure));
     bool stays = departure->end == END_REVISED && to == run->step;
-    if (code == CONCLAVE_OK && run->constitution != 0 && !stays) {
-        code = attached_close(workflow->context, run->number, 0);
+    if (run->constitution != 0 && !stays) {
+        TRY(attached_close(workflow->context, run->number, 0));
     }
-    if (code == CONCLAVE_OK) {
-        code = workflow_resubmit(workflow);
+    TRY(workflow_resubmit(workflow));
+    TRY(begin_step(workflow, to));
+    TRY(workflow_run_save(workflow->context, run));
+    TRY(emit_step(workflow, from, departure));
+    if (track->steps[to].takes.count > 0) {
+        TRY(slate_reopen(workflow));
     }
-    if (code == CONCLAVE_OK) {
-        code = begin_step(workflow, to);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_run_save(workflow->context, run);
-    }
-    if (code == CONCLAVE_OK) {
-        code = emit_step(workflow, from, departure);
-    }
-    if (code == CONCLAVE_OK && track->steps[to].takes.count > 0) {
-        code = slate_reopen(workflow);
-    }
-    if (code == CONCLAVE_OK && option_is_qualified(run)) {
-        code = workflow_with_run(workflow->context, run->main, workflow_discussion_restart_quiet);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (option_is_qualified(run)) {
+        TRY(workflow_with_run(workflow->context, run->main, workflow_discussion_restart_quiet));
     }
     return workflow->vote.returns ? workflow_halt(workflow, RUN_RETURNED, NULL)
                                   : workflow_emit_stuck(workflow);
@@ -444,14 +420,9 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
     if (run->state != RUN_ACTIVE || run->awaits_meeting != 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = step_count(workflow->context->transaction, &proposal,
-                          &workflow->version.track.steps[run->step], &counts);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(workflow_proposal(workflow, &proposal));
+    TRY(step_count(workflow->context->transaction, &proposal,
+                   &workflow->version.track.steps[run->step], &counts));
     uint64_t least_ms = MUTANT(discussion_too_short) ? 0 : workflow_discussion_least_ms(workflow);
     bool discussed = run->kind == STEP_DISCUSSION &&
                      (counts.concerns == 0 || MUTANT(open_concern_ignored)) &&
@@ -460,7 +431,8 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
                   (counts.unfinished == 0 || MUTANT(unfinished_task_ignored)) &&
                   !MUTANT(work_never_ends);
     bool is_held = false;
-    code = discussed ? attached_hold_discussion(workflow, false, &is_held) : CONCLAVE_OK;
+    enum conclave_code code = discussed ? attached_hold_discussion(workflow, false, &is_held)
+                                        : CONCLAVE_OK;
     *moved = code == CONCLAVE_OK && (discussed || worked) && !is_held;
     return *moved ? workflow_leave(workflow, ROUTE_DONE) : code;
 }

@@ -58,10 +58,7 @@ static enum conclave_code sweep_save(struct machine_context *context, const stru
     struct key key;
     key_begin(&key, KEY_SWEEP);
     sweep_encode(record_begin(context, SWEEP_VERSION), sweep);
-    enum conclave_code code = store_put(context->transaction, &key, &context->record);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_put(context->transaction, &key, &context->record));
     return sweep->stage < SWEPT_STAGES ? timer_set(context, context->head.time_ms, TIMER_SWEEP, 0)
                                        : workflow_votes_wake(context);
 }
@@ -88,9 +85,9 @@ enum conclave_code workflow_count_restores(struct kv_transaction *transaction, u
 static enum conclave_code sweep_begin(struct machine_context *context, uint32_t new_restores)
 {
     struct sweep last;
-    enum conclave_code code = sweep_load(context->transaction, &last);
+    TRY(sweep_load(context->transaction, &last));
     const struct sweep next = {.restores = last.restores + new_restores, .starts = last.starts + 1};
-    return code == CONCLAVE_OK ? sweep_save(context, &next) : code;
+    return sweep_save(context, &next);
 }
 
 enum conclave_code workflow_sweep_again(struct machine_context *context)
@@ -100,8 +97,8 @@ enum conclave_code workflow_sweep_again(struct machine_context *context)
 
 enum conclave_code workflow_constitution_changed(struct machine_context *context)
 {
-    enum conclave_code code = workflow_sweep_again(context);
-    return code == CONCLAVE_OK ? reviews_changed(context) : code;
+    TRY(workflow_sweep_again(context));
+    return reviews_changed(context);
 }
 
 enum conclave_code workflow_restored(struct machine_context *context)
@@ -122,11 +119,10 @@ static enum conclave_code check_same_revision(struct machine_context *context,
         return refuse(context, REFUSAL_TRACK_NEEDS_CATEGORY, .track = track,
                       .value = slice_of_text(placement->category));
     }
-    enum conclave_code code =
-        effects_load(context->transaction, proposal->id, proposal->revision, &effects);
-    return code == CONCLAVE_OK && !slice_equal(effects, buffer_slice(&placement->effects))
+    TRY(effects_load(context->transaction, proposal->id, proposal->revision, &effects));
+    return !slice_equal(effects, buffer_slice(&placement->effects))
                ? refuse(context, REFUSAL_TRACK_EFFECTS_CHANGED, .track = track)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code workflow_place_again(const struct workflow *workflow, bool counted,
@@ -137,12 +133,9 @@ enum conclave_code workflow_place_again(const struct workflow *workflow, bool co
     struct replaces replaces;
     const struct placement_request request = {
         .proposal = proposal->id, .author = workflow->run.author, .replaces = &replaces};
-    enum conclave_code code =
-        replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
-    if (code == CONCLAVE_OK) {
-        code = placement_for_revision(context, proposal, &request, counted, placement);
-    }
-    return code == CONCLAVE_OK ? check_same_revision(context, proposal, placement) : code;
+    TRY(replaces_load(context->transaction, proposal->id, proposal->revision, &replaces));
+    TRY(placement_for_revision(context, proposal, &request, counted, placement));
+    return check_same_revision(context, proposal, placement);
 }
 
 /* Starts the proposal again under the file in force, or returns it if that refuses it. */
@@ -177,11 +170,7 @@ static enum conclave_code follow(struct workflow *workflow, bool *moved)
         run->state == RUN_POSTPONED) {
         return code; /* the proposal is placed again when it is revised or resumed */
     }
-    code =
-        placement_policy_version(transaction, &version.track, proposal->category, &policy_version);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(placement_policy_version(transaction, &version.track, proposal->category, &policy_version));
     *moved = run->constitution == 0 || run->version != version.version ||
              run->policy_version != policy_version;
     if (*moved && workflow_run_is_election(run)) { /* its seats and nominations may not fit */
@@ -199,17 +188,16 @@ static enum conclave_code follow(struct workflow *workflow, bool *moved)
 
 enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool *moved)
 {
-    enum conclave_code code = attached_follow_main(workflow, moved);
-    if (code != CONCLAVE_OK || *moved ||
-        workflow->run.constitution == workflow->context->head.constitution) {
-        return code;
+    TRY(attached_follow_main(workflow, moved));
+    if (*moved || workflow->run.constitution == workflow->context->head.constitution) {
+        return CONCLAVE_OK;
     }
     bool is_fixed = false; /* an option on a slate counts as being under vote */
-    code = option_is_fixed(workflow->context->transaction, &workflow->run, &is_fixed);
-    if (code != CONCLAVE_OK || is_fixed) {
-        return code;
+    TRY(option_is_fixed(workflow->context->transaction, &workflow->run, &is_fixed));
+    if (is_fixed) {
+        return CONCLAVE_OK;
     }
-    code = workflow_copy_proposal(workflow);
+    enum conclave_code code = workflow_copy_proposal(workflow);
     bool is_open = code == CONCLAVE_OK && (workflow->proposal.stage == PROPOSAL_SUBMITTED ||
                                            workflow->proposal.stage == PROPOSAL_REVISION);
     return is_open ? follow(workflow, moved) : code;
@@ -219,12 +207,12 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
 
 static enum conclave_code sweep_run(struct workflow *workflow, bool *moved)
 {
-    enum conclave_code code = option_drop_revoked(workflow);
-    code = code == CONCLAVE_OK ? workflow_wait_is_void(workflow, moved) : code;
-    if (code == CONCLAVE_OK && *moved) {
+    TRY(option_drop_revoked(workflow));
+    TRY(workflow_wait_is_void(workflow, moved));
+    if (*moved) {
         return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
     }
-    return code == CONCLAVE_OK ? workflow_follow_constitution(workflow, moved) : code;
+    return workflow_follow_constitution(workflow, moved);
 }
 
 static enum conclave_code sweep_proposal(struct machine_context *context, struct slice id,
@@ -296,7 +284,6 @@ enum conclave_code track_timer_sweep(struct machine_context *context, uint32_t n
     }
     /* A proposal that frees its options begins the sweep again, and that must not be undone. */
     struct sweep stored;
-    code = sweep_load(context->transaction, &stored);
-    return code == CONCLAVE_OK && stored.starts == sweep.starts ? sweep_save(context, &sweep)
-                                                                : code;
+    TRY(sweep_load(context->transaction, &stored));
+    return stored.starts == sweep.starts ? sweep_save(context, &sweep) : CONCLAVE_OK;
 }

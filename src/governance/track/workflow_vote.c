@@ -64,12 +64,10 @@ enum conclave_code workflow_open_poll(struct workflow *workflow, struct poll_req
     uint64_t closes_ms = workflow->context->head.time_ms + request->open_for_ms;
     size_t id_size;
     request->open_for_ms += MUTANT(track_poll_closes_late) ? 1 : 0;
-    enum conclave_code code = poll_open_requested(workflow->context, request, vote->id, &id_size);
-    if (code == CONCLAVE_OK) {
-        vote->id_size = id_size;
-        vote->closes_ms = closes_ms;
-    }
-    return code;
+    TRY(poll_open_requested(workflow->context, request, vote->id, &id_size));
+    vote->id_size = id_size;
+    vote->closes_ms = closes_ms;
+    return CONCLAVE_OK;
 }
 
 /* --- Without a constitution --- */
@@ -81,10 +79,7 @@ static enum conclave_code open_plain(struct workflow *workflow, const struct tra
     struct workflow_vote *vote = &workflow->vote;
     struct proposal proposal;
     struct poll_request request;
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(workflow_proposal(workflow, &proposal));
     if (proposal.stage == PROPOSAL_VOTING) {
         memcpy(vote->id, proposal.poll.data, proposal.poll.size);
         vote->id_size = proposal.poll.size;
@@ -94,9 +89,9 @@ static enum conclave_code open_plain(struct workflow *workflow, const struct tra
         return refuse(workflow->context, REFUSAL_PROPOSAL_STAGE, .proposal = proposal.id,
                       .state = slice_of_text(proposal_stage_name(proposal.stage)));
     }
-    code = make_request(workflow, step, &proposal, &request);
+    TRY(make_request(workflow, step, &proposal, &request));
     request.by_chair = by_chair;
-    return code == CONCLAVE_OK ? workflow_open_poll(workflow, &request) : code;
+    return workflow_open_poll(workflow, &request);
 }
 
 /* --- The queue --- */
@@ -155,14 +150,14 @@ static enum conclave_code queue_enter(struct workflow *workflow)
     run->waits = 1;
     run->pool = (uint8_t)pool_of(workflow);
     queue_key(&key, run);
-    enum conclave_code code = store_put_empty(workflow->context->transaction, &key);
-    return code == CONCLAVE_OK ? look_at_queue_soon(workflow->context) : code;
+    TRY(store_put_empty(workflow->context->transaction, &key));
+    return look_at_queue_soon(workflow->context);
 }
 
 enum conclave_code workflow_vote_enqueue(struct workflow *workflow)
 {
-    enum conclave_code code = queue_enter(workflow);
-    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, &workflow->run) : code;
+    TRY(queue_enter(workflow));
+    return workflow_run_save(workflow->context, &workflow->run);
 }
 
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
@@ -173,8 +168,8 @@ enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
     }
     queue_key(&key, &workflow->run);
     workflow->run.waits = 0;
-    enum conclave_code code = store_remove(workflow->context->transaction, &key);
-    return code == CONCLAVE_OK ? look_at_queue_soon(workflow->context) : code;
+    TRY(store_remove(workflow->context->transaction, &key));
+    return look_at_queue_soon(workflow->context);
 }
 
 /* --- Under a constitution --- */
@@ -287,12 +282,12 @@ static enum conclave_code open_waiting(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
     bool moved = false;
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    if (code == CONCLAVE_OK && !moved) {
-        code = open_bound(workflow, &workflow->version.track.steps[run->step]);
+    TRY(workflow_follow_constitution(workflow, &moved));
+    if (!moved) {
+        TRY(open_bound(workflow, &workflow->version.track.steps[run->step]));
     }
-    if (code != CONCLAVE_OK || moved) {
-        return code;
+    if (moved) {
+        return CONCLAVE_OK;
     }
     if (workflow->vote.is_skipped) {
         return slate_skip_vote(workflow);
@@ -300,20 +295,16 @@ static enum conclave_code open_waiting(struct workflow *workflow)
     if (workflow->vote.waits) {
         struct machine_context *context = workflow->context;
         uint32_t due = 0; /* a timer that is due may end a term which holds up the vote */
-        code = timer_count_due(context->transaction, context->head.time_ms, 1, &due);
-        return code == CONCLAVE_OK && due > 0 ? look_at_queue_soon(context) : code;
+        TRY(timer_count_due(context->transaction, context->head.time_ms, 1, &due));
+        return due > 0 ? look_at_queue_soon(context) : CONCLAVE_OK;
     }
-    code = workflow_vote_unqueue(workflow);
-    if (code == CONCLAVE_OK) {
-        code = workflow_vote_begin(workflow);
-    }
-    if (code == CONCLAVE_OK && workflow->vote.returns) {
+    TRY(workflow_vote_unqueue(workflow));
+    TRY(workflow_vote_begin(workflow));
+    if (workflow->vote.returns) {
         return workflow_send_back(workflow, &workflow->vote.why);
     }
-    if (code == CONCLAVE_OK) {
-        code = workflow_run_save(workflow->context, run);
-    }
-    return code == CONCLAVE_OK ? workflow_emit_stuck(workflow) : code;
+    TRY(workflow_run_save(workflow->context, run));
+    return workflow_emit_stuck(workflow);
 }
 
 /* A vote that leaves a queue sets this timer again, and so does a poll that ends. */

@@ -26,8 +26,8 @@ static enum conclave_code debate_load(struct kv_transaction *transaction, uint32
     struct slice value;
     *debate = (struct debate){0};
     key_of_u32(&key, KEY_DEBATE, main_number);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? debate_unpack(value, DEBATE_VERSION, debate) : code;
+    TRY(store_get(transaction, &key, &value));
+    return debate_unpack(value, DEBATE_VERSION, debate);
 }
 
 static enum conclave_code debate_save(struct machine_context *context, uint32_t main_number,
@@ -150,10 +150,9 @@ enum conclave_code attached_index(struct machine_context *context, struct workfl
     if (code == CONCLAVE_NOT_FOUND) {
         code = debate_save(context, run->main, &debate);
     }
-    if (code == CONCLAVE_OK) {
-        code = move_to_lists(context, run, lists);
-    }
-    return code == CONCLAVE_OK ? look_soon(context, run->main) : code;
+    TRY(code);
+    TRY(move_to_lists(context, run, lists));
+    return look_soon(context, run->main);
 }
 
 enum conclave_code attached_unindex(struct machine_context *context, struct workflow_run *run)
@@ -173,8 +172,8 @@ enum conclave_code attached_close(struct machine_context *context, uint32_t main
     }
     bool is_closed = spared <= debate.closed_until && spared != debate.spared;
     debate = (struct debate){context->head.proposals, is_closed ? 0 : spared};
-    code = debate_save(context, main_number, &debate);
-    return code == CONCLAVE_OK ? look_soon(context, main_number) : code;
+    TRY(debate_save(context, main_number, &debate));
+    return look_soon(context, main_number);
 }
 
 enum conclave_code attached_wake(struct machine_context *context, uint32_t main_number)

@@ -126,15 +126,15 @@ static enum conclave_code make_carried(const struct workflow *main_workflow,
     struct slice kept = none;
     enum conclave_code code = CONCLAVE_OK;
     if (request->effects != NULL && request->effects->via.array.size > 0) {
-        code = effects_make(context, main_workflow->run.track, track, proposal->author, none,
-                            request->effects, carried);
+        TRY(effects_make(context, main_workflow->run.track, track, proposal->author, none,
+                         request->effects, carried));
     } else if (request->effects == NULL && attaches == ATTACHES_AMEND && track->may.count > 0) {
         code = effects_load(context->transaction, proposal->id, proposal->revision, &kept);
         buffer_append(carried, kept.data, kept.size);
     }
-    code = code == CONCLAVE_OK ? carried->status : code;
-    return code == CONCLAVE_OK ? attached_check_carried(main_workflow, buffer_slice(carried))
-                               : code;
+    TRY(code);
+    TRY(carried->status);
+    return attached_check_carried(main_workflow, buffer_slice(carried));
 }
 
 /* Refuses to amend an election, which has no text. Also refuses an amendment after which a proposal

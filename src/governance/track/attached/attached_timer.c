@@ -33,11 +33,8 @@ enum conclave_code attached_follow_main(struct workflow *workflow, bool *moved)
         (!attached_is_in(run, ATTACHED_OPEN) && !attached_is_in(run, ATTACHED_OPTIONS))) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = attached_is_closed(workflow->context->transaction, run, &closed);
-    code = code == CONCLAVE_OK ? load_main(workflow, &proposal) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(attached_is_closed(workflow->context->transaction, run, &closed));
+    TRY(load_main(workflow, &proposal));
     *moved = attached_is_in(run, ATTACHED_OPTIONS) ? has_ended(&proposal) : closed;
     if (*moved) {
         return workflow_halt_for(workflow, RUN_WITHDRAWN, REFUSAL_ATTACHED_TOO_LATE,
@@ -123,12 +120,12 @@ static enum conclave_code give_turn(struct machine_context *context, uint32_t ma
 {
     struct workflow_run first;
     bool is_taken = false;
-    enum conclave_code code =
-        attached_any(context->transaction, main_number, ATTACHED_TURN, &is_taken);
-    if (code != CONCLAVE_OK || (is_taken && !MUTANT(attached_votes_overlap))) {
-        return code;
+    TRY(attached_any(context->transaction, main_number, ATTACHED_TURN, &is_taken));
+    if (is_taken && !MUTANT(attached_votes_overlap)) {
+        return CONCLAVE_OK;
     }
-    code = attached_first(context->transaction, main_number, ATTACHED_QUEUE, &first);
+    enum conclave_code code =
+        attached_first(context->transaction, main_number, ATTACHED_QUEUE, &first);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
@@ -144,15 +141,15 @@ static enum conclave_code go_on(struct workflow *workflow)
         return CONCLAVE_OK;
     }
     if (attached_are_taken(run, &workflow->version.track, workflow->context->head.time_ms)) {
-        enum conclave_code code = give_turn(workflow->context, run->number);
-        return code == CONCLAVE_OK ? workflow_try(workflow, &moved) : code;
+        TRY(give_turn(workflow->context, run->number));
+        return workflow_try(workflow, &moved);
     }
     if (run->late == 0 || workflow_target(workflow, ROUTE_LATE) == ROUTE_DEFAULT) {
         return CONCLAVE_OK; /* the timer of the step ends it */
     }
     uint32_t under_vote;
-    enum conclave_code code = find_under_vote(workflow, &under_vote);
-    return code == CONCLAVE_OK && under_vote == 0 ? workflow_leave(workflow, ROUTE_LATE) : code;
+    TRY(find_under_vote(workflow, &under_vote));
+    return under_vote == 0 ? workflow_leave(workflow, ROUTE_LATE) : CONCLAVE_OK;
 }
 
 enum conclave_code track_timer_attached(struct machine_context *context, uint32_t number)

@@ -79,9 +79,9 @@ enum conclave_code option_effects(struct kv_transaction *transaction, struct sli
                                   uint32_t revision, bool is_main, struct buffer *effects)
 {
     struct slice stored;
-    enum conclave_code code = effects_load(transaction, proposal, revision, &stored);
-    if (code != CONCLAVE_OK || stored.size == 0) {
-        return code;
+    TRY(effects_load(transaction, proposal, revision, &stored));
+    if (stored.size == 0) {
+        return CONCLAVE_OK;
     }
     if (!is_main) {
         return attached_carried(stored, effects);
@@ -130,13 +130,10 @@ static enum conclave_code check_share(struct machine_context *context, uint32_t 
     struct workflow_run run;
     struct scan scan;
     uint32_t seats = 0;
-    enum conclave_code code = election_seats(transaction, main_number, &seats);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(election_seats(transaction, main_number, &seats));
     attached_scan_author(&scan, main_number, request->author, true);
     for (uint32_t count = 0; count < seats + (MUTANT(extra_option_allowed) ? 1u : 0u);) {
-        code = workflow_run_next(transaction, &scan, &run);
+        enum conclave_code code = workflow_run_next(transaction, &scan, &run);
         if (code != CONCLAVE_OK) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
         }
@@ -183,26 +180,25 @@ static enum conclave_code check_candidate(struct machine_context *context, uint3
     if (code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && member.status != MEMBER_ACTIVE)) {
         return refuse(context, REFUSAL_CANDIDATE_NOT_ACTIVE, .member = id);
     }
-    code = code == CONCLAVE_OK ? election_check_candidate(context, main_number, &member) : code;
+    TRY(code);
+    TRY(election_check_candidate(context, main_number, &member));
     candidate_key(&key, OPTION_DECLINED, main_number, candidate);
-    code = code == CONCLAVE_OK ? store_has(context->transaction, &key, &declined) : code;
-    if (code == CONCLAVE_OK && declined && number != request->author) {
+    TRY(store_has(context->transaction, &key, &declined));
+    if (declined && number != request->author) {
         return refuse(context, REFUSAL_CANDIDATE_DECLINED, .member = id, .proposal = request->main);
     }
-    return code == CONCLAVE_OK
-               ? check_once(context, main_number, request->proposal, candidate, number)
-               : code;
+    return check_once(context, main_number, request->proposal, candidate, number);
 }
 
 enum conclave_code option_check(struct machine_context *context, uint32_t main_number,
                                 const struct placement_request *request, struct slice effects)
 {
     char candidate[LIMIT_ID_BYTES + 1];
-    enum conclave_code code = read_candidate(effects, candidate);
-    if (code == CONCLAVE_OK && candidate[0] != '\0') {
-        code = check_candidate(context, main_number, request, candidate);
+    TRY(read_candidate(effects, candidate));
+    if (candidate[0] != '\0') {
+        TRY(check_candidate(context, main_number, request, candidate));
     }
-    return code == CONCLAVE_OK ? check_share(context, main_number, request) : code;
+    return check_share(context, main_number, request);
 }
 
 enum conclave_code option_check_replaces(struct machine_context *context, uint32_t main_number,
@@ -210,9 +206,9 @@ enum conclave_code option_check_replaces(struct machine_context *context, uint32
 {
     struct workflow_view view;
     const struct track *track = &view.version.track;
-    enum conclave_code code = workflow_view_load(context->transaction, main_number, &view);
-    if (code != CONCLAVE_OK || replaces->count == 0) {
-        return code;
+    TRY(workflow_view_load(context->transaction, main_number, &view));
+    if (replaces->count == 0) {
+        return CONCLAVE_OK;
     }
     return track->effects.size > 0 || track->elects_group.size > 0
                ? refuse(context, REFUSAL_TRACK_REPLACES_NOTHING, .track = view.run.track)
@@ -240,13 +236,13 @@ enum conclave_code option_record(struct workflow *workflow)
     if (run->attaches != ATTACHES_OPTION) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = option_candidate(transaction, run->id, candidate);
-    if (code == CONCLAVE_OK && candidate[0] != '\0') {
+    TRY(option_candidate(transaction, run->id, candidate));
+    if (candidate[0] != '\0') {
         candidate_key(&key, OPTION_NOMINATION, run->main, candidate);
-        code = member_find(transaction, slice_of_text(candidate), &nominee, &key_ended);
-        code = code == CONCLAVE_OK ? store_put_u32(transaction, &key, run->number) : code;
+        TRY(member_find(transaction, slice_of_text(candidate), &nominee, &key_ended));
+        TRY(store_put_u32(transaction, &key, run->number));
     }
-    return code == CONCLAVE_OK ? workflow_run_nominate(workflow->context, run, nominee) : code;
+    return workflow_run_nominate(workflow->context, run, nominee);
 }
 
 /* --- Withdrawing --- */
@@ -256,12 +252,12 @@ static enum conclave_code load_option(struct machine_context *context,
                                       const struct proposal *proposal, struct workflow_run *run,
                                       char candidate[LIMIT_ID_BYTES + 1])
 {
-    enum conclave_code code =
-        has_constitution(context)
-            ? workflow_run_load(context->transaction, proposal->number, NULL, run)
-            : CONCLAVE_NOT_FOUND;
-    if (code != CONCLAVE_OK || run->attaches != ATTACHES_OPTION) {
-        return code == CONCLAVE_OK ? CONCLAVE_NOT_FOUND : code;
+    if (!has_constitution(context)) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    TRY(workflow_run_load(context->transaction, proposal->number, NULL, run));
+    if (run->attaches != ATTACHES_OPTION) {
+        return CONCLAVE_NOT_FOUND;
     }
     return option_candidate(context->transaction, proposal->id, candidate);
 }
@@ -279,16 +275,15 @@ enum conclave_code option_check_change(struct machine_context *context,
     }
     bool is_candidate = slice_is_text(command->envelope->author, candidate);
     *declines = is_candidate && slice_is_text(command->envelope->kind, "proposal.withdraw");
-    code = option_check_unfixed(context, &run);
+    TRY(option_check_unfixed(context, &run));
     /* Nobody else can nominate this candidate meanwhile. So the author could otherwise keep the
      * candidate off the ballot, by withdrawing just before the vote. */
-    if (code == CONCLAVE_OK && candidate[0] != '\0' && !is_candidate &&
-        (run.sponsors > 0 || option_is_qualified(&run)) && run.state == RUN_ACTIVE &&
-        run.author == command->author) {
+    if (candidate[0] != '\0' && !is_candidate && (run.sponsors > 0 || option_is_qualified(&run)) &&
+        run.state == RUN_ACTIVE && run.author == command->author) {
         return refuse(context, REFUSAL_CANDIDATE_SPONSORED, .member = slice_of_text(candidate),
                       .proposal = proposal->id);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code option_withdrawn(struct machine_context *context, const struct command *command,
@@ -325,14 +320,12 @@ enum conclave_code option_check_sponsor(const struct workflow *workflow,
     if (code != CONCLAVE_NOT_FOUND) {
         return code == CONCLAVE_OK ? refuse_closed(context, run->main) : code;
     }
-    code = member_load(context->transaction, command->author, &member);
-    if (code == CONCLAVE_OK) {
-        code = placement_may_submit(context->transaction, &workflow->version.track, &member,
-                                    context->head.time_ms, &may);
-    }
-    return code == CONCLAVE_OK && !may ? refuse(context, REFUSAL_OPTION_NOT_FOR_SPONSOR,
-                                                .member = member.id, .track = run->track)
-                                       : code;
+    TRY(member_load(context->transaction, command->author, &member));
+    TRY(placement_may_submit(context->transaction, &workflow->version.track, &member,
+                             context->head.time_ms, &may));
+    return !may ? refuse(context, REFUSAL_OPTION_NOT_FOR_SPONSOR, .member = member.id,
+                         .track = run->track)
+                : CONCLAVE_OK;
 }
 
 enum conclave_code option_reviewed(struct workflow *workflow, uint32_t member, uint32_t revision,
@@ -348,16 +341,14 @@ enum conclave_code option_reviewed(struct workflow *workflow, uint32_t member, u
     option_key(&key, OPTION_SPONSOR, run->number);
     key_u32(&key, revision);
     key_u32(&key, member);
-    enum conclave_code code = store_has(transaction, &key, &sponsored);
-    if (code != CONCLAVE_OK || (sponsored == approves && !MUTANT(sponsor_counts_twice))) {
-        return code;
+    TRY(store_has(transaction, &key, &sponsored));
+    if (sponsored == approves && !MUTANT(sponsor_counts_twice)) {
+        return CONCLAVE_OK;
     }
-    code = approves ? store_put_empty(transaction, &key) : store_remove(transaction, &key);
+    TRY(approves ? store_put_empty(transaction, &key) : store_remove(transaction, &key));
     option_key(&key, OPTION_SPONSORED, member);
-    code = code == CONCLAVE_OK ? store_put_empty(transaction, &key) : code;
-    return code == CONCLAVE_OK
-               ? option_set_sponsors(workflow, approves ? run->sponsors + 1 : run->sponsors - 1)
-               : code;
+    TRY(store_put_empty(transaction, &key));
+    return option_set_sponsors(workflow, approves ? run->sponsors + 1 : run->sponsors - 1);
 }
 
 enum conclave_code option_has_sponsored(struct kv_transaction *transaction, uint32_t member,
@@ -377,13 +368,11 @@ static enum conclave_code count_sponsors(const struct workflow *workflow, uint32
     struct key prefix;
     struct scan scan;
     struct slice rest;
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(workflow_proposal(workflow, &proposal));
     option_key(&prefix, OPTION_SPONSOR, proposal.number);
     key_u32(&prefix, proposal.revision);
     scan_begin(&scan, &prefix);
+    enum conclave_code code;
     while ((code = scan_next(transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
         code = rest.size == 4 ? member_load(transaction, load_be32(rest.data), &member)
                               : CONCLAVE_CORRUPT;
@@ -400,12 +389,14 @@ enum conclave_code option_drop_revoked(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
     uint32_t sponsors = 0;
-    enum conclave_code code = run->sponsors > 0 ? count_sponsors(workflow, &sponsors) : CONCLAVE_OK;
-    if (code != CONCLAVE_OK || sponsors == run->sponsors) {
-        return code;
+    if (run->sponsors > 0) {
+        TRY(count_sponsors(workflow, &sponsors));
     }
-    code = option_set_sponsors(workflow, sponsors);
-    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
+    if (sponsors == run->sponsors) {
+        return CONCLAVE_OK;
+    }
+    TRY(option_set_sponsors(workflow, sponsors));
+    return workflow_run_save(workflow->context, run);
 }
 
 /* --- Ties --- */
@@ -437,6 +428,6 @@ enum conclave_code option_load_tie(struct kv_transaction *transaction, uint32_t 
     struct key key;
     struct slice value;
     option_key(&key, OPTION_TIE, poll);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    return code == CONCLAVE_OK ? option_tie_unpack(value, TIE_VERSION, tie) : code;
+    TRY(store_get(transaction, &key, &value));
+    return option_tie_unpack(value, TIE_VERSION, tie);
 }

@@ -11,11 +11,10 @@ static const char *const kind_names[] = {
 static enum conclave_code write_kind(struct buffer *buffer, const struct track *track)
 {
     struct codec_tree effects;
-    enum conclave_code code =
-        track->attaches == ATTACHES_NONE ? CONCLAVE_CORRUPT : codec_parse(&effects, track->effects);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (track->attaches == ATTACHES_NONE) {
+        return CONCLAVE_CORRUPT;
     }
+    TRY(codec_parse(&effects, track->effects));
     const msgpack_object *option = query_map_value(&effects.root.via.array.ptr[0], "option.add");
     bool nominates = option != NULL && query_map_value(option, "member") != NULL;
     pair_text(buffer, "kind",
@@ -32,10 +31,7 @@ static enum conclave_code write_attachment(struct kv_transaction *transaction,
                                            const struct track *track, struct buffer *buffer)
 {
     struct workflow_view view;
-    enum conclave_code code = workflow_view_load(transaction, run->main, &view);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(workflow_view_load(transaction, run->main, &view));
     codec_write_map(buffer, 7);
     pair_bool(buffer, "keeps_effects", view.version.track.effects.size > 0);
     pair_string(buffer, "main", view.run.id);
@@ -48,22 +44,19 @@ static enum conclave_code write_attachment(struct kv_transaction *transaction,
 static enum conclave_code write_takes(struct kv_transaction *transaction,
                                       const struct labels *takes, struct buffer *buffer)
 {
-    enum conclave_code code = CONCLAVE_OK;
     codec_write_text(buffer, "takes");
     codec_write_array(buffer, takes->count);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < takes->count; i++) {
+    for (uint32_t i = 0; i < takes->count; i++) {
         struct track_version version;
-        code = track_load(transaction, takes->items[i], 0, NULL, &version);
-        if (code == CONCLAVE_OK) {
-            codec_write_map(buffer, 5);
-            pair_string(buffer, "track", takes->items[i]);
-            pair_string(buffer, "title", version.track.title);
-            codec_write_text(buffer, "from");
-            labels_write(buffer, &version.track.from);
-            code = write_kind(buffer, &version.track);
-        }
+        TRY(track_load(transaction, takes->items[i], 0, NULL, &version));
+        codec_write_map(buffer, 5);
+        pair_string(buffer, "track", takes->items[i]);
+        pair_string(buffer, "title", version.track.title);
+        codec_write_text(buffer, "from");
+        labels_write(buffer, &version.track.from);
+        TRY(write_kind(buffer, &version.track));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Finds the attached proposal for which the discussion waits. `id` is empty if there is none. */
@@ -166,11 +159,11 @@ static enum conclave_code write_item(const struct query *query, void *context, s
 {
     const struct items *items = context;
     struct workflow_run run;
-    enum conclave_code code =
-        rest.size == sizeof(uint32_t)
-            ? workflow_run_load(query->transaction, load_be32(rest.data), NULL, &run)
-            : CONCLAVE_CORRUPT;
-    return code == CONCLAVE_OK ? items->write(query, items->context, run.id, value, item) : code;
+    if (rest.size != sizeof(uint32_t)) {
+        return CONCLAVE_CORRUPT;
+    }
+    TRY(workflow_run_load(query->transaction, load_be32(rest.data), NULL, &run));
+    return items->write(query, items->context, run.id, value, item);
 }
 
 static enum conclave_code find_number(const struct query *query, struct slice id, uint32_t *number)
@@ -192,12 +185,9 @@ enum conclave_code attached_answer(const struct query *query, struct slice main_
     struct scan scan;
     uint32_t main_number;
     uint32_t last = 0;
-    enum conclave_code code = find_number(query, main_id, &main_number);
-    if (code == CONCLAVE_OK && after.size > 0) {
-        code = find_number(query, after, &last);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(find_number(query, main_id, &main_number));
+    if (after.size > 0) {
+        TRY(find_number(query, after, &last));
     }
     attached_scan(&scan, main_number, ATTACHED_ALL);
     struct key key = scan.prefix;

@@ -34,10 +34,7 @@ enum conclave_code slate_load(struct kv_transaction *transaction, uint32_t propo
     struct slice value;
     *slate = (struct slate){0};
     key_of_u32(&key, KEY_SLATE, proposal);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     slate_decode(&decoder, slate);

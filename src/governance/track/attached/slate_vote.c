@@ -211,11 +211,8 @@ static enum conclave_code describe(struct kv_transaction *transaction,
     struct proposal proposal;
     struct workflow_view view;
     const struct track *track = &view.version.track;
-    enum conclave_code code = proposal_load(transaction, slice_of_text(from->proposal), &proposal);
-    code = code == CONCLAVE_OK ? workflow_view_load(transaction, proposal.number, &view) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(proposal_load(transaction, slice_of_text(from->proposal), &proposal));
+    TRY(workflow_view_load(transaction, proposal.number, &view));
     option->title = proposal.title;
     option->proposal = proposal.id;
     option->proposal_revision = proposal.revision;
@@ -280,9 +277,9 @@ enum conclave_code slate_open_vote(struct workflow *workflow, const struct track
     if (code != CONCLAVE_OK || workflow->vote.is_skipped) {
         return code;
     }
-    code = needs_options(workflow, request->policy, &slate, &has_options);
-    if (code != CONCLAVE_OK || !has_options) {
-        return code == CONCLAVE_OK ? workflow_open_poll(workflow, request) : code;
+    TRY(needs_options(workflow, request->policy, &slate, &has_options));
+    if (!has_options) {
+        return workflow_open_poll(workflow, request);
     }
     code = print_paper(context->transaction, &slate, &paper);
     request->choice = &paper.choice;
@@ -295,17 +292,14 @@ enum conclave_code slate_skip_vote(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
     struct slate slate;
-    enum conclave_code code = prepare(workflow, &workflow->version.track.steps[run->step], &slate);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(prepare(workflow, &workflow->version.track.steps[run->step], &slate));
     if (slate.count == 0) {
         return workflow_halt_for(workflow, RUN_REJECTED, REFUSAL_OPTIONS_NONE_STANDS,
                                  .proposal = run->id);
     }
     slate_decide(&slate, (uint32_t)(slate.to - slate.from));
-    code = slate_save(workflow->context, run->number, &slate);
-    return code == CONCLAVE_OK ? workflow_leave(workflow, ROUTE_UNOPPOSED) : code;
+    TRY(slate_save(workflow->context, run->number, &slate));
+    return workflow_leave(workflow, ROUTE_UNOPPOSED);
 }
 
 /* --- The end --- */
@@ -358,11 +352,10 @@ enum conclave_code slate_release(struct workflow *workflow)
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = slate_remove(context, workflow->run.number);
+    TRY(slate_remove(context, workflow->run.number));
     /* If the constitution has changed meanwhile, the sweep has skipped these options. */
-    return code == CONCLAVE_OK && slate.constitution != context->head.constitution
-               ? workflow_sweep_again(context)
-               : code;
+    return slate.constitution != context->head.constitution ? workflow_sweep_again(context)
+                                                            : CONCLAVE_OK;
 }
 
 enum conclave_code slate_reopen(struct workflow *workflow)

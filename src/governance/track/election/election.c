@@ -33,10 +33,7 @@ enum conclave_code election_load(struct kv_transaction *transaction, uint32_t pr
     struct slice value;
     key_of_u32(&key, KEY_ELECTION, proposal);
     *election = (struct election){0};
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     election_decode(&decoder, election);
@@ -144,11 +141,9 @@ static enum conclave_code begin(struct machine_context *context, const struct gr
     plan->running = context->head.proposals + 1;
     plan->refills = due->stake.vacant;
     plan->timer_ms = SEATS_NEVER;
-    code = election_plan_save(context, group->number, plan);
-    if (code == CONCLAVE_OK) {
-        code = election_save(context, plan->running, &election);
-    }
-    return code == CONCLAVE_OK ? submit(context, group, plan, id) : code;
+    TRY(election_plan_save(context, group->number, plan));
+    TRY(election_save(context, plan->running, &election));
+    return submit(context, group, plan, id);
 }
 
 static enum conclave_code begin_if_due(struct machine_context *context, const struct group *group,
@@ -157,18 +152,16 @@ static enum conclave_code begin_if_due(struct machine_context *context, const st
     const uint64_t now_ms = context->head.time_ms;
     struct seats seats;
     struct election_due due;
-    enum conclave_code code = seats_load(context->transaction, group, &seats);
-    if (code == CONCLAVE_OK) {
-        code = election_plan_due(context->transaction, plan, group, &seats, now_ms, &due);
-    }
-    if (code != CONCLAVE_OK || plan->count == ELECTIONS_MAX) {
-        return code;
+    TRY(seats_load(context->transaction, group, &seats));
+    TRY(election_plan_due(context->transaction, plan, group, &seats, now_ms, &due));
+    if (plan->count == ELECTIONS_MAX) {
+        return CONCLAVE_OK;
     }
     if (due.time_ms < now_ms) {
         ASSERT(due.seats > 0);
-        code = begin(context, group, plan, &due);
+        TRY(begin(context, group, plan, &due));
     }
-    return code == CONCLAVE_OK ? election_plan_update(context, group, &seats) : code;
+    return election_plan_update(context, group, &seats);
 }
 
 /* --- Ending an election --- */
@@ -199,13 +192,8 @@ static enum conclave_code supervise(struct workflow *workflow, struct election_p
     struct machine_context *context = workflow->context;
     struct proposal proposal;
     struct election election;
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = election_load(context->transaction, plan->running, &election);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(workflow_proposal(workflow, &proposal));
+    TRY(election_load(context->transaction, plan->running, &election));
     bool is_undecided = !proposal_stage_decided(proposal.stage) &&
                         proposal.stage != PROPOSAL_WITHDRAWN;
     if (is_undecided && !is_stalled(&workflow->run)) {
@@ -217,8 +205,8 @@ static enum conclave_code supervise(struct workflow *workflow, struct election_p
         plan->fruitless = election.seated != 0 ? 0 : plan->fruitless + 1;
         plan->last_ms = proposal.time_ms;
     }
-    code = election_plan_save(context, election.group_number, plan);
-    return code == CONCLAVE_OK && is_undecided ? workflow_halt(workflow, RUN_REJECTED, NULL) : code;
+    TRY(election_plan_save(context, election.group_number, plan));
+    return is_undecided ? workflow_halt(workflow, RUN_REJECTED, NULL) : CONCLAVE_OK;
 }
 
 enum conclave_code election_timer(struct machine_context *context, uint32_t number)

@@ -26,16 +26,14 @@ static enum conclave_code check_member(struct holders *holders, const struct ele
                       .state = slice_of_text(member_status_name(member->status)),
                       .group = group_name(&holders->group));
     }
-    enum conclave_code code =
-        group_has_place(context->transaction, &holders->group, member, &has_place);
+    TRY(group_has_place(context->transaction, &holders->group, member, &has_place));
     bool ends = holders->group.term_ms > 0 && own != NULL &&
                 own->until_ms <= election->stake.until_ms;
-    if (code == CONCLAVE_OK &&
-        ((has_place && !ends) || seats_promised_to(&holders->seats, member->number) != NULL)) {
+    if ((has_place && !ends) || seats_promised_to(&holders->seats, member->number) != NULL) {
         return refuse(context, REFUSAL_ELECTION_HAS_SEAT, .member = member->id,
                       .group = group_name(&holders->group));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code election_check_candidate(struct machine_context *context, uint32_t proposal,
@@ -88,12 +86,8 @@ static enum conclave_code choose(struct seating *seating, uint32_t seats)
     for (uint32_t i = 0; i < seating->slate.ranked && count < seats; i++) {
         struct member member;
         uint32_t alike = 0;
-        enum conclave_code code =
-            holders_find(holders, slice_of_text(seating->slate.options[i].candidate), &member);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-        code = check_member(holders, election, &member);
+        TRY(holders_find(holders, slice_of_text(seating->slate.options[i].candidate), &member));
+        enum conclave_code code = check_member(holders, election, &member);
         if (code == CONCLAVE_OK) {
             code = holder_check_labels(holders, &member);
         }
@@ -164,13 +158,12 @@ static enum conclave_code seat_winners(struct seating *seating)
 {
     struct holders *holders = &seating->holders;
     uint32_t seats = 0;
-    enum conclave_code code = election_count_seats(holders->context->transaction, &holders->group,
-                                                   &holders->seats, &seating->election.stake,
-                                                   &seats);
-    if (code == CONCLAVE_OK && seating->slate.decided) {
-        code = choose(seating, seats < seating->slate.to ? seats : seating->slate.to);
+    TRY(election_count_seats(holders->context->transaction, &holders->group, &holders->seats,
+                             &seating->election.stake, &seats));
+    if (seating->slate.decided) {
+        TRY(choose(seating, seats < seating->slate.to ? seats : seating->slate.to));
     }
-    return code == CONCLAVE_OK ? seat_chosen(seating) : code;
+    return seat_chosen(seating);
 }
 
 static enum conclave_code enact(struct machine_context *context, void *argument)
@@ -193,20 +186,12 @@ static enum conclave_code enact(struct machine_context *context, void *argument)
     }
     code = holders_begin(&seating.holders, context, slice_of_text(seating.election.group));
     code = holders_end(&seating.holders, code == CONCLAVE_OK ? seat_winners(&seating) : code);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     seating.slate.chosen = seating.election.seated;
-    code = slate_save(context, run->number, &seating.slate);
-    if (code == CONCLAVE_OK) {
-        code = election_save(context, run->number, &seating.election);
-    }
-    if (code == CONCLAVE_OK) {
-        code = add_notice(&seating, run->id);
-    }
-    return code == CONCLAVE_OK ? timer_set(context, context->head.time_ms, TIMER_ELECTION,
-                                           seating.election.group_number)
-                               : code;
+    TRY(slate_save(context, run->number, &seating.slate));
+    TRY(election_save(context, run->number, &seating.election));
+    TRY(add_notice(&seating, run->id));
+    return timer_set(context, context->head.time_ms, TIMER_ELECTION, seating.election.group_number);
 }
 
 enum conclave_code election_enact(struct machine_context *context, const struct workflow_run *run)
@@ -247,8 +232,6 @@ enum conclave_code election_write(struct kv_transaction *transaction, uint32_t p
     pair_text(buffer, "group", election.group);
     pair_u64(buffer, "seats", election.seats);
     pair_bool(buffer, "vacant", election.stake.vacant);
-    code = write_members(transaction, buffer, "seated", election.members, election.seated);
-    return code == CONCLAVE_OK
-               ? write_members(transaction, buffer, "skipped", election.members, election.skipped)
-               : code;
+    TRY(write_members(transaction, buffer, "seated", election.members, election.seated));
+    return write_members(transaction, buffer, "skipped", election.members, election.skipped);
 }

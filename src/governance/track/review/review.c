@@ -51,12 +51,11 @@ enum conclave_code review_given(struct kv_transaction *transaction, uint32_t pro
     struct key key;
     struct scan scan;
     struct slice rest;
-    enum conclave_code code = CONCLAVE_OK;
     *given = false;
     key_of_u32(&key, KEY_REVIEW, proposal);
     scan_begin(&scan, &key);
-    while (code == CONCLAVE_OK && !*given) {
-        code = scan_next(transaction, &scan, &rest, NULL);
+    while (!*given) {
+        enum conclave_code code = scan_next(transaction, &scan, &rest, NULL);
         if (code != CONCLAVE_OK || rest.size != 2 * sizeof(uint32_t)) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK
                    : code == CONCLAVE_OK      ? CONCLAVE_CORRUPT
@@ -66,9 +65,9 @@ enum conclave_code review_given(struct kv_transaction *transaction, uint32_t pro
         review_key(&key, proposal, round, UINT32_MAX);
         scan_after(&scan, &key);
         review_key(&key, proposal, round, member);
-        code = store_has(transaction, &key, given);
+        TRY(store_has(transaction, &key, given));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code find_reviewers(const struct workflow *workflow,
@@ -86,20 +85,17 @@ enum conclave_code review_test(struct kv_transaction *transaction, const struct 
 {
     struct review_roll roll;
     struct review_counts counts = {.approvals = run->approvals, .objections = run->objections};
-    enum conclave_code code = CONCLAVE_OK;
     if (step->condition_count == 0) {
         review_rule_of_numbers(run->needed, run->allowed + MUTANT(extra_objection_allowed), rule);
     } else {
-        code = review_rule_of_step(step, rule);
+        TRY(review_rule_of_step(step, rule));
     }
-    if (code == CONCLAVE_OK && rule->has_roll) {
-        code = review_roll_load(transaction, run->number, run->step, &roll);
+    if (rule->has_roll) {
+        TRY(review_roll_load(transaction, run->number, run->step, &roll));
         counts.roll = &roll;
     }
-    if (code == CONCLAVE_OK) {
-        review_rule_test(rule, &counts, result);
-    }
-    return code;
+    review_rule_test(rule, &counts, result);
+    return CONCLAVE_OK;
 }
 
 static const struct track_step *step_of(const struct workflow *workflow)
@@ -180,11 +176,11 @@ static enum conclave_code begin_roll(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     struct reviewers reviewers;
     struct review_roll roll;
-    enum conclave_code code = find_reviewers(workflow, &reviewers);
-    if (code != CONCLAVE_OK || !reviewers.rule.has_roll) {
-        return code;
+    TRY(find_reviewers(workflow, &reviewers));
+    if (!reviewers.rule.has_roll) {
+        return CONCLAVE_OK;
     }
-    code = reviewers_enrol(workflow->context, &reviewers, run, &roll);
+    enum conclave_code code = reviewers_enrol(workflow->context, &reviewers, run, &roll);
     if (code == CONCLAVE_LIMIT_REACHED) {
         timer_add_load(workflow->context, REVIEW_ROLL_ROWS);
         refusal_pack(&run->why, REFUSAL_REVIEW_ROLL_FULL,
@@ -236,33 +232,26 @@ static enum conclave_code check_group(const struct workflow *workflow,
     struct reviewers reviewers;
     struct member member;
     bool included = false;
-    enum conclave_code code = find_reviewers(workflow, &reviewers);
-    if (code == CONCLAVE_OK) {
-        code = member_load(context->transaction, command->author, &member);
-    }
-    if (code == CONCLAVE_OK) {
-        code = reviewers_include(&reviewers, &member, &included);
-    }
-    if (code == CONCLAVE_OK && included && reviewers.rule.freezes) {
-        code = reviewers_admit(&reviewers, run, &member, &included);
-        if (code == CONCLAVE_OK && !included && !MUTANT(newcomer_reviews)) {
+    TRY(find_reviewers(workflow, &reviewers));
+    TRY(member_load(context->transaction, command->author, &member));
+    TRY(reviewers_include(&reviewers, &member, &included));
+    if (included && reviewers.rule.freezes) {
+        TRY(reviewers_admit(&reviewers, run, &member, &included));
+        if (!included && !MUTANT(newcomer_reviews)) {
             return refuse(context, REFUSAL_REVIEW_NOT_ON_ROLL, .member = member.id,
                           .step = run->name);
         }
-        return code;
+        return CONCLAVE_OK;
     }
-    if (code != CONCLAVE_OK || included || MUTANT(anybody_reviews)) {
-        return code;
+    if (included || MUTANT(anybody_reviews)) {
+        return CONCLAVE_OK;
     }
     if (!reviewers.of_constitution) {
         return refuse(context, REFUSAL_REVIEW_BY_OTHER, .member = member.id, .label = run->by,
                       .step = run->name);
     }
-    code = groups_include(context->transaction, &workflow->version.track.steps[run->step].classes,
-                          &member, context->head.time_ms, &included);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(groups_include(context->transaction, &workflow->version.track.steps[run->step].classes,
+                       &member, context->head.time_ms, &included));
     return refuse(context, included ? REFUSAL_REVIEW_SEATS : REFUSAL_REVIEW_GROUP,
                   .member = member.id, .group = reviewers.by, .step = run->name);
 }
@@ -293,15 +282,14 @@ static enum conclave_code check_reviewer(const struct workflow *workflow,
         return refuse(context, REFUSAL_REVIEW_OWN, .proposal = run->id);
     }
     bool was_author = false;
-    enum conclave_code code =
-        former_author_is(context->transaction, proposal->number, command->author, &was_author);
-    if (code == CONCLAVE_OK && excludes_authors && was_author) {
+    TRY(former_author_is(context->transaction, proposal->number, command->author, &was_author));
+    if (excludes_authors && was_author) {
         return refuse(context, REFUSAL_REVIEW_FORMER, .proposal = run->id);
     }
-    if (code == CONCLAVE_OK && command->author == run->recused) {
+    if (command->author == run->recused) {
         return refuse(context, REFUSAL_REVIEW_RECUSED, .proposal = run->id);
     }
-    return code == CONCLAVE_OK ? check_group(workflow, command) : code;
+    return check_group(workflow, command);
 }
 
 static enum conclave_code check_review(struct machine_context *context,
@@ -340,13 +328,10 @@ static enum conclave_code subtract_review(struct workflow *workflow, const struc
     struct workflow_run *run = &workflow->run;
     struct slice value;
     struct review review;
-    enum conclave_code code = store_get(workflow->context->transaction, key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = review_read(value, &review);
-    if (code != CONCLAVE_OK || !is_counted(workflow, review.verdict)) {
-        return code;
+    TRY(store_get(workflow->context->transaction, key, &value));
+    TRY(review_read(value, &review));
+    if (!is_counted(workflow, review.verdict)) {
+        return CONCLAVE_OK;
     }
     uint32_t *counted = review.verdict == REVIEW_OBJECT ? &run->objections : &run->approvals;
     if (*counted == 0) {
@@ -376,19 +361,15 @@ static enum conclave_code mark_on_roll(const struct workflow *workflow, uint32_t
     struct review_rule rule;
     struct review_roll roll;
     struct member member;
-    enum conclave_code code = review_rule_of_step(step_of(workflow), &rule);
-    if (code != CONCLAVE_OK || !rule.has_roll) {
-        return code;
+    TRY(review_rule_of_step(step_of(workflow), &rule));
+    if (!rule.has_roll) {
+        return CONCLAVE_OK;
     }
-    code = review_roll_load(context->transaction, run->number, run->step, &roll);
-    if (code == CONCLAVE_OK) {
-        code = member_load(context->transaction, number, &member);
-    }
-    if (code == CONCLAVE_OK) {
-        code = review_roll_mark(context, run, &rule, &member,
-                                is_counted(workflow, verdict) ? verdict : 0, &roll);
-    }
-    return code == CONCLAVE_OK ? review_roll_save(context, run->number, run->step, &roll) : code;
+    TRY(review_roll_load(context->transaction, run->number, run->step, &roll));
+    TRY(member_load(context->transaction, number, &member));
+    TRY(review_roll_mark(context, run, &rule, &member, is_counted(workflow, verdict) ? verdict : 0,
+                         &roll));
+    return review_roll_save(context, run->number, run->step, &roll);
 }
 
 /* Stores the review, and updates the counts. The review replaces an earlier one by the same member
@@ -438,10 +419,7 @@ static enum conclave_code evaluate(struct workflow *workflow, uint8_t verdict)
 {
     struct workflow_run *run = &workflow->run;
     struct review_result result;
-    enum conclave_code code = test(workflow, &result);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(test(workflow, &result));
     bool objects = verdict == REVIEW_OBJECT && is_counted(workflow, verdict);
     if ((result.objected || MUTANT(allowed_objection_returns)) && objects) {
         return workflow_leave(workflow, ROUTE_OBJECTED);
@@ -469,9 +447,9 @@ static enum conclave_code settle(struct workflow *workflow, uint8_t verdict, boo
     if (!can_end && step_of(workflow)->at_least_ms > 0) {
         run->least_ms = LEAST_UNKNOWN;
     }
-    enum conclave_code code = evaluate(workflow, verdict);
-    if (code != CONCLAVE_OK || run->steps != step || run->state != RUN_ACTIVE) {
-        return code;
+    TRY(evaluate(workflow, verdict));
+    if (run->steps != step || run->state != RUN_ACTIVE) {
+        return CONCLAVE_OK;
     }
     if (can_end && run->least_ms == LEAST_UNKNOWN) {
         return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
@@ -484,8 +462,8 @@ enum conclave_code review_recount(struct workflow *workflow)
 {
     bool can_end = false;
     ASSERT(workflow->run.state == RUN_ACTIVE && workflow->run.kind == STEP_REVIEW);
-    enum conclave_code code = count(workflow, &can_end);
-    return code == CONCLAVE_OK ? settle(workflow, REVIEW_APPROVE, can_end) : code;
+    TRY(count(workflow, &can_end));
+    return settle(workflow, REVIEW_APPROVE, can_end);
 }
 
 enum conclave_code review_timer(struct workflow *workflow)
@@ -495,10 +473,7 @@ enum conclave_code review_timer(struct workflow *workflow)
     if (run->least_ms == 0 || workflow->context->head.time_ms <= run->least_ms) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = workflow_wait_is_void(workflow, &is_void);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(workflow_wait_is_void(workflow, &is_void));
     run->least_ms = 0;
     return is_void && !MUTANT(silence_counts_in_outage)
                ? workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED})
@@ -529,16 +504,14 @@ static enum conclave_code may_have_gained(const struct workflow *workflow, bool 
 {
     const struct machine_context *context = workflow->context;
     struct member newest;
-    enum conclave_code code = member_load(context->transaction, context->head.members, &newest);
-    if (code == CONCLAVE_OK) {
-        bool was_swept = workflow->run.constitution != 0 && newest.status == MEMBER_ACTIVE &&
-                         member_has_joined(&newest);
-        /* If log time was set back, the two times do not tell which event came first. */
-        bool may_be_newer = newest.time_ms >= workflow->run.since_ms ||
-                            workflow->run.since_ms <= context->head.epoch_until_ms;
-        *gained = !was_swept && may_be_newer;
-    }
-    return code;
+    TRY(member_load(context->transaction, context->head.members, &newest));
+    bool was_swept = workflow->run.constitution != 0 && newest.status == MEMBER_ACTIVE &&
+                     member_has_joined(&newest);
+    /* If log time was set back, the two times do not tell which event came first. */
+    bool may_be_newer = newest.time_ms >= workflow->run.since_ms ||
+                        workflow->run.since_ms <= context->head.epoch_until_ms;
+    *gained = !was_swept && may_be_newer;
+    return CONCLAVE_OK;
 }
 
 /* Sets `may_recover` if the step is stuck, and a new count may change that. */
@@ -568,11 +541,12 @@ static enum conclave_code is_count_outdated(const struct workflow *workflow, boo
     const struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
     const struct track *track = &workflow->version.track;
-    enum conclave_code code = check_stuck(workflow, outdated);
-    if (code == CONCLAVE_OK && !*outdated) {
-        code = reviews_pending(context->transaction, outdated);
+    TRY(check_stuck(workflow, outdated));
+    if (!*outdated) {
+        TRY(reviews_pending(context->transaction, outdated));
     }
-    if (code == CONCLAVE_OK && !*outdated && run->constitution != 0 && track->amends) {
+    enum conclave_code code = CONCLAVE_OK;
+    if (!*outdated && run->constitution != 0 && track->amends) {
         struct reviewers reviewers;
         code = find_reviewers(workflow, &reviewers);
         bool may_need_more = run->approvals >= run->needed &&
@@ -633,11 +607,8 @@ enum conclave_code proposal_apply_review(struct machine_context *context,
     struct workflow workflow;
     struct proposal proposal;
     struct review review = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = workflow_open_named(&workflow, context, body.id, &proposal);
+    TRY(body_decode(context, command, &body));
+    enum conclave_code code = workflow_open_named(&workflow, context, body.id, &proposal);
     bool sponsors = code == CONCLAVE_OK && option_is_qualified(&workflow.run);
     if (code == CONCLAVE_OK) {
         code = sponsors ? option_check_sponsor(&workflow, command)

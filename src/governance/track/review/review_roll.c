@@ -40,10 +40,7 @@ enum conclave_code review_roll_load(struct kv_transaction *transaction, uint32_t
     struct key key;
     struct slice value;
     roll_key(&key, proposal, step);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get_known(transaction, &key, &value));
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     roll->moment = decode_u64(&decoder);
@@ -137,12 +134,10 @@ enum conclave_code review_roll_add(struct kv_transaction *transaction, uint64_t 
                                    struct review_roll *roll)
 {
     struct review_row row;
-    enum conclave_code code = roll->count == REVIEW_ROLL_ROWS
-                                  ? CONCLAVE_LIMIT_REACHED
-                                  : make_row(transaction, now_ms, rule, member, roll->moment, &row);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (roll->count == REVIEW_ROLL_ROWS) {
+        return CONCLAVE_LIMIT_REACHED;
     }
+    TRY(make_row(transaction, now_ms, rule, member, roll->moment, &row));
     uint32_t place = roll->count++;
     for (; place > 0 && comes_before(&row, &roll->rows[place - 1]); place--) {
         roll->rows[place] = roll->rows[place - 1];
@@ -266,14 +261,11 @@ static enum conclave_code mark_open(struct machine_context *context, const struc
         return code;
     }
     part_key(&heads_key, run, ROLL_PART_AFFILIATION, row.affiliation);
-    code = load_heads(transaction, &heads_key, &heads);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(load_heads(transaction, &heads_key, &heads));
     change_verdict(roll, &heads, &row, verdict);
     review_row_encode(record_begin(context, REVIEW_ROLL_VERSION), &row);
-    code = store_put(transaction, &row_key, &context->record);
-    return code == CONCLAVE_OK ? save_heads(context, &heads_key, &heads) : code;
+    TRY(store_put(transaction, &row_key, &context->record));
+    return save_heads(context, &heads_key, &heads);
 }
 
 /* --- Both kinds --- */

@@ -25,10 +25,7 @@ static enum conclave_code load(struct kv_transaction *transaction, struct review
     struct key key;
     struct slice value;
     key_begin(&key, KEY_REVIEW_SWEEP);
-    enum conclave_code code = store_get(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(store_get(transaction, &key, &value));
     return review_sweep_unpack(value, SWEEP_VERSION, sweep);
 }
 
@@ -69,11 +66,9 @@ static enum conclave_code go_on(struct machine_context *context, struct review_s
         key_begin(&key, KEY_REVIEW_SWEEP);
         return store_remove_if_present(context->transaction, &key);
     }
-    if (code == CONCLAVE_OK) {
-        code = save(context, &sweep);
-    }
-    return code == CONCLAVE_OK ? timer_set(context, context->head.time_ms - 1u, TIMER_REVIEWS, 0)
-                               : code;
+    TRY(code);
+    TRY(save(context, &sweep));
+    return timer_set(context, context->head.time_ms - 1u, TIMER_REVIEWS, 0);
 }
 
 enum conclave_code reviews_changed(struct machine_context *context)
@@ -108,8 +103,8 @@ enum conclave_code reviews_gained_member(struct machine_context *context)
 enum conclave_code reviews_revoked_member(struct machine_context *context, uint32_t member)
 {
     bool sponsored = false;
-    enum conclave_code code = option_has_sponsored(context->transaction, member, &sponsored);
-    return code == CONCLAVE_OK && sponsored ? workflow_sweep_again(context) : code;
+    TRY(option_has_sponsored(context->transaction, member, &sponsored));
+    return sponsored ? workflow_sweep_again(context) : CONCLAVE_OK;
 }
 
 enum conclave_code reviews_pending(struct kv_transaction *transaction, bool *pending)
@@ -144,6 +139,6 @@ enum conclave_code track_timer_reviews(struct machine_context *context, uint32_t
         return code;
     }
     sweep.after = code == CONCLAVE_OK ? number : UINT32_MAX;
-    code = go_on(context, sweep);
-    return code == CONCLAVE_OK && number != 0 ? recount(context, number) : code;
+    TRY(go_on(context, sweep));
+    return number != 0 ? recount(context, number) : CONCLAVE_OK;
 }

@@ -110,11 +110,12 @@ enum conclave_code reviewers_admit(const struct reviewers *reviewers,
                                    bool *admitted)
 {
     struct review_roll roll;
-    enum conclave_code code = is_eligible(reviewers, run, member, admitted);
-    if (code != CONCLAVE_OK || !*admitted || !reviewers->rule.freezes) {
-        return code;
+    TRY(is_eligible(reviewers, run, member, admitted));
+    if (!*admitted || !reviewers->rule.freezes) {
+        return CONCLAVE_OK;
     }
-    code = review_roll_load(reviewers->transaction, run->number, run->step, &roll);
+    enum conclave_code code =
+        review_roll_load(reviewers->transaction, run->number, run->step, &roll);
     *admitted = code == CONCLAVE_OK && review_roll_find(&roll, member->number) != NULL;
     return code;
 }
@@ -135,14 +136,11 @@ static enum conclave_code enrol(const struct enrolment *enrolment, uint32_t numb
     if (review_roll_find(enrolment->roll, number) != NULL) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = member_load(reviewers->transaction, number, &member);
-    if (code == CONCLAVE_OK) {
-        code = is_eligible(reviewers, enrolment->run, &member, &eligible);
-    }
-    return code == CONCLAVE_OK && eligible
-               ? review_roll_add(reviewers->transaction, reviewers->now_ms, &reviewers->rule,
-                                 &member, enrolment->roll)
-               : code;
+    TRY(member_load(reviewers->transaction, number, &member));
+    TRY(is_eligible(reviewers, enrolment->run, &member, &eligible));
+    return eligible ? review_roll_add(reviewers->transaction, reviewers->now_ms, &reviewers->rule,
+                                      &member, enrolment->roll)
+                    : CONCLAVE_OK;
 }
 
 static enum conclave_code enrol_members(const struct enrolment *enrolment)
@@ -213,10 +211,7 @@ static enum conclave_code set_has(struct kv_transaction *transaction, struct kno
     uint32_t place = number % KNOWN_SETS;
     if (known->sets[place].number != number || number == 0) {
         struct labels labels;
-        enum conclave_code code = class_set_load(transaction, number, &labels);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(class_set_load(transaction, number, &labels));
         known->sets[place].number = number;
         known->sets[place].has = labels_have(&labels, known->label);
     }
@@ -270,18 +265,17 @@ static enum conclave_code count_reviewers(const struct reviewers *reviewers,
             return CONCLAVE_OK;
         }
     }
-    enum conclave_code code =
-        reviewers->of_constitution
+    TRY(reviewers->of_constitution
             ? groups_count(reviewers->transaction, &reviewers->groups, reviewers->now_ms, most,
                            members)
-            : count_members(reviewers->transaction, reviewers->by, most, members);
-    if (code == CONCLAVE_OK && known != NULL) {
+            : count_members(reviewers->transaction, reviewers->by, most, members));
+    if (known != NULL) {
         uint32_t place = known->count++ % REVIEWERS_KNOWN;
         known->items[place].by = reviewers->by;
         known->items[place].members = *members;
         known->items[place].most = most;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Adds 1 to `count` if the member is one of the reviewers. */
@@ -339,12 +333,10 @@ static enum conclave_code add_review(const struct reviewers *reviewers, uint32_t
     struct member member;
     bool included = true;
     if (state_version >= STATE_VERSION_5) {
-        enum conclave_code code = member_load(reviewers->transaction, number, &member);
-        if (code == CONCLAVE_OK) {
-            code = reviewers_include(reviewers, &member, &included);
-        }
-        if (code != CONCLAVE_OK || member.status == MEMBER_REVOKED) {
-            return code;
+        TRY(member_load(reviewers->transaction, number, &member));
+        TRY(reviewers_include(reviewers, &member, &included));
+        if (member.status == MEMBER_REVOKED) {
+            return CONCLAVE_OK;
         }
     }
     *(verdict == REVIEW_APPROVE ? &all->approvals : &all->objections) += 1;
@@ -363,24 +355,21 @@ static enum conclave_code count_round(const struct reviewers *reviewers, uint32_
     /* The terms are checked once, because the record of a group's seats grows with the group. */
     struct reviewers checked = *reviewers;
     bool lapsed = false;
-    enum conclave_code code =
-        groups_lapsed(reviewers->transaction, &reviewers->groups, reviewers->now_ms, &lapsed);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(groups_lapsed(reviewers->transaction, &reviewers->groups, reviewers->now_ms, &lapsed));
     checked.now_ms = lapsed ? reviewers->now_ms : GROUPS_BEFORE_TERMS_MS;
     key_of_u32_u32(&prefix, KEY_REVIEW, run->number, run->round);
     scan_begin(&scan, &prefix);
+    enum conclave_code code;
     while ((code = scan_next(reviewers->transaction, &scan, &rest, &value)) == CONCLAVE_OK) {
         struct review review;
-        code = rest.size == sizeof(uint32_t) ? review_read(value, &review) : CONCLAVE_CORRUPT;
-        if (code == CONCLAVE_OK && load_be32(rest.data) != run->recused &&
-            (review.verdict == REVIEW_APPROVE || !reviewers->sponsors)) {
-            code = add_review(&checked, state_version, load_be32(rest.data), review.verdict, all,
-                              final);
+        if (rest.size != sizeof(uint32_t)) {
+            return CONCLAVE_CORRUPT;
         }
-        if (code != CONCLAVE_OK) {
-            return code;
+        TRY(review_read(value, &review));
+        if (load_be32(rest.data) != run->recused &&
+            (review.verdict == REVIEW_APPROVE || !reviewers->sponsors)) {
+            TRY(add_review(&checked, state_version, load_be32(rest.data), review.verdict, all,
+                           final));
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -456,9 +445,7 @@ enum conclave_code reviewers_tally(const struct reviewers *reviewers, uint32_t s
     enum conclave_code code = count_round(reviewers, state_version, run, &all, &final);
     *tally = (struct review_tally){
         .approvals = all.approvals, .objections = all.objections, .needed = reviewers->approvals};
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     return reviewers->rule.freezes ? try_roll(reviewers, run, &tally->can_end)
                                    : try_counts(reviewers, run, known, &final, tally);
 }
