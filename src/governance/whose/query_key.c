@@ -61,10 +61,7 @@ static enum conclave_code find_member_key(struct kv_transaction *transaction,
                                           struct whose *whose)
 {
     struct access_key key;
-    enum conclave_code code = member_key_facts(transaction, public_key, &key);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(member_key_facts(transaction, public_key, &key));
     *whose = (struct whose){.purpose = key_purpose_name(key.purpose),
                             .state = "valid",
                             .member = key.member,
@@ -96,15 +93,13 @@ static enum conclave_code find_open_link(struct kv_transaction *transaction,
                                          [OPEN_LINK_POWERLESS] = "ended"};
     struct open_link link;
     enum open_link_state state = OPEN_LINK_CLOSED;
-    enum conclave_code code = open_link_find(transaction, public_key, &link);
-    code = code == CONCLAVE_OK ? open_link_state(transaction, &link, now_ms, &state) : code;
-    if (code == CONCLAVE_OK) {
-        *whose = (struct whose){.purpose = "open",
-                                .state = states[state],
-                                .member = link.officer,
-                                .until_ms = link.until_ms};
-    }
-    return code;
+    TRY(open_link_find(transaction, public_key, &link));
+    TRY(open_link_state(transaction, &link, now_ms, &state));
+    *whose = (struct whose){.purpose = "open",
+                            .state = states[state],
+                            .member = link.officer,
+                            .until_ms = link.until_ms};
+    return CONCLAVE_OK;
 }
 
 /* Describes a key that an officer has confirmed, and that was not granted. */
@@ -115,12 +110,9 @@ static enum conclave_code find_confirmed(struct kv_transaction *transaction,
     struct member member;
     struct recovery recovery;
     *whose = (struct whose){.purpose = "device", .state = "expired"};
-    enum conclave_code code = recovery_key_member(transaction, public_key, &whose->member);
-    code = code == CONCLAVE_OK ? member_load(transaction, whose->member, &member) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = recovery_load(transaction, &member, now_ms, &recovery);
+    TRY(recovery_key_member(transaction, public_key, &whose->member));
+    TRY(member_load(transaction, whose->member, &member));
+    enum conclave_code code = recovery_load(transaction, &member, now_ms, &recovery);
     if (code == CONCLAVE_OK && recovery_find_key(&recovery, public_key) < recovery.count) {
         whose->state = recovery.state == RECOVERY_STOPPED ? "ended" : "waiting";
         whose->since_ms = recovery.since_ms;
@@ -158,13 +150,11 @@ static enum conclave_code write_inviter(const struct query *query, uint32_t numb
         return CONCLAVE_OK;
     }
     struct member inviter;
-    enum conclave_code code = member_load(query->transaction, number, &inviter);
-    if (code == CONCLAVE_OK) {
-        codec_write_map(query->answer, 2);
-        pair_string(query->answer, "id", inviter.id);
-        pair_string(query->answer, "name", inviter.name);
-    }
-    return code;
+    TRY(member_load(query->transaction, number, &inviter));
+    codec_write_map(query->answer, 2);
+    pair_string(query->answer, "id", inviter.id);
+    pair_string(query->answer, "name", inviter.name);
+    return CONCLAVE_OK;
 }
 
 /* Loads the open poll that ends first of those in which the member may vote, or returns NOT_FOUND.
@@ -180,13 +170,10 @@ static enum conclave_code find_poll(struct kv_transaction *transaction, uint32_t
         struct slice id;
         struct roll_voter voter;
         uint32_t number = 0;
-        enum conclave_code code = scan_next(transaction, &scan, NULL, &id);
-        code = code == CONCLAVE_OK ? poll_find(transaction, id, &number) : code;
-        code = code == CONCLAVE_OK ? poll_load(transaction, number, poll) : code;
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-        code = roll_find(transaction, poll->roll, member, &voter);
+        TRY(scan_next(transaction, &scan, NULL, &id));
+        TRY(poll_find(transaction, id, &number));
+        TRY(poll_load(transaction, number, poll));
+        enum conclave_code code = roll_find(transaction, poll->roll, member, &voter);
         if (store_failed(code) ||
             (code == CONCLAVE_OK && voter.elector && poll->closes_at_ms >= now_ms &&
              !poll_awaits_trustees(poll) && poll->hidden.round < 2)) {
@@ -245,12 +232,9 @@ static enum conclave_code write_answer(const struct query *query, const struct w
     struct member member = {.id = ask_id(&whose->ask),
                             .name = slice_of(whose->ask.name, whose->ask.name_size),
                             .kind = MEMBER_PERSON};
-    enum conclave_code code = count_active(query->transaction, &members);
-    if (code == CONCLAVE_OK && whose->member != 0) {
-        code = member_load(query->transaction, whose->member, &member);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(count_active(query->transaction, &members));
+    if (whose->member != 0) {
+        TRY(member_load(query->transaction, whose->member, &member));
     }
     struct buffer *answer = query->answer;
     query_begin(query, WHOSE_PAIRS);
@@ -264,7 +248,7 @@ static enum conclave_code write_answer(const struct query *query, const struct w
     pair_bool(answer, "joined", whose->member != 0 && member_has_joined(&member));
     pair_string(answer, "assembly", cluster->name);
     pair_u64(answer, "members", members);
-    code = write_inviter(query, whose->inviter);
+    enum conclave_code code = write_inviter(query, whose->inviter);
     pair_time_or_nil(answer, "until", whose->until_ms);
     pair_time_or_nil(answer, "since", whose->since_ms);
     pair_bool(answer, "disputed", whose->disputed);
