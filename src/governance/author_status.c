@@ -62,10 +62,10 @@ static enum conclave_code check_trustee(struct machine_context *context,
                       .member = envelope->author);
     }
     struct trustee trustee;
-    enum conclave_code code = trustee_load(context->transaction, author, &trustee);
-    return code == CONCLAVE_OK && !trustee_in_service(&trustee)
+    TRY(trustee_load(context->transaction, author, &trustee));
+    return !trustee_in_service(&trustee)
                ? refuse(context, REFUSAL_TRUSTEE_IDLE, .member = envelope->author)
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code author_status_check(struct machine_context *context,
@@ -78,9 +78,9 @@ enum conclave_code author_status_check(struct machine_context *context,
         return check_trustee(context, envelope, schema, author->number);
     }
     bool allowed;
-    enum conclave_code code = has_chance(context, envelope, schema, author, &allowed);
-    if (code != CONCLAVE_OK || allowed) {
-        return code;
+    TRY(has_chance(context, envelope, schema, author, &allowed));
+    if (allowed) {
+        return CONCLAVE_OK;
     }
     bool applies = author->status == MEMBER_APPLICANT;
     return refuse(context, applies ? REFUSAL_AUTHOR_APPLICANT : REFUSAL_AUTHOR_NOT_ACTIVE,

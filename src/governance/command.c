@@ -166,10 +166,7 @@ static enum conclave_code conclude(struct machine_context *context, const struct
                                    enum conclave_code decided)
 {
     ASSERT(!store_failed(decided));
-    enum conclave_code code = reply_pack(context, decided);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(reply_pack(context, decided));
     context->head.commands++;
     context->head.refused += decided == CONCLAVE_OK ? 0 : 1;
     batch_note_code(context, decided);
@@ -234,10 +231,9 @@ static enum conclave_code check_author(struct machine_context *context,
     }
     if (need != NULL && need->power == POWER_NODES) {
         bool allowed;
-        enum conclave_code code =
-            power_allows(context, command, POWER_NODES, slice_of("", 0), &allowed);
-        if (code != CONCLAVE_OK || allowed) {
-            return code;
+        TRY(power_allows(context, command, POWER_NODES, slice_of("", 0), &allowed));
+        if (allowed) {
+            return CONCLAVE_OK;
         }
     }
     if ((command->author_roles & ROLES_CONTRIBUTORS) == 0 && !MUTANT(suspended_may_act)) {
@@ -263,9 +259,9 @@ static enum conclave_code load_author(struct machine_context *context, struct co
         return CONCLAVE_OK;
     }
     struct member author;
-    enum conclave_code code = member_load(context->transaction, command->author, &author);
-    if (code != CONCLAVE_OK || (ignores_roles(command) && author.status != MEMBER_TRUSTEE)) {
-        return code;
+    TRY(member_load(context->transaction, command->author, &author));
+    if (ignores_roles(command) && author.status != MEMBER_TRUSTEE) {
+        return CONCLAVE_OK;
     }
     command->author_roles = member_roles(&author, has_constitution(context));
     return author.status == MEMBER_ACTIVE || context->head.state_version < STATE_VERSION_5 ||
@@ -299,20 +295,13 @@ enum conclave_code command_decide(struct machine_context *context, struct comman
         if (!known && slice_is_text(envelope->kind, SET_ASIDE_KIND)) {
             /* Once a part of an entry has been set aside, only programs that know cluster.set-aside
              * can follow the log. So from then on it is known under every version. */
-            enum conclave_code code = set_aside_any(context->transaction, &known);
-            if (code != CONCLAVE_OK) {
-                return code;
-            }
+            TRY(set_aside_any(context->transaction, &known));
         }
         if (known) {
-            enum conclave_code code = load_author(context, command);
-            if (code == CONCLAVE_OK) {
-                code = check_author(context, command);
-            }
-            if (code == CONCLAVE_OK) {
-                code = body_check_numbers(context, envelope->body);
-            }
-            return code == CONCLAVE_OK ? handlers[i].apply(context, command) : code;
+            TRY(load_author(context, command));
+            TRY(check_author(context, command));
+            TRY(body_check_numbers(context, envelope->body));
+            return handlers[i].apply(context, command);
         }
     }
     return refuse(context, REFUSAL_KIND_UNKNOWN, .kind = envelope->kind);
@@ -347,14 +336,10 @@ static enum conclave_code decide_and_store(struct machine_context *context, stru
     if (store_failed(decided)) {
         return decided;
     }
-    enum conclave_code code = conclude(context, command->envelope, decided);
-    if (code == CONCLAVE_OK) {
-        code = reply_save(context, command, context->envelope_hash, decided);
-    }
-    if (code == CONCLAVE_OK) {
-        code = part_end(context, decided);
-        code = store_failed(code) ? code : CONCLAVE_OK;
-    }
+    TRY(conclude(context, command->envelope, decided));
+    TRY(reply_save(context, command, context->envelope_hash, decided));
+    enum conclave_code code = part_end(context, decided);
+    code = store_failed(code) ? code : CONCLAVE_OK;
     return code;
 }
 
@@ -383,9 +368,9 @@ static enum conclave_code apply_restore(struct machine_context *context,
     if (store_failed(decided)) {
         return decided;
     }
-    enum conclave_code code = conclude(context, envelope, decided);
-    if (code != CONCLAVE_OK || decided != CONCLAVE_OK) {
-        return code;
+    TRY(conclude(context, envelope, decided));
+    if (decided != CONCLAVE_OK) {
+        return CONCLAVE_OK;
     }
     return reply_save(context, &command, context->envelope_hash, CONCLAVE_OK);
 }
@@ -405,9 +390,9 @@ static enum conclave_code apply_genesis(struct machine_context *context,
     if (store_failed(decided)) {
         return decided;
     }
-    enum conclave_code code = conclude(context, envelope, decided);
-    if (code != CONCLAVE_OK || decided != CONCLAVE_OK) {
-        return code;
+    TRY(conclude(context, envelope, decided));
+    if (decided != CONCLAVE_OK) {
+        return CONCLAVE_OK;
     }
     return reply_save(context, &command, context->envelope_hash, CONCLAVE_OK);
 }
@@ -430,9 +415,7 @@ static enum conclave_code apply_envelope(struct machine_context *context,
         return conclude(context, envelope,
                         refuse(context, REFUSAL_AUTHOR_UNKNOWN, .member = envelope->author));
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     code = member_signature_check(context, &command);
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : conclude(context, envelope, code);

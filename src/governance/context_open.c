@@ -33,18 +33,13 @@ enum conclave_code context_open(struct machine_context *context, struct kv_trans
         .state_version_max = sink->state_version_max == 0 ? STATE_VERSION_MAX
                                                           : sink->state_version_max,
     };
-    enum conclave_code code = context_allocate(context);
-    if (code == CONCLAVE_OK) {
-        code = head_load(transaction, &context->head);
-    }
-    if (code == CONCLAVE_OK && context->head.state_version > context->state_version_max) {
-        code = CONCLAVE_BAD_VERSION;
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(context_allocate(context));
+    TRY(head_load(transaction, &context->head));
+    if (context->head.state_version > context->state_version_max) {
+        return CONCLAVE_BAD_VERSION;
     }
     struct cluster_record cluster;
-    code = cluster_load(transaction, &cluster);
+    enum conclave_code code = cluster_load(transaction, &cluster);
     if (code == CONCLAVE_OK) {
         context->has_cluster = true;
         memcpy(context->cluster_id, cluster.id, ENVELOPE_CLUSTER_BYTES);

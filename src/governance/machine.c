@@ -47,10 +47,10 @@ static enum conclave_code enact_closed(struct machine_context *context, uint32_t
 {
     bool after_halt;
     uint32_t ran;
-    enum conclave_code code = set_aside_any(context->transaction, &after_halt);
+    TRY(set_aside_any(context->transaction, &after_halt));
     uint32_t most = after_halt && closings < TIMERS_AFTER_CLOSINGS ? closings
                                                                    : TIMERS_AFTER_CLOSINGS;
-    return code == CONCLAVE_OK ? timer_run_due(context, most, &ran) : code;
+    return timer_run_due(context, most, &ran);
 }
 
 static enum conclave_code apply_batch(struct machine_context *context, const struct batch *batch)
@@ -145,10 +145,7 @@ enum conclave_code machine_cluster(struct kv_transaction *transaction,
 {
     ASSERT(cluster != NULL);
     struct cluster_record record;
-    enum conclave_code code = cluster_load(transaction, &record);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(cluster_load(transaction, &record));
     memcpy(cluster->id, record.id, sizeof cluster->id);
     cluster->name = record.name;
     cluster->nodes = record.nodes;
@@ -161,11 +158,8 @@ enum conclave_code machine_founding(struct kv_transaction *transaction,
     ASSERT(founding != NULL);
     struct cluster_record cluster;
     struct restore_record restored = {.count = 0};
-    enum conclave_code code = cluster_load(transaction, &cluster);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = restore_load(transaction, &restored);
+    TRY(cluster_load(transaction, &cluster));
+    enum conclave_code code = restore_load(transaction, &restored);
     *founding = (struct machine_founding){.restored = code == CONCLAVE_OK, .index = restored.index};
     memcpy(founding->cluster_id, cluster.id, sizeof founding->cluster_id);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -184,9 +178,7 @@ enum conclave_code machine_author(struct kv_transaction *transaction, struct sli
     } else if (code == CONCLAVE_NOT_FOUND) {
         code = CONCLAVE_UNKNOWN_AUTHOR;
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     /* Most authors are no chairs, so their commands are spared this lookup. */
     bool bound = false;
     code = member_is_active_chair(&member) ? groups_in_force(transaction, &bound) : CONCLAVE_OK;
@@ -206,10 +198,7 @@ enum conclave_code machine_reply(struct kv_transaction *transaction, struct slic
     ASSERT(reply != NULL);
     struct stored_reply stored;
     uint8_t hash[REPLY_HASH_BYTES];
-    enum conclave_code code = author_reply_load(transaction, author, nonce, &stored);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(author_reply_load(transaction, author, nonce, &stored));
     auth_sha256(envelope, hash);
     if (memcmp(hash, stored.hash, sizeof hash) != 0) {
         return CONCLAVE_NOT_FOUND;
@@ -260,10 +249,7 @@ static enum conclave_code next_due(struct kv_transaction *transaction, struct sc
                                    uint64_t *due_ms, struct slice *poll)
 {
     struct slice rest;
-    enum conclave_code code = scan_next(transaction, scan, &rest, poll);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(scan_next(transaction, scan, &rest, poll));
     if (rest.size != 8 + 4) {
         return CONCLAVE_CORRUPT;
     }
@@ -276,16 +262,14 @@ enum conclave_code machine_due(struct kv_transaction *transaction, uint64_t now_
 {
     ASSERT(count != NULL && (closes != NULL || max == 0));
     uint64_t time_ms;
-    enum conclave_code code = machine_time(transaction, &time_ms);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(machine_time(transaction, &time_ms));
     now_ms = now_ms > time_ms ? now_ms : time_ms; /* the batch cannot have an earlier log time */
     struct key prefix;
     key_begin(&prefix, KEY_DUE);
     struct scan scan;
     scan_begin(&scan, &prefix);
     *count = 0;
+    enum conclave_code code = CONCLAVE_OK;
     while (*count < max) {
         uint64_t due_ms;
         struct slice poll;
@@ -303,10 +287,7 @@ enum conclave_code machine_timers_due(struct kv_transaction *transaction, uint64
 {
     ASSERT(count != NULL);
     uint64_t time_ms;
-    enum conclave_code code = machine_time(transaction, &time_ms);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(machine_time(transaction, &time_ms));
     return timer_count_due(transaction, now_ms > time_ms ? now_ms : time_ms, max, count);
 }
 

@@ -30,21 +30,17 @@ static enum conclave_code check_roll(struct machine_context *context, const stru
     struct slice id;
     struct poll *poll;
     struct roll_voter voter;
-    enum conclave_code code =
-        codec_decode_map(command->envelope->body, &field, 1, false, &id, &context->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(command->envelope->body, &field, 1, false, &id, &context->error));
     context->poll = poll_new();
-    code = context->poll == NULL ? CONCLAVE_NO_MEMORY : poll_hold(context, id, &poll);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (context->poll == NULL) {
+        return CONCLAVE_NO_MEMORY;
     }
+    TRY(poll_hold(context, id, &poll));
     if (poll->state != POLL_STATE_OPEN) {
         return refuse(context, REFUSAL_POLL_NOT_OPEN, .poll = id,
                       .state = slice_of_text(poll_state_name(poll->state)));
     }
-    code = roll_find(context->transaction, poll->roll, command->author, &voter);
+    enum conclave_code code = roll_find(context->transaction, poll->roll, command->author, &voter);
     return code == CONCLAVE_NOT_FOUND ? refuse(context, REFUSAL_MEMBER_NOT_ON_ROLL,
                                                .member = command->envelope->author, .poll = id)
                                       : code;
@@ -56,9 +52,9 @@ static enum conclave_code check_status(struct machine_context *context,
                                        const struct command *command)
 {
     struct member author;
-    enum conclave_code code = member_load(context->transaction, command->author, &author);
-    if (code != CONCLAVE_OK || author.status == MEMBER_ACTIVE) {
-        return code;
+    TRY(member_load(context->transaction, command->author, &author));
+    if (author.status == MEMBER_ACTIVE) {
+        return CONCLAVE_OK;
     }
     const struct envelope *envelope = command->envelope;
     const struct schema_command *schema = schema_find_command(envelope->kind);
@@ -89,12 +85,10 @@ static enum conclave_code check_replaced(struct machine_context *context,
     static const struct codec_field field = {"replaces", CODEC_U64, false, 0, 0, 0};
     struct codec_tree result;
     uint64_t id = 0;
-    enum conclave_code code = context->result.status;
-    code = code == CONCLAVE_OK ? codec_parse(&result, buffer_slice(&context->result)) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = codec_decode_map(&result.root, &field, 1, false, &id, &context->error);
+    TRY(context->result.status);
+    TRY(codec_parse(&result, buffer_slice(&context->result)));
+    enum conclave_code code =
+        codec_decode_map(&result.root, &field, 1, false, &id, &context->error);
     codec_tree_close(&result);
     return code == CONCLAVE_OK && id != 0 && peers->is_running(peers->context, id)
                ? refuse(context, REFUSAL_NODE_REACHABLE, .node = id)
@@ -104,11 +98,10 @@ static enum conclave_code check_replaced(struct machine_context *context,
 static enum conclave_code decide(struct machine_context *context, void *argument)
 {
     const struct attempt *attempt = argument;
-    enum conclave_code code = command_decide(context, attempt->command);
-    return code == CONCLAVE_OK && attempt->peers != NULL &&
-                   slice_is_text(attempt->command->envelope->kind, "node.join")
+    TRY(command_decide(context, attempt->command));
+    return attempt->peers != NULL && slice_is_text(attempt->command->envelope->kind, "node.join")
                ? check_replaced(context, attempt->peers)
-               : code;
+               : CONCLAVE_OK;
 }
 
 /* Finds the author. The answer to a named key does not tell a stranger who is a member. */
@@ -135,15 +128,13 @@ static enum conclave_code check(struct machine_context *context, const struct en
                                 const struct options *options, struct stored_reply *first)
 {
     struct command command = {.envelope = envelope, .named_key = schema_named_key(envelope)};
-    enum conclave_code code = find_author(context, &command);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_author(context, &command));
     if (envelope->not_after_ms < context->head.time_ms) {
         return refuse(context, REFUSAL_COMMAND_EXPIRED, .time = envelope->not_after_ms,
                       .now = context->head.time_ms);
     }
-    code = reply_load(context->transaction, envelope->nonce, command.author, first);
+    enum conclave_code code =
+        reply_load(context->transaction, envelope->nonce, command.author, first);
     if (code == CONCLAVE_OK) {
         sha256(envelope->bytes, context->envelope_hash);
         return memcmp(first->hash, context->envelope_hash, REPLY_HASH_BYTES) == 0
@@ -178,15 +169,10 @@ static enum conclave_code screen(struct kv_transaction *transaction, const struc
     struct machine_context context = {.transaction = transaction, .parts = &parts};
     struct stored_reply first = {.packed = slice_of("", 0)};
     struct envelope envelope;
-    enum conclave_code code = head_load(transaction, &context.head);
-    if (code == CONCLAVE_OK) {
-        code = envelope_decode(&envelope, command, &context.error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(head_load(transaction, &context.head));
+    TRY(envelope_decode(&envelope, command, &context.error));
     buffer_init(&context.reply, LIMIT_FRAME_BYTES);
-    code = check(&context, &envelope, options, &first);
+    enum conclave_code code = check(&context, &envelope, options, &first);
     struct slice answer = first.packed;
     if (code != CONCLAVE_OK && !store_failed(code)) {
         code = reply_pack(&context, code);

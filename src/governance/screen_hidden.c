@@ -110,11 +110,10 @@ static enum conclave_code screen_ballot(struct screen *screen, const struct poll
             hiding_name(poll->hidden.hiding.mode));
         return CONCLAVE_OK;
     }
-    enum conclave_code code = try_command(screen);
+    TRY(try_command(screen));
     bool has_proofs = poll->hidden.hiding.mode == HIDING_SECRET;
-    return code == CONCLAVE_OK && screening->verdict == MACHINE_PASSES && has_proofs
-               ? ask_for_proofs(screen, poll)
-               : code;
+    return screening->verdict == MACHINE_PASSES && has_proofs ? ask_for_proofs(screen, poll)
+                                                              : CONCLAVE_OK;
 }
 
 /* --- Shares, mixes, parts and results --- */
@@ -189,10 +188,8 @@ enum conclave_code machine_screen_hidden(struct kv_transaction *transaction, uin
         .transaction = transaction, .now_ms = now_ms, .command = command, .screening = screening};
     screening->verdict = MACHINE_PASSES;
     screening->may_change = false;
-    enum conclave_code code = envelope_decode(&screen.envelope, command, &screening->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(envelope_decode(&screen.envelope, command, &screening->error));
+    enum conclave_code code = CONCLAVE_OK;
     /* An empty body withdraws a pending command, and must enter the log to use up its nonce. */
     if (screen.envelope.body->via.map.size > 0) {
         code = screen_envelope(&screen);

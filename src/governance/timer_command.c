@@ -13,8 +13,8 @@ enum conclave_code timer_apply_internal_command(struct machine_context *context,
         return CONCLAVE_BAD_VALUE;
     }
     uint32_t ran;
-    enum conclave_code code = timer_run_due(context, (uint32_t)most, &ran);
-    return code == CONCLAVE_OK && ran == 0 ? CONCLAVE_NOT_FOUND : code;
+    TRY(timer_run_due(context, (uint32_t)most, &ran));
+    return ran == 0 ? CONCLAVE_NOT_FOUND : CONCLAVE_OK;
 }
 
 void timer_write_internal_command(struct buffer *buffer, uint32_t most)

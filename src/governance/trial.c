@@ -33,10 +33,9 @@ static enum conclave_code run(struct trial *trial, struct machine_context *conte
     context->parts = &trial->parts;
     enum conclave_code code = context_allocate(context);
     context->events.count = trial->outer.events.count; /* an event contains its position */
-    if (code == CONCLAVE_OK) {
-        code = poll_save_copy(context, trial->outer.poll);
-    }
-    return code == CONCLAVE_OK ? function(context, argument) : code;
+    TRY(code);
+    TRY(poll_save_copy(context, trial->outer.poll));
+    return function(context, argument);
 }
 
 static void discard(struct trial *trial, struct machine_context *context)
@@ -69,11 +68,8 @@ enum conclave_code trial_run(struct machine_context *context, trial_function *fu
                              void *argument)
 {
     struct trial trial;
-    enum conclave_code code = kv_overlay_open(&trial.overlay, context->transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = run(&trial, context, function, argument);
+    TRY(kv_overlay_open(&trial.overlay, context->transaction));
+    enum conclave_code code = run(&trial, context, function, argument);
     discard(&trial, context);
     kv_overlay_close(&trial.overlay);
     return code;
@@ -83,14 +79,9 @@ enum conclave_code trial_all_or_none(struct machine_context *context, trial_func
                                      void *argument)
 {
     struct trial trial;
-    enum conclave_code code = poll_flush(context);
-    if (code == CONCLAVE_OK) {
-        code = kv_overlay_open(&trial.overlay, context->transaction);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = run(&trial, context, function, argument);
+    TRY(poll_flush(context));
+    TRY(kv_overlay_open(&trial.overlay, context->transaction));
+    enum conclave_code code = run(&trial, context, function, argument);
     if (code == CONCLAVE_OK) {
         code = poll_flush(context);
     }
