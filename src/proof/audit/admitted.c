@@ -24,23 +24,22 @@ static enum conclave_code settle_proposal(struct audit *audit, const struct audi
 
 enum conclave_code audit_settle(struct audit *audit, const struct audit_poll *poll)
 {
-    enum conclave_code code = audit_links_settle(&audit->links, poll);
-    if (code == CONCLAVE_OK && poll->constitution > 0) {
+    TRY(audit_links_settle(&audit->links, poll));
+    if (poll->constitution > 0) {
         audit_votes_settle(audit, poll);
         return audit_absences_count(audit, poll);
     }
-    for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
+    for (unsigned q = 0; q < poll->question_count; q++) {
         const struct audit_question *question = &poll->questions[q];
         const struct audit_matter *matter =
             audit_links_find(&audit->links, slice_of_text(poll->id), slice_of_text(question->id));
         ASSERT(matter != NULL); /* it was added when the poll opened */
-        code = settle_proposal(audit, matter, question->outcome);
-        for (matter = matter->next_option; code == CONCLAVE_OK && matter != NULL;
-             matter = matter->next_option) {
-            code = settle_proposal(audit, matter, audit_links_outcome(question, matter->option));
+        TRY(settle_proposal(audit, matter, question->outcome));
+        for (matter = matter->next_option; matter != NULL; matter = matter->next_option) {
+            TRY(settle_proposal(audit, matter, audit_links_outcome(question, matter->option)));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static const char *status_of(const struct audit_person *person)

@@ -139,8 +139,8 @@ static enum conclave_code check_restorer(const struct audit *audit, struct slice
 {
     bool may = false;
     if (audit->proof_only && audit->replay.events.bound) {
-        enum conclave_code code = audit_replay_may_restore(&audit->replay, id, &may);
-        return code != CONCLAVE_OK || may ? code : CONCLAVE_NOT_CHAIR;
+        TRY(audit_replay_may_restore(&audit->replay, id, &may));
+        return may ? CONCLAVE_OK : CONCLAVE_NOT_CHAIR;
     }
     bool is_bound = !audit->proof_only && audit->constitution.file != NULL;
     may = audit_may_sign(audit, person);
@@ -156,14 +156,11 @@ enum conclave_code audit_chair(struct audit *audit, struct slice id,
 {
     ASSERT(audit != NULL && key != NULL);
     struct audit_person *person;
-    enum conclave_code code = audit_member(audit, id, &person);
-    if (code != CONCLAVE_OK || person == NULL) {
-        return code == CONCLAVE_OK ? CONCLAVE_UNKNOWN_AUTHOR : code;
+    TRY(audit_member(audit, id, &person));
+    if (person == NULL) {
+        return CONCLAVE_UNKNOWN_AUTHOR;
     }
-    code = check_restorer(audit, id, person);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_restorer(audit, id, person));
     return audit_people_has_key(person, key) ? CONCLAVE_OK : CONCLAVE_KEY_REVOKED;
 }
 
@@ -219,16 +216,14 @@ static enum conclave_code process_genesis(struct audit_case *command)
     if (code == CONCLAVE_BAD_REQUEST) {
         return audit_fault_of(command, "the genesis names no chair with a key");
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     memcpy(audit->cluster_id, cluster_id, sizeof cluster_id);
     audit_links_apply(&audit->links, command->envelope);
     audit->has_cluster = true;
     audit->founded_index = command->index;
-    code = audit_policies_upgrade(&audit->policies, audit->links.rules);
-    code = code == CONCLAVE_OK ? audit_nodes_found(audit, command->envelope->body) : code;
-    return code == CONCLAVE_OK ? check_signature(command, person, true) : code;
+    TRY(audit_policies_upgrade(&audit->policies, audit->links.rules));
+    TRY(audit_nodes_found(audit, command->envelope->body));
+    return check_signature(command, person, true);
 }
 
 /* Checks that the command restores the cluster whose log precedes it. */
@@ -283,10 +278,7 @@ static enum conclave_code process_restore(struct audit_case *command, struct sli
                               "the cluster was restored by somebody who was no chair, or with "
                               "another key than the chair's");
     }
-    code = check_restored(command, &genesis);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_restored(command, &genesis));
     memcpy(audit->summary.former, genesis.former.clusters, sizeof audit->summary.former);
     audit->summary.former_count = genesis.former.count;
     if (genesis.former.recovered) {
@@ -297,10 +289,10 @@ static enum conclave_code process_restore(struct audit_case *command, struct sli
     }
     memcpy(audit->cluster_id, genesis.cluster_id, sizeof audit->cluster_id);
     audit->founded_index = command->index;
-    code = audit_constitution_restored(audit, audit_people_find(&audit->people, genesis.chair));
-    code = code == CONCLAVE_OK ? audit_nodes_found(audit, command->envelope->body) : code;
-    code = code == CONCLAVE_OK ? audit_hidden_restored(audit) : code;
-    return code == CONCLAVE_OK ? audit_record_restored(audit, command->index, bytes) : code;
+    TRY(audit_constitution_restored(audit, audit_people_find(&audit->people, genesis.chair)));
+    TRY(audit_nodes_found(audit, command->envelope->body));
+    TRY(audit_hidden_restored(audit));
+    return audit_record_restored(audit, command->index, bytes);
 }
 
 /* Checks a command that a node or a token signs, and no member. */
@@ -312,14 +304,14 @@ static enum conclave_code process_of_node(struct audit_case *command)
     if (!ok && !check->forged && check->key_count == 0) {
         return CONCLAVE_OK; /* the replay has refused it, and left no signature to check */
     }
-    enum conclave_code code = audit_check_named_key(command, named_key(command->envelope));
-    if (code != CONCLAVE_OK || !ok || audit->proof_only) {
-        return code;
+    TRY(audit_check_named_key(command, named_key(command->envelope)));
+    if (!ok || audit->proof_only) {
+        return CONCLAVE_OK;
     }
     bool again;
-    code = audit_note_command(audit->replay.kv, AUDIT_SPACE_APPLIED, 0, command->envelope, &again);
-    if (code != CONCLAVE_OK || again) {
-        return code;
+    TRY(audit_note_command(audit->replay.kv, AUDIT_SPACE_APPLIED, 0, command->envelope, &again));
+    if (again) {
+        return CONCLAVE_OK;
     }
     const char *objection = audit_times_object(&audit->times, command->envelope);
     return objection != NULL ? audit_fault_of(command, objection) : audit_nodes_apply_own(command);
@@ -335,10 +327,7 @@ static enum conclave_code process_envelope(struct audit_case *command)
     bool ok = command->code == CONCLAVE_OK;
     bool ours =
         slice_equal(envelope->cluster, slice_of(audit->cluster_id, sizeof audit->cluster_id));
-    enum conclave_code code = audit_member(audit, envelope->author, &command->author);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_member(audit, envelope->author, &command->author));
     if (ok && !ours) {
         return audit_fault_of(command,
                               "a command that was signed for another cluster was accepted");
@@ -358,14 +347,11 @@ static enum conclave_code process_envelope(struct audit_case *command)
     }
     bool again = ok && audit->key_checks[command->position].repeated;
     if (ok && !audit->proof_only) {
-        code = audit_note_command(audit->replay.kv, AUDIT_SPACE_APPLIED, command->author->number,
-                                  envelope, &again);
+        TRY(audit_note_command(audit->replay.kv, AUDIT_SPACE_APPLIED, command->author->number,
+                               envelope, &again));
     }
-    if (code == CONCLAVE_OK) {
-        code = check_signature(command, command->author, ok && !again);
-    }
-    return code != CONCLAVE_OK || again || audit->proof_only ? code
-                                                             : audit_opinion_command(command);
+    TRY(check_signature(command, command->author, ok && !again));
+    return again || audit->proof_only ? CONCLAVE_OK : audit_opinion_command(command);
 }
 
 static enum conclave_code process_command(struct audit_case *command, struct slice bytes)
@@ -461,12 +447,9 @@ static enum conclave_code process_commands(struct audit *audit, const struct aud
         audit->summary.commands++;
         audit->summary.refused += command.code != CONCLAVE_OK;
         audit_part_begin(audit, PART_COMMAND, i);
-        enum conclave_code code = process_command(&command, entry->commands[i].bytes);
-        if (code == CONCLAVE_OK && !audit->proof_only && audit->constitution.file != NULL) {
-            code = audit_part_end(audit);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
+        TRY(process_command(&command, entry->commands[i].bytes));
+        if (!audit->proof_only && audit->constitution.file != NULL) {
+            TRY(audit_part_end(audit));
         }
         /* audit_check_signature has run the check that the state machine deferred. */
         ASSERT(audit->key_checks[i].key_count == 0);
@@ -499,13 +482,14 @@ enum conclave_code audit_entry_replay(struct audit *audit, const struct audit_en
     }
     audit->summary.last_index = entry->index;
     audit->summary.entries++;
-    enum conclave_code code = check_content(audit, entry);
-    if (code != CONCLAVE_OK || !entry->batch) {
-        return code;
+    TRY(check_content(audit, entry));
+    if (!entry->batch) {
+        return CONCLAVE_OK;
     }
     audit->batch_index = entry->index;
     buffer_clear(&audit->replayed.new_keys);
     audit->summary.set_back = audit->times.was_set;
+    enum conclave_code code = CONCLAVE_OK;
     if (!audit->has_cluster && entry->command_count > 0) {
         code = audit_record_nodes(audit, entry->index, entry->commands[0].bytes);
     }
@@ -544,8 +528,8 @@ enum conclave_code audit_entry_check(struct audit *audit, const struct audit_ent
 
 enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *entry)
 {
-    enum conclave_code code = audit_entry_replay(audit, entry);
-    return code == CONCLAVE_OK && entry->batch ? audit_entry_check(audit, entry) : code;
+    TRY(audit_entry_replay(audit, entry));
+    return entry->batch ? audit_entry_check(audit, entry) : CONCLAVE_OK;
 }
 
 /* --- Reading the result --- */

@@ -210,11 +210,11 @@ enum conclave_code audit_ballot_read(const struct audit_poll *poll, const struct
     /* Only the part that the poll uses is cleared. */
     memset(ballot->answers, 0, poll->question_count * sizeof ballot->answers[0]);
     memset(ballot->marks, 0, poll->contest_count * sizeof ballot->marks[0]);
-    enum conclave_code code = check_provenance(poll, offer, error);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(offer->answers); i++) {
-        code = parse_answer(poll, voter, value_item(offer->answers, i), ballot, error);
+    TRY(check_provenance(poll, offer, error));
+    for (uint32_t i = 0; i < value_count(offer->answers); i++) {
+        TRY(parse_answer(poll, voter, value_item(offer->answers, i), ballot, error));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audit_person *author,
@@ -239,16 +239,9 @@ enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audi
                                       .model = author->model};
     struct audit_voter voter;
     struct audit_ballot ballot;
-    enum conclave_code code = find_voter(polls, poll, author->number, moment, &voter, error);
-    if (code == CONCLAVE_OK) {
-        code = audit_ballot_read(poll, &voter, &offer, &ballot, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_revote(polls, poll, voter.member, ballot.answers, error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_voter(polls, poll, author->number, moment, &voter, error));
+    TRY(audit_ballot_read(poll, &voter, &offer, &ballot, error));
+    TRY(check_revote(polls, poll, voter.member, ballot.answers, error));
     poll->cast_ms = moment.time_ms;
     return audit_roll_put_ballot(polls, poll, voter.member, &ballot);
 }

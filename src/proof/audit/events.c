@@ -91,11 +91,9 @@ enum conclave_code audit_events_add(struct audit_events *events, struct part par
         return CONCLAVE_OK;
     }
     struct codec_tree tree;
-    enum conclave_code code = codec_parse(&tree, packed);
-    if (code == CONCLAVE_OK) {
-        events->bound = events->bound || type != AUDIT_EVENT_RECOVERY;
-        code = append(events, (enum audit_event_type)type, part, &tree.root);
-        codec_tree_close(&tree);
-    }
+    TRY(codec_parse(&tree, packed));
+    events->bound = events->bound || type != AUDIT_EVENT_RECOVERY;
+    enum conclave_code code = append(events, (enum audit_event_type)type, part, &tree.root);
+    codec_tree_close(&tree);
     return code;
 }

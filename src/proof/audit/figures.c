@@ -90,8 +90,8 @@ static enum conclave_code compare(struct slice written, const msgpack_object *de
 {
     struct codec_tree tree;
     *mismatch = (struct audit_mismatch){.path = ""};
-    enum conclave_code code = codec_parse(&tree, written);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < tree.root.via.map.size; i++) {
+    TRY(codec_parse(&tree, written));
+    for (uint32_t i = 0; i < tree.root.via.map.size; i++) {
         const msgpack_object_kv *pair = &tree.root.via.map.ptr[i];
         bool of_poll = value_is(&pair->key, "delegation");
         char name[LIMIT_ID_BYTES + 1];
@@ -103,10 +103,8 @@ static enum conclave_code compare(struct slice written, const msgpack_object *de
         }
         mismatch->path[0] = '\0';
     }
-    if (code == CONCLAVE_OK) {
-        codec_tree_close(&tree);
-    }
-    return code;
+    codec_tree_close(&tree);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_figures_compare(struct slice written, const msgpack_object *decision,

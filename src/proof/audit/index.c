@@ -76,10 +76,8 @@ enum conclave_code audit_index_put(struct audit_index *index, struct paged *heap
 {
     size_t key_offset = (size_t)(key.data - (const uint8_t *)record);
     ASSERT(key_offset <= UINT16_MAX && key.size <= UINT16_MAX);
-    enum conclave_code code = 2 * index->count < index->slot_count ? CONCLAVE_OK
-                                                                   : grow(index, heap);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (2 * index->count >= index->slot_count) {
+        TRY(grow(index, heap));
     }
     uint32_t hash = hash_of(index, key);
     struct audit_slot *slot = find_slot(index, key, hash);

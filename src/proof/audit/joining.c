@@ -93,10 +93,7 @@ static enum conclave_code invite_one(struct audit_case *command, const msgpack_o
     struct audit_person *person =
         audit_people_find(&audit->people, value_bytes(value_get(item, "id")));
     if (person == NULL) {
-        enum conclave_code code = audit_people_admit(&audit->people, item, &person);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(audit_people_admit(&audit->people, item, &person));
     }
     if (person->key_count > 0 || !audit_contributes(person)) {
         return object(command, "it invites a member who has joined or left");
@@ -120,22 +117,22 @@ static enum conclave_code invite(struct audit_case *command)
     const msgpack_object *people = field(command, "people");
     uint64_t now_ms = command->audit->times.now_ms;
     uint64_t until_ms = value_u64(field(command, "until"), now_ms + 30 * DAY_MS);
-    enum conclave_code code = until_ms > now_ms + 90 * DAY_MS
-                                  ? object(command, "its links last longer than 90 days")
-                                  : CONCLAVE_OK;
+    if (until_ms > now_ms + 90 * DAY_MS) {
+        TRY(object(command, "its links last longer than 90 days"));
+    }
     bool renews_voter = false;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(people); i++) {
+    for (uint32_t i = 0; i < value_count(people); i++) {
         const msgpack_object *item = value_item(people, i);
         const struct audit_person *known =
             audit_people_find(&command->audit->people, value_bytes(value_get(item, "id")));
         renews_voter = renews_voter || (known != NULL && !known->applies);
-        code = invite_one(command, item, until_ms);
+        TRY(invite_one(command, item, until_ms));
     }
     const struct audit_notice notice = {
         .kind = "renewal", .by = command->author->id, .command = command->envelope->kind};
-    return code == CONCLAVE_OK && renews_voter && command->audit->constitution.file != NULL
+    return renews_voter && command->audit->constitution.file != NULL
                ? audit_expect_notice(command->audit, notice)
-               : code;
+               : CONCLAVE_OK;
 }
 
 bool audit_joining_is_office(const struct audit *audit, struct slice group)

@@ -98,8 +98,7 @@ static enum conclave_code begin_options(struct audit_links *links, struct audit_
                                         const msgpack_object *options)
 {
     struct audit_matter **last = &question->next_option;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(options); i++) {
+    for (uint32_t i = 0; i < value_count(options); i++) {
         struct slice proposal = value_bytes(value_get(value_item(options, i), "proposal"));
         if (proposal.size == 0) {
             continue;
@@ -114,10 +113,12 @@ static enum conclave_code begin_options(struct audit_links *links, struct audit_
         matter->option = i;
         *last = matter;
         last = &matter->next_option;
-        code = value_copy_id(matter->proposal, proposal) ? follow_proposal(links, matter)
-                                                         : CONCLAVE_BAD_REQUEST;
+        if (!value_copy_id(matter->proposal, proposal)) {
+            return CONCLAVE_BAD_REQUEST;
+        }
+        TRY(follow_proposal(links, matter));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code begin_question(struct audit_links *links, const msgpack_object *poll,
@@ -144,26 +145,21 @@ static enum conclave_code begin_question(struct audit_links *links, const msgpac
             return CONCLAVE_BAD_REQUEST;
         }
     }
-    enum conclave_code code =
-        audit_index_put(&links->by_id, links->heap, matter, slice_of_text(matter->id));
-    if (code == CONCLAVE_OK) {
-        code = follow_proposal(links, matter);
-    }
+    TRY(audit_index_put(&links->by_id, links->heap, matter, slice_of_text(matter->id)));
+    TRY(follow_proposal(links, matter));
     /* The vote of a track decides only its proposal. constitution/slate.c follows its options. */
-    return code == CONCLAVE_OK && proposal.size == 0
-               ? begin_options(links, matter, value_get(question, "options"))
-               : code;
+    return proposal.size == 0 ? begin_options(links, matter, value_get(question, "options"))
+                              : CONCLAVE_OK;
 }
 
 enum conclave_code audit_links_begin(struct audit_links *links, const msgpack_object *body)
 {
     ASSERT(links != NULL);
     const msgpack_object *questions = value_get(body, "questions");
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(questions); i++) {
-        code = begin_question(links, body, value_item(questions, i));
+    for (uint32_t i = 0; i < value_count(questions); i++) {
+        TRY(begin_question(links, body, value_item(questions, i)));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Closing --- */
@@ -256,9 +252,10 @@ static enum conclave_code settle_matter(struct audit_links *links, struct audit_
         strcmp(outcome, "rejected_by_veto") == 0) {
         matter->as_option = !matter->passed && matter->question != matter;
     }
-    enum conclave_code code = matter->supersedes == NULL ? CONCLAVE_OK
-                                                         : settle(links, matter, outcome);
-    return code == CONCLAVE_OK ? audit_replaced_settle(links, matter, outcome) : code;
+    if (matter->supersedes != NULL) {
+        TRY(settle(links, matter, outcome));
+    }
+    return audit_replaced_settle(links, matter, outcome);
 }
 
 static enum conclave_code settle_question(struct audit_links *links, struct audit_matter *matter,
@@ -279,8 +276,7 @@ static enum conclave_code settle_question(struct audit_links *links, struct audi
 enum conclave_code audit_links_settle(struct audit_links *links, const struct audit_poll *poll)
 {
     ASSERT(links != NULL && poll != NULL && poll->state != AUDIT_POLL_OPEN);
-    enum conclave_code code = CONCLAVE_OK;
-    for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
+    for (unsigned q = 0; q < poll->question_count; q++) {
         const struct audit_question *question = &poll->questions[q];
         char id[AUDIT_LINK_ID_BYTES];
         bool joined = join(id, slice_of_text(poll->id), slice_of_text(question->id));
@@ -292,14 +288,14 @@ enum conclave_code audit_links_settle(struct audit_links *links, const struct au
         if (poll->straw || (poll->constitution > 0 && passed)) {
             matter->passed = passed;
         } else if (poll->state == AUDIT_POLL_CLOSED) {
-            code = settle_question(links, matter, question);
+            TRY(settle_question(links, matter, question));
             continue;
         }
         for (; matter != NULL; matter = matter->next_option) {
             matter->decided = true;
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_links_enact(struct audit_links *links, const char *proposal,
@@ -317,9 +313,9 @@ enum conclave_code audit_links_enact(struct audit_links *links, const char *prop
         (void)snprintf(enacted->proposal, sizeof enacted->proposal, "%s", proposal);
     }
     /* This replaces the record of a later vote that failed, but whose route led to `enact`. */
-    enum conclave_code code = audit_index_put(&links->by_proposal, links->heap, enacted,
-                                              slice_of_text(enacted->proposal));
-    return code == CONCLAVE_OK ? settle_matter(links, enacted, "passed") : code;
+    TRY(audit_index_put(&links->by_proposal, links->heap, enacted,
+                        slice_of_text(enacted->proposal)));
+    return settle_matter(links, enacted, "passed");
 }
 
 enum conclave_code audit_links_enact_rival(struct audit_links *links, struct audit_matter *question,
@@ -333,6 +329,6 @@ enum conclave_code audit_links_enact_rival(struct audit_links *links, struct aud
     links->first = question->next_option = matter;
     question->in_force = true;
     (void)snprintf(matter->proposal, sizeof matter->proposal, "%s", rival);
-    enum conclave_code code = follow_proposal(links, matter);
-    return code == CONCLAVE_OK ? settle_matter(links, matter, "passed") : code;
+    TRY(follow_proposal(links, matter));
+    return settle_matter(links, matter, "passed");
 }

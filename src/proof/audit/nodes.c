@@ -97,16 +97,15 @@ static enum conclave_code add(struct audit *audit, const struct audit_node *node
 enum conclave_code audit_nodes_found(struct audit *audit, const msgpack_object *body)
 {
     const msgpack_object *founders = value_get(body, "nodes");
-    enum conclave_code code = CONCLAVE_OK;
     audit_nodes_close(&audit->nodes, audit->people.heap);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(founders); i++) {
+    for (uint32_t i = 0; i < value_count(founders); i++) {
         const msgpack_object *parts = value_item(founders, i);
         struct audit_node node = {.id = value_u64(value_item(parts, 0), 0), .started = true};
         set_peer(&node, value_item(parts, 1));
         node.has_key = copy_key(node.key, value_item(parts, 3));
-        code = add(audit, &node);
+        TRY(add(audit, &node));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code bring_key(struct audit *audit, const msgpack_object *items)
@@ -283,12 +282,11 @@ static enum conclave_code check_new_key(const struct audit_case *command,
     buffer_init(&statement, STATEMENT_BYTES);
     statement_new_key(&statement, command->audit->cluster_id, slice_of_text(NODE_AUTHOR),
                       node->key);
-    enum conclave_code code =
-        verify(&statement, key, value_bytes(field(command, "proof")), &proven);
-    return code == CONCLAVE_OK && (!proven || find_key(&command->audit->nodes, key) != NULL)
+    TRY(verify(&statement, key, value_bytes(field(command, "proof")), &proven));
+    return !proven || find_key(&command->audit->nodes, key) != NULL
                ? audit_fault_of(command, "a node.join was accepted whose key was not proven, or "
                                          "not new")
-               : code;
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code join(struct audit_case *command, struct audit_node *signer)
@@ -304,12 +302,8 @@ static enum conclave_code join(struct audit_case *command, struct audit_node *si
     node.has_key = copy_key(node.key, field(command, "key"));
     node.has_joined = copy_key(node.joined_by, field(command, "by"));
     set_peer(&node, field(command, "peer"));
-    enum conclave_code code = signer != NULL ? succeed(command, signer, &node)
-                                             : use_token(command, old, &node);
-    code = code == CONCLAVE_OK ? check_new_key(command, &node) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(signer != NULL ? succeed(command, signer, &node) : use_token(command, old, &node));
+    TRY(check_new_key(command, &node));
     if (old != NULL) {
         old->removed = true;
         audit_trustees_follow(&command->audit->people, nodes);

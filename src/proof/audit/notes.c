@@ -27,12 +27,9 @@ enum conclave_code audit_note_read(struct kv *store, struct audit_note_key key,
                                    struct buffer *value)
 {
     struct kv_transaction *transaction;
-    enum conclave_code code = kv_begin(store, false, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(kv_begin(store, false, &transaction));
     struct slice found;
-    code = kv_get(transaction, slice_of(key.bytes, key.size), &found);
+    enum conclave_code code = kv_get(transaction, slice_of(key.bytes, key.size), &found);
     if (code == CONCLAVE_OK && value != NULL) {
         buffer_append(value, found.data, found.size);
         code = value->status;
@@ -44,11 +41,8 @@ enum conclave_code audit_note_read(struct kv *store, struct audit_note_key key,
 enum conclave_code audit_note_write(struct kv *store, struct audit_note_key key, struct slice value)
 {
     struct kv_transaction *transaction;
-    enum conclave_code code = kv_begin(store, true, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = kv_put(transaction, slice_of(key.bytes, key.size), value);
+    TRY(kv_begin(store, true, &transaction));
+    enum conclave_code code = kv_put(transaction, slice_of(key.bytes, key.size), value);
     if (code != CONCLAVE_OK) {
         kv_abort(transaction);
         return code;
@@ -80,10 +74,8 @@ enum conclave_code audit_notes_each(struct kv *store, enum audit_space space, ui
     struct slice key;
     struct slice value;
     struct kv_transaction *transaction;
-    enum conclave_code code = kv_begin(store, false, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(kv_begin(store, false, &transaction));
+    enum conclave_code code;
     while ((code = kv_seek(transaction, from, &key, &value)) == CONCLAVE_OK &&
            key.size == least.size && memcmp(key.data, least.bytes, prefix_size) == 0) {
         uint32_t second;

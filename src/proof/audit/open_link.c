@@ -123,13 +123,12 @@ static enum conclave_code answer(struct audit_case *command)
     if (value_is(field(command, "status"), "refused")) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = audit_people_admit_with(&audit->people, command->envelope->body,
-                                                      slice_of(request->key, sizeof request->key),
-                                                      &person);
-    if (code == CONCLAVE_OK && audit->constitution.file != NULL) {
+    TRY(audit_people_admit_with(&audit->people, command->envelope->body,
+                                slice_of(request->key, sizeof request->key), &person));
+    if (audit->constitution.file != NULL) {
         audit_touch(audit, person);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 bool audit_open_link_concerns(struct slice kind)

@@ -32,20 +32,13 @@ enum conclave_code audit_record_poll(struct audit *audit, const msgpack_object *
 {
     struct audit_moment moment = {audit->summary.last_index, audit->times.now_ms,
                                   audit->links.rules};
-    enum conclave_code code =
-        electorate == NULL
+    TRY(electorate == NULL
             ? audit_polls_begin(&audit->polls, &audit->policies, moment, body, error)
-            : audit_polls_begin_bound(&audit->polls, electorate, moment, body, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+            : audit_polls_begin_bound(&audit->polls, electorate, moment, body, error));
     struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "id")));
-    code = audit_rights_hash_asked(
-        &audit->rights, slice_of(audit->cluster_id, sizeof audit->cluster_id), body, poll->asked);
-    code = code == CONCLAVE_OK ? audit_hidden_begin(audit, poll, body, error) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_rights_hash_asked(
+        &audit->rights, slice_of(audit->cluster_id, sizeof audit->cluster_id), body, poll->asked));
+    TRY(audit_hidden_begin(audit, poll, body, error));
     codec_error_set(error, "a question supersedes a decision that is not there");
     return audit_links_begin(&audit->links, body);
 }
@@ -58,16 +51,15 @@ static enum conclave_code close_poll(struct audit_case *command, struct audit_mo
     bool shown = audit->links.rules >= RULES_EARLY_END;
     struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "id")));
     bool is_hidden = poll != NULL && poll->hidden != NULL && poll->state == AUDIT_POLL_OPEN;
-    enum conclave_code code =
-        is_hidden && cancel ? audit_hidden_cancel(audit, poll, &command->error) : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        code = audit_polls_end(&audit->polls, moment, body, cancel,
-                               shown ? command->envelope->author : slice_of("", 0),
-                               &command->error);
+    if (is_hidden && cancel) {
+        TRY(audit_hidden_cancel(audit, poll, &command->error));
     }
-    if (code != CONCLAVE_OK || poll == NULL) {
-        return code;
+    TRY(audit_polls_end(&audit->polls, moment, body, cancel,
+                        shown ? command->envelope->author : slice_of("", 0), &command->error));
+    if (poll == NULL) {
+        return CONCLAVE_OK;
     }
+    enum conclave_code code = CONCLAVE_OK;
     if (is_hidden && !cancel) {
         code = audit_hidden_close(audit, poll, true, &command->error);
         poll->waits = poll->waits && poll->state != AUDIT_POLL_OPEN;
@@ -109,20 +101,19 @@ enum conclave_code audit_record_member(struct audit_case *command)
         return audit_people_admit(&audit->people, envelope->body, &person);
     }
     if (slice_is_text(envelope->kind, "member.update")) {
-        enum conclave_code code = audit_people_update(&audit->people, envelope->body);
-        return code == CONCLAVE_OK ? audit_joining_check_chair(command, person) : code;
+        TRY(audit_people_update(&audit->people, envelope->body));
+        return audit_joining_check_chair(command, person);
     }
     if (person == command->author && command->enacted == NULL &&
         audit_recovery_guards(person, audit->times.now_ms)) {
         const struct audit_action action = audit_case_action(command);
         return audit_action_wrong(&action, "older keys could still stop the author's recovery");
     }
-    enum conclave_code code = CONCLAVE_OK;
     if (person != NULL) {
         audit_delegations_revoke(&audit->polls.delegations, person->number);
-        code = audit_option_revoke(audit, person->number);
+        TRY(audit_option_revoke(audit, person->number));
     }
-    return code == CONCLAVE_OK ? audit_people_revoke(&audit->people, envelope->body) : code;
+    return audit_people_revoke(&audit->people, envelope->body);
 }
 
 static enum conclave_code record_keys(struct audit_case *command)
@@ -188,8 +179,8 @@ enum conclave_code audit_record_command(struct audit_case *command)
         return audit_recovery_apply(command);
     }
     if (audit_kind_begins(envelope->kind, "member.")) {
-        enum conclave_code code = record_keys(command);
-        return code == CONCLAVE_OK ? audit_recovery_check_keys(command) : code;
+        TRY(record_keys(command));
+        return audit_recovery_check_keys(command);
     }
     if (slice_is_text(envelope->kind, "delegation.set")) {
         return audit_delegations_set(&audit->polls.delegations, &audit->people,
@@ -211,8 +202,8 @@ enum conclave_code audit_record_command(struct audit_case *command)
     if (slice_is_text(envelope->kind, SIGNERS_KIND)) {
         return audit_record_link(audit, command->bytes, true);
     }
-    enum conclave_code code = audit_replaced_apply(&audit->links, envelope);
-    return code == CONCLAVE_OK ? audit_tracks_apply(&audit->tracks, envelope) : code;
+    TRY(audit_replaced_apply(&audit->links, envelope));
+    return audit_tracks_apply(&audit->tracks, envelope);
 }
 
 /* Handles an accepted command that is not a repeated copy. */
@@ -294,10 +285,9 @@ static enum conclave_code close_due(struct audit *audit, struct audit_moment mom
         return CONCLAVE_OK;
     }
     struct codec_error error = {.text = ""};
-    enum conclave_code code = poll->hidden != NULL
-                                  ? audit_hidden_close(audit, poll, false, &error)
-                                  : audit_polls_close_due(&audit->polls, moment, id);
-    return code != CONCLAVE_OK || poll->state == AUDIT_POLL_OPEN ? code : audit_settle(audit, poll);
+    TRY(poll->hidden != NULL ? audit_hidden_close(audit, poll, false, &error)
+                             : audit_polls_close_due(&audit->polls, moment, id));
+    return poll->state == AUDIT_POLL_OPEN ? CONCLAVE_OK : audit_settle(audit, poll);
 }
 
 static void note_lost_timers(struct audit_times *times, const struct parts *parts)
@@ -323,38 +313,37 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
         code = code == CONCLAVE_OK ? audit_part_end(audit) : code;
     }
     note_lost_timers(&audit->times, &audit->replay.parts);
-    if (code == CONCLAVE_OK && audit->constitution.file == NULL) {
-        code = audit_recovery_follow_all(audit);
+    TRY(code);
+    if (audit->constitution.file == NULL) {
+        TRY(audit_recovery_follow_all(audit));
     }
-    if (code == CONCLAVE_OK && audit->replay.follows_timers) {
+    if (audit->replay.follows_timers) {
         return audit->constitution.file != NULL ? audit_parts_of_timers(audit)
                                                 : audit_workflow_run_follow_timers(audit);
     }
     uint32_t timers = 0;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
+    for (uint32_t i = 0; i < entry->internal_count; i++) {
         if (!parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, i})) {
-            code = audit_workflow_run_timers(audit, entry->internal_commands[i], &timers);
+            TRY(audit_workflow_run_timers(audit, entry->internal_commands[i], &timers));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_entry *entry)
 {
-    enum conclave_code code = audit_record_requested(audit, entry->index, entry->command_count);
-    if (code == CONCLAVE_OK) {
-        code = audit_workflow_run_finish(audit);
+    TRY(audit_record_requested(audit, entry->index, entry->command_count));
+    TRY(audit_workflow_run_finish(audit));
+    if (audit->replay.events.bound) {
+        TRY(audit_compare_touched(audit));
     }
-    if (code == CONCLAVE_OK && audit->replay.events.bound) {
-        code = audit_compare_touched(audit);
+    if (audit->replay.follows_timers) {
+        TRY(audit_workflow_run_check_timers(audit));
+        TRY(audit_hidden_check_timers(audit));
     }
-    if (code == CONCLAVE_OK && audit->replay.follows_timers) {
-        code = audit_workflow_run_check_timers(audit);
-        code = code == CONCLAVE_OK ? audit_hidden_check_timers(audit) : code;
-    }
-    if (code == CONCLAVE_OK && audit->times.next_ms != audit->replay.time_ms) {
+    if (audit->times.next_ms != audit->replay.time_ms) {
         return audit_fault_at(audit, entry->index,
                               "log time by the entries' stamps is not the state's");
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -158,20 +158,13 @@ static enum conclave_code change(struct paged *heap, struct audit_person *person
         person->suspended = value_is(status, "suspended");
         person->historic = value_is(status, "historic");
     }
-    enum conclave_code code = set_model(heap, person, value_get(body, "model"));
-    if (code == CONCLAVE_OK) {
-        code = set_labels(heap, &person->classes, value_get(body, "classes"));
-    }
-    if (code == CONCLAVE_OK) {
-        code = set_labels(heap, &person->roles, value_get(body, "roles"));
-    }
-    if (code == CONCLAVE_OK) {
-        code = change_labels(heap, &person->classes, value_get(body, "add_classes"),
-                             value_get(body, "remove_classes"));
-    }
-    return code == CONCLAVE_OK ? change_labels(heap, &person->roles, value_get(body, "add_roles"),
-                                               value_get(body, "remove_roles"))
-                               : code;
+    TRY(set_model(heap, person, value_get(body, "model")));
+    TRY(set_labels(heap, &person->classes, value_get(body, "classes")));
+    TRY(set_labels(heap, &person->roles, value_get(body, "roles")));
+    TRY(change_labels(heap, &person->classes, value_get(body, "add_classes"),
+                      value_get(body, "remove_classes")));
+    return change_labels(heap, &person->roles, value_get(body, "add_roles"),
+                         value_get(body, "remove_roles"));
 }
 
 static enum conclave_code grow(struct audit_people *people)
@@ -192,13 +185,8 @@ static enum conclave_code grow(struct audit_people *people)
 /* Adds `person` to the register, which takes ownership. */
 static enum conclave_code insert(struct audit_people *people, struct audit_person *person)
 {
-    enum conclave_code code = grow(people);
-    if (code == CONCLAVE_OK) {
-        code = audit_index_put(&people->by_id, people->heap, person, slice_of_text(person->id));
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(grow(people));
+    TRY(audit_index_put(&people->by_id, people->heap, person, slice_of_text(person->id)));
     person->number = (uint32_t)people->count;
     people->all[people->count++] = person;
     return CONCLAVE_OK;
@@ -365,11 +353,9 @@ enum conclave_code audit_people_rotate(const struct audit_people *people,
 {
     ASSERT(person != NULL && signer != NULL && !signer->ended);
     size_t place = (size_t)(signer - person->keys);
-    enum conclave_code code = append_key(people->heap, person, value_bytes(value_get(body, "key")));
-    if (code == CONCLAVE_OK) {
-        person->keys[place].ended = true;
-    }
-    return code;
+    TRY(append_key(people->heap, person, value_bytes(value_get(body, "key"))));
+    person->keys[place].ended = true;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_people_add_key(const struct audit_people *people,

@@ -315,14 +315,12 @@ enum conclave_code audit_polls_counted(const struct audit_polls *polls,
 {
     ASSERT(poll->state != AUDIT_POLL_OPEN && question < poll->question_count);
     ASSERT(written->size == 0);
-    enum conclave_code code = audit_note_read(
-        polls->store, audit_note_key(AUDIT_SPACE_COUNT, poll->number, question), written);
-    if (code == CONCLAVE_OK) {
-        ASSERT(written->size > sizeof *figures);
-        memcpy(figures, written->data, sizeof *figures);
-        buffer_consume(written, sizeof *figures);
-    }
-    return code;
+    TRY(audit_note_read(polls->store, audit_note_key(AUDIT_SPACE_COUNT, poll->number, question),
+                        written));
+    ASSERT(written->size > sizeof *figures);
+    memcpy(figures, written->data, sizeof *figures);
+    buffer_consume(written, sizeof *figures);
+    return CONCLAVE_OK;
 }
 
 struct audit_closing audit_polls_closing(const struct audit_polls *polls,

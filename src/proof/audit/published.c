@@ -188,10 +188,8 @@ enum conclave_code audit_finish(struct audit *audit)
     if (audit->note_waits) {
         return audit_fault_at(audit, audit->founded_index, "%s", audit->no_note.text);
     }
-    enum conclave_code code = audit->proof_only ? audit_replayed_count(audit, &decided)
-                                                : CONCLAVE_OK;
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (audit->proof_only) {
+        TRY(audit_replayed_count(audit, &decided));
     }
     if (decided != audit->summary.decisions) {
         return audit_fault_at(
@@ -199,11 +197,11 @@ enum conclave_code audit_finish(struct audit *audit)
             (unsigned long long)decided, (unsigned long long)audit->summary.decisions);
     }
     if (!audit->proof_only) {
-        code = audit_check_people(audit);
-        code = code == CONCLAVE_OK ? audit_check_workflow(audit) : code;
+        TRY(audit_check_people(audit));
+        TRY(audit_check_workflow(audit));
     }
-    if (code == CONCLAVE_OK && audit->constitution.file != NULL) {
-        code = audit_compare_all(audit);
+    if (audit->constitution.file != NULL) {
+        TRY(audit_compare_all(audit));
     }
-    return code == CONCLAVE_OK ? audit_check_tree_end(audit) : code;
+    return audit_check_tree_end(audit);
 }

@@ -397,10 +397,9 @@ enum conclave_code audit_recovery_follow(struct audit *audit, const struct audit
 enum conclave_code audit_recovery_follow_all(struct audit *audit)
 {
     struct audit_events *events = &audit->replay.events;
-    enum conclave_code code = CONCLAVE_OK;
-    while (code == CONCLAVE_OK && events->taken < events->count &&
+    while (events->taken < events->count &&
            events->all[events->taken].type == AUDIT_EVENT_RECOVERY) {
-        code = audit_recovery_follow(audit, &events->all[events->taken++]);
+        TRY(audit_recovery_follow(audit, &events->all[events->taken++]));
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -115,10 +115,12 @@ enum conclave_code audit_replaced_settle(struct audit_links *links, struct audit
     } else if (links->rules < RULES_REPLACING || matter->imported) {
         proposal->accepted_by = NULL;
     }
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < proposal->replaces_count; i++) {
+    for (uint32_t i = 0; i < proposal->replaces_count; i++) {
         struct audit_proposal *old = find_or_add(links, proposal->replaces[i]);
-        code = old == NULL ? CONCLAVE_NO_MEMORY : settle_one(links, old, proposal, matter, passed);
+        if (old == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        TRY(settle_one(links, old, proposal, matter, passed));
     }
-    return code;
+    return CONCLAVE_OK;
 }

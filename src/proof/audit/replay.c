@@ -289,11 +289,8 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
     replay->workflows.taken = 0;
     replay->events.count = 0;
     replay->events.taken = 0;
-    enum conclave_code code = kv_digest_open(&digest, transaction, replay->digest);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = machine_apply(&digest.base, index, batch, &sink);
+    TRY(kv_digest_open(&digest, transaction, replay->digest));
+    enum conclave_code code = machine_apply(&digest.base, index, batch, &sink);
     code = code == CONCLAVE_OK ? replaying.failure : code;
     if (code == CONCLAVE_OK) {
         code = tree_append_finish(&replay->append, &digest.base);
@@ -311,21 +308,17 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
         replay->next_due_ms = code == CONCLAVE_OK ? replay->next_due_ms : UINT64_MAX;
         code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    if (code == CONCLAVE_OK) {
-        code = machine_state_version(transaction, &replay->state_version);
-    }
-    return code == CONCLAVE_OK ? machine_time(transaction, &replay->time_ms) : code;
+    TRY(code);
+    TRY(machine_state_version(transaction, &replay->state_version));
+    return machine_time(transaction, &replay->time_ms);
 }
 
 enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t index,
                                       struct slice batch)
 {
     struct kv_transaction *transaction;
-    enum conclave_code code = kv_begin(replay->kv, true, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = apply(replay, transaction, index, batch);
+    TRY(kv_begin(replay->kv, true, &transaction));
+    enum conclave_code code = apply(replay, transaction, index, batch);
     if (code != CONCLAVE_OK) {
         kv_abort(transaction);
         return audit_is_failure(code) || code == CONCLAVE_BAD_VERSION ? code : CONCLAVE_BAD_REQUEST;
@@ -337,11 +330,9 @@ enum conclave_code audit_replay_may_restore(const struct audit_replay *replay, s
                                             bool *may)
 {
     struct kv_transaction *transaction;
-    enum conclave_code code = kv_begin(replay->kv, false, &transaction);
-    if (code == CONCLAVE_OK) {
-        code = machine_may_restore(transaction, id, may);
-        kv_abort(transaction);
-    }
+    TRY(kv_begin(replay->kv, false, &transaction));
+    enum conclave_code code = machine_may_restore(transaction, id, may);
+    kv_abort(transaction);
     return code;
 }
 
@@ -352,11 +343,8 @@ enum conclave_code audit_replay_query(const struct audit_replay *replay, uint64_
     struct kv_transaction *transaction;
     struct codec_tree tree;
     struct codec_error error;
-    enum conclave_code code = codec_parse(&tree, params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = kv_begin(replay->kv, false, &transaction);
+    TRY(codec_parse(&tree, params));
+    enum conclave_code code = kv_begin(replay->kv, false, &transaction);
     if (code == CONCLAVE_OK) {
         code = machine_query(transaction, NULL, slice_of_text(method), &tree.root, index,
                              slice_of(replay->digest, sizeof replay->digest), answer, &error);

@@ -229,11 +229,9 @@ static enum conclave_code record_request(struct audit *audit, uint64_t index, st
 enum conclave_code audit_record_requested(struct audit *audit, uint64_t index, uint32_t position)
 {
     struct audit_opened *opened = &audit->replay.opened;
-    enum conclave_code code = CONCLAVE_OK;
-    while (code == CONCLAVE_OK && opened->taken < opened->count &&
-           opened->polls[opened->taken].position <= position) {
+    while (opened->taken < opened->count && opened->polls[opened->taken].position <= position) {
         const struct audit_opened_poll *poll = &opened->polls[opened->taken++];
-        code = record_request(audit, index, slice_of_text(poll->id));
+        TRY(record_request(audit, index, slice_of_text(poll->id)));
     }
-    return code;
+    return CONCLAVE_OK;
 }

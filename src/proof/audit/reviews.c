@@ -54,11 +54,9 @@ enum conclave_code audit_reviews_count(const struct audit *audit, struct audit_w
     run->reviews.revocations =
         audit->links.rules < AUDIT_RULES_CORRECTED ? 0 : audit->people.revocations;
     run->reviews.changed_ms = audit->times.now_ms;
-    enum conclave_code code = audit_notes_each(audit->replay.kv, AUDIT_SPACE_REVIEW,
-                                               run->reviews.round, count_note, &counting);
-    return code == CONCLAVE_OK && audit_review_has_conditions(run)
-               ? audit_review_roll_test(audit, run)
-               : code;
+    TRY(audit_notes_each(audit->replay.kv, AUDIT_SPACE_REVIEW, run->reviews.round, count_note,
+                         &counting));
+    return audit_review_has_conditions(run) ? audit_review_roll_test(audit, run) : CONCLAVE_OK;
 }
 
 enum conclave_code audit_reviews_refresh(const struct audit *audit, struct audit_workflow_run *run)
@@ -75,10 +73,10 @@ static enum conclave_code set_review(struct audit *audit, struct audit_authorshi
 {
     struct audit_workflow_run *run = &proposal->run;
     uint8_t before = VERDICT_NONE;
-    enum conclave_code code = audit_reviews_refresh(audit, run);
-    code = code == CONCLAVE_OK ? read_verdict(audit, run, member, &before) : code;
-    if (code != CONCLAVE_OK || (before == VERDICT_NONE && verdict == VERDICT_NONE)) {
-        return code;
+    TRY(audit_reviews_refresh(audit, run));
+    TRY(read_verdict(audit, run, member, &before));
+    if (before == VERDICT_NONE && verdict == VERDICT_NONE) {
+        return CONCLAVE_OK;
     }
     count(run, before, -1);
     count(run, verdict, 1);

@@ -173,9 +173,9 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
     if (senders == AUDIT_SENDERS_ROLL) {
         return CONCLAVE_OK; /* audit_polls_cast checks the roll */
     }
-    enum conclave_code code = audit_trustees_guard(&action);
-    if (code != CONCLAVE_OK || senders == AUDIT_SENDERS_TRUSTEES) {
-        return code; /* audit_hidden_trustee checks the poll's trustees */
+    TRY(audit_trustees_guard(&action));
+    if (senders == AUDIT_SENDERS_TRUSTEES) {
+        return CONCLAVE_OK; /* audit_hidden_trustee checks the poll's trustees */
     }
     if (senders == AUDIT_SENDERS_NAMED_KEY) {
         return CONCLAVE_OK; /* joining.c checks the key */

@@ -74,10 +74,8 @@ static enum conclave_code add(const struct audit_action *action)
             return audit_action_wrong(action, "it answers a comment on another subject");
         }
     }
-    enum conclave_code code = voter == NULL ? CONCLAVE_OK
-                                            : check_voted(action, subject.poll, value_bytes(voter));
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (voter != NULL) {
+        TRY(check_voted(action, subject.poll, value_bytes(voter)));
     }
     bool concerns = value_is(kind, "concern") && subject.identity == subject.proposal;
     const struct audit_comment comment = {
@@ -90,9 +88,9 @@ static enum conclave_code add(const struct audit_action *action)
         .earlier_concern = concerns ? subject.proposal->last_concern : 0,
     };
     count_concern(&comment, 1);
-    code = append(rights, &comment);
-    if (code != CONCLAVE_OK || !concerns) {
-        return code;
+    TRY(append(rights, &comment));
+    if (!concerns) {
+        return CONCLAVE_OK;
     }
     subject.proposal->last_concern = rights->comment_count;
     return audit_concern_raise(action, &rights->comments[rights->comment_count - 1]);

@@ -25,10 +25,8 @@ enum conclave_code audit_delegation_apply(const struct audit_action *action)
     if (poll != NULL && value_get(action->body, "category") != NULL) {
         return audit_action_wrong(action, "it was for a poll and for a category");
     }
-    enum conclave_code code = poll == NULL ? CONCLAVE_OK
-                                           : check_may_vote(action, value_bytes(poll));
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (poll != NULL) {
+        TRY(check_may_vote(action, value_bytes(poll)));
     }
     if (until_ms != 0 && until_ms <= action->time_ms) {
         return audit_action_wrong(action, "it had ended already");

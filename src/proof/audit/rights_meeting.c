@@ -163,10 +163,7 @@ static enum conclave_code apply_times(const struct audit_action *action,
     }
     int64_t old_day = audit_zone_local(&was.zone, at_ms) / AUDIT_DAY_MS;
     if (at_ms == 0) {
-        enum conclave_code code = continue_series(action, &was, series, &old_day);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(continue_series(action, &was, series, &old_day));
     } else if (action->origin != AUDIT_BY_FILE && !can_begin(action, at_ms)) {
         return audit_action_wrong(action, "it would have begun in the past, or too far ahead");
     } else {
@@ -213,8 +210,9 @@ static enum conclave_code call(const struct audit_action *action, struct slice i
         code = check_agenda(action);
     }
     audit_convening_change(action, was, &draft);
-    if (code != CONCLAVE_OK || was == NULL) {
-        return code == CONCLAVE_OK ? add(action->rights, &draft) : code;
+    TRY(code);
+    if (was == NULL) {
+        return add(action->rights, &draft);
     }
     draft.next = was->next;
     *was = draft;
@@ -225,18 +223,17 @@ enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,
                                         const msgpack_object *meetings)
 {
     struct audit_action action = *adoption;
-    enum conclave_code code = CONCLAVE_OK;
     action.origin = AUDIT_BY_FILE;
     for (struct audit_meeting *was = action.rights->first_meeting; was != NULL; was = was->next) {
         paged_enforce_limit(action.rights->heap);
         was->cancelled |= was->origin == AUDIT_BY_FILE && !is_over(&action, &was->series) &&
                           value_get(meetings, was->id) == NULL;
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_pairs(meetings); i++) {
+    for (uint32_t i = 0; i < value_pairs(meetings); i++) {
         action.body = value_at(meetings, i);
-        code = call(&action, value_key(meetings, i));
+        TRY(call(&action, value_key(meetings, i)));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Single occurrences --- */
@@ -337,14 +334,8 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
     struct audit_meeting changed = *meeting;
     changed.origin = only_agenda ? meeting->origin : action->origin;
     bool is_single = audit_action_is(action, "meeting.set-occurrence");
-    enum conclave_code code = is_single ? set_occurrence(action, &changed.series)
-                                        : apply_times(action, &changed.series);
-    if (code == CONCLAVE_OK) {
-        code = check_agenda(action);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(is_single ? set_occurrence(action, &changed.series) : apply_times(action, &changed.series));
+    TRY(check_agenda(action));
     if (!is_single) {
         audit_convening_change(action, meeting, &changed);
     }

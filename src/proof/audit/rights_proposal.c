@@ -144,13 +144,11 @@ static enum conclave_code add(struct audit_rights *rights, struct slice id, uint
 enum conclave_code audit_authorship_add_own(struct audit_rights *rights, struct slice id,
                                             struct audit_authorship **proposal)
 {
-    enum conclave_code code = add(rights, id, AUDIT_NO_AUTHOR, proposal);
-    if (code == CONCLAVE_OK) {
-        (*proposal)->revision = 1;
-        auth_sha256(slice_of("", 0), (*proposal)->text_sha256);
-        memcpy((*proposal)->sha256, (*proposal)->text_sha256, sizeof(*proposal)->sha256);
-    }
-    return code;
+    TRY(add(rights, id, AUDIT_NO_AUTHOR, proposal));
+    (*proposal)->revision = 1;
+    auth_sha256(slice_of("", 0), (*proposal)->text_sha256);
+    memcpy((*proposal)->sha256, (*proposal)->text_sha256, sizeof(*proposal)->sha256);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code submit(const struct audit_action *action)
@@ -164,8 +162,8 @@ static enum conclave_code submit(const struct audit_action *action)
         return audit_action_wrong(action, "the proposal has no valid id");
     }
     struct audit_authorship *proposal;
-    enum conclave_code code = add(rights, id, action->author->number, &proposal);
-    return code == CONCLAVE_OK ? note_text(action, proposal) : code;
+    TRY(add(rights, id, action->author->number, &proposal));
+    return note_text(action, proposal);
 }
 
 enum conclave_code audit_rights_mark_application(struct audit_rights *rights,
@@ -230,17 +228,16 @@ static enum conclave_code ask(const struct audit_action *action, struct slice id
 static enum conclave_code open_poll(const struct audit_action *action)
 {
     const msgpack_object *questions = value_get(action->body, "questions");
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(questions); i++) {
+    for (uint32_t i = 0; i < value_count(questions); i++) {
         const msgpack_object *question = value_item(questions, i);
         const msgpack_object *options = value_get(question, "options");
-        code = ask(action, value_bytes(value_get(question, "proposal")),
-                   value_get(question, "supersedes") != NULL);
-        for (uint32_t j = 0; code == CONCLAVE_OK && j < value_count(options); j++) {
-            code = ask(action, value_bytes(value_get(value_item(options, j), "proposal")), false);
+        TRY(ask(action, value_bytes(value_get(question, "proposal")),
+                value_get(question, "supersedes") != NULL));
+        for (uint32_t j = 0; j < value_count(options); j++) {
+            TRY(ask(action, value_bytes(value_get(value_item(options, j), "proposal")), false));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Transfers the proposal to the member in the field `to`. */

@@ -49,10 +49,8 @@ static enum conclave_code withhold(const struct audit_action *action)
 {
     struct audit_rights *rights = action->rights;
     const struct slice digests = value_bytes(value_get(action->body, "digests"));
-    enum conclave_code code = action->origin == AUDIT_BY_HAND ? check_not_restored(action, digests)
-                                                              : CONCLAVE_OK;
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (action->origin == AUDIT_BY_HAND) {
+        TRY(check_not_restored(action, digests));
     }
     if (rights->withholding_count == rights->withholding_capacity) {
         size_t capacity = rights->withholding_capacity == 0 ? 64 : 2 * rights->withholding_capacity;

@@ -116,16 +116,15 @@ static void list_voters(const struct audit_people *people, struct audit_poll *po
 
 static enum conclave_code write_chunks(struct kv *store, uint32_t roll, struct slice runs)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t from = 0, to = 0; code == CONCLAVE_OK && from < runs.size; from = to) {
+    for (size_t from = 0, to = 0; from < runs.size; from = to) {
         uint32_t chunk = run_at(runs, from).member / CHUNK_MEMBERS;
         while (to < runs.size && run_at(runs, to).member / CHUNK_MEMBERS == chunk) {
             to += sizeof(struct run);
         }
-        code = audit_note_write(store, audit_note_key(AUDIT_SPACE_ROLL, roll, chunk),
-                                slice_of(runs.data + from, to - from));
+        TRY(audit_note_write(store, audit_note_key(AUDIT_SPACE_ROLL, roll, chunk),
+                             slice_of(runs.data + from, to - from)));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Sets poll->roll to an equal roll that is stored already, or stores a new one. */
@@ -148,10 +147,8 @@ static enum conclave_code share_or_write(struct kv *store, struct audit_poll *po
         return code;
     }
     poll->roll = poll->number;
-    code = write_chunks(store, poll->roll, runs);
-    return code == CONCLAVE_OK
-               ? audit_note_write(store, key, slice_of(&poll->roll, sizeof poll->roll))
-               : code;
+    TRY(write_chunks(store, poll->roll, runs));
+    return audit_note_write(store, key, slice_of(&poll->roll, sizeof poll->roll));
 }
 
 enum conclave_code audit_roll_freeze(const struct audit_polls *polls, struct audit_poll *poll,
@@ -457,22 +454,16 @@ enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audi
     choose_questions(&loading, question, polls->sheet_bytes);
     sheet->roll.carried_in_quorum = poll->carried_in_quorum;
     sheet->roll.halvings = audit_poll_halvings(poll);
-    enum conclave_code code = allocate_sheet(&loading, polls);
-    if (code == CONCLAVE_OK) {
-        code = audit_notes_each(polls->store, AUDIT_SPACE_ROLL, poll->roll, load_chunk, &loading);
-    }
-    if (code == CONCLAVE_OK) {
-        code =
-            audit_notes_each(polls->store, AUDIT_SPACE_BALLOT, poll->number, load_ballot, &loading);
-    }
-    if (code == CONCLAVE_OK && sheet->standings != NULL) {
+    TRY(allocate_sheet(&loading, polls));
+    TRY(audit_notes_each(polls->store, AUDIT_SPACE_ROLL, poll->roll, load_chunk, &loading));
+    TRY(audit_notes_each(polls->store, AUDIT_SPACE_BALLOT, poll->number, load_ballot, &loading));
+    if (sheet->standings != NULL) {
         audit_measures_prepare(sheet, polls, poll);
     }
-    if (code == CONCLAVE_OK && poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED &&
-        poll->uncounted == NULL) {
+    if (poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED && poll->uncounted == NULL) {
         follow_delegations(sheet, polls, poll);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 void audit_sheet_close(struct audit_sheet *sheet)

@@ -275,10 +275,7 @@ enum conclave_code audit_policies_put(struct audit_policies *policies, const msg
     }
     struct audit_policy *policy = find(policies, id);
     if (policy == NULL) {
-        enum conclave_code code = grow(policies);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(grow(policies));
         policy = &policies->all[policies->count++];
         *policy = (struct audit_policy){0};
         memcpy(policy->id, id.data, id.size);
@@ -339,10 +336,7 @@ enum conclave_code audit_policies_upgrade(struct audit_policies *policies, uint6
         if (find(policies, slice_of_text(options_presets[i].id)) != NULL) {
             continue;
         }
-        enum conclave_code code = grow(policies);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(grow(policies));
         policies->all[policies->count++] = options_presets[i];
     }
     return CONCLAVE_OK;

@@ -24,9 +24,9 @@ static enum conclave_code trust_chair(struct audit *audit, struct audit_signers 
                                       const struct signers_link *link, bool now)
 {
     struct audit_person *chair;
-    enum conclave_code code = audit_member(audit, slice_of_text(link->chair), &chair);
-    if (code != CONCLAVE_OK || chair == NULL) {
-        return code;
+    TRY(audit_member(audit, slice_of_text(link->chair), &chair));
+    if (chair == NULL) {
+        return CONCLAVE_OK;
     }
     const struct audit_key *key =
         audit_people_signer(chair, link->envelope, link->signature.data, !now);

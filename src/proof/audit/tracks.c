@@ -334,11 +334,9 @@ enum conclave_code audit_tracks_ask(const struct audit_tracks *tracks,
         return CONCLAVE_OK;
     }
     struct codec_tree tree;
-    enum conclave_code code = codec_parse(&tree, track->versions[place]);
-    if (code == CONCLAVE_OK) {
-        const msgpack_object *body = value_item(&tree.root, BODY_PLACE);
-        *asked = has_vote(value_get(body, "track"), poll);
-        codec_tree_close(&tree);
-    }
-    return code;
+    TRY(codec_parse(&tree, track->versions[place]));
+    const msgpack_object *body = value_item(&tree.root, BODY_PLACE);
+    *asked = has_vote(value_get(body, "track"), poll);
+    codec_tree_close(&tree);
+    return CONCLAVE_OK;
 }

@@ -77,11 +77,8 @@ enum conclave_code audit_trustees_announced(struct audit_people *people,
     if (node->has_trustee && audit_people_find(people, slice_of_text(id)) == NULL &&
         node->trustees_added < LIMIT_NODE_TRUSTEES && people->count < LIMIT_MEMBERS) {
         struct audit_person *trustee;
-        enum conclave_code code = audit_people_admit_as(
-            people, slice_of_text(id), NULL, slice_of(node->trustee, AUDIT_KEY_BYTES), &trustee);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(audit_people_admit_as(people, slice_of_text(id), NULL,
+                                  slice_of(node->trustee, AUDIT_KEY_BYTES), &trustee));
         node->trustees_added++;
         trustee->active = false;
         trustee->run_by = node->admitted_by != NULL ? node->admitted_by : people->all[0];

@@ -128,11 +128,9 @@ enum conclave_code audit_record_submit(struct audit *audit, const struct audit_p
          value_bytes(value_get(envelope->body, "category")).size == 0)) {
         return CONCLAVE_OK; /* the proposal is on the track `direct` */
     }
-    enum conclave_code code =
-        find_track(audit, value_bytes(value_get(envelope->body, "id")), &track);
-    return code == CONCLAVE_OK && track.admits
-               ? audit_rights_mark_application(&audit->rights, author, envelope, error)
-               : code;
+    TRY(find_track(audit, value_bytes(value_get(envelope->body, "id")), &track));
+    return track.admits ? audit_rights_mark_application(&audit->rights, author, envelope, error)
+                        : CONCLAVE_OK;
 }
 
 static enum conclave_code check_proposal(struct audit *audit,
@@ -172,11 +170,12 @@ static enum conclave_code check_proposal(struct audit *audit,
 
 enum conclave_code audit_check_workflow(struct audit *audit)
 {
-    enum conclave_code code = CONCLAVE_OK;
     const struct audit_authorship *proposal = audit->rights.first_proposal;
-    while (code == CONCLAVE_OK && proposal != NULL) {
-        code = proposal->run.followed ? CONCLAVE_OK : check_proposal(audit, proposal);
+    while (proposal != NULL) {
+        if (!proposal->run.followed) {
+            TRY(check_proposal(audit, proposal));
+        }
         proposal = proposal->next;
     }
-    return code;
+    return CONCLAVE_OK;
 }

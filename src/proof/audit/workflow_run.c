@@ -47,14 +47,10 @@ static enum conclave_code begin_step(struct audit *audit, struct audit_authorshi
 {
     struct audit_workflow_run *run = &proposal->run;
     struct audit_track_steps track;
-    enum conclave_code code = run->state == AUDIT_RUN_NONE ? find_track(audit, proposal)
-                                                           : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        code = audit_tracks_steps(&audit->tracks, slice_of_text(run->track), run->version, &track);
+    if (run->state == AUDIT_RUN_NONE) {
+        TRY(find_track(audit, proposal));
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_tracks_steps(&audit->tracks, slice_of_text(run->track), run->version, &track));
     uint32_t place = audit_steps_named(&track, report->step);
     if (place == track.count) {
         return fault(audit, proposal, "was followed by one that its track does not have");
@@ -67,7 +63,7 @@ static enum conclave_code begin_step(struct audit *audit, struct audit_authorshi
     const struct audit_reviews kept = run->reviews;
     bool keeps = revised && place == run->place && run->state != AUDIT_RUN_NONE &&
                  track.all[place].keeps_reviews;
-    code = audit_run_begin(audit, proposal, &track, place);
+    enum conclave_code code = audit_run_begin(audit, proposal, &track, place);
     run->reviews = keeps ? kept : run->reviews;
     return code;
 }
@@ -107,10 +103,8 @@ static enum conclave_code refute(struct audit *audit)
                               workflows->steps[workflows->taken].proposal);
     }
     const char *obstacle;
-    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
-    return code != CONCLAVE_OK
-               ? code
-               : fault(audit, proposal, obstacle == NULL ? "ended without a reason" : obstacle);
+    TRY(audit_run_find_obstacle(audit, proposal, &obstacle));
+    return fault(audit, proposal, obstacle == NULL ? "ended without a reason" : obstacle);
 }
 
 /* Consumes the next reported step change, which must say that the proposal's step ended as
@@ -222,9 +216,9 @@ static enum conclave_code run_timer(struct audit *audit, struct audit_authorship
     const struct audit_step *step = &run->step;
     uint64_t now_ms = audit->times.now_ms;
     const char *obstacle;
-    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
-    if (code != CONCLAVE_OK || (step->kind == AUDIT_STEP_DISCUSSION && obstacle == NULL)) {
-        return code == CONCLAVE_OK ? expect(audit, proposal, "done") : code;
+    TRY(audit_run_find_obstacle(audit, proposal, &obstacle));
+    if (step->kind == AUDIT_STEP_DISCUSSION && obstacle == NULL) {
+        return expect(audit, proposal, "done");
     }
     if (run->report_ms != 0 && now_ms > run->report_ms) {
         uint64_t missed = (now_ms - run->report_ms) / step->report_ms;
@@ -241,29 +235,26 @@ static enum conclave_code run_timer(struct audit *audit, struct audit_authorship
 static enum conclave_code run_timers(struct audit *audit, uint64_t most, uint32_t *timers)
 {
     struct deadlines *deadlines = &audit->rights.deadlines;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint64_t i = 0; code == CONCLAVE_OK && i < most; i++) {
+    for (uint64_t i = 0; i < most; i++) {
         struct deadline *due = deadlines_before(deadlines, audit->times.now_ms);
         if (due == NULL) {
             break;
         }
         deadlines_set(deadlines, due, DEADLINE_NEVER);
         if (!parts_is_aside(&audit->replay.parts, (struct part){PART_TIMER, (*timers)++})) {
-            code = run_timer(audit, due->owner);
+            TRY(run_timer(audit, due->owner));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_workflow_run_timers(struct audit *audit, struct slice internal_command,
                                              uint32_t *timers)
 {
     struct codec_tree tree;
-    enum conclave_code code = codec_parse(&tree, internal_command);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_parse(&tree, internal_command));
     uint64_t most = value_u64(value_item(&tree.root, 1), 0);
+    enum conclave_code code = CONCLAVE_OK;
     if (value_u64(value_item(&tree.root, 0), 0) == TIMERS && value_count(&tree.root) == 2 &&
         most <= TIMERS_MAX) {
         code = run_timers(audit, most, timers);
@@ -289,21 +280,19 @@ static enum conclave_code follow_timer(struct audit *audit)
                    : fault(audit, proposal, "was late before its deadline");
     }
     const char *obstacle;
-    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
+    TRY(audit_run_find_obstacle(audit, proposal, &obstacle));
     bool ends = obstacle == NULL && strcmp(report->end, "done") == 0 &&
                 proposal->run.step.kind != AUDIT_STEP_WORK;
-    return code != CONCLAVE_OK ? code : ends ? follow(audit, proposal) : refute(audit);
+    return ends ? follow(audit, proposal) : refute(audit);
 }
 
 enum conclave_code audit_workflow_run_follow_timers(struct audit *audit)
 {
     const struct audit_workflows *workflows = &audit->replay.workflows;
-    enum conclave_code code = CONCLAVE_OK;
-    while (code == CONCLAVE_OK && workflows->taken < workflows->count &&
-           workflows->steps[workflows->taken].by_timer) {
-        code = follow_timer(audit);
+    while (workflows->taken < workflows->count && workflows->steps[workflows->taken].by_timer) {
+        TRY(follow_timer(audit));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_workflow_run_check_timers(struct audit *audit)
@@ -331,11 +320,10 @@ enum conclave_code audit_workflow_run_revise(struct audit *audit, struct audit_a
     if (run->state == AUDIT_RUN_NONE) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        audit_tracks_steps(&audit->tracks, slice_of_text(run->track), run->version, &track);
-    code = code == CONCLAVE_OK ? audit_run_revise(audit, proposal, &track, &goes_back) : code;
-    if (code != CONCLAVE_OK || !goes_back) {
-        return code;
+    TRY(audit_tracks_steps(&audit->tracks, slice_of_text(run->track), run->version, &track));
+    TRY(audit_run_revise(audit, proposal, &track, &goes_back));
+    if (!goes_back) {
+        return CONCLAVE_OK;
     }
     const char *first = track.all[audit_run_first_to_repeat(run, &track)].name;
     bool went_back = workflows->taken < workflows->count &&
@@ -404,10 +392,10 @@ static enum conclave_code check_stays(struct audit *audit, struct audit_authorsh
         return fault(audit, proposal, "should have ended here as \"returned\"");
     }
     const char *obstacle;
-    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
-    return code == CONCLAVE_OK && obstacle == NULL && audit_run_can_finish(&proposal->run, kind)
+    TRY(audit_run_find_obstacle(audit, proposal, &obstacle));
+    return obstacle == NULL && audit_run_can_finish(&proposal->run, kind)
                ? fault(audit, proposal, "should have ended here as \"done\"")
-               : code;
+               : CONCLAVE_OK;
 }
 
 enum conclave_code audit_workflow_run_command(struct audit *audit, struct slice kind,
@@ -426,25 +414,20 @@ enum conclave_code audit_workflow_run_command(struct audit *audit, struct slice 
             audit_authorship_find(&audit->rights, slice_of_text(next->proposal));
         ASSERT(proposal != NULL); /* its submission was accepted */
         const char *obstacle;
-        enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
-        if (code == CONCLAVE_OK) {
-            const char *objection = object_to(audit, proposal, next->end, kind, obstacle);
-            code = objection == NULL ? follow(audit, proposal) : fault(audit, proposal, objection);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(audit_run_find_obstacle(audit, proposal, &obstacle));
+        const char *objection = object_to(audit, proposal, next->end, kind, obstacle);
+        TRY(objection == NULL ? follow(audit, proposal) : fault(audit, proposal, objection));
     }
-    enum conclave_code code = check_stays(audit, relieved, kind, first);
+    TRY(check_stays(audit, relieved, kind, first));
     const struct audit_matter *option = decision == NULL ? NULL : decision->next_option;
-    for (; code == CONCLAVE_OK && option != NULL; option = option->next_option) {
+    for (; option != NULL; option = option->next_option) {
         if (option->passed) {
-            code = check_stays(
-                audit, audit_authorship_find(&audit->rights, slice_of_text(option->proposal)), kind,
-                first);
+            TRY(check_stays(audit,
+                            audit_authorship_find(&audit->rights, slice_of_text(option->proposal)),
+                            kind, first));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_workflow_run_finish(struct audit *audit)

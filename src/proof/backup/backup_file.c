@@ -80,10 +80,10 @@ enum conclave_code backup_file_seal(FILE *file)
     char line[BACKUP_CHECKSUM_LINE_BYTES];
     struct backup_hash hash;
     off_t size = fflush(file) == 0 ? ftello(file) : -1;
-    enum conclave_code code = size < 0 ? CONCLAVE_IO : hash_file(&hash, file, (uint64_t)size, line);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (size < 0) {
+        return CONCLAVE_IO;
     }
+    TRY(hash_file(&hash, file, (uint64_t)size, line));
     bool written = fseeko(file, 0, SEEK_END) == 0 && fputs(line, file) >= 0 && fflush(file) == 0 &&
                    portable_sync(fileno(file));
     return written ? CONCLAVE_OK : CONCLAVE_IO;
@@ -149,23 +149,14 @@ static enum conclave_code check_file(FILE *file, const char *schema, uint8_t *sh
     char expected[BACKUP_CHECKSUM_LINE_BYTES];
     uint64_t before;
     struct backup_hash hash;
-    enum conclave_code code = find_last_line(file, &before, found);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_last_line(file, &before, found));
     if (strncmp(found, checksum_head, sizeof checksum_head - 1) != 0) {
-        code = check_head(file, schema, error);
-        if (code == CONCLAVE_OK) {
-            codec_error_set(error, "the backup was cut off, or its end is damaged: its last line "
-                                   "is no checksum");
-            code = CONCLAVE_NOT_PROVEN;
-        }
-        return code;
+        TRY(check_head(file, schema, error));
+        codec_error_set(error, "the backup was cut off, or its end is damaged: its last line "
+                               "is no checksum");
+        return CONCLAVE_NOT_PROVEN;
     }
-    code = hash_file(&hash, file, before, expected);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(hash_file(&hash, file, before, expected));
     if (strcmp(found, expected) != 0) {
         codec_error_set(error, "the backup is damaged: its bytes do not have the checksum that its "
                                "last line has");

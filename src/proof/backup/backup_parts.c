@@ -187,15 +187,12 @@ static enum conclave_code refuse_next(const struct backup_parts *parts, const ch
                                       struct codec_error *error)
 {
     unsigned number = parts->count + 1;
-    enum conclave_code code = backup_parts_check(parts, number, error);
-    if (code == CONCLAVE_OK && parts->count > 0) {
-        code = backup_parts_check(parts, parts->count, error);
+    TRY(backup_parts_check(parts, number, error));
+    if (parts->count > 0) {
+        TRY(backup_parts_check(parts, parts->count, error));
     }
-    if (code == CONCLAVE_OK) {
-        codec_error_set(error, "part " BACKUP_PART_NAME " %s", number, misfit);
-        code = CONCLAVE_NOT_PROVEN;
-    }
-    return code;
+    codec_error_set(error, "part " BACKUP_PART_NAME " %s", number, misfit);
+    return CONCLAVE_NOT_PROVEN;
 }
 
 static void add_part(struct backup_parts *parts, const struct edges *next)
@@ -243,11 +240,10 @@ static enum conclave_code load_next(struct backup_parts *parts, struct codec_err
 static enum conclave_code load_up_to(struct backup_parts *parts, unsigned last,
                                      struct codec_error *error)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    while (code == CONCLAVE_OK && parts->count < last) {
-        code = load_next(parts, error);
+    while (parts->count < last) {
+        TRY(load_next(parts, error));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code begin(struct backup_parts *parts, struct slice directory,
@@ -274,10 +270,7 @@ static enum conclave_code load_directory(struct backup_parts *parts, const char 
     char path[PATH_MAX];
     char name[NAME_BYTES];
     unsigned highest;
-    enum conclave_code code = begin(parts, slice_of_text(directory), error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(begin(parts, slice_of_text(directory), error));
     latest_path(parts, path);
     bool has_latest = read_start(path, name, sizeof name);
     if ((!has_latest && errno != ENOENT) || !find_highest(directory, &highest)) {
@@ -305,20 +298,20 @@ static enum conclave_code open_directory(struct backup_parts *parts, const char 
                                          struct codec_error *error)
 {
     unsigned latest = 0;
-    enum conclave_code code = load_directory(parts, directory, &latest, error);
-    if (code == CONCLAVE_OK && parts->count == 0) {
+    TRY(load_directory(parts, directory, &latest, error));
+    if (parts->count == 0) {
         codec_error_set(error, "this is no backup: the directory has no part " BACKUP_PART_NAME,
                         1u);
         return CONCLAVE_BAD_REQUEST;
     }
-    if (code == CONCLAVE_OK && latest == 0) {
+    if (latest == 0) {
         codec_error_set(error,
                         "its file \"" BACKUP_PARTS_LATEST
                         "\" is missing, so parts after " BACKUP_PART_NAME " may be missing, too",
                         parts->count);
         return CONCLAVE_NOT_PROVEN;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code backup_parts_open(struct backup_parts *parts, const char *path,
@@ -331,15 +324,15 @@ enum conclave_code backup_parts_open(struct backup_parts *parts, const char *pat
     }
     const char *slash = strrchr(path, '/');
     unsigned number = number_of(slash == NULL ? path : slash + 1);
-    enum conclave_code code = begin(
-        parts, slash == NULL ? slice_of_text(".") : slice_of(path, (size_t)(slash - path)), error);
-    if (code == CONCLAVE_OK && number == 0) {
+    TRY(begin(parts, slash == NULL ? slice_of_text(".") : slice_of(path, (size_t)(slash - path)),
+              error));
+    if (number == 0) {
         codec_error_set(error,
                         "this is a part of an incremental backup: it needs its own name, such "
                         "as 000002.backup, and the parts before it in the same directory");
         return CONCLAVE_BAD_REQUEST;
     }
-    return code == CONCLAVE_OK ? load_up_to(parts, number, error) : code;
+    return load_up_to(parts, number, error);
 }
 
 void backup_parts_close(struct backup_parts *parts)

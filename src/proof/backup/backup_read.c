@@ -126,10 +126,7 @@ static enum conclave_code read_entry(struct reading *reading, const json_t *line
         return bad_line(reading, "this is no entry");
     }
     entry.type = (enum backup_entry_type)type;
-    enum conclave_code code = read_bytes(reading, commands, internal_commands);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(read_bytes(reading, commands, internal_commands));
     for (size_t i = 0; i < json_array_size(closes); i++) {
         const char *poll = json_string_value(json_array_get(closes, i));
         reading->closes[i] = slice_of_text(poll == NULL ? "" : poll);
@@ -209,17 +206,15 @@ enum conclave_code backup_read(const char *path, const uint8_t sha256[BACKUP_SHA
     /* The directory may have got further parts since the restore command with this checksum was
      * signed. So find the part that has the checksum. */
     path = backup_parts_find(path, sha256, part) ? part : path;
-    enum conclave_code code = backup_source_check(path, found, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(backup_source_check(path, found, error));
     if (memcmp(found, sha256, sizeof found) != 0) {
         codec_error_set(error, "this is another backup than the one that was signed for: it has "
                                "another checksum");
         return CONCLAVE_NOT_PROVEN;
     }
     struct reading *reading = memory_allocate_zeroed(1, sizeof *reading);
-    code = reading == NULL ? CONCLAVE_NO_MEMORY : backup_source_open(&source, path);
+    enum conclave_code code = reading == NULL ? CONCLAVE_NO_MEMORY
+                                              : backup_source_open(&source, path);
     if (code != CONCLAVE_OK) {
         codec_error_set(error, "it cannot be read: %.160s",
                         reading == NULL ? "out of memory" : source.error.text);

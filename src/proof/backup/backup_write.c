@@ -133,12 +133,10 @@ enum conclave_code backup_write_map(FILE *file, const char *name, const msgpack_
 enum conclave_code backup_write_line(FILE *file, const char *name, struct slice packed)
 {
     struct codec_tree tree;
-    enum conclave_code code = codec_parse(&tree, packed);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = tree.root.type == MSGPACK_OBJECT_MAP ? backup_write_map(file, name, &tree.root)
-                                                : CONCLAVE_BAD_REQUEST;
+    TRY(codec_parse(&tree, packed));
+    enum conclave_code code = tree.root.type == MSGPACK_OBJECT_MAP
+                                  ? backup_write_map(file, name, &tree.root)
+                                  : CONCLAVE_BAD_REQUEST;
     codec_tree_close(&tree);
     return code;
 }

@@ -126,12 +126,8 @@ static const char *const stage_kinds[] = {"trustee.join", "trustee.deal", "trust
 /* The state machine has checked the words in the trustee's own replay. */
 static enum conclave_code read_attempt(const struct trustee_turn *turn, struct attempt *attempt)
 {
-    enum conclave_code code = ask(turn->state,
-                                  (struct query){"poll.ceremony", "id", turn->task->poll, NULL, 0},
-                                  &attempt->reply);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(ask(turn->state, (struct query){"poll.ceremony", "id", turn->task->poll, NULL, 0},
+            &attempt->reply));
     const msgpack_object *answer = &attempt->reply.tree.root;
     const msgpack_object *seats = value_get(answer, "seats");
     bool valid = value_u64(value_get(answer, "attempt"), 0) == turn->task->attempt &&
@@ -393,9 +389,9 @@ static enum conclave_code count(struct trustee_turn *turn, const struct attempt 
     if (!counting->has_box) {
         return add_ballots(turn);
     }
-    enum conclave_code code = add_step(turn, &added);
-    if (code != CONCLAVE_OK || added) {
-        return code;
+    TRY(add_step(turn, &added));
+    if (added) {
+        return CONCLAVE_OK;
     }
     struct secret_step step = secret_count_due(counting->count, attempt->seat);
     if (step.kind == SECRET_STEP_NONE) {
@@ -406,9 +402,9 @@ static enum conclave_code count(struct trustee_turn *turn, const struct attempt 
         turn->outcome =
             TRUSTEE_REFUSES; /* two counts would show the ballots in which they differ */
     } else {
-        code = make_step(turn, attempt, step);
+        TRY(make_step(turn, attempt, step));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Turns --- */

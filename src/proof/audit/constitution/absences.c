@@ -95,9 +95,9 @@ enum conclave_code audit_absences_follow(struct audit *audit, const struct audit
                            "enough votes for long enough",
                            event->member, event->subject);
     }
-    enum conclave_code code = audit_group_pause(groups, group, person);
+    TRY(audit_group_pause(groups, group, person));
     const struct audit_notice notice = {.kind = "absence", .by = person->id};
-    return code == CONCLAVE_OK ? audit_expect_notice(audit, notice) : code;
+    return audit_expect_notice(audit, notice);
 }
 
 enum conclave_code audit_absences_check(struct audit *audit)

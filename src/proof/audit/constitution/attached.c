@@ -376,12 +376,11 @@ enum conclave_code audit_attached_check_progress(struct audit *audit,
                            "proposal \"%s\" should have been withdrawn or returned", left->id);
     }
     const char *obstacle = "";
-    enum conclave_code code = CONCLAVE_OK;
     if (is_at(debated, AUDIT_STEP_DISCUSSION) && find(audit, debated, may_be_pending) == NULL) {
-        code = audit_run_find_obstacle(audit, debated, &obstacle);
+        TRY(audit_run_find_obstacle(audit, debated, &obstacle));
     }
-    return code != CONCLAVE_OK || (obstacle != NULL && !audit_attached_is_released(debated))
-               ? code
+    return obstacle != NULL && !audit_attached_is_released(debated)
+               ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_PROGRESS,
                              "the discussion of proposal \"%s\" waits for nothing", debated->id);
 }

@@ -112,14 +112,14 @@ enum conclave_code audit_caps_affiliate(struct audit_case *command)
                            command->author->id, person->id);
     }
     audit_touch(audit, person);
-    enum conclave_code code = audit_affiliation_declare(
-        &audit->people, person, value_bytes(value_get(body, "affiliation")),
-        corrects ? now_ms + LIMIT_CORRECTION_MS : 0);
-    for (struct audit_group *group = audit->constitution.groups.first;
-         code == CONCLAVE_OK && group != NULL; group = group->next) {
+    TRY(audit_affiliation_declare(&audit->people, person,
+                                  value_bytes(value_get(body, "affiliation")),
+                                  corrects ? now_ms + LIMIT_CORRECTION_MS : 0));
+    for (struct audit_group *group = audit->constitution.groups.first; group != NULL;
+         group = group->next) {
         if (group->in_force && audit_group_has_place(group, person)) {
-            code = audit_cap_follow(audit, group);
+            TRY(audit_cap_follow(audit, group));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -76,8 +76,8 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
                            SHOWN(command->envelope->kind), proposal->id);
     }
     if (is(command, "proposal.submit") || is(command, "proposal.revise")) {
-        enum conclave_code code = audit_replaced_apply(&audit->links, command->envelope);
-        return code == CONCLAVE_OK ? audit_place_revision(command, proposal) : code;
+        TRY(audit_replaced_apply(&audit->links, command->envelope));
+        return audit_place_revision(command, proposal);
     }
     if (is(command, "proposal.withdraw")) {
         if (proposal->run.state != AUDIT_RUN_NONE) {
@@ -90,13 +90,13 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
     }
     /* The review of a qualified option only sponsors it. */
     bool reviews = is(command, "proposal.review");
-    enum conclave_code code = reviews ? audit_option_review(command, proposal) : CONCLAVE_OK;
-    if (code == CONCLAVE_OK && !(reviews && audit_attached_is_qualified(proposal))) {
-        code = conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS);
+    if (reviews) {
+        TRY(audit_option_review(command, proposal));
     }
-    return code == CONCLAVE_OK && is(command, "proposal.transfer")
-               ? check_transfer(command, proposal)
-               : code;
+    if (!(reviews && audit_attached_is_qualified(proposal))) {
+        TRY(conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS));
+    }
+    return is(command, "proposal.transfer") ? check_transfer(command, proposal) : CONCLAVE_OK;
 }
 
 /* --- All commands --- */
@@ -151,10 +151,9 @@ static enum conclave_code follow_up(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const struct audit_authorship *managed = audit->rights.managed;
-    enum conclave_code code =
-        audit_steps_relieve(audit, audit->rights.relieved, command->envelope->kind);
-    if (code != CONCLAVE_OK || managed == NULL) {
-        return code;
+    TRY(audit_steps_relieve(audit, audit->rights.relieved, command->envelope->kind));
+    if (managed == NULL) {
+        return CONCLAVE_OK;
     }
     return audit_expect_notice(audit, (struct audit_notice){.kind = "manager",
                                                             .by = command->author->id,

@@ -230,16 +230,17 @@ enum conclave_code audit_compare_touched(struct audit *audit)
         code = compare_person(audit, person);
     }
     audit_convening_touch(audit);
-    while (code == CONCLAVE_OK && constitution->first_touched_proposal != NULL) {
+    TRY(code);
+    while (constitution->first_touched_proposal != NULL) {
         struct audit_authorship *proposal = constitution->first_touched_proposal;
         constitution->first_touched_proposal = proposal->next_touched;
         proposal->touched = false;
-        code = compare_proposal(audit, proposal);
-        code = code == CONCLAVE_OK ? audit_attached_check_progress(audit, proposal) : code;
+        TRY(compare_proposal(audit, proposal));
+        TRY(audit_attached_check_progress(audit, proposal));
     }
-    code = code == CONCLAVE_OK ? audit_absences_check(audit) : code;
-    code = code == CONCLAVE_OK ? check_terms(audit) : code;
-    return code == CONCLAVE_OK ? audit_elections_check_timers(audit) : code;
+    TRY(audit_absences_check(audit));
+    TRY(check_terms(audit));
+    return audit_elections_check_timers(audit);
 }
 
 static enum conclave_code compare_file(struct audit *audit)
@@ -264,10 +265,10 @@ static enum conclave_code compare_file(struct audit *audit)
 enum conclave_code audit_compare_all(struct audit *audit)
 {
     const struct audit_authorship *proposal = audit->rights.first_proposal;
-    enum conclave_code code = compare_file(audit);
-    for (; code == CONCLAVE_OK && proposal != NULL; proposal = proposal->next) {
+    TRY(compare_file(audit));
+    for (; proposal != NULL; proposal = proposal->next) {
         paged_enforce_limit(audit->people.heap);
-        code = compare_proposal(audit, proposal);
+        TRY(compare_proposal(audit, proposal));
     }
-    return code;
+    return CONCLAVE_OK;
 }

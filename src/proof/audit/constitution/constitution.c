@@ -181,15 +181,13 @@ void audit_part_begin(struct audit *audit, enum part_kind kind, uint32_t number)
 static enum conclave_code enact_all(struct audit *audit, bool *enacted)
 {
     const struct audit_event *event;
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t at = audit->replay.events.taken;
-         code == CONCLAVE_OK && (event = event_at(audit, at)) != NULL; at++) {
+    for (size_t at = audit->replay.events.taken; (event = event_at(audit, at)) != NULL; at++) {
         if (event->type == AUDIT_EVENT_ENACTED) {
             *enacted = true;
-            code = audit_enact(audit, event);
+            TRY(audit_enact(audit, event));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_part_end(struct audit *audit)
@@ -202,35 +200,33 @@ enum conclave_code audit_part_end(struct audit *audit)
     if (constitution->file == NULL) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = enact_all(audit, &enacted);
+    TRY(enact_all(audit, &enacted));
     /* The event of a closing comes after those of its consequences, which it explains. */
-    if (code == CONCLAVE_OK && (event = audit_part_find(audit, AUDIT_EVENT_CLOSED, NULL)) != NULL) {
-        code = follow_closing(audit, event);
+    if ((event = audit_part_find(audit, AUDIT_EVENT_CLOSED, NULL)) != NULL) {
+        TRY(follow_closing(audit, event));
     }
-    while (code == CONCLAVE_OK && (event = event_at(audit, events->taken)) != NULL) {
+    while ((event = event_at(audit, events->taken)) != NULL) {
         events->taken++;
-        code = follow(audit, event, constitution->part.kind == PART_TIMER && !enacted);
+        TRY(follow(audit, event, constitution->part.kind == PART_TIMER && !enacted));
     }
-    if (code == CONCLAVE_OK && constitution->adoptions > 0) {
+    if (constitution->adoptions > 0) {
         return audit_break(audit, AUDIT_INVARIANT_EFFECTS,
                            "version %u of the constitution did not come into force",
                            constitution->file->version);
     }
-    code = code == CONCLAVE_OK ? audit_steps_finish(audit) : code;
-    return code == CONCLAVE_OK ? check_notices(audit, first) : code;
+    TRY(audit_steps_finish(audit));
+    return check_notices(audit, first);
 }
 
 enum conclave_code audit_parts_of_timers(struct audit *audit)
 {
     const struct audit_events *events = &audit->replay.events;
-    enum conclave_code code = CONCLAVE_OK;
-    while (code == CONCLAVE_OK && events->taken < events->count &&
-           events->all[events->taken].part.kind != PART_COMMAND) {
+    while (events->taken < events->count && events->all[events->taken].part.kind != PART_COMMAND) {
         struct part part = events->all[events->taken].part;
         audit_part_begin(audit, part.kind, part.number);
-        code = audit_part_end(audit);
+        TRY(audit_part_end(audit));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* --- Adopting a file --- */
@@ -278,25 +274,16 @@ enum conclave_code audit_constitution_apply(struct audit_case *command)
     const msgpack_object *body = command->envelope->body;
     const struct audit_action action = audit_case_action(command);
     struct audit_file *file;
-    enum conclave_code code = audit_file_read(audit->people.heap, value_get(body, "file"), &file);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_file_read(audit->people.heap, value_get(body, "file"), &file));
     put_in_force(command, file);
     audit_joining_set(&audit->people, NULL, file->map);
-    code = check_file(audit, file, value_bytes(value_get(body, "replaces")));
-    if (code == CONCLAVE_OK) {
-        code = audit_trustees_name(&action, &audit->people, &audit->nodes, file->map);
-    }
-    if (code == CONCLAVE_OK) {
-        code = audit_holders_adopt(audit, file->earlier);
-    }
-    if (code == CONCLAVE_OK) {
-        code = audit_meetings_adopt(&action, value_get(file->map, "meetings"));
-    }
+    TRY(check_file(audit, file, value_bytes(value_get(body, "replaces"))));
+    TRY(audit_trustees_name(&action, &audit->people, &audit->nodes, file->map));
+    TRY(audit_holders_adopt(audit, file->earlier));
+    TRY(audit_meetings_adopt(&action, value_get(file->map, "meetings")));
     const struct audit_notice notice = {
         .kind = "constitution", .by = file->by, .proposal = file->proposal};
-    return code == CONCLAVE_OK ? audit_expect_notice(audit, notice) : code;
+    return audit_expect_notice(audit, notice);
 }
 
 enum conclave_code audit_constitution_restored(struct audit *audit, const struct audit_person *by)

@@ -107,10 +107,7 @@ static void move_inside(struct room *room, msgpack_object *value)
 enum conclave_code audit_keep(struct paged *heap, struct slice packed, msgpack_object **kept)
 {
     struct codec_tree tree;
-    enum conclave_code code = codec_parse(&tree, packed);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_parse(&tree, packed));
     size_t values_bytes = (1 + count_inside(&tree.root)) * sizeof tree.root;
     char *block = paged_allocate(heap, 1, values_bytes + packed.size);
     if (block != NULL) {

@@ -118,10 +118,7 @@ static enum conclave_code begin(struct audit *audit, const char *id, const msgpa
                            "the cluster began the election \"%s\", but %s", id,
                            objection != NULL ? objection : "it has another number of seats");
     }
-    enum conclave_code code = audit_authorship_add_own(&audit->rights, slice_of_text(id), made);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_authorship_add_own(&audit->rights, slice_of_text(id), made));
     (*made)->election = (struct audit_election){.group = group,
                                                 .stake = stake,
                                                 .seats = (uint32_t)seats,
@@ -305,9 +302,9 @@ enum conclave_code audit_election_enact(struct audit *audit, struct audit_author
                            "the track of \"%s\" no longer elected its group", election->id);
     }
     choose(audit, election, &winners);
-    enum conclave_code code = compare(audit, election, &winners);
-    code = code == CONCLAVE_OK ? seat(audit, &election->election, &winners) : code;
+    TRY(compare(audit, election, &winners));
+    TRY(seat(audit, &election->election, &winners));
     const struct audit_notice notice = {
         .kind = "effect", .proposal = election->id, .command = slice_of_text("group.elect")};
-    return code == CONCLAVE_OK && winners.count > 0 ? audit_expect_notice(audit, notice) : code;
+    return winners.count > 0 ? audit_expect_notice(audit, notice) : CONCLAVE_OK;
 }

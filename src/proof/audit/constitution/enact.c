@@ -35,10 +35,9 @@ static enum conclave_code run_effect(struct audit *audit, const struct audit_aut
     const struct audit_notice notice = {
         .kind = "effect", .by = author->id, .proposal = proposal->id, .command = envelope.kind};
     audit->summary.effects++;
-    enum conclave_code code = audit_bound_command(&command);
-    return code != CONCLAVE_OK || slice_is_text(envelope.kind, "constitution.apply")
-               ? code
-               : audit_expect_notice(audit, notice);
+    TRY(audit_bound_command(&command));
+    return slice_is_text(envelope.kind, "constitution.apply") ? CONCLAVE_OK
+                                                              : audit_expect_notice(audit, notice);
 }
 
 static enum conclave_code check(struct audit *audit, const struct audit_authorship *proposal,
@@ -67,11 +66,11 @@ static enum conclave_code check(struct audit *audit, const struct audit_authorsh
         return audit_break(audit, AUDIT_INVARIANT_LEAST_TIME,
                            "proposal \"%s\" was enacted without a whole wait", proposal->id);
     }
-    enum conclave_code code =
-        run->passed == NULL ? audit_place_check_replaces(audit, proposal, run->track) : CONCLAVE_OK;
-    return code == CONCLAVE_OK && proposal->effects != NULL
-               ? audit_place_check_effects(audit, proposal, track)
-               : code;
+    if (run->passed == NULL) {
+        TRY(audit_place_check_replaces(audit, proposal, run->track));
+    }
+    return proposal->effects != NULL ? audit_place_check_effects(audit, proposal, track)
+                                     : CONCLAVE_OK;
 }
 
 /* Enacts a rival text instead of its main proposal. The main proposal's track must allow its
@@ -88,12 +87,9 @@ static enum conclave_code enact_rival(struct audit *audit, struct audit_authorsh
                            "the option \"%s\" was enacted without having won a vote", rival->id);
     }
     const struct audit_authorship *proposal = audit_place_stand_in(beaten, rival, &stand_in);
-    enum conclave_code code = check(audit, proposal, track, event);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(proposal->effects); i++) {
-        code = run_effect(audit, rival, track, value_item(proposal->effects, i));
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(check(audit, proposal, track, event));
+    for (uint32_t i = 0; i < value_count(proposal->effects); i++) {
+        TRY(run_effect(audit, rival, track, value_item(proposal->effects, i)));
     }
     audit->summary.enacted++;
     audit->constitution.enacted_index = audit->summary.last_index;
@@ -122,23 +118,20 @@ enum conclave_code audit_enact(struct audit *audit, const struct audit_event *ev
     /* The track in force now must allow the effects, also after one of them has amended it. */
     const msgpack_object *track =
         audit_file_track(audit->constitution.file, slice_of_text(proposal->run.track));
-    enum conclave_code code = check(audit, proposal, track, event);
-    if (code == CONCLAVE_OK && proposal->attachment.main != NULL) {
+    TRY(check(audit, proposal, track, event));
+    if (proposal->attachment.main != NULL) {
         return audit_attached_enact(audit, proposal);
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(proposal->effects); i++) {
-        code = run_effect(audit, proposal, track, value_item(proposal->effects, i));
+    for (uint32_t i = 0; i < value_count(proposal->effects); i++) {
+        TRY(run_effect(audit, proposal, track, value_item(proposal->effects, i)));
     }
-    if (code == CONCLAVE_OK && proposal->election.group != NULL) {
-        code = audit_election_enact(audit, proposal);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (proposal->election.group != NULL) {
+        TRY(audit_election_enact(audit, proposal));
     }
     audit->summary.enacted++;
     audit->constitution.enacted_index = audit->summary.last_index;
     struct audit_matter *matter = proposal->run.passed;
-    code = audit_links_enact(&audit->links, proposal->id, &matter);
+    enum conclave_code code = audit_links_enact(&audit->links, proposal->id, &matter);
     proposal->accepted_by = matter;
     audit_slate_end(audit, proposal, true);
     (void)audit_steps_leave(audit, proposal, "done");

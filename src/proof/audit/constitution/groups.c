@@ -34,10 +34,8 @@ enum conclave_code audit_groups_add(struct audit_groups *groups, struct slice na
     memcpy(made->name, name.data, name.size);
     groups->first = made;
     *group = made;
-    enum conclave_code code = deadlines_reserve(&groups->changes, groups->heap, ++groups->count);
-    return code == CONCLAVE_OK ? audit_index_put(&groups->by_name, groups->heap, made,
-                                                 slice_of(made->name, name.size))
-                               : code;
+    TRY(deadlines_reserve(&groups->changes, groups->heap, ++groups->count));
+    return audit_index_put(&groups->by_name, groups->heap, made, slice_of(made->name, name.size));
 }
 
 static struct audit_person *copy_of(const struct audit_groups *groups,
@@ -49,10 +47,7 @@ static struct audit_person *copy_of(const struct audit_groups *groups,
 static enum conclave_code copy_group(struct audit_groups *groups, const struct audit_group *group)
 {
     struct audit_group *made;
-    enum conclave_code code = audit_groups_add(groups, slice_of_text(group->name), &made);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_groups_add(groups, slice_of_text(group->name), &made));
     struct audit_group *next = made->next;
     *made = *group;
     made->next = next;
@@ -83,12 +78,12 @@ static enum conclave_code copy_group(struct audit_groups *groups, const struct a
 enum conclave_code audit_groups_copy(struct audit_groups *groups, const struct audit_groups *from)
 {
     ASSERT(groups->count == 0 && groups->people->count == from->people->count);
-    enum conclave_code code = CONCLAVE_OK;
-    for (const struct audit_group *group = from->first; code == CONCLAVE_OK && group != NULL;
-         group = group->next) {
-        code = group->in_force ? copy_group(groups, group) : CONCLAVE_OK;
+    for (const struct audit_group *group = from->first; group != NULL; group = group->next) {
+        if (group->in_force) {
+            TRY(copy_group(groups, group));
+        }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 struct audit_group *audit_groups_find(const struct audit_groups *groups, struct slice name)

@@ -21,8 +21,8 @@ enum conclave_code audit_holder_join(struct audit *audit, struct audit_group *gr
                            group->name);
     }
     audit_touch(audit, person);
-    enum conclave_code code = audit_group_join(&audit->constitution.groups, group, person);
-    return code == CONCLAVE_OK ? audit_cap_follow(audit, group) : code;
+    TRY(audit_group_join(&audit->constitution.groups, group, person));
+    return audit_cap_follow(audit, group);
 }
 
 /* Adds a member without regard to the cap, or brings an inactive holder back. */
@@ -56,10 +56,10 @@ static enum conclave_code add(struct audit *audit, struct audit_group *group,
 static enum conclave_code add_within_cap(struct audit *audit, struct audit_group *group,
                                          struct audit_person *person)
 {
-    enum conclave_code code = audit_group_has_place(group, person)
-                                  ? CONCLAVE_OK
-                                  : audit_cap_check(audit, group, person, NULL);
-    return code == CONCLAVE_OK ? add(audit, group, person) : code;
+    if (!audit_group_has_place(group, person)) {
+        TRY(audit_cap_check(audit, group, person, NULL));
+    }
+    return add(audit, group, person);
 }
 
 /* Takes the group, its seat and the next term from a member. */
@@ -94,30 +94,28 @@ static enum conclave_code find_person(struct audit *audit, struct slice id,
 static enum conclave_code take_labels(struct audit *audit, struct audit_person *person,
                                       const struct audit_labels *labels)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < labels->count; i++) {
+    for (uint32_t i = 0; i < labels->count; i++) {
         struct audit_group *group =
             audit_groups_find(&audit->constitution.groups, slice_of_text(labels->items[i]));
         if (group != NULL && !audit_group_has(group, person)) {
             group->in_roles = labels == &person->roles;
-            code = audit_holder_join(audit, group, person);
+            TRY(audit_holder_join(audit, group, person));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code take_all_labels(struct audit *audit)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; code == CONCLAVE_OK && i < audit->people.count; i++) {
+    for (size_t i = 0; i < audit->people.count; i++) {
         struct audit_person *person = audit->people.all[i];
         paged_enforce_limit(audit->people.heap);
         if (audit_groups_take(person)) {
-            code = take_labels(audit, person, &person->classes);
-            code = code == CONCLAVE_OK ? take_labels(audit, person, &person->roles) : code;
+            TRY(take_labels(audit, person, &person->classes));
+            TRY(take_labels(audit, person, &person->roles));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code define(struct audit *audit, struct slice name, const msgpack_object *map,
@@ -154,18 +152,17 @@ static enum conclave_code begin_terms(struct audit *audit, struct audit_group *g
                                       bool had_terms)
 {
     struct audit_groups *groups = &audit->constitution.groups;
-    enum conclave_code code = CONCLAVE_OK;
     audit_group_tidy(groups, group);
-    for (size_t i = 0; code == CONCLAVE_OK && !had_terms && i < group->joined_count; i++) {
+    for (size_t i = 0; !had_terms && i < group->joined_count; i++) {
         struct audit_person *person = audit->people.all[group->joined[i]];
         if (audit_seat_held(group, person) == NULL) {
-            code = audit_seat_add(groups, group, person, audit->times.now_ms);
+            TRY(audit_seat_add(groups, group, person, audit->times.now_ms));
         }
     }
-    while (code == CONCLAVE_OK && group->seat_count < group->seat_limit) {
-        code = audit_seat_add(groups, group, NULL, audit->times.now_ms);
+    while (group->seat_count < group->seat_limit) {
+        TRY(audit_seat_add(groups, group, NULL, audit->times.now_ms));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code seat_initial(struct audit *audit, struct audit_group *group,
@@ -198,12 +195,12 @@ enum conclave_code audit_holders_adopt(struct audit *audit, const struct audit_f
         group->seat_count = group->in_force ? group->seat_count : 0;
         audit_seats_settle(groups, group);
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_pairs(after); i++) {
+    for (uint32_t i = 0; i < value_pairs(after); i++) {
         struct slice name = value_key(after, i);
-        code = define(audit, name, value_at(after, i), value_find(before, name) == NULL);
+        TRY(define(audit, name, value_at(after, i), value_find(before, name) == NULL));
     }
-    if (code == CONCLAVE_OK && earlier == NULL) {
-        code = take_all_labels(audit);
+    if (earlier == NULL) {
+        TRY(take_all_labels(audit));
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_pairs(after); i++) {
         struct audit_group *group = audit_groups_find(groups, value_key(after, i));
@@ -368,12 +365,9 @@ enum conclave_code audit_holders_apply(struct audit_case *command)
         audit_touch(audit, person);
         return CONCLAVE_OK;
     }
-    enum conclave_code code = by_effect && admits ? admit_again(audit, person, envelope->body)
-                                                  : audit_record_member(command);
-    code = code == CONCLAVE_OK ? find_person(audit, id, &person) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(by_effect && admits ? admit_again(audit, person, envelope->body)
+                            : audit_record_member(command));
+    TRY(find_person(audit, id, &person));
     audit_touch(audit, person);
     return update_groups(audit, person, was_active, was_taken, envelope);
 }

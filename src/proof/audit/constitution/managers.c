@@ -85,11 +85,11 @@ static enum conclave_code reject(struct audit_case *command, struct audit_author
         return CONCLAVE_OK;
     }
     const struct audit_moment moment = {command->index, audit->times.now_ms, audit->links.rules};
-    enum conclave_code code =
-        poll->hidden != NULL ? audit_hidden_cancel(audit, poll, &command->error) : CONCLAVE_OK;
-    code = code == CONCLAVE_OK ? audit_polls_cancel(&audit->polls, poll, moment, command->author)
-                               : code;
-    return code == CONCLAVE_OK ? audit_settle(audit, poll) : code;
+    if (poll->hidden != NULL) {
+        TRY(audit_hidden_cancel(audit, poll, &command->error));
+    }
+    TRY(audit_polls_cancel(&audit->polls, poll, moment, command->author));
+    return audit_settle(audit, poll);
 }
 
 /* Returns true if the step waits for somebody to repeat it. The auditor knows that of a vote. For

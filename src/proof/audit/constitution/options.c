@@ -123,18 +123,17 @@ static enum conclave_code set_sponsor(struct kv *store, struct audit_authorship 
 
 enum conclave_code audit_option_revoke(struct audit *audit, uint32_t member)
 {
-    enum conclave_code code = CONCLAVE_OK;
     if (!audit->people.all[member]->has_sponsored) {
         return CONCLAVE_OK;
     }
-    for (struct audit_authorship *each = audit->rights.first_proposal;
-         code == CONCLAVE_OK && each != NULL; each = each->next) {
+    for (struct audit_authorship *each = audit->rights.first_proposal; each != NULL;
+         each = each->next) {
         paged_enforce_limit(audit->rights.heap);
         if (each->attachment.sponsors > 0 && audit_attached_is_open(each)) {
-            code = set_sponsor(audit->replay.kv, each, member, false);
+            TRY(set_sponsor(audit->replay.kv, each, member, false));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_option_review(struct audit_case *command,

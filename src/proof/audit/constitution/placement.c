@@ -317,8 +317,8 @@ enum conclave_code audit_place_check(struct audit *audit, const struct audit_aut
                            "proposal \"%s\" was put on the track \"%s\", but %s", proposal->id, id,
                            objection);
     }
-    enum conclave_code code = audit_place_check_effects(audit, proposal, track);
-    return code == CONCLAVE_OK ? audit_place_check_replaces(audit, proposal, id) : code;
+    TRY(audit_place_check_effects(audit, proposal, track));
+    return audit_place_check_replaces(audit, proposal, id);
 }
 
 /* --- Revisions --- */
@@ -374,18 +374,18 @@ enum conclave_code audit_place_revision(struct audit_case *command,
     if (member != NULL && !value_copy_id(proposal->member, value_bytes(member))) {
         proposal->member[0] = '\0';
     }
-    enum conclave_code code = audit_attached_check_unlocked(audit, proposal);
-    code = code == CONCLAVE_OK ? audit_attached_place(command, proposal, track, &written) : code;
+    TRY(audit_attached_check_unlocked(audit, proposal));
+    TRY(audit_attached_place(command, proposal, track, &written));
     uint64_t base = proposal->attachment.revision;
-    if (code == CONCLAVE_OK && value_u64(value_get(body, "main_revision"), base) != base) {
+    if (value_u64(value_get(body, "main_revision"), base) != base) {
         return audit_break(audit, AUDIT_INVARIANT_EFFECTS,
                            "proposal \"%s\" was attached to another revision than it names",
                            proposal->id);
     }
-    code = code == CONCLAVE_OK ? take_effects(audit, proposal, track, written) : code;
-    code = code == CONCLAVE_OK ? audit_place_check(audit, proposal, id) : code;
-    code = code == CONCLAVE_OK ? audit_steps_revised(audit, proposal, starts) : code;
-    return code == CONCLAVE_OK ? audit_place_announce(audit, proposal, track) : code;
+    TRY(take_effects(audit, proposal, track, written));
+    TRY(audit_place_check(audit, proposal, id));
+    TRY(audit_steps_revised(audit, proposal, starts));
+    return audit_place_announce(audit, proposal, track);
 }
 
 enum conclave_code audit_place_amendment(struct audit *audit, struct audit_authorship *proposal,
@@ -395,10 +395,8 @@ enum conclave_code audit_place_amendment(struct audit *audit, struct audit_autho
     const msgpack_object carried = audit_attached_carried(amendment);
     proposal->revision++;
     memcpy(proposal->text_sha256, amendment->text_sha256, sizeof proposal->text_sha256);
-    enum conclave_code code = take_effects(audit, proposal, track, &carried);
-    if (code == CONCLAVE_OK) {
-        code = audit_steps_amended(audit, proposal,
-                                   audit_place_is_outdated(&audit->constitution, proposal));
-    }
-    return code == CONCLAVE_OK ? audit_place_announce(audit, proposal, track) : code;
+    TRY(take_effects(audit, proposal, track, &carried));
+    TRY(audit_steps_amended(audit, proposal,
+                            audit_place_is_outdated(&audit->constitution, proposal)));
+    return audit_place_announce(audit, proposal, track);
 }

@@ -135,19 +135,19 @@ static enum conclave_code freeze(struct audit *audit, const struct audit_authors
         seats[i] = group.size > 0 ? audit_groups_seats(&audit->constitution.groups, group)
                                   : seats_of_step(audit, proposal);
     }
-    enum conclave_code code = audit_note_write(audit->replay.kv, key_of(run, SEATS_MEMBER),
-                                               slice_of(seats, sizeof seats));
-    for (size_t i = 0; code == CONCLAVE_OK && i < audit->people.count; i++) {
+    TRY(audit_note_write(audit->replay.kv, key_of(run, SEATS_MEMBER),
+                         slice_of(seats, sizeof seats)));
+    for (size_t i = 0; i < audit->people.count; i++) {
         const struct audit_person *person = audit->people.all[i];
         struct reviewer reviewer;
         paged_enforce_limit(audit->people.heap);
         if (audit_reviews_ask(audit, proposal, person)) {
             describe(audit, demands, person, run->review_moment, &reviewer);
-            code = audit_note_write(audit->replay.kv, key_of(run, person->number),
-                                    slice_of(&reviewer, sizeof reviewer));
+            TRY(audit_note_write(audit->replay.kv, key_of(run, person->number),
+                                 slice_of(&reviewer, sizeof reviewer)));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_review_roll_begin(struct audit *audit, struct audit_authorship *proposal)
@@ -157,10 +157,10 @@ enum conclave_code audit_review_roll_begin(struct audit *audit, struct audit_aut
         return CONCLAVE_BAD_REQUEST;
     }
     proposal->run.review_moment = audit->people.declarations;
-    enum conclave_code code = demands.freezes && !is_too_large(audit, proposal)
-                                  ? freeze(audit, proposal, &demands)
-                                  : CONCLAVE_OK;
-    return code == CONCLAVE_OK ? audit_review_roll_test(audit, &proposal->run) : code;
+    if (demands.freezes && !is_too_large(audit, proposal)) {
+        TRY(freeze(audit, proposal, &demands));
+    }
+    return audit_review_roll_test(audit, &proposal->run);
 }
 
 enum conclave_code audit_review_roll_mark(struct audit *audit, const struct audit_workflow_run *run,
@@ -344,11 +344,8 @@ enum conclave_code audit_review_roll_compare(struct audit *audit,
     struct demands demands;
     struct values values;
     struct buffer written;
-    enum conclave_code code = audit_reviews_refresh(audit, &run);
-    code = code == CONCLAVE_OK ? measure_all(audit, &run, &demands, &values) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_reviews_refresh(audit, &run));
+    TRY(measure_all(audit, &run, &demands, &values));
     buffer_init(&written, KV_VALUE_BYTES);
     codec_write_map(&written, 1);
     codec_write_text(&written, "conditions");
@@ -358,7 +355,7 @@ enum conclave_code audit_review_roll_compare(struct audit *audit,
         bool met = audit_condition_met(&demands.conditions[i], value_of, &values, sums);
         audit_condition_write(&written, &demands.conditions[i], sums, met);
     }
-    code = written.status;
+    enum conclave_code code = written.status;
     code = code == CONCLAVE_OK ? audit_figures_compare_map(buffer_slice(&written), step, &mismatch)
                                : code;
     buffer_close(&written);

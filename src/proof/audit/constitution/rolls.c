@@ -85,12 +85,11 @@ static enum conclave_code compare_page(struct comparison *comparison)
 static enum conclave_code compare_names(struct audit *audit, const struct audit_poll *poll)
 {
     struct comparison comparison = {.audit = audit, .poll = poll, .more = true};
-    enum conclave_code code = CONCLAVE_OK;
-    while (code == CONCLAVE_OK && comparison.more) {
-        code = compare_page(&comparison);
+    while (comparison.more) {
+        TRY(compare_page(&comparison));
     }
-    return code != CONCLAVE_OK || comparison.electors == poll->roll_heads
-               ? code
+    return comparison.electors == poll->roll_heads
+               ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_ROLL,
                              "the roll of poll \"%s\" lacks a holder of its groups", poll->id);
 }
@@ -114,6 +113,6 @@ enum conclave_code audit_rolls_compare(struct audit *audit, const struct audit_p
     if (code != CONCLAVE_NOT_FOUND) {
         return code;
     }
-    code = compare_names(audit, poll);
-    return code == CONCLAVE_OK ? audit_note_write(audit->replay.kv, key, slice_of("", 0)) : code;
+    TRY(compare_names(audit, poll));
+    return audit_note_write(audit->replay.kv, key, slice_of("", 0));
 }

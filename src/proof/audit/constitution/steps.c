@@ -136,9 +136,9 @@ enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authors
 {
     struct audit_workflow_run *run = &proposal->run;
     struct audit_track_steps track;
-    enum conclave_code code = read_track(audit, proposal, &track);
-    if (code != CONCLAVE_OK || starts || audit_run_first_to_repeat(run, &track) != run->place) {
-        return code == CONCLAVE_OK ? audit_steps_revised(audit, proposal, starts) : code;
+    TRY(read_track(audit, proposal, &track));
+    if (starts || audit_run_first_to_repeat(run, &track) != run->place) {
+        return audit_steps_revised(audit, proposal, starts);
     }
     forget_votes(audit, proposal);
     run->begun[run->place] = 1;
@@ -236,11 +236,8 @@ static enum conclave_code start(struct change *change)
                                                                   change->event->track))) {
         return unfounded(change, "began again, or on a track that does not elect its group");
     }
-    enum conclave_code code =
-        is_election ? CONCLAVE_OK
-                    : audit_place_check(change->audit, change->proposal, change->event->track);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (!is_election) {
+        TRY(audit_place_check(change->audit, change->proposal, change->event->track));
     }
     run->file = change->audit->constitution.file;
     memcpy(run->track, change->event->track, sizeof run->track);
@@ -252,8 +249,8 @@ static enum conclave_code start(struct change *change)
         author->application = author->applies ? change->proposal : author->application;
     }
     forget_votes(change->audit, change->proposal);
-    code = read_track(change->audit, change->proposal, &change->track);
-    return code == CONCLAVE_OK ? attempt(change, 0) : code;
+    TRY(read_track(change->audit, change->proposal, &change->track));
+    return attempt(change, 0);
 }
 
 /* --- Ending a step --- */
@@ -376,12 +373,9 @@ static enum conclave_code fail_trial(struct change *change)
         enacts && audit_slate_rival(change->proposal) != NULL
             ? audit_place_stand_in(change->proposal, audit_slate_rival(change->proposal), &rival)
             : change->proposal;
-    enum conclave_code code = may_fail ? CONCLAVE_OK
-                                       : audit_trial(change->audit, tried,
-                                                     enacts ? AUDIT_TRIAL_ENACT : AUDIT_TRIAL_VOTE,
-                                                     &may_fail);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (!may_fail) {
+        TRY(audit_trial(change->audit, tried, enacts ? AUDIT_TRIAL_ENACT : AUDIT_TRIAL_VOTE,
+                        &may_fail));
     }
     return may_fail ? stop(change, AUDIT_RUN_RETURNED)
            : tried->effects == NULL
@@ -396,15 +390,15 @@ static enum conclave_code finish(struct change *change)
     const char *obstacle;
     enum conclave_code code = audit_run_find_obstacle(change->audit, change->proposal, &obstacle);
     bool can_end = code == CONCLAVE_OK && obstacle == NULL;
+    TRY(code);
     /* An amendment needs no more sponsors than there are. */
-    if (code == CONCLAVE_OK && !can_end && run->step.sponsors &&
-        !audit_review_has_conditions(run) &&
+    if (!can_end && run->step.sponsors && !audit_review_has_conditions(run) &&
         audit_reviews_object_to_time(change->audit, change->proposal) == NULL &&
         audit_file_amends(audit_steps_track(change->proposal))) {
-        code = audit_reviews_all_approve(change->audit, change->proposal, &can_end);
+        TRY(audit_reviews_all_approve(change->audit, change->proposal, &can_end));
     }
-    if (code != CONCLAVE_OK || can_end) {
-        return code == CONCLAVE_OK ? leave(change, "done") : code;
+    if (can_end) {
+        return leave(change, "done");
     }
     bool is_early = change->audit->times.now_ms < audit_step_least_ms(run);
     return wrong(change->audit, change->proposal,
@@ -421,10 +415,7 @@ static bool is_skipped(const struct change *change)
 
 static enum conclave_code skip_vote(struct change *change)
 {
-    enum conclave_code code = audit_slate_skip(change->audit, change->proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_slate_skip(change->audit, change->proposal));
     return change->proposal->slate == NULL ? stop_as(change, "rejected", AUDIT_RUN_REJECTED)
                                            : leave(change, "unopposed");
 }
@@ -516,10 +507,9 @@ static enum conclave_code follow_step(struct change *change)
     /* An amendment can withdraw an election, but never returns one. */
     if (is_exposed_now && !is_revised && !is_election && ends_as(change, "returned")) {
         bool may_fail;
-        enum conclave_code code =
-            audit_trial(change->audit, change->proposal, AUDIT_TRIAL_RESTART, &may_fail);
-        if (code != CONCLAVE_OK || may_fail) {
-            return code == CONCLAVE_OK ? stop(change, AUDIT_RUN_RETURNED) : code;
+        TRY(audit_trial(change->audit, change->proposal, AUDIT_TRIAL_RESTART, &may_fail));
+        if (may_fail) {
+            return stop(change, AUDIT_RUN_RETURNED);
         }
     }
     if (is_exposed_now && ends_as(change, "withdrawn") &&
@@ -614,17 +604,17 @@ enum conclave_code audit_steps_relieve(struct audit *audit, struct audit_authors
         audit_place_is_outdated(&audit->constitution, proposal)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
-    if (code == CONCLAVE_OK && slice_is_text(kind, "proposal.review") &&
-        audit_is_undecided(&audit->rights, proposal) && proposal->run.poll == NULL &&
-        proposal->run.file != NULL && audit_run_is_objected(&proposal->run)) {
+    TRY(audit_run_find_obstacle(audit, proposal, &obstacle));
+    if (slice_is_text(kind, "proposal.review") && audit_is_undecided(&audit->rights, proposal) &&
+        proposal->run.poll == NULL && proposal->run.file != NULL &&
+        audit_run_is_objected(&proposal->run)) {
         return wrong(audit, proposal, AUDIT_INVARIANT_STEPS, "went on despite too many objections");
     }
     /* A review with `at_least` waits for its timer, which can be late. */
     bool is_timed = proposal->run.step.kind == AUDIT_STEP_REVIEW &&
                     proposal->run.step.at_least_ms > 0;
-    return code != CONCLAVE_OK || obstacle != NULL || is_timed
-               ? code
+    return obstacle != NULL || is_timed
+               ? CONCLAVE_OK
                : wrong(audit, proposal, AUDIT_INVARIANT_PROGRESS, "should have ended here");
 }
 

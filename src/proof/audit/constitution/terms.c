@@ -14,8 +14,8 @@ static enum conclave_code end_term(struct audit *audit, struct audit_group *grou
     audit_touch(audit, seat->holder);
     audit_group_leave(group, seat->holder);
     seat->holder = NULL;
-    enum conclave_code code = expect_notice(audit);
-    return code == CONCLAVE_OK ? audit_cap_follow(audit, group) : code;
+    TRY(expect_notice(audit));
+    return audit_cap_follow(audit, group);
 }
 
 /* Gives the member a whole term in a seat that is vacant or their own. A member who `succeeds` one
@@ -36,10 +36,9 @@ static enum conclave_code begin_term(struct audit *audit, struct audit_group *gr
     if (audit_group_has(group, person)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = succeeds
-                                  ? audit_group_join(&audit->constitution.groups, group, person)
-                                  : audit_holder_join(audit, group, person);
-    return code == CONCLAVE_OK ? audit_cap_follow(audit, group) : code;
+    TRY(succeeds ? audit_group_join(&audit->constitution.groups, group, person)
+                 : audit_holder_join(audit, group, person));
+    return audit_cap_follow(audit, group);
 }
 
 /* --- Elections --- */
@@ -89,10 +88,10 @@ enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *gro
         return CONCLAVE_OK;
     }
     bool succeeds = seat->holder != NULL && seat->holder != person;
-    enum conclave_code code = succeeds                 ? end_term(audit, group, seat)
-                              : seat->holder == person ? expect_notice(audit)
-                                                       : CONCLAVE_OK;
-    return code == CONCLAVE_OK ? begin_term(audit, group, seat, person, now_ms, succeeds) : code;
+    TRY(succeeds                 ? end_term(audit, group, seat)
+        : seat->holder == person ? expect_notice(audit)
+                                 : CONCLAVE_OK);
+    return begin_term(audit, group, seat, person, now_ms, succeeds);
 }
 
 static enum conclave_code elect(struct audit *audit, struct audit_group *group,
@@ -103,28 +102,31 @@ static enum conclave_code elect(struct audit *audit, struct audit_group *group,
     if (audit_seat_promised(group, person) != NULL) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = audit_cap_check(audit, group, person, &stake);
-    return code == CONCLAVE_OK ? audit_terms_seat(audit, group, person, &stake) : code;
+    TRY(audit_cap_check(audit, group, person, &stake));
+    return audit_terms_seat(audit, group, person, &stake);
 }
 
 enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *group,
                                      const msgpack_object *members)
 {
     bool was_holder[LIMIT_NAMED_MEMBERS] = {false};
-    enum conclave_code code = value_count(members) <= LIMIT_NAMED_MEMBERS ? CONCLAVE_OK
-                                                                          : CONCLAVE_BAD_REQUEST;
+    if (value_count(members) > LIMIT_NAMED_MEMBERS) {
+        return CONCLAVE_BAD_REQUEST;
+    }
     /* Holders come first, so that newcomers do not take their seats. */
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(members); i++) {
+    for (uint32_t i = 0; i < value_count(members); i++) {
         struct audit_person *person = audit_people_find(&audit->people, value_name(members, i));
         was_holder[i] = audit_group_has_place(group, person);
-        code = was_holder[i] ? elect(audit, group, person) : CONCLAVE_OK;
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(members); i++) {
-        if (!was_holder[i]) {
-            code = elect(audit, group, audit_people_find(&audit->people, value_name(members, i)));
+        if (was_holder[i]) {
+            TRY(elect(audit, group, person));
         }
     }
-    return code;
+    for (uint32_t i = 0; i < value_count(members); i++) {
+        if (!was_holder[i]) {
+            TRY(elect(audit, group, audit_people_find(&audit->people, value_name(members, i))));
+        }
+    }
+    return CONCLAVE_OK;
 }
 
 /* --- Timers --- */

@@ -192,8 +192,7 @@ static enum conclave_code try_effects(struct audit *trial, const struct audit_au
                                       const msgpack_object *track, struct audit_file *next)
 {
     uint64_t members = 0;
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(proposal->effects); i++) {
+    for (uint32_t i = 0; i < value_count(proposal->effects); i++) {
         const msgpack_object *item = value_item(proposal->effects, i);
         const struct envelope envelope = {.kind = value_key(item, 0), .body = value_at(item, 0)};
         struct audit_case effect = {.audit = trial,
@@ -202,18 +201,18 @@ static enum conclave_code try_effects(struct audit *trial, const struct audit_au
                                     .enacted = proposal,
                                     .track = track};
         members += audit_kind_begins(envelope.kind, "member.");
-        code = audit_kind_begins(envelope.kind, "group.") ? try_group(&effect, &members)
-               : audit_changes_member(envelope.kind)      ? try_member(&effect)
-               : is(&effect, "member.remove-key")         ? try_remove_key(&effect)
-               : is(&effect, "member.affiliate")          ? try_affiliate(&effect)
-               : is(&effect, "constitution.apply")        ? try_amendment(&effect, next)
-                                                          : MAY_FAIL;
-        for (const struct audit_person *person = trial->constitution.first_touched;
-             code == CONCLAVE_OK && person != NULL; person = person->next_touched) {
-            code = require(!has_too_many_groups(trial, person));
+        TRY(audit_kind_begins(envelope.kind, "group.") ? try_group(&effect, &members)
+            : audit_changes_member(envelope.kind)      ? try_member(&effect)
+            : is(&effect, "member.remove-key")         ? try_remove_key(&effect)
+            : is(&effect, "member.affiliate")          ? try_affiliate(&effect)
+            : is(&effect, "constitution.apply")        ? try_amendment(&effect, next)
+                                                       : MAY_FAIL);
+        for (const struct audit_person *person = trial->constitution.first_touched; person != NULL;
+             person = person->next_touched) {
+            TRY(require(!has_too_many_groups(trial, person)));
         }
     }
-    return code == CONCLAVE_OK ? require(members <= LIMIT_NAMED_MEMBERS) : code;
+    return require(members <= LIMIT_NAMED_MEMBERS);
 }
 
 /* Gives the trial its own copy of all that the effects change, and runs them. */
@@ -272,13 +271,12 @@ static enum conclave_code try_track(struct audit *trial, const struct audit_auth
                    ? audit_place_check(trial, proposal, id)
                    : MAY_FAIL;
     }
-    enum conclave_code code = require(replaces_are_in_force(&trial->links, proposal->id));
-    if (code == CONCLAVE_OK && (kind == AUDIT_TRIAL_VOTE || proposal->run.passed == NULL)) {
-        code = audit_place_check_replaces(trial, proposal, id);
+    TRY(require(replaces_are_in_force(&trial->links, proposal->id)));
+    if (kind == AUDIT_TRIAL_VOTE || proposal->run.passed == NULL) {
+        TRY(audit_place_check_replaces(trial, proposal, id));
     }
-    return code == CONCLAVE_OK && proposal->effects != NULL
-               ? audit_place_check_effects(trial, proposal, track)
-               : code;
+    return proposal->effects != NULL ? audit_place_check_effects(trial, proposal, track)
+                                     : CONCLAVE_OK;
 }
 
 /* Tries the effects that an amendment carries as if its main proposal had them. If the file has

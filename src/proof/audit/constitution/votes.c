@@ -40,10 +40,7 @@ static struct audit_electorate electorate_of(const struct audit *audit,
 static enum conclave_code compare_poll(struct audit *audit, const struct audit_poll *poll,
                                        const msgpack_object *shown)
 {
-    enum conclave_code code = audit_rolls_compare(audit, poll, shown);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_rolls_compare(audit, poll, shown));
     return value_true(value_get(shown, "straw")) == poll->straw
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_NO_FORCE, "poll \"%s\" is %s as a straw poll",
@@ -195,20 +192,14 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
         return audit_break(audit, AUDIT_INVARIANT_ROLL, "no group of poll \"%.*s\" could vote",
                            SHOWN(id));
     }
-    enum conclave_code code = audit_place_check_replaces(audit, proposal, run->track);
-    code = code == CONCLAVE_OK ? audit_record_shown(audit, shown, &electorate) : code;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_place_check_replaces(audit, proposal, run->track));
+    TRY(audit_record_shown(audit, shown, &electorate));
     run->poll = audit_polls_find(&audit->polls, id);
     run->poll->proposal = proposal;
     run->poll->extend_ms = value_u64(value_get(run->step.map, "extend"), 0);
     run->stuck = false;
     audit_touch_proposal(audit, proposal);
-    code = audit_convening_vote(audit, proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_convening_vote(audit, proposal));
     return electorate.recused == NULL || run->poll->roll_heads >= 2
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_ROLL,
@@ -223,16 +214,12 @@ static enum conclave_code follow_vote(struct audit *audit, struct slice id,
     struct audit_authorship *proposal = audit_authorship_find(
         &audit->rights,
         value_bytes(value_get(value_item(value_get(shown, "questions"), 0), "proposal")));
-    enum conclave_code code = CONCLAVE_OK;
     /* The event that the vote has begun comes after those of its poll and of the new stage. */
     const struct audit_event *begun =
         proposal == NULL ? NULL : audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id);
-    while (code == CONCLAVE_OK && begun != NULL && &events->all[events->taken] <= begun &&
+    while (begun != NULL && &events->all[events->taken] <= begun &&
            strcmp(events->all[events->taken].subject, proposal->id) == 0) {
-        code = audit_steps_follow(audit, &events->all[events->taken++]);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+        TRY(audit_steps_follow(audit, &events->all[events->taken++]));
     }
     const char *objection = proposal == NULL ? "it is about no proposal"
                                              : object_to_poll(audit, proposal, shown);
@@ -240,11 +227,9 @@ static enum conclave_code follow_vote(struct audit *audit, struct slice id,
         return audit_break(audit, AUDIT_INVARIANT_STEPS, "the cluster opened poll \"%.*s\", but %s",
                            SHOWN(id), objection);
     }
-    code = open_vote(audit, proposal, id, shown);
-    if (code == CONCLAVE_OK) {
-        code = audit_slate_open(audit, proposal, value_item(value_get(shown, "questions"), 0));
-    }
-    return code == CONCLAVE_OK ? audit_attached_vote(audit, proposal) : code;
+    TRY(open_vote(audit, proposal, id, shown));
+    TRY(audit_slate_open(audit, proposal, value_item(value_get(shown, "questions"), 0)));
+    return audit_attached_vote(audit, proposal);
 }
 
 enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_event *event)

@@ -125,9 +125,8 @@ static void add_voter(void *context, uint32_t member, struct slice note)
 enum conclave_code audit_hidden_voters(const struct audit *audit, const struct audit_poll *poll,
                                        struct buffer *members)
 {
-    enum conclave_code code =
-        audit_notes_each(audit->polls.store, AUDIT_SPACE_HIDDEN, box_of(poll), add_voter, members);
-    return code == CONCLAVE_OK ? members->status : code;
+    TRY(audit_notes_each(audit->polls.store, AUDIT_SPACE_HIDDEN, box_of(poll), add_voter, members));
+    return members->status;
 }
 
 enum conclave_code audit_hidden_find(const struct audit *audit, const struct audit_poll *poll,
@@ -147,14 +146,11 @@ enum conclave_code audit_hidden_read(const struct audit *audit, const struct aud
                                      struct buffer *note, struct slice *bytes)
 {
     buffer_clear(note);
-    enum conclave_code code =
-        audit_note_read(audit->polls.store, audit_hidden_key(poll, member), note);
-    if (code == CONCLAVE_OK) {
-        ASSERT(note->size > sizeof *ballot);
-        memcpy(ballot, note->data, sizeof *ballot);
-        *bytes = slice_of(note->data + sizeof *ballot, note->size - sizeof *ballot);
-    }
-    return code;
+    TRY(audit_note_read(audit->polls.store, audit_hidden_key(poll, member), note));
+    ASSERT(note->size > sizeof *ballot);
+    memcpy(ballot, note->data, sizeof *ballot);
+    *bytes = slice_of(note->data + sizeof *ballot, note->size - sizeof *ballot);
+    return CONCLAVE_OK;
 }
 
 /* Returns why the poll cannot take the ballot, or NULL. `last` is the number of its author's last
@@ -322,27 +318,21 @@ static enum conclave_code close_round(struct audit *audit, struct audit_poll *po
     }
     enter(audit, hidden, AUDIT_PHASE_OPENING);
     hidden->closed_ms = audit->times.now_ms;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     if (hidden->settings.mode == AUDIT_SEALED) {
         return hidden->voters == 0 ? audit_hidden_decide(audit, poll) : CONCLAVE_OK;
     }
     bool is_counted = false;
-    code = audit_secret_is_counted(audit, poll, &is_counted);
-    return code != CONCLAVE_OK || is_counted
-               ? code
-               : audit_hidden_end_uncounted(audit, poll, "no_quorum", slice_of("", 0));
+    TRY(audit_secret_is_counted(audit, poll, &is_counted));
+    return is_counted ? CONCLAVE_OK
+                      : audit_hidden_end_uncounted(audit, poll, "no_quorum", slice_of("", 0));
 }
 
 /* Opens a sealed round, and then decides the poll or begins its second round. */
 static enum conclave_code reveal(struct audit *audit, struct audit_poll *poll)
 {
     struct audit_hidden *hidden = poll->hidden;
-    enum conclave_code code = audit_sealed_open(audit, poll);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_sealed_open(audit, poll));
     if (hidden->round > 1 || hidden->settings.second_ms == 0 || poll->cast_count == 0) {
         return audit_hidden_decide(audit, poll);
     }
@@ -490,8 +480,6 @@ enum conclave_code audit_hidden_trustee(struct audit_case *command)
     if (hidden->settings.mode == AUDIT_SEALED) {
         return audit_sealed_share(command, poll, trustee);
     }
-    enum conclave_code code = audit_secret_step(command, poll, trustee);
-    return code == CONCLAVE_OK && poll->state != AUDIT_POLL_OPEN
-               ? audit_settle(command->audit, poll)
-               : code;
+    TRY(audit_secret_step(command, poll, trustee));
+    return poll->state != AUDIT_POLL_OPEN ? audit_settle(command->audit, poll) : CONCLAVE_OK;
 }

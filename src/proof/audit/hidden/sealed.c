@@ -139,11 +139,11 @@ static enum conclave_code count_changes(const struct audit *audit, const struct 
                                         uint32_t member, const struct audit_ballot *revised)
 {
     struct audit_ballot first;
-    enum conclave_code code = audit_roll_ballot(&audit->polls, poll, member, &first);
-    for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
+    TRY(audit_roll_ballot(&audit->polls, poll, member, &first));
+    for (unsigned q = 0; q < poll->question_count; q++) {
         poll->hidden->changed[q] += !same_answer(&poll->questions[q], q, &first, revised);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Records an opened ballot, unless it is void. Then returns BAD_REQUEST. */
@@ -171,10 +171,9 @@ static enum conclave_code take(struct audit *audit, struct audit_poll *poll,
         return valid || audit_is_failure(code) ? code : CONCLAVE_BAD_REQUEST;
     }
     if (poll->hidden->round > 1) {
-        code = count_changes(audit, poll, person->number, &ballot);
+        TRY(count_changes(audit, poll, person->number, &ballot));
     }
-    return code == CONCLAVE_OK ? audit_roll_put_ballot(&audit->polls, poll, person->number, &ballot)
-                               : code;
+    return audit_roll_put_ballot(&audit->polls, poll, person->number, &ballot);
 }
 
 /* `key` is NULL if the secret key opens nothing. */
@@ -267,12 +266,11 @@ enum conclave_code audit_hidden_compare(struct audit *audit, const struct audit_
         }
     }
     struct audit_mismatch mismatch = {.path = ""};
-    enum conclave_code code =
-        hidden->round > 1
-            ? compare_first(audit, poll, question, value_get(shown, "first"), &mismatch)
-            : CONCLAVE_OK;
-    return code != CONCLAVE_OK || mismatch.path[0] == '\0'
-               ? code
+    if (hidden->round > 1) {
+        TRY(compare_first(audit, poll, question, value_get(shown, "first"), &mismatch));
+    }
+    return mismatch.path[0] == '\0'
+               ? CONCLAVE_OK
                : audit_fault_at(audit, poll->closed_index,
                                 "decision %s/%s has hidden.first.%s = %s; its ballots say %s",
                                 poll->id, id, mismatch.path, mismatch.said, mismatch.is);
