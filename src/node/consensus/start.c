@@ -167,12 +167,8 @@ static enum conclave_code start_core(struct replica *replica, const struct state
         .term = committed->applied_term,
         .configuration_index = committed->configuration_index};
     if (committed->applied_index > 0) {
-        enum conclave_code code =
-            configuration_decode(slice_of(committed->configuration, committed->configuration_size),
-                                 &metadata.configuration);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(configuration_decode(slice_of(committed->configuration, committed->configuration_size),
+                                 &metadata.configuration));
     }
     struct raft_event event = {
         .type = RAFT_START,

@@ -44,21 +44,14 @@ static enum conclave_code read_view(const struct replica *replica,
 {
     struct node_list list;
     struct machine_founding founding;
-    enum conclave_code code = machine_founding(transaction, &founding);
-    if (code == CONCLAVE_OK &&
-        memcmp(founding.cluster_id, replica->cluster_id, sizeof replica->cluster_id) != 0) {
+    TRY(machine_founding(transaction, &founding));
+    if (memcmp(founding.cluster_id, replica->cluster_id, sizeof replica->cluster_id) != 0) {
         return CONCLAVE_NOT_FOUND; /* a restored log whose founding entry is not applied yet */
     }
-    if (code == CONCLAVE_OK) {
-        code = signers_load(transaction, &view->in_force);
-    }
-    if (code == CONCLAVE_OK) {
-        code = signers_wanted(transaction, &view->wanted);
-    }
-    if (code == CONCLAVE_OK) {
-        code = node_list_load(transaction, &list);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < list.count; i++) {
+    TRY(signers_load(transaction, &view->in_force));
+    TRY(signers_wanted(transaction, &view->wanted));
+    TRY(node_list_load(transaction, &list));
+    for (uint32_t i = 0; i < list.count; i++) {
         const struct node_record *node = &list.nodes[i];
         if (node->id == replica->config.node_id) {
             view->wanted_here = node->role != NODE_REMOVED;
@@ -68,18 +61,16 @@ static enum conclave_code read_view(const struct replica *replica,
             }
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code load_view(const struct replica *replica, struct view *view)
 {
     struct kv_transaction *transaction;
     *view = (struct view){.has_key = false};
-    enum conclave_code code = kv_begin(replica->config.kv, false, &transaction);
-    if (code == CONCLAVE_OK) {
-        code = read_view(replica, transaction, view);
-        kv_abort(transaction);
-    }
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code code = read_view(replica, transaction, view);
+    kv_abort(transaction);
     return code;
 }
 
@@ -556,11 +547,9 @@ enum conclave_code signing_links_of(struct kv_transaction *transaction, const ui
     uint64_t number;
     buffer_clear(&links->packed);
     links->count = 0;
-    enum conclave_code code = find_number(transaction, cluster_id, note, &number);
-    if (code == CONCLAVE_OK) {
-        code = signers_path(transaction, number, add_link, links);
-    }
-    return code == CONCLAVE_OK ? links->packed.status : code;
+    TRY(find_number(transaction, cluster_id, note, &number));
+    TRY(signers_path(transaction, number, add_link, links));
+    return links->packed.status;
 }
 
 enum conclave_code signing_find_links(struct replica *replica, struct kv_transaction *transaction)

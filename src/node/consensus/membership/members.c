@@ -24,11 +24,8 @@ static enum conclave_code add_wanted(struct replica *replica, struct members *me
 {
     struct kv_transaction *transaction;
     struct node_list list;
-    enum conclave_code code = kv_begin(replica->config.kv, false, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = node_list_load(transaction, &list);
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code code = node_list_load(transaction, &list);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < list.count; i++) {
         const struct node_record *node = &list.nodes[i];
         if (node->role != NODE_REMOVED &&

@@ -59,12 +59,10 @@ static enum conclave_code plan_replacement(struct replica *replica,
     struct replacement_record replacement;
     const struct replacement_view view = {replica, &replica->replacement, may_replace, is_up,
                                           membership_unaware(replica, 0)};
-    enum conclave_code code = replacement_load(transaction, &replacement);
-    if (code == CONCLAVE_OK) {
-        replacement_plan(list, &replica->raft.configuration, replica->config.node_id,
-                         replacement.auto_replace_s * UINT64_C(1000), &view, step);
-    }
-    return code;
+    TRY(replacement_load(transaction, &replacement));
+    replacement_plan(list, &replica->raft.configuration, replica->config.node_id,
+                     replacement.auto_replace_s * UINT64_C(1000), &view, step);
+    return CONCLAVE_OK;
 }
 
 /* Compares the configuration with what the state wants. Plans a replacement only if there is no
@@ -76,11 +74,8 @@ static enum conclave_code plan_step(struct replica *replica, struct reconciler_s
     struct kv_transaction *transaction;
     struct node_list list;
     *replacement = (struct replacement_step){.voter_id = 0};
-    enum conclave_code code = kv_begin(replica->config.kv, false, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = node_list_load(transaction, &list);
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code code = node_list_load(transaction, &list);
     if (code == CONCLAVE_OK) {
         lost_log_run(replica, &list);
         const uint64_t lead_after = replica->ready_index > replica->reconciler.lead_after
