@@ -347,14 +347,11 @@ static enum conclave_code check_allowed(struct archiving *archiving)
 
 static enum conclave_code open_all(struct archiving *archiving, const char *word)
 {
-    enum conclave_code code = open_named_directory(archiving, word);
-    if (code == CONCLAVE_OK) {
-        code = data_dir_open(archiving->path, &archiving->directory, &archiving->error);
-        archiving->held = code == CONCLAVE_OK;
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(open_named_directory(archiving, word));
+    enum conclave_code code =
+        data_dir_open(archiving->path, &archiving->directory, &archiving->error);
+    archiving->held = code == CONCLAVE_OK;
+    TRY(code);
     code = log_journal_open(archiving->directory.log, NULL, &archiving->log);
     if (code == CONCLAVE_OK) {
         code = replica_identity(archiving->log, &archiving->identity);
@@ -362,11 +359,9 @@ static enum conclave_code open_all(struct archiving *archiving, const char *word
     if (code != CONCLAVE_OK) {
         return fail(archiving, "its log cannot be opened", code);
     }
-    code = open_state(archiving);
-    if (code == CONCLAVE_OK) {
-        code = choose_range(archiving);
-    }
-    return code == CONCLAVE_OK ? check_allowed(archiving) : code;
+    TRY(open_state(archiving));
+    TRY(choose_range(archiving));
+    return check_allowed(archiving);
 }
 
 /* --- Moving --- */
@@ -402,10 +397,7 @@ static enum conclave_code move(struct archiving *archiving)
                      archiving->path, archive->first, archive->last);
         return CONCLAVE_OK;
     }
-    code = write_file(archiving, path);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(write_file(archiving, path));
     code = log_archive(archiving->log, archive);
     if (code != CONCLAVE_OK) {
         return fail(archiving,

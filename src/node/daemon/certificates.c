@@ -94,9 +94,9 @@ enum conclave_code certificates_open(const struct config *config, const uint8_t 
     if (config->has_ca_key) {
         return open_issuer(config, cluster_id, time, false, context, error);
     }
-    enum conclave_code code = open_context(config, time, context, error);
-    if (code != CONCLAVE_OK || cluster_id == NULL) {
-        return code;
+    TRY(open_context(config, time, context, error));
+    if (cluster_id == NULL) {
+        return CONCLAVE_OK;
     }
     const struct certificate *own = tls_context_certificate(*context);
     if (memcmp(own->cluster_id, cluster_id, CERTIFICATE_CLUSTER_BYTES) != 0) {
@@ -116,15 +116,12 @@ enum conclave_code certificates_check(const struct config *config, const uint8_t
                                       struct settings_error *error)
 {
     struct tls_context *context;
-    enum conclave_code code =
-        config->has_ca_key
+    TRY(config->has_ca_key
             ? open_issuer(config, cluster_id, CERTIFICATES_ANY_TIME, config->join != NULL, &context,
                           error)
-            : certificates_open(config, cluster_id, CERTIFICATES_ANY_TIME, &context, error);
-    if (code == CONCLAVE_OK) {
-        tls_context_release(context);
-    }
-    return code;
+            : certificates_open(config, cluster_id, CERTIFICATES_ANY_TIME, &context, error));
+    tls_context_release(context);
+    return CONCLAVE_OK;
 }
 
 uint64_t certificates_stamp(const struct config *config)

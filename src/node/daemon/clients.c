@@ -161,13 +161,11 @@ enum conclave_code clients_listen(struct clients *clients, const char *address,
                                   bool certificates_required, struct codec_error *error)
 {
     ASSERT(clients != NULL && clients->listener == NULL);
-    enum conclave_code code = net_listen(clients->net, address, LIMIT_CONNECTION_OUTPUT_BYTES,
-                                         on_accepted, clients, &clients->listener, error);
-    if (code == CONCLAVE_OK) {
-        net_listener_require_certificates(clients->listener, certificates_required);
-        net_listener_limit_readers(clients->listener, LIMIT_STALLED_MS, LIMIT_OUTPUT_BYTES);
-    }
-    return code;
+    TRY(net_listen(clients->net, address, LIMIT_CONNECTION_OUTPUT_BYTES, on_accepted, clients,
+                   &clients->listener, error));
+    net_listener_require_certificates(clients->listener, certificates_required);
+    net_listener_limit_readers(clients->listener, LIMIT_STALLED_MS, LIMIT_OUTPUT_BYTES);
+    return CONCLAVE_OK;
 }
 
 void clients_serve(struct clients *clients, struct rpc *rpc)

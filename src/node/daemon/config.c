@@ -113,14 +113,8 @@ static enum conclave_code check_together(const struct config *config, struct set
                            "to one that is there; give one of them");
         return CONCLAVE_CONFIG;
     }
-    enum conclave_code code = config->has_ca_key ? check_ca_key(config, error)
-                                                 : check_tls(config, error);
-    if (code == CONCLAVE_OK) {
-        code = check_addresses(config, error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(config->has_ca_key ? check_ca_key(config, error) : check_tls(config, error));
+    TRY(check_addresses(config, error));
     if (config->election_ms < 3 * config->heartbeat_ms) {
         bool election_set = strcmp(settings_where(settings, SETTING_ELECTION_MS), "default") != 0;
         settings_error_set(
@@ -129,10 +123,7 @@ static enum conclave_code check_together(const struct config *config, struct set
             config->election_ms, config->heartbeat_ms);
         return CONCLAVE_CONFIG;
     }
-    code = check_distinct(settings, SETTING_LISTEN_PEER, SETTING_LISTEN_CLIENT, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_distinct(settings, SETTING_LISTEN_PEER, SETTING_LISTEN_CLIENT, error));
     return check_distinct(settings, SETTING_ADVERTISE_PEER, SETTING_ADVERTISE_CLIENT, error);
 }
 
@@ -316,19 +307,17 @@ static enum conclave_code check_genesis_addresses(const struct config *config,
                                                   struct settings_error *error)
 {
     ASSERT(config->bootstrap != NULL && genesis->node_count > 0);
-    enum conclave_code code = CONCLAVE_OK;
-    for (unsigned i = 0; i < genesis->node_count && code == CONCLAVE_OK; i++) {
+    for (unsigned i = 0; i < genesis->node_count; i++) {
         const struct genesis_file_node *node = &genesis->nodes[i];
         bool own = node->node_id == config->node_id;
         if (!own || settings_text(&config->settings, SETTING_LISTEN_PEER)[0] == '\0') {
-            code = check_genesis_address(config, node->node_id, node->peer_address, error);
+            TRY(check_genesis_address(config, node->node_id, node->peer_address, error));
         }
-        if (code == CONCLAVE_OK && own &&
-            settings_text(&config->settings, SETTING_LISTEN_CLIENT)[0] == '\0') {
-            code = check_genesis_address(config, node->node_id, node->client_address, error);
+        if (own && settings_text(&config->settings, SETTING_LISTEN_CLIENT)[0] == '\0') {
+            TRY(check_genesis_address(config, node->node_id, node->client_address, error));
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code check_genesis(const struct config *config,
@@ -366,10 +355,7 @@ static enum conclave_code check_ticket(const struct config *config,
                                        struct settings_error *error)
 {
     struct join_ticket ticket;
-    enum conclave_code code = join_file_read(config->join, &ticket, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(join_file_read(config->join, &ticket, error));
     if (ticket.node_id != config->node_id) {
         settings_error_set(error, "%s: node id %" PRIu64 " is not that of %s, %" PRIu64,
                            settings_where(&config->settings, SETTING_NODE_ID), config->node_id,
@@ -384,21 +370,19 @@ enum conclave_code config_check(const struct config *config, struct settings_err
 {
     ASSERT(config != NULL && error != NULL);
     uint8_t cluster_id[CERTIFICATE_CLUSTER_BYTES];
-    enum conclave_code code = check_data_dir(config, error);
-    if (code == CONCLAVE_OK) {
-        code = check_log_file(config, error);
+    TRY(check_data_dir(config, error));
+    TRY(check_log_file(config, error));
+    if (config->bootstrap != NULL) {
+        TRY(check_genesis(config, cluster_id, error));
     }
-    if (code == CONCLAVE_OK && config->bootstrap != NULL) {
-        code = check_genesis(config, cluster_id, error);
+    if (config->join != NULL) {
+        TRY(check_ticket(config, cluster_id, error));
     }
-    if (code == CONCLAVE_OK && config->join != NULL) {
-        code = check_ticket(config, cluster_id, error);
-    }
-    if (code == CONCLAVE_OK && config->tls) {
+    if (config->tls) {
         bool cluster_known = config->bootstrap != NULL || config->join != NULL;
-        code = certificates_check(config, cluster_known ? cluster_id : NULL, error);
+        TRY(certificates_check(config, cluster_known ? cluster_id : NULL, error));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 void config_help(void)

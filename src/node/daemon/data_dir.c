@@ -120,17 +120,10 @@ enum conclave_code data_dir_open(const char *path, struct data_dir *data_dir,
     (void)snprintf(data_dir->path, sizeof data_dir->path, "%s", path);
     (void)snprintf(data_dir->log, sizeof data_dir->log, "%s/log", path);
     (void)snprintf(data_dir->state, sizeof data_dir->state, "%s/state", path);
-    enum conclave_code code = make(path, error);
-    if (code == CONCLAVE_OK) {
-        code = sync_above(path, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = lock_folder(path, &data_dir->folder, error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = acquire_lock(path, &data_dir->lock, error);
+    TRY(make(path, error));
+    TRY(sync_above(path, error));
+    TRY(lock_folder(path, &data_dir->folder, error));
+    enum conclave_code code = acquire_lock(path, &data_dir->lock, error);
     if (code != CONCLAVE_OK) {
         release_folder(data_dir);
         return code;

@@ -42,10 +42,7 @@ static enum conclave_code copy_address(const msgpack_object *object,
                                        char address[LIMIT_ADDRESS_BYTES + 1])
 {
     struct slice text;
-    enum conclave_code code = codec_get_string(object, &text);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_get_string(object, &text));
     if (text.size == 0 || text.size > LIMIT_ADDRESS_BYTES ||
         memchr(text.data, '\0', text.size) != NULL) {
         return CONCLAVE_BAD_REQUEST;
@@ -89,15 +86,12 @@ static enum conclave_code read_envelope(const struct envelope *envelope,
         codec_error_set(error, "it holds a command that is not a genesis");
         return CONCLAVE_BAD_REQUEST;
     }
-    enum conclave_code code = codec_decode_map(
-        envelope->body, body_fields, sizeof body_fields / sizeof *body_fields, true, &body, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(codec_decode_map(envelope->body, body_fields, sizeof body_fields / sizeof *body_fields,
+                         true, &body, error));
     const msgpack_object *nodes;
     uint32_t count;
     genesis->created_ms = body.created_ms;
-    code = codec_get_array(body.nodes, 1, LIMIT_NODES, &nodes, &count);
+    enum conclave_code code = codec_get_array(body.nodes, 1, LIMIT_NODES, &nodes, &count);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
         code = read_node(&nodes[i], genesis);
     }
@@ -115,11 +109,8 @@ static enum conclave_code read_command(struct slice command, struct genesis_file
 {
     struct envelope envelope;
     genesis->node_count = 0;
-    enum conclave_code code = envelope_decode(&envelope, command, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = read_envelope(&envelope, genesis, error);
+    TRY(envelope_decode(&envelope, command, error));
+    enum conclave_code code = read_envelope(&envelope, genesis, error);
     envelope_close(&envelope);
     return code;
 }

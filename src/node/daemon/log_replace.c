@@ -176,10 +176,11 @@ static enum conclave_code move_away(const char *data_dir, const struct data_dir 
     char moved[PATH_BYTES];
     (void)snprintf(moved, sizeof moved, "%s/" DAMAGED_PREFIX "%" PRIu64, data_dir,
                    node_file->since_s);
-    enum conclave_code code = remove_older(data_dir, moved, error);
-    if (code != CONCLAVE_OK || access(moved, F_OK) == 0) {
-        return code;
+    TRY(remove_older(data_dir, moved, error));
+    if (access(moved, F_OK) == 0) {
+        return CONCLAVE_OK;
     }
+    enum conclave_code code = CONCLAVE_OK;
     /* The directory `moved` marks this step as done. It is empty if the damaged log is not kept. */
     if (has_space(paths->log)) {
         if (rename(paths->log, moved) != 0) {
@@ -236,23 +237,17 @@ enum conclave_code log_replace_make(const char *data_dir, const struct data_dir 
     ASSERT(node_file->log == NODE_FILE_LOG_FREE && node_file->ticket.has_token);
     struct log *log = NULL;
     bool wiped;
-    enum conclave_code code = move_away(data_dir, paths, node_file, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = log_journal_open(paths->log, NULL, &log);
+    TRY(move_away(data_dir, paths, node_file, error));
+    enum conclave_code code = log_journal_open(paths->log, NULL, &log);
     if (code == CONCLAVE_OK && is_made(log, node_file)) {
         log_close(log);
         return CONCLAVE_OK;
     }
     log_close(log);
     /* The new log was never used, so remove any remains of an interrupted attempt. */
-    code = remove_directory(paths->log, error);
-    if (code == CONCLAVE_OK && state_trust_wipe(paths->state, &wiped) != CONCLAVE_OK) {
-        code = refuse(error, paths->state);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(remove_directory(paths->log, error));
+    if (state_trust_wipe(paths->state, &wiped) != CONCLAVE_OK) {
+        return refuse(error, paths->state);
     }
     code = log_journal_open(paths->log, NULL, &log);
     if (code != CONCLAVE_OK) {

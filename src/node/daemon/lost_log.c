@@ -326,10 +326,7 @@ static enum conclave_code open_peers(struct lost *lost)
     struct peers_node nodes[LIMIT_NODES] = {0};
     struct new_addresses moved;
     struct codec_error why;
-    enum conclave_code code = new_addresses_read(data_dir_of(lost->config), &moved, lost->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(new_addresses_read(data_dir_of(lost->config), &moved, lost->error));
     struct peers_config config = {
         .net = lost->net,
         .node_id = node_file->ticket.node_id,
@@ -361,7 +358,7 @@ static enum conclave_code open_peers(struct lost *lost)
     }
     new_addresses_apply(&moved, nodes, node_file->ticket.node_count);
     config.disks = known_disks_list(lost->known_disks, &config.disk_count);
-    code = peers_open(&config, &lost->peers);
+    enum conclave_code code = peers_open(&config, &lost->peers);
     if (code != CONCLAVE_OK) {
         settings_error_set(lost->error, "cannot start: %s", conclave_code_text(code));
         return code;
@@ -380,7 +377,7 @@ static enum conclave_code open_peers(struct lost *lost)
     }
     peers_advertise(lost->peers, advertised);
     peers_start(lost->peers);
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code open_parts(struct lost *lost)
@@ -393,13 +390,10 @@ static enum conclave_code open_parts(struct lost *lost)
         return code;
     }
     if (lost->config->tls) {
-        code = load_certificates(lost, CERTIFICATES_ANY_TIME, lost->error);
+        TRY(load_certificates(lost, CERTIFICATES_ANY_TIME, lost->error));
     }
-    if (code == CONCLAVE_OK) {
-        code = known_disks_open(&lost->loop, path, on_remembered, lost, &lost->known_disks,
-                                lost->error);
-    }
-    return code == CONCLAVE_OK ? open_peers(lost) : code;
+    TRY(known_disks_open(&lost->loop, path, on_remembered, lost, &lost->known_disks, lost->error));
+    return open_peers(lost);
 }
 
 /* Adds the addresses from the configured join file to `node_file`, because all other nodes may have

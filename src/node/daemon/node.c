@@ -513,48 +513,35 @@ static enum conclave_code listen_all(struct node *node)
 
 static enum conclave_code node_open(struct node *node)
 {
-    enum conclave_code code = open_base(node);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(open_base(node));
     /* With `ca_key`, the certificate is made for the node key, which the signing store may create.
      * Other nodes open that store only once they listen, because it records that they have run. */
     const bool signs_early = node->config->has_ca_key;
-    code = signs_early ? open_signing_store(node) : CONCLAVE_OK;
-    if (code == CONCLAVE_OK) {
-        code = node_open_certificates(node);
+    if (signs_early) {
+        TRY(open_signing_store(node));
     }
-    if (code == CONCLAVE_OK) {
-        code = node_open_peers(node);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(node_open_certificates(node));
+    TRY(node_open_peers(node));
     /* Listen first, because a node that cannot be reached must not take part in the cluster. */
-    code = listen_all(node);
+    enum conclave_code code = listen_all(node);
     if (code == CONCLAVE_OK && node->probes->http != NULL) {
         monitoring_server_show_stores(node->probes->http, node->storage.log, node->storage.kv);
     }
     probes_start(node->probes, "looking for committed entries");
-    if (code == CONCLAVE_OK && !signs_early) {
-        code = open_signing_store(node);
+    TRY(code);
+    if (!signs_early) {
+        TRY(open_signing_store(node));
     }
-    if (code == CONCLAVE_OK) {
-        code = open_replica(node);
-    }
-    if (code == CONCLAVE_OK) {
-        code = node_open_scrub(node);
-    }
-    if (code == CONCLAVE_OK) {
-        signals_yield(&node->signals, &node->loop, on_signal, node);
-        node->signals_open = true;
-        monitoring_serve(node);
-        clients_serve(node->clients, node->rpc);
-        peers_start(node->peers);
-        set_timer(node);
-        loop_time_open(&node->loop_time, &node->loop, &node->probes->instruments.late_turns);
-    }
-    return code;
+    TRY(open_replica(node));
+    TRY(node_open_scrub(node));
+    signals_yield(&node->signals, &node->loop, on_signal, node);
+    node->signals_open = true;
+    monitoring_serve(node);
+    clients_serve(node->clients, node->rpc);
+    peers_start(node->peers);
+    set_timer(node);
+    loop_time_open(&node->loop_time, &node->loop, &node->probes->instruments.late_turns);
+    return CONCLAVE_OK;
 }
 
 static void log_start(const struct node *node)

@@ -21,11 +21,7 @@ static enum conclave_code load_certificates(struct node *node, enum certificates
 {
     struct tls_context *context;
     node->certificates_read = node->certificates_seen = certificates_stamp(node->config);
-    enum conclave_code code =
-        certificates_open(node->config, node->storage.identity.cluster_id, time, &context, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(certificates_open(node->config, node->storage.identity.cluster_id, time, &context, error));
     tls_context_release(node->tls);
     node->tls = context;
     net_set_tls(node->net, context);
@@ -308,18 +304,11 @@ enum conclave_code node_open_peers(struct node *node)
     const struct storage *storage = &node->storage;
     const char *data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR);
     char path[SETTINGS_VALUE_BYTES + 16];
-    enum conclave_code code = new_addresses_read(data_dir, &node->moved, &node->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(new_addresses_read(data_dir, &node->moved, &node->error));
     (void)snprintf(path, sizeof path, "%s/peers", data_dir);
-    code =
-        known_disks_open(&node->loop, path, on_remembered, node, &node->known_disks, &node->error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(known_disks_open(&node->loop, path, on_remembered, node, &node->known_disks, &node->error));
     (void)snprintf(path, sizeof path, "%s/peers-logs", data_dir);
-    code = known_logs_open(&node->loop, path, &node->known_logs);
+    enum conclave_code code = known_logs_open(&node->loop, path, &node->known_logs);
     if (code != CONCLAVE_OK) {
         settings_error_set(&node->error, "cannot start: %s", conclave_code_text(code));
         return code;

@@ -26,14 +26,10 @@ enum conclave_code node_open_signatures(struct node *node)
     unsigned workers = node->config->workers;
     checked_file_open(&node->checked_file, settings_text(&node->config->settings, SETTING_DATA_DIR),
                       &node->storage.identity);
-    enum conclave_code code =
-        verifier_open(&node->loop, workers, on_verified_for_rpc, node, &node->verifier);
-    if (code == CONCLAVE_OK) {
-        code = proof_thread_open(&node->proof_thread, &node->loop, on_proofs_checked, node);
-    }
-    return code == CONCLAVE_OK ? verifier_open(&node->loop, workers, on_verified_for_replica, node,
-                                               &node->replica_verifier)
-                               : code;
+    TRY(verifier_open(&node->loop, workers, on_verified_for_rpc, node, &node->verifier));
+    TRY(proof_thread_open(&node->proof_thread, &node->loop, on_proofs_checked, node));
+    return verifier_open(&node->loop, workers, on_verified_for_replica, node,
+                         &node->replica_verifier);
 }
 
 void node_verify_for_rpc(void *context, struct auth_verification *verification)

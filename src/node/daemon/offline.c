@@ -38,17 +38,13 @@ enum conclave_code offline_open(struct offline *offline, const char *word,
     ASSERT(offline != NULL && word != NULL && error != NULL);
     struct stat information;
     char data[SETTINGS_VALUE_BYTES + 32u];
-    enum conclave_code code = CONCLAVE_OK;
     if (stat(word, &information) == 0 && S_ISREG(information.st_mode)) {
-        code = read_configuration(offline, word, error);
+        TRY(read_configuration(offline, word, error));
     } else if (strlen(word) < sizeof offline->path) {
         (void)snprintf(offline->path, sizeof offline->path, "%s", word);
     } else {
         settings_error_set(error, "%s: the path is too long", word);
-        code = CONCLAVE_CONFIG;
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+        return CONCLAVE_CONFIG;
     }
     (void)snprintf(data, sizeof data, "%s/log/data.mdb", offline->path);
     if (stat(data, &information) != 0) {

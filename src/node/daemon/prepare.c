@@ -8,14 +8,9 @@ enum conclave_code prepare_run(const struct config *config, struct settings_erro
 {
     ASSERT(config != NULL && error != NULL);
     static struct storage storage; /* static, because it is large */
-    enum conclave_code code = storage_open(config, &storage, error);
-    if (code == CONCLAVE_OK) {
-        code = storage_open_state(&storage, error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = signing_store_prepare(config, &storage, error);
+    TRY(storage_open(config, &storage, error));
+    TRY(storage_open_state(&storage, error));
+    enum conclave_code code = signing_store_prepare(config, &storage, error);
     enum conclave_code closed = storage_close_clean(&storage);
     if (code == CONCLAVE_OK && closed != CONCLAVE_OK) {
         settings_error_set(error, "%s: %s", settings_text(&config->settings, SETTING_DATA_DIR),

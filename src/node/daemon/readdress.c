@@ -265,10 +265,8 @@ static enum conclave_code parse_argument(const char *word, const struct node_fil
         &addresses->nodes[addresses->count++]; /* has space for every node in the file `seat` */
     node->node_id = node_id;
     (void)snprintf(node->old, sizeof node->old, "%s", old);
-    enum conclave_code code =
-        copy_address(word + start, (size_t)(comma - word - start), node->peer, error);
-    return code == CONCLAVE_OK ? copy_address(comma + 1, strlen(comma + 1), node->client, error)
-                               : code;
+    TRY(copy_address(word + start, (size_t)(comma - word - start), node->peer, error));
+    return copy_address(comma + 1, strlen(comma + 1), node->client, error);
 }
 
 static enum conclave_code readdress(const struct offline *offline, char **words, int count,
@@ -283,10 +281,11 @@ static enum conclave_code readdress(const struct offline *offline, char **words,
                            offline->path);
         return CONCLAVE_CONFIG;
     }
-    for (int i = 0; code == CONCLAVE_OK && i < count; i++) {
-        code = parse_argument(words[i], &node_file, addresses, error);
+    TRY(code);
+    for (int i = 0; i < count; i++) {
+        TRY(parse_argument(words[i], &node_file, addresses, error));
     }
-    return code == CONCLAVE_OK ? new_addresses_save(offline->path, addresses, error) : code;
+    return new_addresses_save(offline->path, addresses, error);
 }
 
 int readdress_run(int argc, char **argv)

@@ -211,13 +211,8 @@ static enum conclave_code open_survivors(struct recover *recover, int count, cha
     for (int i = 0; i < count; i++) {
         char path[SETTINGS_VALUE_BYTES];
         struct recover_survivor *survivor = &recover->survivors[recover->count];
-        enum conclave_code code = directory_of(recover, words[i], path);
-        if (code == CONCLAVE_OK) {
-            code = recover_survivor_open(survivor, path, recover->work_path, &recover->error);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(directory_of(recover, words[i], path));
+        TRY(recover_survivor_open(survivor, path, recover->work_path, &recover->error));
         recover->count++;
         const struct recover_survivor *first = &recover->survivors[0];
         if (memcmp(survivor->identity.cluster_id, first->identity.cluster_id,

@@ -9,11 +9,8 @@ enum conclave_code recover_amend(const struct warrants *warrants, struct kv *sta
     if (warrant_index == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = kv_begin(state, true, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = warrants_amend(warrants, transaction, index, data, amended);
+    TRY(kv_begin(state, true, &transaction));
+    enum conclave_code code = warrants_amend(warrants, transaction, index, data, amended);
     if (code == CONCLAVE_OK && amended->size > 0) {
         code = amended_save(transaction, index, warrant_index, buffer_slice(amended));
     }

@@ -201,11 +201,8 @@ static enum conclave_code load_name(struct recover_tlog *record, struct settings
 {
     struct kv_transaction *transaction;
     struct machine_cluster cluster;
-    enum conclave_code code = kv_begin(record->replay.kv, false, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = machine_cluster(transaction, &cluster);
+    TRY(kv_begin(record->replay.kv, false, &transaction));
+    enum conclave_code code = machine_cluster(transaction, &cluster);
     if (code == CONCLAVE_OK &&
         memcmp(cluster.id, record->survivor->identity.cluster_id, sizeof cluster.id) != 0) {
         settings_error_set(error,
@@ -552,13 +549,8 @@ static enum conclave_code write_page(struct writing *writing, const struct page 
         const msgpack_object *item = &page->items->via.array.ptr[i];
         struct codec_error why;
         struct slice id = {0};
-        enum conclave_code code = codec_decode_map(item, fields, 1, false, &id, &why);
-        if (code == CONCLAVE_OK) {
-            code = backup_write_map(writing->file, "decision", item);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(codec_decode_map(item, fields, 1, false, &id, &why));
+        TRY(backup_write_map(writing->file, "decision", item));
         writing->decisions++;
         buffer_clear(after);
         buffer_append(after, id.data, id.size);
@@ -639,24 +631,14 @@ static enum conclave_code write_all(struct writing *writing)
 {
     struct recover_tlog *record = writing->record;
     struct machine_times times;
-    enum conclave_code code = machine_times(writing->transaction, &times);
-    if (code == CONCLAVE_OK) {
-        writing->set_back = times.offset_ms != 0;
-        code = write_head(writing);
-    }
-    if (code == CONCLAVE_OK) {
-        code = write_checkpoint(writing);
-    }
-    if (code == CONCLAVE_OK) {
-        code = log_read(record->survivor->log, 1, record->last_index, write_entry, writing);
-    }
-    if (code == CONCLAVE_OK) {
-        code = write_decisions(writing);
-    }
-    if (code == CONCLAVE_OK) {
-        code = write_end(writing);
-    }
-    return code == CONCLAVE_OK ? backup_file_seal(writing->file) : code;
+    TRY(machine_times(writing->transaction, &times));
+    writing->set_back = times.offset_ms != 0;
+    TRY(write_head(writing));
+    TRY(write_checkpoint(writing));
+    TRY(log_read(record->survivor->log, 1, record->last_index, write_entry, writing));
+    TRY(write_decisions(writing));
+    TRY(write_end(writing));
+    return backup_file_seal(writing->file);
 }
 
 enum conclave_code recover_tlog_write(struct recover_tlog *record, FILE *file,

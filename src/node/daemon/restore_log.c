@@ -142,11 +142,9 @@ enum conclave_code restore_log_fill(const struct replica_restore_config *config,
                                     struct codec_error *error)
 {
     struct replica_restore *restore;
-    enum conclave_code code = replica_restore_open(config, &restore, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = backup_read(backup, replica_restore_backup(restore), on_entry, restore, error);
+    TRY(replica_restore_open(config, &restore, error));
+    enum conclave_code code =
+        backup_read(backup, replica_restore_backup(restore), on_entry, restore, error);
     if (code == CONCLAVE_OK) {
         code = replica_restore_finish(restore, error);
     }
@@ -166,10 +164,8 @@ enum conclave_code restore_log(const struct config *config, struct storage *stor
                            config->bootstrap);
         return CONCLAVE_CONFIG;
     }
-    enum conclave_code code = check_empty(config, storage, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_empty(config, storage, error));
+    enum conclave_code code = CONCLAVE_OK;
     if (log_last_index(storage->log) > 0) {
         code = storage_start_log_over(storage);
     }
@@ -177,10 +173,7 @@ enum conclave_code restore_log(const struct config *config, struct storage *stor
         settings_error_set(error, "%s: %s", storage->data_dir.log, conclave_code_text(code));
         return code;
     }
-    code = put_mark(config, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(put_mark(config, error));
     const struct replica_restore_config restore = {.log = storage->log,
                                                    .command = buffer_slice(&genesis->command),
                                                    .node_id = config->node_id,

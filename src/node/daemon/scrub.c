@@ -89,10 +89,8 @@ static void note_place(struct place *place, struct slice key)
 static enum conclave_code look_at_state(struct kv *kv, struct place *place, struct chunk *chunk)
 {
     struct kv_transaction *transaction;
-    enum conclave_code code = kv_begin(kv, false, &transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(kv_begin(kv, false, &transaction));
+    enum conclave_code code = CONCLAVE_OK;
     for (unsigned i = 0;
          i < CHUNK_ENTRIES && chunk->bytes < LIMIT_SCRUB_CHUNK_BYTES && code == CONCLAVE_OK; i++) {
         struct slice key;

@@ -237,14 +237,12 @@ static enum conclave_code open_files(struct signing_store *signing_store,
     if (buffer_reserve(&signing_store->saved, SAVED_BYTES_MAX) == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    enum conclave_code code = load_key(signing_store, config, storage, error);
-    if (code == CONCLAVE_OK) {
-        code = read_file(signing_store, error);
-    }
-    if (code == CONCLAVE_OK && genesis_file_find(&storage->genesis, config->node_id) != NULL) {
+    TRY(load_key(signing_store, config, storage, error));
+    TRY(read_file(signing_store, error));
+    if (genesis_file_find(&storage->genesis, config->node_id) != NULL) {
         start_note_save(config, storage->identity.cluster_id);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code signing_store_open(struct signing_store *signing_store, uv_loop_t *loop,

@@ -98,13 +98,10 @@ static enum conclave_code bootstrap(const struct config *config, struct storage 
 {
     struct codec_error why = {.text = ""};
     struct slice command = buffer_slice(&genesis->command);
-    enum conclave_code code = start_note_check(config, genesis->cluster_id, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(start_note_check(config, genesis->cluster_id, error));
     if (genesis->restores) {
-        code = restore_log(config, storage, genesis, error);
-        return code == CONCLAVE_OK ? replica_identity(storage->log, &storage->identity) : code;
+        TRY(restore_log(config, storage, genesis, error));
+        return replica_identity(storage->log, &storage->identity);
     }
     if (config->restore != NULL) {
         settings_error_set(error,
@@ -113,11 +110,9 @@ static enum conclave_code bootstrap(const struct config *config, struct storage 
                            config->bootstrap);
         return CONCLAVE_CONFIG;
     }
-    code = check_time(config, genesis, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_time(config, genesis, error));
     uint64_t last_index = log_last_index(storage->log);
+    enum conclave_code code = CONCLAVE_OK;
     if (last_index > REPLICA_BOOTSTRAP_ENTRIES) {
         /* The node has been in the cluster and has lost its identity: keep the log. */
         code = CONCLAVE_CORRUPT;
@@ -145,10 +140,7 @@ static enum conclave_code join(const struct config *config, struct storage *stor
                                struct settings_error *error)
 {
     struct join_ticket *ticket = &storage->ticket;
-    enum conclave_code code = join_file_read(config->join, ticket, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(join_file_read(config->join, ticket, error));
     if (found && memcmp(ticket->cluster_id, storage->identity.cluster_id, 16) != 0) {
         settings_error_set(error, "%s holds data of another cluster than that of the ticket %s",
                            data_dir_of(config), config->join);
@@ -161,12 +153,13 @@ static enum conclave_code join(const struct config *config, struct storage *stor
                            config->join, data_dir_of(config));
         return CONCLAVE_CONFIG;
     }
-    code = join_file_save(data_dir_of(config), ticket, error);
-    if (code != CONCLAVE_OK || found) {
-        return code;
+    TRY(join_file_save(data_dir_of(config), ticket, error));
+    if (found) {
+        return CONCLAVE_OK;
     }
     struct codec_error why = {.text = ""};
-    code = replica_join(storage->log, ticket->cluster_id, config->node_id, &random_system, &why);
+    enum conclave_code code =
+        replica_join(storage->log, ticket->cluster_id, config->node_id, &random_system, &why);
     if (code != CONCLAVE_OK) {
         settings_error_set(error, "%s: %s", storage->data_dir.log,
                            why.text[0] != '\0' ? why.text : conclave_code_text(code));
@@ -248,10 +241,7 @@ static enum conclave_code find_identity(const struct config *config, struct stor
         return CONCLAVE_CONFIG;
     }
     if (config->join != NULL) {
-        code = join(config, storage, found, error);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(join(config, storage, found, error));
     }
     if (config->bootstrap != NULL) {
         struct genesis_file genesis;
@@ -264,9 +254,7 @@ static enum conclave_code find_identity(const struct config *config, struct stor
         code = found ? check_same_genesis(config, storage, &genesis, error)
                      : bootstrap(config, storage, &genesis, error);
         genesis_file_close(&genesis);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(code);
     }
     if (storage->identity.node_id != config->node_id) {
         settings_error_set(error, "%s: %s holds data of node %" PRIu64 ", not of node %" PRIu64,
@@ -405,9 +393,8 @@ static enum conclave_code lose(struct storage *storage, const char *data_dir,
         return CONCLAVE_CORRUPT; /* `error` already has the reason */
     }
     (void)snprintf(reason, sizeof reason, "%s", error->text);
-    enum conclave_code code =
-        log_replace_declare_lost(data_dir, &storage->node_file, reason, error);
-    return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    TRY(log_replace_declare_lost(data_dir, &storage->node_file, reason, error));
+    return CONCLAVE_CORRUPT;
 }
 
 enum conclave_code storage_diagnose_damage(struct storage *storage, const char *data_dir,
@@ -434,13 +421,8 @@ static enum conclave_code read_log(const struct config *config, struct storage *
     if (code != CONCLAVE_OK) {
         return refuse(error, storage->data_dir.log, code);
     }
-    code = find_identity(config, storage, error);
-    if (code == CONCLAVE_OK) {
-        code = copy_check_start(storage->data_dir.log, error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_identity(config, storage, error));
+    TRY(copy_check_start(storage->data_dir.log, error));
     /* Count this start before other nodes learn of it. From now on the disk differs from any copy
      * of it. */
     code = replica_count_start(storage->log, &random_system, &storage->identity);
@@ -454,18 +436,14 @@ static enum conclave_code read_log(const struct config *config, struct storage *
 static enum conclave_code open_log(const struct config *config, struct storage *storage,
                                    struct settings_error *error)
 {
-    enum conclave_code code = find_node_file(config, storage, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = read_log(config, storage, error);
+    TRY(find_node_file(config, storage, error));
+    enum conclave_code code = read_log(config, storage, error);
     if (code == CONCLAVE_CORRUPT) {
         return lose(storage, data_dir_of(config), error);
     }
-    if (code == CONCLAVE_OK) {
-        copy_check_note(storage->data_dir.log, true);
-    }
-    return code == CONCLAVE_OK ? save_node_file(config, storage, error) : code;
+    TRY(code);
+    copy_check_note(storage->data_dir.log, true);
+    return save_node_file(config, storage, error);
 }
 
 static enum conclave_code open_state(struct storage *storage, struct settings_error *error)
@@ -502,11 +480,8 @@ enum conclave_code storage_open(const struct config *config, struct storage *sto
 {
     ASSERT(config != NULL && storage != NULL && error != NULL);
     memset(storage, 0, sizeof *storage);
-    enum conclave_code code = data_dir_open(data_dir_of(config), &storage->data_dir, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = open_log(config, storage, error);
+    TRY(data_dir_open(data_dir_of(config), &storage->data_dir, error));
+    enum conclave_code code = open_log(config, storage, error);
     if (code != CONCLAVE_OK) {
         storage_close(storage);
     }
