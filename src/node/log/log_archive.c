@@ -142,14 +142,8 @@ static enum conclave_code write_all(struct log *log, struct writing *writing,
     if (fwrite(head, sizeof head, 1, writing->file) != 1) {
         return code_of_error();
     }
-    enum conclave_code code = log_read(log, archive->first, archive->last, write_entry, writing);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = write_table(writing, count);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(log_read(log, archive->first, archive->last, write_entry, writing));
+    TRY(write_table(writing, count));
     make_head(head, archive, writing->offset);
     bool written = fseek(writing->file, 0, SEEK_SET) == 0 &&
                    fwrite(head, sizeof head, 1, writing->file) == 1 && fflush(writing->file) == 0 &&
@@ -231,16 +225,17 @@ static enum conclave_code find_place(int file, const struct log_archive *archive
 {
     uint8_t head[HEAD_BYTES], expected[HEAD_BYTES], places[2 * PLACE_BYTES];
     struct stat status;
-    enum conclave_code code = read_at(file, 0, head, sizeof head);
-    if (code != CONCLAVE_OK || fstat(file, &status) != 0) {
-        return code == CONCLAVE_OK ? CONCLAVE_IO : code;
+    TRY(read_at(file, 0, head, sizeof head));
+    if (fstat(file, &status) != 0) {
+        return CONCLAVE_IO;
     }
     uint64_t table = load_u64(head + 40);
     make_head(expected, archive, table);
     if (memcmp(head, expected, sizeof head) != 0 || table > (uint64_t)status.st_size) {
         return CONCLAVE_CORRUPT;
     }
-    code = read_at(file, table + (index - archive->first) * PLACE_BYTES, places, sizeof places);
+    enum conclave_code code =
+        read_at(file, table + (index - archive->first) * PLACE_BYTES, places, sizeof places);
     uint64_t begin = load_u64(places);
     uint64_t end = load_u64(places + PLACE_BYTES);
     if (code == CONCLAVE_OK &&
@@ -258,15 +253,12 @@ static enum conclave_code read_record(int file, const struct log_archive *archiv
 {
     uint64_t offset = 0, record_size = 0;
     struct log_entry entry;
-    enum conclave_code code = find_place(file, archive, index, &offset, &record_size);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(find_place(file, archive, index, &offset, &record_size));
     uint8_t *made = memory_allocate((size_t)record_size);
     if (made == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    code = read_at(file, offset, made, (size_t)record_size);
+    enum conclave_code code = read_at(file, offset, made, (size_t)record_size);
     if (code == CONCLAVE_OK) {
         code = log_record_read_entry(slice_of(made, (size_t)record_size), index, &entry);
         /* an archive file must have the entry's data */

@@ -154,20 +154,16 @@ static enum conclave_code append_frame(struct log_journal *journal, uint64_t fir
 {
     uint64_t offset;
     uint64_t skipped;
-    enum conclave_code code = reserve_frame(journal, (size_t)size);
-    if (code == CONCLAVE_OK) {
-        code = wait_for_space(journal, size, entry_count, &offset, &skipped);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(reserve_frame(journal, (size_t)size));
+    TRY(wait_for_space(journal, size, entry_count, &offset, &skipped));
     struct log_frame_writer writer;
     log_frame_begin(&writer, journal->frame, first_index, (uint32_t)entry_count, record_bytes);
     for (size_t i = 0; i < entry_count; i++) {
         log_frame_add(&writer, log_tail_entry_record(journal->made[i]));
     }
     log_frame_end(&writer, journal->file.head.id, journal->sequence, offset);
-    code = log_journal_file_write(&journal->file, journal->frame, (size_t)size, offset);
+    enum conclave_code code =
+        log_journal_file_write(&journal->file, journal->frame, (size_t)size, offset);
     /* DISK_FULL is not fatal, because the caller then writes the same frame again. So it does no
      * harm if the first attempt has written some of its sectors. */
     atomic_store(&journal->full, code == CONCLAVE_DISK_FULL);
@@ -193,17 +189,13 @@ static enum conclave_code append_below(struct log_journal *journal, uint64_t fir
     }
     ASSERT(code != CONCLAVE_OK || journal->used == 0);
     journal_unlock(journal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = log_append(journal->below, first_index, entries, entry_count);
-    if (code == CONCLAVE_OK) {
-        journal_lock(journal);
-        journal->tail.first_index = first_index + entry_count;
-        atomic_store(&journal->last_index, first_index + entry_count - 1);
-        journal_unlock(journal);
-    }
-    return code;
+    TRY(code);
+    TRY(log_append(journal->below, first_index, entries, entry_count));
+    journal_lock(journal);
+    journal->tail.first_index = first_index + entry_count;
+    atomic_store(&journal->last_index, first_index + entry_count - 1);
+    journal_unlock(journal);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code journal_append(struct log *log, uint64_t first_index,
@@ -223,11 +215,8 @@ static enum conclave_code journal_append(struct log *log, uint64_t first_index,
     if (size > journal_capacity(journal) / FRAME_SHARE) {
         return append_below(journal, first_index, entries, entry_count);
     }
-    enum conclave_code code = make_entries(journal, first_index, entries, entry_count);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = append_frame(journal, first_index, entry_count, record_bytes, size);
+    TRY(make_entries(journal, first_index, entries, entry_count));
+    enum conclave_code code = append_frame(journal, first_index, entry_count, record_bytes, size);
     if (code != CONCLAVE_OK) {
         release_made(journal, entry_count);
     }
@@ -281,23 +270,22 @@ static enum conclave_code journal_read(struct log *log, uint64_t first_index, ui
 {
     ASSERT(callback != NULL);
     struct log_journal *journal = journal_of(log);
-    enum conclave_code code = CONCLAVE_OK;
     uint64_t index = first_index;
-    while (code == CONCLAVE_OK && index <= last_index) {
+    while (index <= last_index) {
         uint64_t below_last;
         struct log_tail_entry *entry = retain_entry(journal, index, &below_last);
         if (entry != NULL) {
-            code = read_tail_entry(journal, entry, index, callback, context);
+            TRY(read_tail_entry(journal, entry, index, callback, context));
             index++;
         } else if (index > below_last) {
-            code = CONCLAVE_NOT_FOUND;
+            return CONCLAVE_NOT_FOUND;
         } else {
             uint64_t end = last_index < below_last ? last_index : below_last;
-            code = log_read(journal->below, index, end, callback, context);
+            TRY(log_read(journal->below, index, end, callback, context));
             index = end + 1;
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code journal_read_header(struct log *log, uint64_t index, uint64_t *term,
@@ -325,8 +313,8 @@ static enum conclave_code journal_read_header(struct log *log, uint64_t index, u
 
 static enum conclave_code journal_archive(struct log *log, const struct log_archive *archive)
 {
-    enum conclave_code code = log_journal_drain(log);
-    return code == CONCLAVE_OK ? log_archive(journal_of(log)->below, archive) : code;
+    TRY(log_journal_drain(log));
+    return log_archive(journal_of(log)->below, archive);
 }
 
 static enum conclave_code journal_archive_of(struct log *log, uint64_t index,

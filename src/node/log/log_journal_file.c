@@ -50,15 +50,11 @@ static enum conclave_code fill(int descriptor, const struct log_frame_file *head
     uint8_t block[LOG_FRAME_BLOCK_BYTES];
     for (uint64_t at = 0; at < head->bytes; at += CHUNK_BYTES) {
         uint64_t left = head->bytes - at;
-        enum conclave_code code =
-            write_all(descriptor, zeros, left < CHUNK_BYTES ? (size_t)left : CHUNK_BYTES, at);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(write_all(descriptor, zeros, left < CHUNK_BYTES ? (size_t)left : CHUNK_BYTES, at));
     }
     log_frame_write_file(block, head);
-    enum conclave_code code = write_all(descriptor, block, sizeof block, 0);
-    return code == CONCLAVE_OK && fsync(descriptor) != 0 ? code_of_error() : code;
+    TRY(write_all(descriptor, block, sizeof block, 0));
+    return fsync(descriptor) != 0 ? code_of_error() : CONCLAVE_OK;
 }
 
 static enum conclave_code make_in(int folder, const struct log_frame_file *head)
@@ -89,11 +85,8 @@ enum conclave_code log_journal_file_make(const char *directory, uint64_t bytes, 
     ASSERT(directory != NULL && bytes % LOG_FRAME_BLOCK_BYTES == 0);
     const struct log_frame_file head = {.id = id, .bytes = bytes};
     int folder;
-    enum conclave_code code = open_folder(directory, &folder);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = make_in(folder, &head);
+    TRY(open_folder(directory, &folder));
+    enum conclave_code code = make_in(folder, &head);
     (void)close(folder); /* read-only, so a failed close loses nothing */
     return code;
 }
@@ -160,13 +153,12 @@ static enum conclave_code check_head(int descriptor, struct log_frame_file *head
     if (code == CONCLAVE_IO) {
         return CONCLAVE_CORRUPT; /* damage, not a missing disk: LMDB's file was just read from it */
     }
-    if (code == CONCLAVE_OK) {
-        code = log_frame_read_file(block, head);
+    TRY(code);
+    TRY(log_frame_read_file(block, head));
+    if ((uint64_t)status.st_size != head->bytes) {
+        return CONCLAVE_CORRUPT;
     }
-    if (code == CONCLAVE_OK && (uint64_t)status.st_size != head->bytes) {
-        code = CONCLAVE_CORRUPT;
-    }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Opens the descriptor for writing. Tests it by rewriting the first block unchanged. */
@@ -195,9 +187,7 @@ static enum conclave_code open_in(struct log_journal_file *file, int folder, boo
     }
     enum conclave_code code = check_head(descriptor, &file->head);
     (void)close(descriptor); /* read-only, so a failed close loses nothing */
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     code = buffered ? CONCLAVE_NOT_FOUND : open_for_writing(file, folder, O_DIRECT);
     file->direct = code == CONCLAVE_OK;
     if (code == CONCLAVE_NOT_FOUND) { /* O_DIRECT is not supported by this file system */
@@ -212,11 +202,8 @@ enum conclave_code log_journal_file_open(struct log_journal_file *file, const ch
     ASSERT(file != NULL && directory != NULL);
     int folder;
     *file = (struct log_journal_file){.descriptor = -1};
-    enum conclave_code code = open_folder(directory, &folder);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = open_in(file, folder, buffered);
+    TRY(open_folder(directory, &folder));
+    enum conclave_code code = open_in(file, folder, buffered);
     (void)close(folder); /* read-only, so a failed close loses nothing */
     return code;
 }
@@ -226,12 +213,10 @@ enum conclave_code log_journal_file_read(const struct log_journal_file *file, co
 {
     ASSERT(file != NULL && file->descriptor >= 0 && bytes != NULL);
     int folder;
-    enum conclave_code code = open_folder(directory, &folder);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(open_folder(directory, &folder));
     int descriptor = openat(folder, LOG_JOURNAL_FILE_NAME, O_RDONLY | O_CLOEXEC);
-    code = descriptor < 0 ? code_of_error() : read_all(descriptor, bytes, file->head.bytes);
+    enum conclave_code code = descriptor < 0 ? code_of_error()
+                                             : read_all(descriptor, bytes, file->head.bytes);
     if (descriptor >= 0 && code == CONCLAVE_IO) {
         code = read_sectors(folder, descriptor, bytes, file->head.bytes);
     }

@@ -20,22 +20,14 @@ static enum conclave_code replay_frame(struct log_journal *journal, const struct
     if (frame->first_index > last_index + 1) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = log_tail_reserve(&journal->tail, frame->entry_count);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(log_tail_reserve(&journal->tail, frame->entry_count));
     log_tail_truncate(&journal->tail, frame->first_index);
     struct slice records = frame->records;
     for (uint32_t i = 0; i < frame->entry_count; i++) {
         struct slice record;
         struct log_entry entry;
-        code = log_frame_next(&records, &record);
-        if (code == CONCLAVE_OK) {
-            code = log_record_read_entry(record, frame->first_index + i, &entry);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(log_frame_next(&records, &record));
+        TRY(log_record_read_entry(record, frame->first_index + i, &entry));
         struct log_tail_entry *made = log_tail_entry_copy(record);
         if (made == NULL) {
             return CONCLAVE_NO_MEMORY;
@@ -82,14 +74,8 @@ static enum conclave_code replay_frames(struct log_journal *journal, const struc
             break;
         }
         struct log_frame frame;
-        enum conclave_code code =
-            log_frame_read(slice_of(bytes.data + offset, (size_t)size), payload, &frame);
-        if (code == CONCLAVE_OK) {
-            code = replay_frame(journal, &frame);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(log_frame_read(slice_of(bytes.data + offset, (size_t)size), payload, &frame));
+        TRY(replay_frame(journal, &frame));
         journal->sequence++;
         offset = offset + size == bytes.size ? JOURNAL_FRAMES_AT : offset + size;
     }
@@ -122,10 +108,8 @@ static enum conclave_code make_file(struct log_journal *journal, const char *dir
 {
     uint64_t bytes = config->bytes == 0 ? BYTES_DEFAULT : config->bytes;
     ASSERT(bytes >= BYTES_MIN && bytes % LOG_FRAME_BLOCK_BYTES == 0);
-    enum conclave_code code = log_journal_file_make(directory, bytes, random_next(&random_system));
-    return code == CONCLAVE_OK
-               ? log_journal_file_open(&journal->file, directory, config->buffered_only)
-               : code;
+    TRY(log_journal_file_make(directory, bytes, random_next(&random_system)));
+    return log_journal_file_open(&journal->file, directory, config->buffered_only);
 }
 
 /* Opens the journal that the mark names. Creates a new one only if the old one had no entries that
@@ -159,10 +143,7 @@ static enum conclave_code recover(struct log_journal *journal, const char *direc
 {
     journal->sequence = mark->sequence;
     if (mark->open) {
-        enum conclave_code code = replay(journal, directory, mark);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(replay(journal, directory, mark));
     }
     journal->sequence += SEQUENCE_STEP;
     journal->offset = JOURNAL_FRAMES_AT;

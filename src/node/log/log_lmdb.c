@@ -164,14 +164,8 @@ static enum conclave_code run_write(struct log_lmdb *lmdb, log_lmdb_work work, c
         if (atomic_load(&lmdb->poisoned)) {
             return CONCLAVE_IO;
         }
-        code = log_environment_grow(&lmdb->environment, full);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-        code = log_environment_enter(&lmdb->environment);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(log_environment_grow(&lmdb->environment, full));
+        TRY(log_environment_enter(&lmdb->environment));
         bool broken = false;
         int rv = try_write(lmdb, work, context, room, &broken);
         log_environment_leave(&lmdb->environment);
@@ -418,10 +412,7 @@ bool log_lmdb_poisoned(struct log *log)
 
 enum conclave_code log_lmdb_begin_read(struct log_lmdb *lmdb, MDB_txn **txn)
 {
-    enum conclave_code code = log_environment_enter(&lmdb->environment);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(log_environment_enter(&lmdb->environment));
     MDB_txn *begun = atomic_exchange(&lmdb->spare, NULL);
     if (begun != NULL && mdb_txn_renew(begun) != 0) {
         mdb_txn_abort(begun);
@@ -492,10 +483,8 @@ static enum conclave_code lmdb_read(struct log *log, uint64_t first_index, uint6
     ASSERT(callback != NULL);
     struct log_lmdb *lmdb = lmdb_of(log);
     MDB_txn *txn;
-    enum conclave_code code = log_lmdb_begin_read(lmdb, &txn);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(log_lmdb_begin_read(lmdb, &txn));
+    enum conclave_code code = CONCLAVE_OK;
     for (uint64_t index = first_index; code == CONCLAVE_OK && index <= last_index; index++) {
         struct slice stored;
         struct log_entry entry;
@@ -521,11 +510,8 @@ static enum conclave_code lmdb_read_header(struct log *log, uint64_t index, uint
     MDB_txn *txn;
     struct slice stored;
     struct log_record record;
-    enum conclave_code code = log_lmdb_begin_read(lmdb, &txn);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = find_entry(lmdb, txn, index, &stored);
+    TRY(log_lmdb_begin_read(lmdb, &txn));
+    enum conclave_code code = find_entry(lmdb, txn, index, &stored);
     if (code == CONCLAVE_OK) {
         code = log_record_read_head(stored, index, &record);
     }
@@ -547,11 +533,8 @@ static enum conclave_code load(struct log_lmdb *lmdb, struct slice key, uint8_t 
     MDB_txn *txn;
     struct slice stored;
     struct log_record record;
-    enum conclave_code code = log_lmdb_begin_read(lmdb, &txn);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = find(txn, lmdb->meta, log_lmdb_val(key), &stored);
+    TRY(log_lmdb_begin_read(lmdb, &txn));
+    enum conclave_code code = find(txn, lmdb->meta, log_lmdb_val(key), &stored);
     if (code == CONCLAVE_OK) {
         code = log_record_read(stored, 0, &record);
     }
@@ -577,13 +560,12 @@ static enum conclave_code lmdb_load_vote(struct log *log, struct log_vote *vote)
         *vote = (struct log_vote){0};
         return CONCLAVE_OK;
     }
-    if (code == CONCLAVE_OK && size != sizeof data) {
+    TRY(code);
+    if (size != sizeof data) {
         return CONCLAVE_CORRUPT;
     }
-    if (code == CONCLAVE_OK) {
-        *vote = log_record_unpack_vote(data);
-    }
-    return code;
+    *vote = log_record_unpack_vote(data);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code lmdb_load_identity(struct log *log, uint8_t *identity,
@@ -599,15 +581,12 @@ enum conclave_code log_lmdb_load_mark(struct log *log, struct log_mark *mark)
     ASSERT(mark != NULL);
     uint8_t data[LOG_RECORD_MARK_BYTES];
     size_t size;
-    enum conclave_code code =
-        load(lmdb_of(log), mark_key, LOG_RECORD_MARK, data, sizeof data, &size);
-    if (code == CONCLAVE_OK && size != sizeof data) {
-        code = CONCLAVE_CORRUPT;
+    TRY(load(lmdb_of(log), mark_key, LOG_RECORD_MARK, data, sizeof data, &size));
+    if (size != sizeof data) {
+        return CONCLAVE_CORRUPT;
     }
-    if (code == CONCLAVE_OK) {
-        *mark = log_record_unpack_mark(data);
-    }
-    return code;
+    *mark = log_record_unpack_mark(data);
+    return CONCLAVE_OK;
 }
 
 /* --- Closing --- */

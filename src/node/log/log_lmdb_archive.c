@@ -72,9 +72,7 @@ static enum conclave_code find_note(struct log_lmdb *lmdb, MDB_txn *txn, uint64_
         code = log_record_read(slice_of(value.mv_data, value.mv_size), 0, &record);
     }
     mdb_cursor_close(cursor);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     if (record.type != LOG_RECORD_ARCHIVE || record.data.size != NOTE_BYTES) {
         return CONCLAVE_CORRUPT;
     }
@@ -91,8 +89,8 @@ static enum conclave_code read_file(struct log_lmdb *lmdb, const struct log_arch
     const char *directory;
     int rv = mdb_env_get_path(lmdb->environment.env, &directory);
     ASSERT(rv == 0);
-    enum conclave_code code = log_archive_path(directory, archive, path);
-    return code == CONCLAVE_OK ? log_archive_read(path, archive, index, bytes, size) : code;
+    TRY(log_archive_path(directory, archive, path));
+    return log_archive_read(path, archive, index, bytes, size);
 }
 
 /* --- Reading --- */
@@ -115,9 +113,7 @@ enum conclave_code log_lmdb_read_archived(struct log_lmdb *lmdb, MDB_txn *txn, u
          * belong to another user. IO would mean that the node's own disk has failed. */
         code = code == CONCLAVE_IO ? CONCLAVE_ARCHIVED : code;
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     code = log_record_read_entry(slice_of(bytes, size), index, &entry);
     if (code == CONCLAVE_OK) {
         code = log_record_check_origin(stored, index, &entry);
@@ -133,11 +129,9 @@ enum conclave_code log_lmdb_archive_of(struct log *log, uint64_t index, struct l
 {
     struct log_lmdb *lmdb = (struct log_lmdb *)log;
     MDB_txn *txn;
-    enum conclave_code code = log_lmdb_begin_read(lmdb, &txn);
-    if (code == CONCLAVE_OK) {
-        code = find_note(lmdb, txn, index, archive);
-        log_lmdb_end_read(lmdb, txn, code);
-    }
+    TRY(log_lmdb_begin_read(lmdb, &txn));
+    enum conclave_code code = find_note(lmdb, txn, index, archive);
+    log_lmdb_end_read(lmdb, txn, code);
     return code;
 }
 

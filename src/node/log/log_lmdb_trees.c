@@ -17,16 +17,13 @@ enum conclave_code log_lmdb_check_trees(struct log *log, struct tree_place *plac
     struct log_lmdb *lmdb = (struct log_lmdb *)log;
     MDB_txn *txn;
     const char *directory;
-    enum conclave_code code = log_lmdb_begin_read(lmdb, &txn);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(log_lmdb_begin_read(lmdb, &txn));
     struct tree_store store = {.renew = renew_snapshot, .context = txn};
     int rv = mdb_env_get_fd(lmdb->environment.env, &store.file);
     ASSERT(rv == 0);
     rv = mdb_env_get_path(lmdb->environment.env, &directory);
     ASSERT(rv == 0);
-    code = tree_file_check_part(directory, &store, place, bytes);
+    enum conclave_code code = tree_file_check_part(directory, &store, place, bytes);
     log_lmdb_end_read(lmdb, txn, code);
     return code;
 }
