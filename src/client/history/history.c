@@ -82,10 +82,11 @@ static enum conclave_code compare(struct check *check, uint64_t above)
     const struct known *const known[] = {&check->receipt, &check->remembered};
     check->contradicted = NULL;
     check->now.size = 0;
-    enum conclave_code code = node_tree_sizes(check->probe, &check->tree);
-    if (code == CONCLAVE_OK && check->tree.final_size > above) {
-        code = fetch_checkpoint(check);
+    TRY(node_tree_sizes(check->probe, &check->tree));
+    if (check->tree.final_size > above) {
+        TRY(fetch_checkpoint(check));
     }
+    enum conclave_code code = CONCLAVE_OK;
     for (size_t i = 0; i < 2 && code == CONCLAVE_OK && check->contradicted == NULL; i++) {
         bool continues = true;
         if (known[i]->size > 0) {
@@ -249,11 +250,9 @@ enum conclave_code history_guard_own(const struct history_options *options,
                                      struct conclave_client *client)
 {
     struct history *history;
-    enum conclave_code code = history_open(options, &history);
-    if (code == CONCLAVE_OK) {
-        client_guard_set(client, (struct client_guard){check_node, close_own, history});
-    }
-    return code;
+    TRY(history_open(options, &history));
+    client_guard_set(client, (struct client_guard){check_node, close_own, history});
+    return CONCLAVE_OK;
 }
 
 enum conclave_code history_refresh(struct conclave_client *client)

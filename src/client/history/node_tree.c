@@ -13,14 +13,14 @@ static enum conclave_code send_query(void *probe, const char *method, struct sli
 {
     static const uint8_t empty_map[] = {0x80};
     struct codec_tree tree;
-    enum conclave_code code = client_probe_ask(probe, method, params, answer);
-    if (code == CONCLAVE_OK && codec_parse(&tree, *answer) == CONCLAVE_OK) {
+    TRY(client_probe_ask(probe, method, params, answer));
+    if (codec_parse(&tree, *answer) == CONCLAVE_OK) {
         if (tree.root.type != MSGPACK_OBJECT_MAP) {
             *answer = slice_of(empty_map, sizeof empty_map);
         }
         codec_tree_close(&tree);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Returns a source for quiet queries to the probe's node. */

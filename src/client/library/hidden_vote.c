@@ -66,10 +66,7 @@ static enum conclave_code read_poll(struct hidden_vote *vote)
     struct slice id = slice_of_text(vote->request.poll);
     uint64_t deadline_ms = client_now_ms() + vote->request.wait_ms;
     for (uint64_t pause_ms = PAUSE_FIRST_MS;; pause_ms += pause_ms / 2) {
-        enum conclave_code code = poll_view_ask(vote->client, &query, &vote->poll);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(poll_view_ask(vote->client, &query, &vote->poll));
         if (!peek_is(poll, "hidden.phase", "preparing")) {
             break;
         }
@@ -97,11 +94,11 @@ static enum conclave_code check_cluster(const struct hidden_vote *vote)
     struct slice named = slice_of(vote->terms.cluster, sizeof vote->terms.cluster);
     struct peek cluster = {.tree.zone = NULL};
     uint8_t id[CONCLAVE_CLUSTER_ID_BYTES];
-    enum conclave_code code = conclave_cluster_id(vote->client, id);
-    if (code != CONCLAVE_OK || slice_equal(named, slice_of(id, sizeof id))) {
-        return code;
+    TRY(conclave_cluster_id(vote->client, id));
+    if (slice_equal(named, slice_of(id, sizeof id))) {
+        return CONCLAVE_OK;
     }
-    code = poll_view_ask(vote->client, &query, &cluster);
+    enum conclave_code code = poll_view_ask(vote->client, &query, &cluster);
     const msgpack_object *former = peek_at(&cluster.tree.root, "restored.clusters");
     bool is_restored = false;
     for (uint32_t i = 0; !vote->terms.secret && i < peek_count(former, ""); i++) {
@@ -117,19 +114,13 @@ static enum conclave_code read_key(struct hidden_vote *vote)
 {
     const char *id = vote->request.poll;
     const struct poll_query query = {"poll.key", "id", id, .is_stale = false};
-    enum conclave_code code = poll_view_ask(vote->client, &query, &vote->key);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(poll_view_ask(vote->client, &query, &vote->key));
     const char *problem =
         hidden_key_check(&vote->terms, &vote->key.tree.root, id, &vote->poll.tree.root);
     if (problem != NULL) {
         return distrust(vote, problem);
     }
-    code = check_cluster(vote);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(check_cluster(vote));
     vote->view = poll_view_of(&vote->poll.tree.root);
     hidden_key_fingerprint(&vote->terms, vote->trustees);
     return poll_view_confirm(vote->client, id, vote->view, vote->request.least,
@@ -257,14 +248,11 @@ static enum conclave_code make_box(const struct hidden_vote *vote, struct slice 
     if (vote->terms.secret) { /* its terms have all rules for its answers */
         return make_secret(vote, ballot, box, error);
     }
-    enum conclave_code code = precheck_ballot(&facts, answers, by, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(precheck_ballot(&facts, answers, by, error));
     const struct sealed_ballot_owner owner = {vote->terms.poll, slice_of_text(vote->request.member),
                                               vote->terms.round};
-    code = sealed_ballot_make(box, vote->terms.key, &owner, find_field(plain, "answers"),
-                              find_field(plain, "by"));
+    enum conclave_code code = sealed_ballot_make(
+        box, vote->terms.key, &owner, find_field(plain, "answers"), find_field(plain, "by"));
     if (code == CONCLAVE_TOO_LARGE) {
         codec_error_set(error, "the sealed ballot would be larger than %u KiB",
                         LIMIT_BALLOT_BYTES / 1024u);
@@ -309,15 +297,12 @@ enum conclave_code hidden_vote_encrypt(const struct hidden_vote *vote, struct sl
                                        struct buffer *body)
 {
     uint64_t number;
-    enum conclave_code code = read_number(vote, &number);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(read_number(vote, &number));
     struct codec_tree tree = {.zone = NULL};
     struct codec_error error = {.text = ""};
     struct buffer box;
     buffer_init(&box, LIMIT_BALLOT_BYTES);
-    code = codec_parse(&tree, plain);
+    enum conclave_code code = codec_parse(&tree, plain);
     if (code == CONCLAVE_OK) {
         code = make_box(vote, plain, &tree.root, &box, &error);
         wipe_value(&tree.root);

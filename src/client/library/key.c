@@ -12,12 +12,10 @@ _Static_assert(CONCLAVE_SECRET_KEY_BYTES == AUTH_SECRET_KEY_BYTES, "libsodium's 
 static enum conclave_code read_unlocked(const char *path, struct slice passphrase,
                                         struct key_file *file)
 {
-    enum conclave_code code = auth_init();
-    if (code == CONCLAVE_OK) {
-        code = key_file_read(path, file);
-    }
-    if (code != CONCLAVE_OK || !file->locked) {
-        return code;
+    TRY(auth_init());
+    TRY(key_file_read(path, file));
+    if (!file->locked) {
+        return CONCLAVE_OK;
     }
     return passphrase.size == 0 ? CONCLAVE_KEY_LOCKED : key_file_unlock(file, passphrase);
 }

@@ -97,9 +97,7 @@ static enum conclave_code ask(struct conclave_client *client, size_t endpoint, u
                             &bytes);
     }
     buffer_close(&params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     code = peek_set(answer, slice_of(bytes.data, bytes.size));
     return code == CONCLAVE_OK ? code : client_fail(client, code, NULL, conclave_code_text(code));
 }
@@ -223,13 +221,13 @@ enum conclave_code poll_view_confirm(struct conclave_client *client, const char 
                                      struct slice key)
 {
     const struct poll_view *known = poll_view_recall(client, poll);
-    enum conclave_code code = check_least(client, poll, view, least);
-    if (code == CONCLAVE_OK && known != NULL) {
-        code = check_least(client, poll, view, *known);
+    TRY(check_least(client, poll, view, least));
+    if (known != NULL) {
+        TRY(check_least(client, poll, view, *known));
     }
     bool is_settled = known != NULL && view.mode == POLL_MODE_ORDINARY;
     const struct claim claim = {.poll = poll, .view = view, .key = key};
-    return code == CONCLAVE_OK && !is_settled ? ask_others(client, &claim) : code;
+    return !is_settled ? ask_others(client, &claim) : CONCLAVE_OK;
 }
 
 enum conclave_code poll_view_confirm_number(struct conclave_client *client, const char *poll,
@@ -244,9 +242,7 @@ enum conclave_code poll_view_confirm_ordinary(struct conclave_client *client, co
                                               struct poll_view least)
 {
     const struct poll_view ordinary = {POLL_MODE_ORDINARY, 0};
-    enum conclave_code code = poll_view_confirm(client, poll, ordinary, least, slice_of("", 0));
-    if (code == CONCLAVE_OK) {
-        poll_view_remember(client, poll, ordinary);
-    }
-    return code;
+    TRY(poll_view_confirm(client, poll, ordinary, least, slice_of("", 0)));
+    poll_view_remember(client, poll, ordinary);
+    return CONCLAVE_OK;
 }

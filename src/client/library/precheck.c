@@ -154,9 +154,6 @@ enum conclave_code precheck_ballot(const struct precheck_facts *facts,
                                      .asked = peek_bytes(facts->poll, "asked"),
                                      .member = peek_text(facts->member, "id"),
                                      .model = peek_text(facts->member, "model")};
-    enum conclave_code code = form_check_answers(&form, answers, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(form_check_answers(&form, answers, error));
     return by == NULL ? check_missing_by(&reading, error) : form_check_by(&by_facts, by, error);
 }

@@ -111,14 +111,11 @@ static enum conclave_code write_hidden(struct vote *vote, struct buffer *body)
     const struct hidden_request request = {
         .poll = vote->poll, .member = vote->key->member, .wait_ms = vote->client->timeout_ms};
     struct hidden_vote *hidden;
-    enum conclave_code code = hidden_vote_open(vote->client, &request, &hidden);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(hidden_vote_open(vote->client, &request, &hidden));
     struct buffer plain;
     buffer_init(&plain, LIMIT_FRAME_BYTES);
     vote->questions = &hidden->poll.tree.root;
-    code = check_trustees(vote->client, hidden->trustees);
+    enum conclave_code code = check_trustees(vote->client, hidden->trustees);
     code = code == CONCLAVE_OK ? write_plain(vote, true, &plain) : code;
     code = code == CONCLAVE_OK ? hidden_vote_encrypt(hidden, buffer_slice(&plain), body) : code;
     ballot_body_wipe(&plain);
