@@ -188,18 +188,13 @@ static int run_mcp(struct cli *cli)
                           .model_version = args_text(&cli->args, "model-version")};
     struct mcp_tool tools[TOOLS_MAX];
     uint64_t rate;
-    int status = woken_apply(cli);
-    if (status != 0) {
-        return status;
-    }
-    status = session_number(cli, "rate", 1, AGENT_SIGNS_MAX, AGENT_SIGNS_DEFAULT, &rate);
+    TRY(woken_apply(cli));
+    int status = session_number(cli, "rate", 1, AGENT_SIGNS_MAX, AGENT_SIGNS_DEFAULT, &rate);
     status = status == 0 ? parse_confirm(cli, &agent) : status;
     status = status == 0 ? check_version(cli, agent.model_version) : status;
     cli->asks_nobody = true;
-    status = status == 0 ? passphrase_check_option(cli) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(status);
+    TRY(passphrase_check_option(cli));
     agent.signs_per_minute = (uint32_t)rate;
     size_t count = add_tools(&agent, agent_reading, agent_reading_count, tools, 0);
     count = add_tools(&agent, agent_voting, agent_voting_count, tools, count);

@@ -36,8 +36,8 @@ static enum conclave_code make_directory(struct outbox_place *place, const uint8
         return CONCLAVE_NO_MEMORY;
     }
     place->path = path;
-    enum conclave_code code = kept_path(name, path, CLI_PATH_BYTES);
-    return code == CONCLAVE_OK ? kept_directory_make(path) : code;
+    TRY(kept_path(name, path, CLI_PATH_BYTES));
+    return kept_directory_make(path);
 }
 
 /* Returns whether the command in a file expired more than KEEP_S ago by the cluster's time. Returns
