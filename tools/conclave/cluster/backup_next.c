@@ -56,10 +56,7 @@ int backup_next_open(struct cli *cli, struct backup_next *next, const char *dire
     ASSERT(cli != NULL && next != NULL && directory != NULL);
     struct codec_error error = {.text = ""};
     *next = (struct backup_next){.lock = -1};
-    int status = lock_directory(cli, next, directory);
-    if (status != 0) {
-        return status;
-    }
+    TRY(lock_directory(cli, next, directory));
     enum conclave_code code = backup_parts_continue(&next->earlier, directory, &error);
     if (code != CONCLAVE_OK) {
         return cli_error(cli, code,
@@ -122,15 +119,12 @@ static int check_leaves(struct cli *cli, const struct backup_next *next)
 {
     const char *root;
     uint64_t index = 0; /* the log entry that has the first leaf after the earlier parts */
-    int status = ask_root(cli, next->leaves, &root);
-    if (status == 0) {
-        status = export_find_entry(cli, next->leaves, &index);
-    }
-    if (status != 0 ||
-        (root[0] != '\0' &&
-         strcmp(root, answer_text(answer_borrow(&cli->scope, next->earlier.end), "root")) == 0 &&
-         (index == 0 || index >= next->first))) {
-        return status;
+    TRY(ask_root(cli, next->leaves, &root));
+    TRY(export_find_entry(cli, next->leaves, &index));
+    if (root[0] != '\0' &&
+        strcmp(root, answer_text(answer_borrow(&cli->scope, next->earlier.end), "root")) == 0 &&
+        (index == 0 || index >= next->first)) {
+        return 0;
     }
     struct codec_error error = {.text = ""};
     enum conclave_code code = backup_parts_check(&next->earlier, next->earlier.count, &error);
@@ -191,13 +185,12 @@ int backup_next_link(struct cli *cli, const struct backup_next *next, json_t *he
 int backup_next_mark_end(struct cli *cli, uint64_t leaves, json_t *end)
 {
     const char *root;
-    int status = ask_root(cli, leaves, &root);
-    if (status == 0 && root[0] == '\0') {
+    TRY(ask_root(cli, leaves, &root));
+    if (root[0] == '\0') {
         return cli_error(cli, CONCLAVE_NOT_FOUND, "run the command again",
                          "the node that answers now lacks the last entries of the backup");
     }
-    return status != 0 ? status
-                       : add_members(cli, end,
-                                     json_pack("{s:o, s:s}", "leaves",
-                                               json_sprintf("%" PRIu64, leaves), "root", root));
+    return add_members(
+        cli, end,
+        json_pack("{s:o, s:s}", "leaves", json_sprintf("%" PRIu64, leaves), "root", root));
 }

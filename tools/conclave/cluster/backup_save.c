@@ -143,15 +143,13 @@ static int write_head(struct save *save)
         status = cli_error(save->cli, CONCLAVE_INTERNAL, "", "the node's answer is not understood");
     }
     json_t *head = scope_json(cluster.scope, make_head(save, cluster));
-    if (status == 0 && save->incremental) {
-        status = backup_next_check(save->cli, &save->next, cluster);
-        status = status == 0 ? backup_next_link(save->cli, &save->next, head) : status;
+    TRY(status);
+    if (save->incremental) {
+        TRY(backup_next_check(save->cli, &save->next, cluster));
+        TRY(backup_next_link(save->cli, &save->next, head));
     }
-    if (status == 0) {
-        status = export_line(&save->export, save->incremental ? "backup.part" : "backup",
-                             json_incref(head));
-    }
-    return status;
+    return export_line(&save->export, save->incremental ? "backup.part" : "backup",
+                       json_incref(head));
 }
 
 static int write_entries(struct save *save)
@@ -185,8 +183,8 @@ static int write_proof(struct save *save, const struct tlog_checkpoint *checkpoi
     if (checkpoint->links != NULL) {
         (void)json_object_set(object, "links", checkpoint->links);
     }
-    int status = export_line(&save->export, "proof", object);
-    return status == 0 && save->cli->scope.failed ? cli_no_memory(save->cli) : status;
+    TRY(export_line(&save->export, "proof", object));
+    return save->cli->scope.failed ? cli_no_memory(save->cli) : 0;
 }
 
 /* Gets a final checkpoint that covers all leaves, with the proof that it continues the backup's
@@ -198,11 +196,8 @@ static int cover(struct save *save)
     struct tlog_proof proof;
     struct codec_error error = {.text = ""};
     uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + save->cli->timeout_ms;
-    int status = tlog_nodes(save->cli, save->cluster_id, &signers, NULL);
-    status = status == 0 ? export_hurry_checkpoint(save->cli, save->leaves) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(tlog_nodes(save->cli, save->cluster_id, &signers, NULL));
+    TRY(export_hurry_checkpoint(save->cli, save->leaves));
     tlog_checkpoint_init(&checkpoint);
     enum conclave_code code;
     for (;;) {
@@ -220,6 +215,7 @@ static int cover(struct save *save)
                           &proof);
         codec_error_set(&error, "the proof: %s", conclave_code_text(code));
     }
+    int status = 0;
     if (code == CONCLAVE_OK) {
         save->covered = true;
         status = write_proof(save, &checkpoint, &proof);
@@ -235,37 +231,25 @@ static int write_end(struct save *save)
 {
     char checksum[BACKUP_CHECKSUM_LINE_BYTES];
     json_t *end = scope_json(&save->cli->scope, export_counts(&save->export));
-    int status = save->incremental ? backup_next_mark_end(save->cli, save->leaves, end) : 0;
-    if (status == 0) {
-        status = export_line(&save->export, "end", json_incref(end));
+    if (save->incremental) {
+        TRY(backup_next_mark_end(save->cli, save->leaves, end));
     }
-    if (status == 0) {
-        status = export_flush(&save->export);
-    }
-    if (status == 0) {
-        save->out.hash = NULL;
-        backup_hash_line(&save->hash, checksum);
-        (void)fputs(checksum, save->out.file); /* out_stream_commit reports an error */
-    }
-    return status;
+    TRY(export_line(&save->export, "end", json_incref(end)));
+    TRY(export_flush(&save->export));
+    save->out.hash = NULL;
+    backup_hash_line(&save->hash, checksum);
+    (void)fputs(checksum, save->out.file); /* out_stream_commit reports an error */
+    return 0;
 }
 
 static int write_all(struct save *save)
 {
-    int status = write_head(save);
-    if (status == 0) {
-        status = export_until_covered(&save->export);
-    }
-    if (status == 0) {
-        status = write_entries(save);
-    }
-    if (status == 0) {
-        status = export_decisions(&save->export);
-    }
-    if (status == 0) {
-        status = cover(save);
-    }
-    return status == 0 ? write_end(save) : status;
+    TRY(write_head(save));
+    TRY(export_until_covered(&save->export));
+    TRY(write_entries(save));
+    TRY(export_decisions(&save->export));
+    TRY(cover(save));
+    return write_end(save);
 }
 
 /* --- The file --- */

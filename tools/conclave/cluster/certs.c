@@ -70,29 +70,20 @@ static int run_ca(struct cli *cli)
     enum issue_algorithm algorithm;
     unsigned days;
     size_t size;
-    int status = parse_directory(cli, &directory);
-    if (status == 0) {
-        status = certs_parse_days(cli, CERTS_CA_DAYS, &days);
+    TRY(parse_directory(cli, &directory));
+    TRY(certs_parse_days(cli, CERTS_CA_DAYS, &days));
+    TRY(parse_algorithm(cli, &algorithm));
+    if (cluster == NULL ||
+        sodium_hex2bin(cluster_id, sizeof cluster_id, cluster, strlen(cluster), NULL, &size,
+                       NULL) != 0 ||
+        size != sizeof cluster_id || strlen(cluster) != 2 * sizeof cluster_id) {
+        return cli_usage(cli, "--cluster ID is needed: the cluster's id, 32 hex digits, as in "
+                              "the genesis file and in `conclave status`");
     }
-    if (status == 0) {
-        status = parse_algorithm(cli, &algorithm);
-    }
-    if (status == 0 && (cluster == NULL ||
-                        sodium_hex2bin(cluster_id, sizeof cluster_id, cluster, strlen(cluster),
-                                       NULL, &size, NULL) != 0 ||
-                        size != sizeof cluster_id || strlen(cluster) != 2 * sizeof cluster_id)) {
-        status = cli_usage(cli, "--cluster ID is needed: the cluster's id, 32 hex digits, as in "
-                                "the genesis file and in `conclave status`");
-    }
-    if (status == 0) {
-        status = certs_make_directory(cli, directory);
-    }
-    if (status == 0) {
-        status = certs_make_ca(cli, directory, cluster_id, name == NULL ? "" : name, algorithm,
-                               days, false);
-    }
-    return status == 0 ? certs_report_made(cli, certs_ca_files(&cli->scope, directory).certificate)
-                       : status;
+    TRY(certs_make_directory(cli, directory));
+    TRY(certs_make_ca(cli, directory, cluster_id, name == NULL ? "" : name, algorithm, days,
+                      false));
+    return certs_report_made(cli, certs_ca_files(&cli->scope, directory).certificate);
 }
 
 static int run_node(struct cli *cli)
@@ -115,23 +106,12 @@ static int run_node(struct cli *cli)
     for (size_t i = 0; i < count; i++) {
         hosts[i] = args_nth(&cli->args, "host", i);
     }
-    int status = parse_directory(cli, &directory);
-    if (status == 0) {
-        status = certs_parse_days(cli, CERTS_DAYS, &days);
-    }
-    if (status == 0) {
-        status = parse_algorithm(cli, &algorithm);
-    }
-    if (status == 0) {
-        status = read_ca(cli, directory, &ca);
-    }
-    if (status == 0) {
-        status =
-            certs_make_node(cli, directory, ca.cluster_id, node_id, hosts, count, algorithm, days);
-    }
-    return status == 0 ? certs_report_made(
-                             cli, certs_node_files(&cli->scope, directory, node_id).certificate)
-                       : status;
+    TRY(parse_directory(cli, &directory));
+    TRY(certs_parse_days(cli, CERTS_DAYS, &days));
+    TRY(parse_algorithm(cli, &algorithm));
+    TRY(read_ca(cli, directory, &ca));
+    TRY(certs_make_node(cli, directory, ca.cluster_id, node_id, hosts, count, algorithm, days));
+    return certs_report_made(cli, certs_node_files(&cli->scope, directory, node_id).certificate);
 }
 
 static int run_client(struct cli *cli)
@@ -140,19 +120,10 @@ static int run_client(struct cli *cli)
     struct certificate ca;
     struct issue_request request = {.kind = CERTIFICATE_CLIENT, .name = name};
     struct tls_error error;
-    int status = parse_directory(cli, &directory);
-    if (status == 0) {
-        status = certs_parse_days(cli, CERTS_DAYS, &request.days);
-    }
-    if (status == 0) {
-        status = parse_algorithm(cli, &request.algorithm);
-    }
-    if (status == 0) {
-        status = read_ca(cli, directory, &ca);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(parse_directory(cli, &directory));
+    TRY(certs_parse_days(cli, CERTS_DAYS, &request.days));
+    TRY(parse_algorithm(cli, &request.algorithm));
+    TRY(read_ca(cli, directory, &ca));
     memcpy(request.cluster_id, ca.cluster_id, sizeof request.cluster_id);
     const struct issue_files ca_files = certs_ca_files(&cli->scope, directory);
     const struct issue_files files = certs_client_files(&cli->scope, directory, name);
@@ -173,10 +144,7 @@ static int renew_file(struct cli *cli, const char *path, const struct renewal *r
 {
     const char *key;
     struct tls_error error;
-    int status = certs_key_path(cli, path, &key);
-    if (status != 0) {
-        return status;
-    }
+    TRY(certs_key_path(cli, path, &key));
     const struct issue_files ca = certs_ca_files(&cli->scope, renewal->directory);
     const struct issue_files files = {.certificate = path, .key = key};
     enum conclave_code code =
@@ -214,22 +182,17 @@ static void print_next_step(const struct cli *cli, const char *next)
 static int run_renew(struct cli *cli)
 {
     struct renewal renewal = {.days = CERTS_DAYS};
-    int status = parse_directory(cli, &renewal.directory);
-    if (status == 0) {
-        status = certs_parse_days(cli, CERTS_DAYS, &renewal.days);
+    TRY(parse_directory(cli, &renewal.directory));
+    TRY(certs_parse_days(cli, CERTS_DAYS, &renewal.days));
+    if (cli->args.word_count == 0) {
+        TRY(certs_each(cli, renewal.directory, renew_each, &renewal));
     }
-    if (status == 0 && cli->args.word_count == 0) {
-        status = certs_each(cli, renewal.directory, renew_each, &renewal);
+    for (size_t i = 0; i < cli->args.word_count; i++) {
+        TRY(renew_file(cli, args_word(&cli->args, i), &renewal));
     }
-    for (size_t i = 0; status == 0 && i < cli->args.word_count; i++) {
-        status = renew_file(cli, args_word(&cli->args, i), &renewal);
-    }
-    if (status == 0) {
-        print_next_step(cli,
-                        "Copy the files to their nodes, and reload each node: kill -HUP PID, or "
-                        "systemctl reload conclaved");
-    }
-    return status;
+    print_next_step(cli, "Copy the files to their nodes, and reload each node: kill -HUP PID, or "
+                         "systemctl reload conclaved");
+    return 0;
 }
 
 /* --- Replacing the CA --- */
@@ -248,35 +211,27 @@ static int run_rotate(struct cli *cli)
     enum issue_algorithm algorithm;
     bool finished = false;
     unsigned days;
-    int status = parse_directory(cli, &directory);
-    if (status == 0) {
-        status = certs_parse_days(cli, CERTS_CA_DAYS, &days);
+    TRY(parse_directory(cli, &directory));
+    TRY(certs_parse_days(cli, CERTS_CA_DAYS, &days));
+    TRY(parse_algorithm(cli, &algorithm));
+    TRY(read_ca(cli, directory, &ca));
+    const struct issue_files files = certs_ca_files(&cli->scope, directory);
+    enum conclave_code code = issue_finish(&files, &finished, &error);
+    if (code != CONCLAVE_OK) {
+        TRY(certs_fail(cli, code, &error));
     }
-    if (status == 0) {
-        status = parse_algorithm(cli, &algorithm);
-    }
-    if (status == 0) {
-        status = read_ca(cli, directory, &ca);
-    }
-    if (status == 0) {
-        const struct issue_files files = certs_ca_files(&cli->scope, directory);
-        enum conclave_code code = issue_finish(&files, &finished, &error);
-        status = code == CONCLAVE_OK ? 0 : certs_fail(cli, code, &error);
-    }
-    if (status == 0 && !finished) {
+    if (!finished) {
         if (ca.ends_ms == CERTIFICATE_NEVER_MS && !args_given(&cli->args, "days")) {
             days = ISSUE_FOREVER; /* like the CA from `host found` that it replaces */
         }
-        status = certs_make_ca(cli, directory, ca.cluster_id, name == NULL ? "" : name, algorithm,
-                               days, true);
+        TRY(certs_make_ca(cli, directory, ca.cluster_id, name == NULL ? "" : name, algorithm, days,
+                          true));
     }
-    if (status == 0) {
-        print_next_step(
-            cli, finished ? "Finished an interrupted change of the CA: ca.pem has the new CA "
-                            "and the old one. " AFTER_ROTATE
-                          : "ca.pem has a new CA beside the old one now. " AFTER_ROTATE);
-    }
-    return status;
+    print_next_step(cli, finished
+                             ? "Finished an interrupted change of the CA: ca.pem has the new CA "
+                               "and the old one. " AFTER_ROTATE
+                             : "ca.pem has a new CA beside the old one now. " AFTER_ROTATE);
+    return 0;
 }
 
 struct retirement {
@@ -301,10 +256,10 @@ static int find_former(struct cli *cli, const char *path, void *context)
     struct issue_standing standing;
     struct tls_error error;
     const char *key;
-    int status = certs_key_path(cli, path, &key);
+    TRY(certs_key_path(cli, path, &key));
     const struct issue_files files = {.certificate = path, .key = key};
-    if (status != 0 || !is_shown(path)) {
-        return status;
+    if (!is_shown(path)) {
+        return 0;
     }
     enum conclave_code code = issue_examine(&retirement->ca, &files, &standing, &error);
     if (code != CONCLAVE_OK) {
@@ -324,18 +279,12 @@ static int run_retire(struct cli *cli)
     const char *directory;
     struct tls_error error;
     unsigned dropped;
-    int status = parse_directory(cli, &directory);
-    if (status != 0) {
-        return status;
-    }
+    TRY(parse_directory(cli, &directory));
     struct retirement retirement = {.ca = certs_ca_files(&cli->scope, directory)};
     bool finished;
     enum conclave_code code = issue_finish(&retirement.ca, &finished, &error);
     if (code == CONCLAVE_OK) {
-        status = certs_each(cli, directory, find_former, &retirement);
-    }
-    if (status != 0) {
-        return status;
+        TRY(certs_each(cli, directory, find_former, &retirement));
     }
     if (retirement.count > 0) {
         return cli_error(cli, CONCLAVE_USAGE,

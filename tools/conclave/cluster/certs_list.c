@@ -70,10 +70,7 @@ int certs_examine(struct cli *cli, const struct issue_files *ca, const char *pat
 {
     const char *key;
     struct tls_error error;
-    int status = certs_key_path(cli, path, &key);
-    if (status != 0) {
-        return status;
-    }
+    TRY(certs_key_path(cli, path, &key));
     const struct issue_files files = {.certificate = path, .key = key};
     enum conclave_code code = issue_examine(ca, &files, standing, &error);
     return code == CONCLAVE_OK ? 0 : cli_error(cli, code, "", "%s", error.text);
@@ -161,11 +158,9 @@ static int check_file(struct cli *cli, const char *path, const struct certificat
     if (access(ca.certificate, F_OK) != 0) {
         return 0;
     }
-    int status = certs_examine(cli, &ca, path, &standing);
-    if (status == 0) {
-        *state = standing_state(&cli->scope, &standing, path, certificate, problem);
-    }
-    return status;
+    TRY(certs_examine(cli, &ca, path, &standing));
+    *state = standing_state(&cli->scope, &standing, path, certificate, problem);
+    return 0;
 }
 
 /* --- Output --- */
@@ -234,11 +229,11 @@ static int list_file(struct cli *cli, const char *path, void *context)
     if (code != CONCLAVE_OK) {
         return cli_error(cli, code, "", "%s", error.text);
     }
-    int status = check_file(cli, path, &found[0], &standing, &problem);
-    for (size_t i = 0; status == 0 && i < count; i++) {
+    TRY(check_file(cli, path, &found[0], &standing, &problem));
+    for (size_t i = 0; i < count; i++) {
         list_one(listing, path, &found[i], i == 0 ? standing : VALID, i == 0 ? problem : "");
     }
-    return status;
+    return 0;
 }
 
 /* Prints the problems on standard error, unless the output is JSON. */
@@ -280,10 +275,7 @@ static int start_listing(struct cli *cli, struct listing *listing)
 {
     unsigned days = SOON_DAYS;
     *listing = (struct listing){.now_ms = clock_wall_ms(&clock_system)};
-    int status = certs_parse_days(cli, SOON_DAYS, &days);
-    if (status != 0) {
-        return status;
-    }
+    TRY(certs_parse_days(cli, SOON_DAYS, &days));
     listing->soon_ms = days * DAY_MS;
     listing->items = answer_own(&cli->scope, json_array());
     open_table(&listing->table);
@@ -318,11 +310,8 @@ int certs_run_list(struct cli *cli)
     if (strlen(directory) >= CERTS_DIRECTORY_BYTES) {
         return cli_usage(cli, "%s: the path is too long", directory);
     }
-    int status = start_listing(cli, &listing);
-    if (status != 0) {
-        return status;
-    }
-    status = certs_each(cli, directory, list_file, &listing);
+    TRY(start_listing(cli, &listing));
+    int status = certs_each(cli, directory, list_file, &listing);
     if (status != 0 || cli->output.json) {
         output_table_drop(&listing.table);
     }
@@ -352,11 +341,8 @@ static void print_each(struct cli *cli, struct listing *listing)
 int certs_run_show(struct cli *cli)
 {
     struct listing listing;
-    int status = start_listing(cli, &listing);
-    if (status != 0) {
-        return status;
-    }
-    status = list_file(cli, args_word(&cli->args, 0), &listing);
+    TRY(start_listing(cli, &listing));
+    int status = list_file(cli, args_word(&cli->args, 0), &listing);
     output_table_drop(&listing.table);
     return finish_listing(cli, &listing, status, print_each);
 }
@@ -372,11 +358,12 @@ int certs_report_made(struct cli *cli, const char *path)
     open_table(&listing.table);
     int status = list_file(cli, path, &listing);
     output_table_drop(&listing.table);
-    if (status == 0 && cli->output.json) {
+    TRY(status);
+    if (cli->output.json) {
         output_json(&cli->output, "certs", json_pack("{s:O}", "items", listing.items.json));
-    } else if (status == 0) {
+    } else {
         show_one(&cli->output, answer_at(listing.items, "0"));
         output_field(&cli->output, "file", path);
     }
-    return status;
+    return 0;
 }

@@ -141,15 +141,14 @@ static int run_set(struct cli *cli)
             cli,
             "nothing to change: give --reads, --auto-replace, --ballot-checks or --confirm-joins");
     }
-    int status = auto_replace == NULL ? 0 : parse_auto_replace(cli, auto_replace, &seconds);
-    if (status == 0 && ballot_checks != NULL) {
-        status = check_ballot_checks(cli, ballot_checks);
+    if (auto_replace != NULL) {
+        TRY(parse_auto_replace(cli, auto_replace, &seconds));
     }
-    if (status == 0 && joins != NULL) {
-        status = check_confirm_joins(cli, joins);
+    if (ballot_checks != NULL) {
+        TRY(check_ballot_checks(cli, ballot_checks));
     }
-    if (status != 0) {
-        return status;
+    if (joins != NULL) {
+        TRY(check_confirm_joins(cli, joins));
     }
     struct answer reply = cli_submit(
         cli, "cluster.set",
@@ -165,30 +164,25 @@ static int run_set(struct cli *cli)
 static int run_archive(struct cli *cli)
 {
     uint64_t before;
-    int status =
-        args_given(&cli->args, "before")
-            ? session_number(cli, "before", 2, UINT64_MAX, 0, &before)
-            : cli_usage(cli,
-                        "--before INDEX is needed: `conclave log` shows the indexes of entries");
-    if (status == 0) {
-        status = check_rules(cli, "archiving", STATE_VERSION_3);
+    if (!args_given(&cli->args, "before")) {
+        return cli_usage(cli,
+                         "--before INDEX is needed: `conclave log` shows the indexes of entries");
     }
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_number(cli, "before", 2, UINT64_MAX, 0, &before));
+    TRY(check_rules(cli, "archiving", STATE_VERSION_3));
     struct answer reply =
         cli_submit(cli, "cluster.archive", PARAMS(param_number("before", before)));
-    status = cli_done(
+    TRY(cli_done(
         cli, reply,
-        scope_format(&cli->scope, "entries before %" PRIu64 " may be archived now", before));
-    if (status == 0 && !cli->output.quiet && !cli->output.json) {
+        scope_format(&cli->scope, "entries before %" PRIu64 " may be archived now", before)));
+    if (!cli->output.quiet && !cli->output.json) {
         output_print(&cli->output, OUTPUT_DIM,
                      "No data was moved yet. On one node after the other: stop the node, run\n"
                      "  conclaved archive --before %" PRIu64 " DATA_DIR\n"
                      "on its machine, and start it again.\n",
                      before);
     }
-    return status;
+    return 0;
 }
 
 static const struct args_option archive_options[] = {

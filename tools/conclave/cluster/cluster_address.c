@@ -67,22 +67,13 @@ int cluster_run_address(struct cli *cli)
 {
     const char *peer = "", *client = "";
     uint64_t id;
-    int status = cluster_parse_id(cli, 0, &id);
-    if (status == 0) {
-        status = cluster_parse_address(cli, "peer", &peer);
+    TRY(cluster_parse_id(cli, 0, &id));
+    TRY(cluster_parse_address(cli, "peer", &peer));
+    TRY(cluster_parse_address(cli, "client", &client));
+    if (strcmp(peer, client) == 0) {
+        return cli_usage(cli, "--peer and --client have the same address: %s", peer);
     }
-    if (status == 0) {
-        status = cluster_parse_address(cli, "client", &client);
-    }
-    if (status == 0 && strcmp(peer, client) == 0) {
-        status = cli_usage(cli, "--peer and --client have the same address: %s", peer);
-    }
-    if (status == 0) {
-        status = check(cli, args_word(&cli->args, 0));
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(check(cli, args_word(&cli->args, 0)));
     struct answer reply = cli_submit(
         cli, "node.update",
         PARAMS(param_number("id", id), param_text("peer", peer), param_text("client", client)));

@@ -23,9 +23,8 @@ int cluster_run_describe(struct cli *cli)
     if (logo == NULL) {
         return cli_no_memory(cli);
     }
-    int status = path == NULL ? 0 : session_read_file(cli, path, LIMIT_LOGO_BYTES, logo);
-    if (status != 0) {
-        return status;
+    if (path != NULL) {
+        TRY(session_read_file(cli, path, LIMIT_LOGO_BYTES, logo));
     }
     if (path != NULL && logo->size == 0) {
         return cli_usage(cli, "--logo %s: the file is empty", path);

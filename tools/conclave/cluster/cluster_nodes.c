@@ -300,10 +300,7 @@ static int submit(struct cli *cli, const char *kind, const struct param *fields,
 static int change(struct cli *cli, const char *kind, const char *role, const char *done, bool force)
 {
     uint64_t id;
-    int status = cluster_parse_id(cli, 0, &id);
-    if (status != 0) {
-        return status;
-    }
+    TRY(cluster_parse_id(cli, 0, &id));
     return submit(cli, kind,
                   PARAMS(param_number("id", id), param_text("role", role),
                          param_if(force, param_flag("force", true)),
@@ -321,13 +318,10 @@ static int end_vote(struct cli *cli, const char *kind, const char *role, const c
 {
     uint64_t id;
     bool force = args_given(&cli->args, "force");
-    int status = cluster_parse_id(cli, 0, &id);
-    if (status == 0) {
-        status = check_quorum(cli, id, what, &force);
-    }
-    return status != 0 ? status
-                       : change(cli, kind, role, done,
-                                force && (role == NULL || args_given(&cli->args, "force")));
+    TRY(cluster_parse_id(cli, 0, &id));
+    TRY(check_quorum(cli, id, what, &force));
+    return change(cli, kind, role, done,
+                  force && (role == NULL || args_given(&cli->args, "force")));
 }
 
 int cluster_run_demote(struct cli *cli)
@@ -360,11 +354,8 @@ int cluster_parse_address(struct cli *cli, const char *option, const char **addr
     }
     bool loopback;
     const char *what = scope_format(&cli->scope, "--%s", option);
-    int status = endpoint_kind_require_nodes(cli, "it needs to know the nodes' certificates");
-    if (status != 0) {
-        return status;
-    }
-    status = node_address_check(cli, what, given, &loopback);
+    TRY(endpoint_kind_require_nodes(cli, "it needs to know the nodes' certificates"));
+    int status = node_address_check(cli, what, given, &loopback);
     if (status == 0 && !loopback && cli->ca == NULL) {
         status = cli_usage(cli,
                            "%s %s: the cluster has no certificates, so its nodes can only use "
@@ -445,28 +436,18 @@ static int add(struct cli *cli, struct joining *joining, const char *role, uint6
     uint8_t hash[AUTH_SHA256_BYTES];
     const char *peer = "", *client = "";
     bool found;
-    int status = read_nodes(cli, ticket, &found);
-    if (status == 0) {
-        status = cluster_parse_address(cli, "peer", &peer);
-    }
-    if (status == 0) {
-        status = cluster_parse_address(cli, "client", &client);
-    }
-    if (status == 0 && strcmp(peer, client) == 0) {
-        status = cli_usage(cli, "--peer and --client have the same address: %s", peer);
-    }
-    if (status != 0) {
-        return status;
+    TRY(read_nodes(cli, ticket, &found));
+    TRY(cluster_parse_address(cli, "peer", &peer));
+    TRY(cluster_parse_address(cli, "client", &client));
+    if (strcmp(peer, client) == 0) {
+        return cli_usage(cli, "--peer and --client have the same address: %s", peer);
     }
     set_addresses(ticket, peer, client);
     ticket->has_token = true;
     randombytes_buf(ticket->token, sizeof ticket->token);
     join_token_hash(slice_of(ticket->token, sizeof ticket->token), hash);
-    status = write_ticket(cli, joining);
-    if (status != 0) {
-        return status;
-    }
-    status =
+    TRY(write_ticket(cli, joining));
+    int status =
         submit(cli, "node.add",
                PARAMS(param_number("id", ticket->node_id), param_text("peer", ticket->peer_address),
                       param_text("client", ticket->client_address),
@@ -497,10 +478,8 @@ static int run_ticket(struct cli *cli, int (*run)(struct cli *cli, struct joinin
 
 static int add_new(struct cli *cli, struct joining *joining)
 {
-    int status = cluster_parse_id(cli, 0, &joining->ticket.node_id);
-    return status != 0
-               ? status
-               : add(cli, joining, args_given(&cli->args, "standby") ? "standby" : "voter", 0);
+    TRY(cluster_parse_id(cli, 0, &joining->ticket.node_id));
+    return add(cli, joining, args_given(&cli->args, "standby") ? "standby" : "voter", 0);
 }
 
 int cluster_run_add(struct cli *cli)
@@ -511,11 +490,9 @@ int cluster_run_add(struct cli *cli)
 static int add_replacement(struct cli *cli, struct joining *joining)
 {
     uint64_t old;
-    int status = cluster_parse_id(cli, 0, &old);
-    if (status == 0) {
-        status = cluster_parse_id(cli, 1, &joining->ticket.node_id);
-    }
-    return status != 0 ? status : add(cli, joining, "voter", old);
+    TRY(cluster_parse_id(cli, 0, &old));
+    TRY(cluster_parse_id(cli, 1, &joining->ticket.node_id));
+    return add(cli, joining, "voter", old);
 }
 
 int cluster_run_replace(struct cli *cli)
@@ -526,25 +503,21 @@ int cluster_run_replace(struct cli *cli)
 static int write_address_ticket(struct cli *cli, struct joining *joining)
 {
     bool found;
-    int status = cluster_parse_id(cli, 0, &joining->ticket.node_id);
-    if (status == 0) {
-        status = read_nodes(cli, &joining->ticket, &found);
+    TRY(cluster_parse_id(cli, 0, &joining->ticket.node_id));
+    TRY(read_nodes(cli, &joining->ticket, &found));
+    if (!found) {
+        return cli_error(cli, CONCLAVE_UNKNOWN_NODE, NULL, "the cluster has no node %" PRIu64,
+                         joining->ticket.node_id);
     }
-    if (status == 0 && !found) {
-        status = cli_error(cli, CONCLAVE_UNKNOWN_NODE, NULL, "the cluster has no node %" PRIu64,
-                           joining->ticket.node_id);
-    }
-    if (status == 0) {
-        status = write_ticket(cli, joining);
-    }
-    if (status == 0 && !cli->output.quiet && !cli->output.json) {
+    TRY(write_ticket(cli, joining));
+    if (!cli->output.quiet && !cli->output.json) {
         output_print(&cli->output, OUTPUT_PLAIN, "The ticket is ");
         output_safe(&cli->output, OUTPUT_PLAIN, joining->path);
         output_print(&cli->output, OUTPUT_PLAIN,
                      ". Copy it to the node's machine, and start the node there once with --join "
                      "and this file, in addition to its usual options.\n");
     }
-    return status;
+    return 0;
 }
 
 int cluster_run_ticket(struct cli *cli)

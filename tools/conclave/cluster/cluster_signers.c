@@ -97,10 +97,7 @@ static int renew(struct cli *cli, struct answer signers)
 {
     struct body body;
     uint64_t number = answer_u64(signers, "number") + 1;
-    int status = check_next(cli, signers);
-    if (status != 0) {
-        return status;
-    }
+    TRY(check_next(cli, signers));
     body_init(&body);
     body_u64(&body, "number", number);
     body_key(&body, "nodes");

@@ -96,10 +96,7 @@ static bool is_confirmed(const struct cli *cli)
 int cluster_run_time(struct cli *cli)
 {
     struct times times = {.log_ms = 0};
-    int status = read_times(cli, &times);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_times(cli, &times));
     bool ahead = times.ahead_ms >= AHEAD_MIN_MS;
     if (cli->output.json && (!ahead || !args_given(&cli->args, "yes"))) {
         show_json(cli, &times);
@@ -111,10 +108,7 @@ int cluster_run_time(struct cli *cli)
     if (!ahead || !is_confirmed(cli)) {
         return 0;
     }
-    status = read_times(cli, &times);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_times(cli, &times));
     struct answer reply =
         cli_submit(cli, "cluster.time", PARAMS(param_number("time", times.clock_ms)));
     return cli_done(cli, reply,

@@ -88,10 +88,7 @@ int cluster_run_token(struct cli *cli)
     struct token_terms terms;
     struct token token = {.address_count = 0};
     struct token_made made;
-    int status = cluster_token_read_terms(cli, 1, &terms);
-    if (status != 0) {
-        return status;
-    }
+    TRY(cluster_token_read_terms(cli, 1, &terms));
     struct answer hello = cli_ask(cli, "hello");
     if (hello.json == NULL) {
         return cli->status;
@@ -110,10 +107,7 @@ int cluster_run_token(struct cli *cli)
                            address);
         }
     }
-    status = cluster_token_make(cli, &terms, &token, &made);
-    if (status != 0) {
-        return status;
-    }
+    TRY(cluster_token_make(cli, &terms, &token, &made));
     if (cli->output.json) {
         output_json(&cli->output, "token",
                     json_pack("{s:s, s:s, s:s, s:s}", "token", made.text, "key",

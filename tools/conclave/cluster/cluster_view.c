@@ -32,9 +32,9 @@ static int open_client(struct cli *cli, struct cluster_view *view)
 
 int cluster_view_ask(struct cli *cli, struct cluster_view *view, bool patiently)
 {
-    int status = view->client == NULL && !view->is_gateway ? open_client(cli, view) : 0;
-    if (status == 0) {
-        cluster_view_update(view, patiently);
+    if (view->client == NULL && !view->is_gateway) {
+        TRY(open_client(cli, view));
     }
-    return status;
+    cluster_view_update(view, patiently);
+    return 0;
 }

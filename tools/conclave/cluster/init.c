@@ -102,13 +102,8 @@ int init_parse_nodes(struct cli *cli, struct init *init)
                              "1=127.0.0.1:7101,127.0.0.1:7201",
                              text);
         }
-        int status = check_address(cli, init, &init->nodes[i], init->nodes[i].peer);
-        if (status == 0) {
-            status = check_address(cli, init, &init->nodes[i], init->nodes[i].client);
-        }
-        if (status != 0) {
-            return status;
-        }
+        TRY(check_address(cli, init, &init->nodes[i], init->nodes[i].peer));
+        TRY(check_address(cli, init, &init->nodes[i], init->nodes[i].client));
     }
     init->node_count = count;
     return check_distinct(cli, init);
@@ -138,10 +133,7 @@ static int parse_options(struct cli *cli, struct init *init)
     if (init->name == NULL || init->chair == NULL || init->out == NULL) {
         return cli_usage(cli, "--name, --chair and --out are needed");
     }
-    int status = init_check_name(cli, init->name);
-    if (status != 0) {
-        return status;
-    }
+    TRY(init_check_name(cli, init->name));
     const char *reads = init->reads = args_text(&cli->args, "reads");
     if (reads != NULL && strcmp(reads, "public") != 0 && strcmp(reads, "members") != 0) {
         return cli_usage(cli, "--reads %s: not public or members", reads);
@@ -161,12 +153,12 @@ static int load_chair_key(struct cli *cli, const struct init *init, bool *made)
         cli->key_loaded = status == 0;
         return status;
     }
-    int status = session_load_key(cli);
-    if (status == 0 && strcmp(cli->author, init->chair) != 0) {
+    TRY(session_load_key(cli));
+    if (strcmp(cli->author, init->chair) != 0) {
         return cli_usage(cli, "the key file %s belongs to %s, not to the chair %s", cli->key_path,
                          cli->author, init->chair);
     }
-    return status;
+    return 0;
 }
 
 static void write_former(struct buffer *buffer, const struct genesis_former *former)
@@ -414,19 +406,20 @@ int init_make_directory(struct cli *cli, struct init *init)
     }
     init->certs = scope_format(&cli->scope, "%s/certs", absolute);
     init->directory = scope_own(&cli->scope, absolute, free);
-    int status = cli->scope.failed ? cli_no_memory(cli) : init_check_new(cli, init->out);
-    return status != 0 ? status : check_lines(cli, init);
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
+    }
+    TRY(init_check_new(cli, init->out));
+    return check_lines(cli, init);
 }
 
 /* Makes the CA and the nodes' certificates. */
 static int make_certificates(struct cli *cli, const struct init *init)
 {
-    int status = certs_make_directory(cli, init->certs);
-    if (status == 0) {
-        status = certs_make_ca(cli, init->certs, init->cluster_id, init->name, ISSUE_P256,
-                               CERTS_CA_DAYS, false);
-    }
-    for (size_t i = 0; status == 0 && i < init->node_count; i++) {
+    TRY(certs_make_directory(cli, init->certs));
+    TRY(certs_make_ca(cli, init->certs, init->cluster_id, init->name, ISSUE_P256, CERTS_CA_DAYS,
+                      false));
+    for (size_t i = 0; i < init->node_count; i++) {
         const struct init_node *node = &init->nodes[i];
         struct client_address peer, client;
         enum conclave_code code = client_address_parse(&peer, node->peer);
@@ -436,10 +429,10 @@ static int make_certificates(struct cli *cli, const struct init *init)
         ASSERT(code == CONCLAVE_OK); /* init_parse_nodes has checked the addresses */
         const char *const hosts[] = {peer.host, client.host};
         size_t count = strcmp(peer.host, client.host) == 0 ? 1 : 2;
-        status = certs_make_node(cli, init->certs, init->cluster_id, node->id, hosts, count,
-                                 ISSUE_P256, CERTS_DAYS);
+        TRY(certs_make_node(cli, init->certs, init->cluster_id, node->id, hosts, count, ISSUE_P256,
+                            CERTS_DAYS));
     }
-    return status;
+    return 0;
 }
 
 /* A restored cluster keeps the trustees of its backup. */
@@ -533,23 +526,24 @@ static void print_json(struct cli *cli, const struct init *init)
 
 int init_sign(struct cli *cli, struct init *init)
 {
-    int status = 0;
-    for (size_t i = 0; status == 0 && i < init->node_count; i++) {
-        status = make_node_key(cli, init, &init->nodes[i]);
+    for (size_t i = 0; i < init->node_count; i++) {
+        TRY(make_node_key(cli, init, &init->nodes[i]));
     }
-    return status == 0 ? sign_genesis(cli, init) : status;
+    return sign_genesis(cli, init);
 }
 
 int init_write(struct cli *cli, const struct init *init)
 {
-    int status = init->tls ? make_certificates(cli, init) : 0;
-    for (size_t i = 0; status == 0 && i < init->node_count; i++) {
-        status = write_configuration(cli, init, i);
+    if (init->tls) {
+        TRY(make_certificates(cli, init));
     }
-    if (status == 0 && count_trustees(init) > 0) {
-        status = enrolment_write(cli, init);
+    for (size_t i = 0; i < init->node_count; i++) {
+        TRY(write_configuration(cli, init, i));
     }
-    return status == 0 ? init_write_genesis(cli, init) : status;
+    if (count_trustees(init) > 0) {
+        TRY(enrolment_write(cli, init));
+    }
+    return init_write_genesis(cli, init);
 }
 
 void init_print(struct cli *cli, const struct init *init, bool made)

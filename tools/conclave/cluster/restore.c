@@ -197,13 +197,8 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
     struct init *init = &restoring->init;
     struct audit_summary summary;
     audit_summary(audit, &summary);
-    int status = check_dispute(cli, restoring, dispute);
-    if (status == 0) {
-        status = check_chair(cli, audit, summary.has_constitution);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(check_dispute(cli, restoring, dispute));
+    TRY(check_chair(cli, audit, summary.has_constitution));
     if (summary.former_count == GENESIS_FORMER_MAX) {
         return cli_error(cli, CONCLAVE_LIMIT_REACHED, "",
                          "this cluster has been restored %u times, which is the maximum",
@@ -220,20 +215,18 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
     init->former = former;
     init->created_ms = summary.time_ms;
     bool writes_files = init->out != NULL;
-    status = writes_files ? init_make_directory(cli, init) : 0;
-    if (status == 0 && writes_files) {
-        status = check_empty(cli, init);
+    if (writes_files) {
+        TRY(init_make_directory(cli, init));
     }
-    if (status == 0) {
-        status = init_sign(cli, init);
+    if (writes_files) {
+        TRY(check_empty(cli, init));
     }
-    if (status == 0) {
-        status = try_command(cli, audit, init);
+    TRY(init_sign(cli, init));
+    TRY(try_command(cli, audit, init));
+    if (writes_files) {
+        TRY(init_write(cli, init));
     }
-    if (status == 0 && writes_files) {
-        status = init_write(cli, init);
-    }
-    return status;
+    return 0;
 }
 
 static void print_restored(struct cli *cli, const struct restoring *restoring)
@@ -284,8 +277,8 @@ static int check_backup(struct cli *cli, struct restoring *restoring, const char
     if (code == CONCLAVE_OK) {
         return 0;
     }
-    int status = backup_check(cli, path); /* explains the failure */
-    return status != 0 ? status : cli_error(cli, code, "", "%s: %s", path, error.text);
+    TRY(backup_check(cli, path)); /* explains the failure */
+    return cli_error(cli, code, "", "%s: %s", path, error.text);
 }
 
 static int parse_options(struct cli *cli, struct restoring *restoring)
@@ -318,26 +311,15 @@ static int restore(struct cli *cli, struct restoring *restoring, const char *pat
 {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool named;
-    int status = parse_despite(cli, restoring);
-    if (status == 0) {
-        status = check_backup(cli, restoring, path);
-    }
-    if (status == 0) {
-        status = tlog_named_cluster(cli, cluster_id, &named);
-    }
-    if (status == 0) {
-        status = read_head(cli, restoring);
-    }
-    if (status == 0) {
-        status = session_load_key(cli);
-    }
-    if (status == 0 && restoring->init.out != NULL) {
+    TRY(parse_despite(cli, restoring));
+    TRY(check_backup(cli, restoring, path));
+    TRY(tlog_named_cluster(cli, cluster_id, &named));
+    TRY(read_head(cli, restoring));
+    TRY(session_load_key(cli));
+    if (restoring->init.out != NULL) {
         /* check this before the verification, which takes minutes */
-        status = init_check_new(cli, restoring->init.out);
-        status = status == 0 ? check_empty(cli, &restoring->init) : status;
-    }
-    if (status != 0) {
-        return status;
+        TRY(init_check_new(cli, restoring->init.out));
+        TRY(check_empty(cli, &restoring->init));
     }
     restoring->init.chair = cli->author;
     const struct verify_wish wish = {.path = restoring->backup,

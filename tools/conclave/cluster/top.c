@@ -132,20 +132,14 @@ int top_look(struct cli *cli, struct top *top)
     top->view.deadline_ms = client_now_ms() + LOOK_MS;
     if (!top->view.named) {
         top->view.node_count = 0;
-        int status = cluster_view_find(cli, &top->view);
-        if (status != 0) {
-            return status;
-        }
+        TRY(cluster_view_find(cli, &top->view));
     }
     top->counts = (struct top_counts){.at_ms = client_now_ms()};
     if (!top->view.named) {
         cluster_view_judge(&top->view);
         return 0;
     }
-    int status = cluster_view_ask(cli, &top->view, false);
-    if (status != 0) {
-        return status;
-    }
+    TRY(cluster_view_ask(cli, &top->view, false));
     count_nodes(top);
     size_t place = choose_node(&top->view);
     if (place != SIZE_MAX) {
@@ -166,13 +160,10 @@ void top_close(struct top *top)
 /* Asks the nodes twice, because rates need two samples. */
 static int look_once(struct cli *cli, struct top *top, uint64_t interval_ms)
 {
-    int status = top_look(cli, top);
-    if (status == 0 && top->counts.known) {
+    TRY(top_look(cli, top));
+    if (top->counts.known) {
         (void)poll(NULL, 0, (int)interval_ms);
-        status = top_look(cli, top);
-    }
-    if (status != 0) {
-        return status;
+        TRY(top_look(cli, top));
     }
     uint64_t now_ms = cluster_view_log_time(&top->view);
     if (cli->output.json) {

@@ -196,19 +196,18 @@ static int follow_next(struct cli *cli, struct watching *watching)
 
 static int follow(struct cli *cli, struct watching *watching)
 {
-    int status =
-        begin(cli, watching->from.index == 0 ? NULL : &watching->from, now_ms() + cli->timeout_ms);
-    if (status == 0 && !cli->output.json && cli->output.terminal && !cli->output.quiet) {
+    TRY(begin(cli, watching->from.index == 0 ? NULL : &watching->from, now_ms() + cli->timeout_ms));
+    if (!cli->output.json && cli->output.terminal && !cli->output.quiet) {
         output_print(&cli->output, OUTPUT_DIM,
                      "watching from entry %" PRIu64 "; press Ctrl-C to stop\n",
                      conclave_follow_place(cli->client).index);
     }
     /* The caller reports closed output, and a lack of memory. */
-    while (status == 0 && watching->events_left > 0 && now_ms() < watching->until_ms &&
+    while (watching->events_left > 0 && now_ms() < watching->until_ms &&
            !ferror(cli->output.file) && !cli->scope.failed) {
-        status = follow_next(cli, watching);
+        TRY(follow_next(cli, watching));
     }
-    return status;
+    return 0;
 }
 
 /* Reads a place: "12", or "12:3" for the event with position 3 in entry 12. */
@@ -226,10 +225,7 @@ static int run_watch(struct cli *cli)
     const char *duration = args_text(&cli->args, "for");
     const char *from = args_text(&cli->args, "from");
     uint64_t ms;
-    int status = session_number(cli, "count", 1, UINT64_MAX, UINT64_MAX, &watching.events_left);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_number(cli, "count", 1, UINT64_MAX, UINT64_MAX, &watching.events_left));
     if (from != NULL && !parse_place(&cli->scope, from, &watching.from)) {
         return cli_usage(cli, "--from %s: not a log index such as 12, or a place such as 12:3",
                          from);
@@ -243,8 +239,8 @@ static int run_watch(struct cli *cli)
     if (args_given(&cli->args, "mine")) {
         return todo_watch(cli, watching.events_left, watching.until_ms);
     }
-    status = session_connect(cli);
-    return status != 0 ? status : follow(cli, &watching);
+    TRY(session_connect(cli));
+    return follow(cli, &watching);
 }
 
 static const struct args_option watch_options[] = {
