@@ -48,13 +48,18 @@ static int check_replaces(struct cli *cli, struct answer in_force)
 static int prepare(struct cli *cli, struct adoption *adoption, bool signs)
 {
     bool has_file = adoption->draft.path != NULL;
-    int status = has_file ? rules_file_read(cli, &adoption->draft) : 0;
-    status = status == 0 && signs ? session_load_key(cli) : status;
-    status = status == 0 ? ask_in_force(cli, &adoption->in_force) : status;
-    status = status == 0 && signs ? check_replaces(cli, adoption->in_force) : status;
-    status = status == 0 && has_file ? rules_file_check(cli, &adoption->draft) : status;
-    if (status != 0) {
-        return status;
+    if (has_file) {
+        TRY(rules_file_read(cli, &adoption->draft));
+    }
+    if (signs) {
+        TRY(session_load_key(cli));
+    }
+    TRY(ask_in_force(cli, &adoption->in_force));
+    if (signs) {
+        TRY(check_replaces(cli, adoption->in_force));
+    }
+    if (has_file) {
+        TRY(rules_file_check(cli, &adoption->draft));
     }
     struct answer before = answer_at(adoption->in_force, "file");
     if (!has_file && before.json == NULL) {
@@ -145,12 +150,9 @@ static bool is_in_force(const struct adoption *adoption)
 static int finish_apply(struct cli *cli, const struct adoption *adoption)
 {
     bool is_first = adoption->in_force.json == NULL;
-    int status = confirm(cli, adoption,
-                         is_first ? "Adopt it? A cluster cannot go back to having no constitution."
-                                  : "Replace the constitution?");
-    if (status != 0) {
-        return status;
-    }
+    TRY(confirm(cli, adoption,
+                is_first ? "Adopt it? A cluster cannot go back to having no constitution."
+                         : "Replace the constitution?"));
     struct body *body = apply_body(cli, adoption, 0);
     if (body == NULL) {
         return cli_no_memory(cli);
@@ -231,9 +233,11 @@ static int finish_propose(struct cli *cli, const struct adoption *adoption)
                          "%s has the same rules as the constitution in force",
                          adoption->draft.path);
     }
-    int status = id == NULL ? find_free_id(cli, &id) : 0;
-    status = status == 0 ? confirm(cli, adoption, "Propose this amendment?") : status;
-    return status == 0 ? submit(cli, adoption, id) : status;
+    if (id == NULL) {
+        TRY(find_free_id(cli, &id));
+    }
+    TRY(confirm(cli, adoption, "Propose this amendment?"));
+    return submit(cli, adoption, id);
 }
 
 int adopt_run_propose(struct cli *cli)

@@ -36,9 +36,8 @@ int template_run(struct cli *cli)
         return cli_usage(cli, "%s: templates are YAML, so choose a name that ends in .yaml", path);
     }
     bool is_output = strcmp(path, "-") == 0;
-    int status = is_output ? 0 : write_new(cli, path, file->text);
-    if (status != 0) {
-        return status;
+    if (!is_output) {
+        TRY(write_new(cli, path, file->text));
     }
     const char *shown = scope_safe(&cli->scope, path);
     if (output->json) {
