@@ -25,11 +25,8 @@ static int run_list(struct cli *cli)
 {
     struct contexts all;
     const char *current = NULL;
-    int status = contexts_read_all(cli, &all);
-    status = status == 0 ? contexts_read_current(cli, &current) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(contexts_read_all(cli, &all));
+    TRY(contexts_read_current(cli, &current));
     if (args_given(&cli->args, "names") && !cli->output.json) {
         for (size_t i = 0; i < all.count; i++) {
             output_print(&cli->output, OUTPUT_PLAIN, "%s\n", all.items[i].name);
@@ -71,17 +68,16 @@ static int run_show(struct cli *cli)
     const char *name = args_word(&cli->args, 0);
     const char *current = NULL;
     struct saved_context context;
-    int status = name == NULL ? read_chosen(cli, &name) : 0;
-    if (status == 0 && name == NULL) {
+    if (name == NULL) {
+        TRY(read_chosen(cli, &name));
+    }
+    if (name == NULL) {
         return cli_error(cli, CONCLAVE_NOT_FOUND,
                          "`conclave context use NAME` chooses one, and `conclave login` makes one",
                          "there is no current context");
     }
-    status = status == 0 ? contexts_open(cli, name, &context) : status;
-    status = status == 0 ? contexts_read_current(cli, &current) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(contexts_open(cli, name, &context));
+    TRY(contexts_read_current(cli, &current));
     if (cli->args.word_count == 0) {
         describe_warn_of_variables(cli, name);
     }
@@ -113,12 +109,11 @@ static int run_use(struct cli *cli)
     if ((name == NULL) != args_given(&cli->args, "unset")) {
         return cli_usage(cli, "give either the name of a context or --unset");
     }
-    int status = contexts_lock(cli, &cli->scope);
-    status = status == 0 && name != NULL ? contexts_open(cli, name, &context) : status;
-    status = status == 0 ? contexts_write_current(cli, name) : status;
-    if (status != 0) {
-        return status;
+    TRY(contexts_lock(cli, &cli->scope));
+    if (name != NULL) {
+        TRY(contexts_open(cli, name, &context));
     }
+    TRY(contexts_write_current(cli, name));
     describe_warn_of_variables(cli, name);
     return done(cli, name,
                 name == NULL ? "no context is current"
@@ -143,11 +138,8 @@ static int run_rename(struct cli *cli)
     const char *from = args_word(&cli->args, 0);
     const char *to = args_word(&cli->args, 1);
     bool is_current = false;
-    int status = contexts_check_name(cli, to);
-    status = status == 0 ? begin_change(cli, from, &is_current) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(contexts_check_name(cli, to));
+    TRY(begin_change(cli, from, &is_current));
     const char *path = contexts_file(&cli->scope, to);
     if (access(path, F_OK) == 0) {
         return cli_error(cli, CONCLAVE_DUPLICATE_ID, "choose another name",
@@ -156,9 +148,10 @@ static int run_rename(struct cli *cli)
     if (!whole_file_move(contexts_file(&cli->scope, from), path)) {
         return cli_error(cli, CONCLAVE_IO, "", "%s cannot be written: %s", path, strerror(errno));
     }
-    status = is_current ? contexts_write_current(cli, to) : 0;
-    return status == 0 ? done(cli, to, scope_format(&cli->scope, "renamed %s to %s", from, to))
-                       : status;
+    if (is_current) {
+        TRY(contexts_write_current(cli, to));
+    }
+    return done(cli, to, scope_format(&cli->scope, "renamed %s to %s", from, to));
 }
 
 /* Returns the line about a removed context, with the way back to its key. */
@@ -179,10 +172,9 @@ static int run_remove(struct cli *cli)
     const char *name = args_word(&cli->args, 0);
     struct saved_context context;
     bool is_current = false;
-    int status = begin_change(cli, name, &is_current);
-    status = status == 0 && is_current ? contexts_write_current(cli, NULL) : status;
-    if (status != 0) {
-        return status;
+    TRY(begin_change(cli, name, &is_current));
+    if (is_current) {
+        TRY(contexts_write_current(cli, NULL));
     }
     const char *path = contexts_file(&cli->scope, name);
     contexts_read(&cli->settings, name, &context);

@@ -74,10 +74,7 @@ static int check_earlier_key(struct cli *cli, struct login *login)
 static int sign_in_with_secret(struct cli *cli, struct login *login)
 {
     struct joining *joining = &login->joining;
-    int status = joining_begin(cli, joining);
-    if (status != 0) {
-        return status;
-    }
+    TRY(joining_begin(cli, joining));
     const char *member =
         answer_is(joining->whose, "purpose", "open") ? NULL : answer_text(joining->whose, "member");
     if (login->member != NULL && (member == NULL || strcmp(member, login->member) != 0)) {
@@ -86,9 +83,9 @@ static int sign_in_with_secret(struct cli *cli, struct login *login)
                          member == NULL ? "a new member" : member, login->member);
     }
     login->member = member;
-    status = check_earlier_key(cli, login);
-    status = status == 0 ? login_store(cli, login) : status;
-    return status == 0 ? joining_finish(cli, joining, &login->device, &login->own) : status;
+    TRY(check_earlier_key(cli, login));
+    TRY(login_store(cli, login));
+    return joining_finish(cli, joining, &login->device, &login->own);
 }
 
 static int request_key(struct cli *cli, struct login *login)
@@ -96,12 +93,9 @@ static int request_key(struct cli *cli, struct login *login)
     if (!envelope_id_valid(slice_of_text(login->member))) {
         return cli_usage(cli, "\"%s\" is not a valid id of a member", login->member);
     }
-    int status = check_earlier_key(cli, login);
-    status = status == 0 ? login_store(cli, login) : status;
-    status = status == 0 ? key_device_open(cli, login->member, &login->device) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(check_earlier_key(cli, login));
+    TRY(login_store(cli, login));
+    TRY(key_device_open(cli, login->member, &login->device));
     login->own = enrol_whose(cli, &login->device);
     return cli->status == 0 && login->own.json != NULL && !works(login->own)
                ? cli_error(cli, CONCLAVE_KEY_REVOKED, "name a new file with --key FILE",
@@ -115,16 +109,15 @@ static int find_key(struct cli *cli, struct login *login, bool *is_found)
 {
     const char *path = login->key;
     const char *member = NULL;
-    int status = path == NULL ? find_earlier_key(cli, login, &path) : 0;
+    if (path == NULL) {
+        TRY(find_earlier_key(cli, login, &path));
+    }
     bool is_default = path == NULL;
     path = is_default ? login->default_key : path;
-    if (status != 0 || (is_default && !exists(path))) {
-        return status;
+    if (is_default && !exists(path)) {
+        return 0;
     }
-    status = ask_about_key(cli, login, path, &member);
-    if (status != 0) {
-        return status;
-    }
+    TRY(ask_about_key(cli, login, path, &member));
     if (login->key != NULL && !works(login->own)) {
         return login->own.json != NULL
                    ? cli_error(cli, CONCLAVE_KEY_REVOKED,
@@ -156,19 +149,20 @@ static int sign_in(struct cli *cli, struct login *login)
 {
     const char *code = "";
     bool is_found = false;
-    int status = login->way == LOGIN_ANY ? find_key(cli, login, &is_found) : 0;
-    if (status != 0 || is_found) {
-        return status;
+    if (login->way == LOGIN_ANY) {
+        TRY(find_key(cli, login, &is_found));
+    }
+    if (is_found) {
+        return 0;
     }
     if (login->way == LOGIN_ANY) {
-        status = login_choose_way(cli, login);
+        TRY(login_choose_way(cli, login));
     } else if (args_given(&cli->args, "code")) {
-        status = enrol_read_secret(cli, "the recovery code", &code);
-        status = status == 0 ? login_read_secret(cli, login, code) : status;
+        TRY(enrol_read_secret(cli, "the recovery code", &code));
+        TRY(login_read_secret(cli, login, code));
     }
-    status = status == 0 && login->way == LOGIN_PAIR ? login_pair(cli, login) : status;
-    if (status != 0) {
-        return status;
+    if (login->way == LOGIN_PAIR) {
+        TRY(login_pair(cli, login));
     }
     if (login->way == LOGIN_READ && !answer_is(login->hello, "reads", "public")) {
         return cli_error(cli, CONCLAVE_PROOF_NEEDED, "sign in without --read-only",
@@ -220,9 +214,11 @@ static int read_options(struct cli *cli, struct login *login)
     if (login->key != NULL && stat(login->key, &file) == 0 && !S_ISREG(file.st_mode)) {
         return cli_usage(cli, "--key %s: a context needs a regular file", login->key);
     }
-    int status = login->name != NULL ? contexts_check_name(cli, login->name) : 0;
-    status = status == 0 ? contexts_read_current(cli, &login->current) : status;
-    return status == 0 ? read_way(cli, login) : status;
+    if (login->name != NULL) {
+        TRY(contexts_check_name(cli, login->name));
+    }
+    TRY(contexts_read_current(cli, &login->current));
+    return read_way(cli, login);
 }
 
 static int run(struct cli *cli)

@@ -131,15 +131,15 @@ int login_choose_way(struct cli *cli, struct login *login)
                                      "only members may read %s, and you have no key",
                                      login->context.assembly);
     }
-    int status = ask_way(cli, login, is_public);
-    if (status == 0 && login->way == LOGIN_REQUEST) {
+    TRY(ask_way(cli, login, is_public));
+    if (login->way == LOGIN_REQUEST) {
         return ask_line(cli, "Your id in the assembly, such as ada: ", &login->member);
     }
-    if (status == 0 && login->way == LOGIN_SECRET) {
-        status = ask_line(cli, "Paste it: ", &secret);
-        return status == 0 ? login_read_secret(cli, login, secret) : status;
+    if (login->way == LOGIN_SECRET) {
+        TRY(ask_line(cli, "Paste it: ", &secret));
+        return login_read_secret(cli, login, secret);
     }
-    return status;
+    return 0;
 }
 
 /* --- Waiting --- */
@@ -335,10 +335,7 @@ static int print_state(struct cli *cli, const struct login *login)
     const char *text = NULL;
     if (login->way != LOGIN_READ && login->own.json == NULL) {
         struct key_request request;
-        int status = enrol_prove(cli, login->member, &login->device, &request);
-        if (status != 0) {
-            return status;
-        }
+        TRY(enrol_prove(cli, login->member, &login->device, &request));
         (void)snprintf(request.name, sizeof request.name, "%s",
                        login->joining.device == NULL ? "" : login->joining.device);
         text = key_request_text(&cli->scope, &request);
@@ -353,17 +350,17 @@ static int print_state(struct cli *cli, const struct login *login)
 
 int login_report(struct cli *cli, struct login *login)
 {
-    int status = print_state(cli, login);
-    if (status != 0 || login->wait_ms == 0 || login->way == LOGIN_READ ||
+    TRY(print_state(cli, login));
+    if (login->wait_ms == 0 || login->way == LOGIN_READ ||
         answer_is(login->own, "state", "valid")) {
-        return status;
+        return 0;
     }
     if (!cli->output.json && !cli->output.quiet) {
         output_print(&cli->output, OUTPUT_DIM, "\nWaiting...\n");
     }
-    status = wait_for_key(cli, &login->device, login->wait_ms, &login->own);
-    if (status != 0 || answer_is(login->own, "state", "valid")) {
-        return status != 0 ? status : print_state(cli, login);
+    TRY(wait_for_key(cli, &login->device, login->wait_ms, &login->own));
+    if (answer_is(login->own, "state", "valid")) {
+        return print_state(cli, login);
     }
     return login->own.json == NULL || answer_is(login->own, "state", "waiting")
                ? cli_error(cli, CONCLAVE_UNKNOWN_AUTHOR,

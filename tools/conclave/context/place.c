@@ -158,9 +158,9 @@ static int choose_and_write(struct cli *cli, struct login *login)
     struct contexts all;
     int status = contexts_read_all(cli, &all);
     const struct saved_context *earlier = login_find_earlier(cli, login, &all);
-    status = status == 0 && earlier != NULL ? check_renewal(cli, login, earlier) : status;
-    if (status != 0) {
-        return status;
+    TRY(status);
+    if (earlier != NULL) {
+        TRY(check_renewal(cli, login, earlier));
     }
     context->name = earlier != NULL       ? earlier->name
                     : login->name != NULL ? login->name
@@ -182,8 +182,10 @@ static int choose_and_write(struct cli *cli, struct login *login)
         return cli_usage(cli, "the key file's path is too long");
     }
     (void)snprintf(cli->key_path, sizeof cli->key_path, "%s", context->key);
-    status = login->way == LOGIN_SECRET ? joining_check(cli, &login->joining) : 0;
-    return status == 0 ? contexts_write(cli, context) : status;
+    if (login->way == LOGIN_SECRET) {
+        TRY(joining_check(cli, &login->joining));
+    }
+    return contexts_write(cli, context);
 }
 
 int login_store(struct cli *cli, struct login *login)

@@ -64,12 +64,10 @@ int login_read_address(struct cli *cli, struct login *login)
                          "address with https://",
                          text);
     }
-    int status = text == NULL || strcmp(text, "-") == 0
-                     ? enrol_read_secret(cli, "your link, or the assembly's address", &text)
-                     : 0;
-    if (status != 0) {
-        return status;
+    if (text == NULL || strcmp(text, "-") == 0) {
+        TRY(enrol_read_secret(cli, "your link, or the assembly's address", &text));
     }
+    int status = 0;
     if (strchr(text, '#') != NULL) {
         if (login->way != LOGIN_ANY && login->way != LOGIN_REQUEST) {
             return cli_usage(cli, "a link needs none of --pair, --code and --read-only");
@@ -88,10 +86,11 @@ int login_read_address(struct cli *cli, struct login *login)
     }
     login->context.address = contexts_without_passwords(&cli->settings, login->context.endpoints);
     drop_foreign_variables(cli, login);
-    if (status == 0 && login->has_link_ca) {
-        status = contexts_keep_certificates(cli, link->ca, &cli->ca);
+    TRY(status);
+    if (login->has_link_ca) {
+        TRY(contexts_keep_certificates(cli, link->ca, &cli->ca));
     }
-    return status == 0 ? cli_set_endpoints(cli, login->context.endpoints) : status;
+    return cli_set_endpoints(cli, login->context.endpoints);
 }
 
 /* Returns the context that knows the certificates of this address: the one that the user has named,
@@ -190,10 +189,7 @@ int login_reach(struct cli *cli, struct login *login)
 {
     struct saved_context *context = &login->context;
     struct contexts all;
-    int status = contexts_read_all(cli, &all);
-    if (status != 0) {
-        return status;
-    }
+    TRY(contexts_read_all(cli, &all));
     const struct saved_context *trusting = find_trusting(login, &all);
     if (cli->ca != NULL && args_given(&cli->args, "fingerprint")) {
         return cli_usage(cli, "--fingerprint does not go with the CA in %s", cli->ca);
@@ -202,13 +198,12 @@ int login_reach(struct cli *cli, struct login *login)
     if (trusting != NULL) {
         contexts_complete_tls(cli, trusting);
     }
-    status = has_own_ca ? 0 : login_trust_gateways(cli);
-    status = status == 0 ? session_cluster_id(cli, context->cluster) : status;
-    status = status == 0 ? check_cluster(cli, login, &all) : status;
-    status = status == 0 ? check_link_address(cli, login, &all) : status;
-    if (status != 0) {
-        return status;
+    if (!has_own_ca) {
+        TRY(login_trust_gateways(cli));
     }
+    TRY(session_cluster_id(cli, context->cluster));
+    TRY(check_cluster(cli, login, &all));
+    TRY(check_link_address(cli, login, &all));
     login->hello = cli_ask(cli, "hello");
     context->assembly = answer_text(login->hello, "name");
     context->ca = directory_absolute_path(&cli->settings, cli->ca);

@@ -96,14 +96,11 @@ static int read_names(struct cli *cli, struct directory *names)
 int contexts_check_exists(struct cli *cli, const char *name)
 {
     struct directory names;
-    int status = contexts_check_name(cli, name);
-    if (status != 0 || access(contexts_file(&cli->scope, name), F_OK) == 0) {
-        return status;
+    TRY(contexts_check_name(cli, name));
+    if (access(contexts_file(&cli->scope, name), F_OK) == 0) {
+        return 0;
     }
-    status = read_names(cli, &names);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_names(cli, &names));
     const char *near = nearest_word(name, names.names, names.count);
     return cli_error(cli, CONCLAVE_NOT_FOUND,
                      near != NULL ? scope_format(&cli->scope, "did you mean %s?", near)
@@ -220,10 +217,7 @@ void contexts_read(struct scope *scope, const char *name, struct saved_context *
 
 int contexts_open(struct cli *cli, const char *name, struct saved_context *context)
 {
-    int status = contexts_check_exists(cli, name);
-    if (status != 0) {
-        return status;
-    }
+    TRY(contexts_check_exists(cli, name));
     contexts_read(&cli->settings, name, context);
     if (context->problem != NULL) {
         return cli_error(cli, CONCLAVE_CONFIG,
@@ -240,9 +234,9 @@ int contexts_read_all(struct cli *cli, struct contexts *contexts)
 {
     struct directory names;
     *contexts = (struct contexts){.count = 0};
-    int status = read_names(cli, &names);
-    if (status != 0 || names.count == 0) {
-        return status;
+    TRY(read_names(cli, &names));
+    if (names.count == 0) {
+        return 0;
     }
     contexts->items = scope_allocate(&cli->settings, names.count, sizeof *contexts->items);
     for (; contexts->items != NULL && contexts->count < names.count; contexts->count++) {
@@ -318,10 +312,7 @@ static void close_lock(void *file)
 int contexts_lock(struct cli *cli, struct scope *scope)
 {
     const char *path = contexts_path(&cli->scope, "contexts/.lock");
-    int status = make_directory(cli, "contexts");
-    if (status != 0) {
-        return status;
-    }
+    TRY(make_directory(cli, "contexts"));
     FILE *file = fopen(path, "ae");
     if (file != NULL && scope_own(scope, file, close_lock) == NULL) {
         return cli_no_memory(cli);
@@ -384,8 +375,8 @@ int contexts_keep_certificates(struct cli *cli, struct slice pem, const char **p
     *path =
         contexts_path(&cli->settings, scope_format(&cli->scope, "certificates/%s.pem",
                                                    scope_hex(&cli->scope, slice_of(digest, 16))));
-    int status = make_directory(cli, "certificates");
-    return status == 0 ? write_file(cli, *path, pem) : status;
+    TRY(make_directory(cli, "certificates"));
+    return write_file(cli, *path, pem);
 }
 
 /* --- Using --- */

@@ -75,9 +75,9 @@ static int decide(struct cli *cli, const char *url, const struct peer_certificat
     const char *what = cli->ca != NULL ? "is not the one that you have trusted before"
                                        : "is not signed by a CA that this machine knows";
     bool is_trusted = false;
-    int status = find_fingerprint(cli, certificate->fingerprint, &is_trusted);
-    if (status != 0 || is_trusted) {
-        return status;
+    TRY(find_fingerprint(cli, certificate->fingerprint, &is_trusted));
+    if (is_trusted) {
+        return 0;
     }
     if (args_given(&cli->args, "fingerprint")) {
         return cli_error(cli, CONCLAVE_UNAUTHORISED,
@@ -97,10 +97,9 @@ static int decide(struct cli *cli, const char *url, const struct peer_certificat
                  "Somebody could be posing as the gateway, so ask its operator for the SHA-256 "
                  "fingerprint. This one is:\n  %s\n",
                  fingerprint);
-    status = login_confirm(cli, "Is it the same? [y/N]: ", &is_trusted);
-    return status == 0 && !is_trusted
-               ? cli_error(cli, CONCLAVE_UNAUTHORISED, "", "the certificate is not trusted")
-               : status;
+    TRY(login_confirm(cli, "Is it the same? [y/N]: ", &is_trusted));
+    return !is_trusted ? cli_error(cli, CONCLAVE_UNAUTHORISED, "", "the certificate is not trusted")
+                       : 0;
 }
 
 /* Sets cli->ca to a file with the certificates of all gateways, if the user trusts the new ones.
@@ -142,17 +141,17 @@ static int collect(struct cli *cli, const struct survey *survey)
 int login_trust_gateways(struct cli *cli)
 {
     struct survey survey;
-    int status = take_survey(cli, &survey);
-    if (status != 0 || survey.untrusted == 0) {
-        return status;
+    TRY(take_survey(cli, &survey));
+    if (survey.untrusted == 0) {
+        return 0;
     }
     if (cli->ca != NULL) { /* the gateways may have got certificates of a public CA since */
         const char *earlier = cli->ca;
         struct survey public;
         cli->ca = NULL;
-        status = take_survey(cli, &public);
-        if (status != 0 || (public.untrusted == 0 && public.trusted > 0)) {
-            return status;
+        TRY(take_survey(cli, &public));
+        if (public.untrusted == 0 && public.trusted > 0) {
+            return 0;
         }
         cli->ca = earlier;
     }
