@@ -58,9 +58,8 @@ static int deliver(struct cli *cli, const struct buffer *text, size_t events)
     const struct output *output = &cli->output;
     const char *path = args_text(&cli->args, "out");
     bool changed = true;
-    int status = path == NULL ? 0 : out_file_write(cli, path, buffer_slice(text), &changed);
-    if (status != 0) {
-        return status;
+    if (path != NULL) {
+        TRY(out_file_write(cli, path, buffer_slice(text), &changed));
     }
     if (output->json) {
         json_t *result = json_pack("{s:o}", "events", json_sprintf("%zu", events));
@@ -96,15 +95,11 @@ static int run_calendar(struct cli *cli)
         return cli_usage(cli, "--site: write the address of the pages, such as "
                               "https://vote.example.org");
     }
-    int status = choose_member(cli, &options.member);
-    if (status == 0) {
-        status = parse_reminder(cli, &options.remind_ms);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(choose_member(cli, &options.member));
+    TRY(parse_reminder(cli, &options.remind_ms));
     buffer_init(&text, CALENDAR_BYTES);
     const char *problem = calendar_make(cli_source(cli), &options, &text, &events);
+    int status;
     if (problem == NULL) {
         status = deliver(cli, &text, events);
     } else if (problem[0] != '\0') {

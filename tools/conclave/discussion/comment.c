@@ -84,19 +84,13 @@ static int run_edit(struct cli *cli)
     struct answer comment = ask_comment(cli, true);
     uint64_t number = answer_u64(comment, "comment");
     const char *text;
-    int status = comment.json == NULL ? cli->status : session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(comment.json == NULL ? cli->status : session_load_key(cli));
     if (!answer_is(comment, "author", cli->author)) {
         return cli_error(cli, CONCLAVE_NOT_AUTHOR, "", "comment %" PRIu64 " is by %s, not by %s",
                          number, answer_text(comment, "author"), cli->author);
     }
-    status = comment_text_read(cli, answer_text(comment, "body"),
-                               answer_format(comment, "It is comment {comment} on {on}."), &text);
-    if (status != 0) {
-        return status;
-    }
+    TRY(comment_text_read(cli, answer_text(comment, "body"),
+                          answer_format(comment, "It is comment {comment} on {on}."), &text));
     if (answer_is(comment, "body", text)) {
         return cli_error(cli, CONCLAVE_USAGE, "",
                          "comment %" PRIu64 " has this text already: nothing was changed", number);
@@ -119,12 +113,9 @@ static int write_filters(struct cli *cli, const char *on, struct body *params)
     const char *since = args_text(&cli->args, "since");
     uint64_t since_ms = 0;
     uint64_t last;
-    int status = session_number(cli, "last", 1, UINT64_MAX - 1, 0, &last);
-    if (status == 0 && since != NULL) {
-        status = past_read_option_at(cli, "since", own_clock_cluster_ms(cli), true, &since_ms);
-    }
-    if (status != 0) {
-        return status;
+    TRY(session_number(cli, "last", 1, UINT64_MAX - 1, 0, &last));
+    if (since != NULL) {
+        TRY(past_read_option_at(cli, "since", own_clock_cluster_ms(cli), true, &since_ms));
     }
     params_write(PARAMS(param_text("on", on),
                         param_if(since != NULL, param_number("since", since_ms)),
@@ -170,15 +161,10 @@ static int list_proposals(struct cli *cli, const char *id)
             continue;
         }
         struct discussion subject;
-        int status = discussion_find(cli, &cli->scope,
-                                     answer_format(question, "proposal/{proposal}"), &subject);
-        if (status == 0) {
-            output_print(&cli->output, OUTPUT_PLAIN, "\n");
-            status = list(cli, &subject);
-        }
-        if (status != 0) {
-            return status;
-        }
+        TRY(discussion_find(cli, &cli->scope, answer_format(question, "proposal/{proposal}"),
+                            &subject));
+        output_print(&cli->output, OUTPUT_PLAIN, "\n");
+        TRY(list(cli, &subject));
     }
     return poll.json == NULL ? cli->status : 0;
 }

@@ -86,11 +86,9 @@ int comment_text_read(struct cli *cli, const char *before, const char *about, co
         status = status == 0 ? session_decode_text(cli, file, contents) : status;
         saved_text_use_line_feeds(contents);
     } else {
-        status = edit(cli, before, about, contents);
+        TRY(edit(cli, before, about, contents));
     }
-    if (status != 0) {
-        return status;
-    }
+    TRY(status);
     trim(contents);
     status = check(cli, contents);
     if (status != 0) {

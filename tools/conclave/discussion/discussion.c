@@ -156,10 +156,7 @@ int discussion_match(struct cli *cli, struct scope *scope, const char *name,
         (slash != NULL && !envelope_id_valid(slice_of_text(slash + 1)))) {
         return 0;
     }
-    int status = session_connect(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_connect(cli));
     return slash == NULL ? match_short(cli, scope, name, found)
                          : look_up(cli, scope, "decision/", name, found);
 }
@@ -172,17 +169,14 @@ int discussion_find(struct cli *cli, struct scope *scope, const char *name,
         return cli_usage(cli, "SUBJECT is longer than the name of any proposal, poll or decision");
     }
     if (strchr(name, '/') == NULL) {
-        int status = discussion_match(cli, scope, name, found);
-        return status != 0 || found->counts.json != NULL
-                   ? status
+        TRY(discussion_match(cli, scope, name, found));
+        return found->counts.json != NULL
+                   ? 0
                    : cli_error(cli, CONCLAVE_NOT_FOUND,
                                "conclave proposal list and conclave poll list show the ids",
                                "there is no proposal, poll or meeting \"%s\"", name);
     }
-    int status = session_connect(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_connect(cli));
     *found = ask_count(cli, scope, is_reference(name) ? "" : "decision/", name);
     enum conclave_code code = cli_source(cli)->code;
     const char *hint = code == CONCLAVE_NOT_FOUND && strncmp(found->on, "meeting/", 8) != 0

@@ -62,10 +62,7 @@ static int write_times(struct cli *cli, struct answer before, struct body *body,
     struct meeting_clock clock;
     const char *repeat = args_given(&cli->args, "repeat") ? args_text(&cli->args, "repeat")
                                                           : answer_text(before, "repeat");
-    int status = meeting_clock_read(cli, answer_u64(before, "at"), &clock);
-    if (status != 0) {
-        return status;
-    }
+    TRY(meeting_clock_read(cli, answer_u64(before, "at"), &clock));
     *at_ms = clock.at_ms;
     if (args_given(&cli->args, "at")) {
         body_u64(body, "at", clock.at_ms);
@@ -129,16 +126,17 @@ static struct answer try_meeting(struct cli *cli)
  * in --add. Leaves `agenda` unchanged without these options. Returns 0 or the exit status. */
 static int make_agenda(struct cli *cli, struct answer *agenda)
 {
-    int status = 0;
     if (args_given(&cli->args, "agenda")) {
         *agenda = answer_own(&cli->scope, json_array());
-        status = add_topics(cli, "agenda", agenda->json);
+        TRY(add_topics(cli, "agenda", agenda->json));
     } else if (args_given(&cli->args, "add")) {
         struct answer meeting = ask_meeting(cli);
         *agenda = answer_at(meeting, "agenda");
-        status = meeting.json == NULL ? cli->status : 0;
+        if (meeting.json == NULL) {
+            TRY(cli->status);
+        }
     }
-    return status == 0 ? add_topics(cli, "add", agenda->json) : status;
+    return add_topics(cli, "add", agenda->json);
 }
 
 /* Returns "2026-12-28 16:00:00Z", followed by the user's local time if that differs. */

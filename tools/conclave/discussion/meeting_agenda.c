@@ -309,11 +309,9 @@ static int propose(struct agenda *agenda)
     }
     bool is_bound = status == 0 &&
                     answer_has(cli_ask(cli, "cluster.get", .is_quiet = true), "constitution");
-    for (int section = 0; status == 0 && section < (is_bound ? SECTIONS : UNVOTED); section++) {
-        status = read_section(agenda, (enum section_number)section);
-    }
-    if (status != 0) {
-        return status;
+    TRY(status);
+    for (int section = 0; section < (is_bound ? SECTIONS : UNVOTED); section++) {
+        TRY(read_section(agenda, (enum section_number)section));
     }
     uint64_t left_out = finish_topics(agenda);
     if (args_given(&cli->args, "set")) {
@@ -332,10 +330,7 @@ static int propose(struct agenda *agenda)
 
 int meeting_agenda_run(struct cli *cli)
 {
-    int status = session_connect(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_connect(cli));
     bool prints = !args_given(&cli->args, "set");
     struct agenda agenda = {.cli = cli,
                             .now_ms = own_clock_cluster_ms(cli),
@@ -344,6 +339,6 @@ int meeting_agenda_run(struct cli *cli)
                             .topics = scope_json(&cli->scope, json_array()),
                             .known = scope_json(&cli->scope, json_object())};
     json_stream_open(&agenda.stream, &cli->output, "agenda");
-    status = propose(&agenda);
+    int status = propose(&agenda);
     return agenda.prints_json ? json_stream_close(&agenda.stream, status) : status;
 }

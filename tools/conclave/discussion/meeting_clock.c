@@ -213,9 +213,9 @@ static int read_in_zone(struct cli *cli, uint64_t first_ms, struct meeting_clock
     int status = 0;
     find_offsets(now_s, 1, &clock->zone);
     if (!zone_is_utc(&clock->zone) || args_given(&cli->args, "zone")) {
-        status = ask_version(cli, clock);
+        TRY(ask_version(cli, clock));
     }
-    if (status == 0 && text != NULL) {
+    if (text != NULL) {
         status = parse_beginning(cli, text, now_ms, clock);
         first_ms = clock->at_ms;
     }
@@ -233,15 +233,13 @@ int meeting_clock_read(struct cli *cli, uint64_t first_ms, struct meeting_clock 
 {
     const char *name = args_text(&cli->args, "zone");
     *clock = (struct meeting_clock){0};
-    int status = name == NULL ? 0 : check_option(cli, name);
-    if (status == 0) {
-        status = session_connect(cli);
+    if (name != NULL) {
+        TRY(check_option(cli, name));
     }
-    if (status == 0) {
-        char *earlier = timezone_switch(name);
-        status = read_in_zone(cli, first_ms, clock);
-        timezone_switch_back(earlier);
-    }
+    TRY(session_connect(cli));
+    char *earlier = timezone_switch(name);
+    int status = read_in_zone(cli, first_ms, clock);
+    timezone_switch_back(earlier);
     return status;
 }
 

@@ -50,10 +50,7 @@ static void print_table(const struct output *output, struct answer occurrences)
 int meeting_occurrences_run(struct cli *cli)
 {
     uint64_t limit;
-    int status = session_number(cli, "limit", 1, LIMIT_PAGE_ITEMS, SHOWN_DEFAULT, &limit);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_number(cli, "limit", 1, LIMIT_PAGE_ITEMS, SHOWN_DEFAULT, &limit));
     struct answer page = cli_ask(cli, "meeting.occurrences",
                                  PARAMS(param_text("id", args_word(&cli->args, 0)),
                                         param_text("after", args_text(&cli->args, "after")),
@@ -121,10 +118,7 @@ static int read_day(struct cli *cli, char day[DAY_BYTES])
     const char *text = args_word(&cli->args, 1);
     struct until until;
     struct tm parts;
-    int status = session_connect(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_connect(cli));
     bool valid = until_parse(text, own_clock_cluster_ms(cli), &until) && until.whole_day;
     /* `until.ms` is the end of the day, so 12 hours earlier is about noon. */
     time_t seconds = valid ? (time_t)(until.ms / 1000u) - 12 * 3600 : 0;

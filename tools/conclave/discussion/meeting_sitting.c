@@ -150,13 +150,10 @@ int meeting_minutes_run(struct cli *cli)
     struct meeting_minutes_request request = {.meeting = args_word(&cli->args, 0), .zone = zone};
     bool is_html = false;
     own_clock_zone(zone);
-    int status = choose_format(cli, &is_html);
-    status = status == 0 ? session_connect(cli) : status;
-    if (status == 0 && args_word(&cli->args, 1) != NULL) {
-        status = find_occurrence(cli, zone, &request.at_ms);
-    }
-    if (status != 0) {
-        return status;
+    TRY(choose_format(cli, &is_html));
+    TRY(session_connect(cli));
+    if (args_word(&cli->args, 1) != NULL) {
+        TRY(find_occurrence(cli, zone, &request.at_ms));
     }
     words_use_names(&cli->scope, cli_source(cli));
     struct answer minutes = meeting_minutes_make(cli_source(cli), &request);

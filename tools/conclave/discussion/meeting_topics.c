@@ -38,13 +38,12 @@ bool meeting_topic_is_reference(const char *topic)
 int meeting_topic_add(struct cli *cli, const char *text, json_t *agenda)
 {
     struct discussion subject = {.on = NULL};
-    int status =
-        meeting_topic_is_reference(text) ? 0 : discussion_match(cli, &cli->scope, text, &subject);
-    if (status == 0) {
-        (void)json_array_append_new(agenda,
-                                    json_string(subject.counts.json != NULL ? subject.on : text));
+    if (!meeting_topic_is_reference(text)) {
+        TRY(discussion_match(cli, &cli->scope, text, &subject));
     }
-    return status;
+    (void)json_array_append_new(agenda,
+                                json_string(subject.counts.json != NULL ? subject.on : text));
+    return 0;
 }
 
 /* Asks for the subject of a reference. */

@@ -172,10 +172,7 @@ static int read_words(struct cli *cli, struct slice *words)
         if (read == NULL) {
             return cli_no_memory(cli);
         }
-        int status = session_read_file(cli, "-", WORDS_BYTES, read);
-        if (status != 0) {
-            return status;
-        }
+        TRY(session_read_file(cli, "-", WORDS_BYTES, read));
         *words = buffer_slice(read);
         while (words->size > 0 && strchr("\r\n", words->data[words->size - 1]) != NULL) {
             words->size--;
@@ -196,10 +193,10 @@ static int find(struct cli *cli, struct finding *finding)
     if (finding->digests == NULL || finding->items == NULL) {
         return cli_no_memory(cli);
     }
-    int status = session_number(cli, "entry", 1, UINT64_MAX, 0, &entry);
-    status = status == 0 ? read_words(cli, &finding->words) : status;
-    status = status == 0 ? member_id_resolve(cli, &finding->of) : status;
-    return status == 0 ? search_log(finding, entry) : status;
+    TRY(session_number(cli, "entry", 1, UINT64_MAX, 0, &entry));
+    TRY(read_words(cli, &finding->words));
+    TRY(member_id_resolve(cli, &finding->of));
+    return search_log(finding, entry);
 }
 
 static void print_found(const struct finding *finding)
@@ -227,13 +224,13 @@ static void print_found(const struct finding *finding)
 static int run_find(struct cli *cli)
 {
     struct finding finding;
-    int status = find(cli, &finding);
-    if (status == 0 && cli->output.json) {
+    TRY(find(cli, &finding));
+    if (cli->output.json) {
         output_json(&cli->output, "texts", json_pack("{s:O}", "items", finding.items));
-    } else if (status == 0) {
+    } else {
         print_found(&finding);
     }
-    return status;
+    return 0;
 }
 
 static int confirm(struct cli *cli)
@@ -258,8 +255,7 @@ static int confirm(struct cli *cli)
 static int submit(struct cli *cli, const struct finding *finding)
 {
     const size_t most = (size_t)LIMIT_WITHHELD_TEXTS * SHA256_BYTES;
-    int status = 0;
-    for (size_t at = 0; status == 0 && at < finding->digests->size; at += most) {
+    for (size_t at = 0; at < finding->digests->size; at += most) {
         size_t size = finding->digests->size - at < most ? finding->digests->size - at : most;
         struct answer reply =
             cli_submit(cli, "text.withhold",
@@ -267,12 +263,12 @@ static int submit(struct cli *cli, const struct finding *finding)
                               param_text("ground", args_text(&cli->args, "ground")),
                               param_text("of", finding->of),
                               param_text("reason", args_text(&cli->args, "reason"))));
-        status = cli_done(cli, reply,
-                          scope_format(&cli->scope, "withholding %" PRIu64 " withholds %zu text%s",
-                                       answer_u64(reply, "result.withholding"), size / SHA256_BYTES,
-                                       size == SHA256_BYTES ? "" : "s"));
+        TRY(cli_done(cli, reply,
+                     scope_format(&cli->scope, "withholding %" PRIu64 " withholds %zu text%s",
+                                  answer_u64(reply, "result.withholding"), size / SHA256_BYTES,
+                                  size == SHA256_BYTES ? "" : "s")));
     }
-    return status;
+    return 0;
 }
 
 static int run_withhold(struct cli *cli)
@@ -281,18 +277,15 @@ static int run_withhold(struct cli *cli)
     if (!args_given(&cli->args, "ground")) {
         return cli_usage(cli, "--ground is needed: " WITHHOLDING_GROUNDS);
     }
-    int status = find(cli, &finding);
-    if (status != 0) {
-        return status;
-    }
+    TRY(find(cli, &finding));
     if (finding.digests->size == 0) {
         return cli_error(cli, CONCLAVE_NOT_FOUND, "", "the log has no such texts");
     }
     if (!cli->output.json && !(cli->output.quiet && args_given(&cli->args, "yes"))) {
         print_found(&finding);
     }
-    status = confirm(cli);
-    return status == 0 ? submit(cli, &finding) : status;
+    TRY(confirm(cli));
+    return submit(cli, &finding);
 }
 
 #define FIND_OPTIONS                                                                           \
