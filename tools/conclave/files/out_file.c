@@ -47,10 +47,7 @@ static int fail_writing(struct cli *cli, const char *path)
 int out_file_write(struct cli *cli, const char *path, struct slice text, bool *changed)
 {
     mode_t mode = 0;
-    int status = find_mode(cli, path, &mode);
-    if (status != 0) {
-        return status;
-    }
+    TRY(find_mode(cli, path, &mode));
     if (changed != NULL) {
         *changed = !has_contents(path, text);
         if (!*changed) {
@@ -64,14 +61,12 @@ int out_file_stream(struct cli *cli, const char *path, bool (*write)(FILE *strea
                     void *context)
 {
     mode_t mode = 0;
-    int status = find_mode(cli, path, &mode);
-    if (status != 0) {
-        return status;
-    }
+    TRY(find_mode(cli, path, &mode));
     struct whole_file file;
     int fd = whole_file_open(&file, path, mode) ? dup(file.fd) : -1;
     FILE *stream = fd < 0 ? NULL : fdopen(fd, "w");
     bool is_complete = stream != NULL && write(stream, context);
+    int status = 0;
     if (stream == NULL || ferror(stream) || fflush(stream) != 0 ||
         (is_complete && !whole_file_commit(&file, WHOLE_FILE_REPLACE))) {
         status = fail_writing(cli, path);

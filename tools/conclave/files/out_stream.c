@@ -142,10 +142,7 @@ int out_stream_flush(struct cli *cli, struct out_stream *out)
 
 int out_stream_commit(struct cli *cli, struct out_stream *out, enum whole_file_place place)
 {
-    int status = out_stream_flush(cli, out);
-    if (status != 0) {
-        return status;
-    }
+    TRY(out_stream_flush(cli, out));
     int replaced = open(out->whole.path, O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     int error = whole_file_commit(&out->whole, place) ? 0 : errno;
     if (replaced >= 0 && error == 0) {
