@@ -423,8 +423,8 @@ static int read_globals(struct cli *cli, uint64_t timeout_ms)
         (!format_parse_duration(timeout, &cli->timeout_ms) || cli->timeout_ms == 0)) {
         return cli_usage(cli, "--timeout %s: not a duration such as 500ms, 10s or 2m", timeout);
     }
-    int status = read_chair_key(cli);
-    return status == 0 ? target_read(cli) : status;
+    TRY(read_chair_key(cli));
+    return target_read(cli);
 }
 
 /* Runs cli->command. `timeout_ms` is the default for --timeout. */
@@ -440,11 +440,8 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
     if (cli->args.word_count > command->words_max) {
         return cli_usage(cli, "%s is one word too many", args_word(&cli->args, command->words_max));
     }
-    int status = read_globals(cli, timeout_ms);
-    if (status != 0) {
-        return status;
-    }
-    status = command->run(cli);
+    TRY(read_globals(cli, timeout_ms));
+    int status = command->run(cli);
     if (status == 0 && cli->scope.failed) {
         status = cli_no_memory(cli);
     }
@@ -462,13 +459,15 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
 static int run_nothing(struct cli *cli)
 {
     bool is_person = cli->output.terminal && isatty(STDIN_FILENO) == 1 && !cli->output.json;
-    int status = is_person ? target_read_key_path(cli) : 0;
-    if (status != 0 || !is_person || access(cli->key_path, F_OK) != 0) {
-        return status != 0 ? status : cli_usage(cli, "no command is given");
+    if (is_person) {
+        TRY(target_read_key_path(cli));
+    }
+    if (!is_person || access(cli->key_path, F_OK) != 0) {
+        return cli_usage(cli, "no command is given");
     }
     cli->group = cli_find_group("todo");
     cli->command = &cli->group->commands[0];
-    status = run_command(cli, FIRST_PAGE_TIMEOUT_MS);
+    int status = run_command(cli, FIRST_PAGE_TIMEOUT_MS);
     output_print(&cli->output, OUTPUT_DIM, "`conclave help` lists all commands\n");
     return status;
 }
@@ -476,13 +475,8 @@ static int run_nothing(struct cli *cli)
 static int dispatch(struct cli *cli, int argc, char **argv)
 {
     size_t places[2];
-    int status = find_command(cli, argc, argv, places);
-    if (status == 0) {
-        status = parse_options(cli, argc, argv, places);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(find_command(cli, argc, argv, places));
+    TRY(parse_options(cli, argc, argv, places));
     bool help = args_given(&cli->args, "help");
     if (args_given(&cli->args, "version")) {
         cli->group = cli_find_group("version");

@@ -184,9 +184,9 @@ static void print_pages(struct printer *printer, struct pager *pager, const stru
 int listing_read_options(struct cli *cli, struct pager *pager)
 {
     const char *after = args_text(&cli->args, "after");
-    int status = session_number(cli, "limit", 1, UINT64_MAX, PAGER_ALL, &pager->wanted);
-    if (status != 0 || after == NULL || after[0] == '\0') {
-        return status;
+    TRY(session_number(cli, "limit", 1, UINT64_MAX, PAGER_ALL, &pager->wanted));
+    if (after == NULL || after[0] == '\0') {
+        return 0;
     }
     pager->after = after;
     uint64_t number;

@@ -21,10 +21,7 @@ static int find_spellings(struct cli *cli, const char *id, struct spellings *fou
     if (id == NULL || !envelope_id_valid(slice_of_text(id))) {
         return 0;
     }
-    int status = session_connect(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_connect(cli));
     /* A member's id never changes, so even a node that is catching up may confirm it. */
     struct source *source = cli_source(cli);
     struct scope scope = {.parent = &cli->scope};
@@ -32,6 +29,7 @@ static int find_spellings(struct cli *cli, const char *id, struct spellings *fou
                       .since_index = 1, .is_quiet = true)
         .json;
     enum conclave_code code = source->code;
+    int status = 0;
     if (code == CONCLAVE_UNKNOWN_MEMBER) {
         /* Older nodes ignore `spelled`, and list all members. */
         struct pager members = pager_open(source, "id", "member.list",
@@ -57,9 +55,9 @@ int member_id_resolve(struct cli *cli, const char **id)
 {
     ASSERT(cli != NULL && id != NULL);
     struct spellings found;
-    int status = find_spellings(cli, *id, &found);
-    if (status != 0 || found.count == 0) {
-        return status;
+    TRY(find_spellings(cli, *id, &found));
+    if (found.count == 0) {
+        return 0;
     }
     if (found.count > 1) {
         return cli_error(cli, CONCLAVE_UNKNOWN_MEMBER, "",
@@ -73,8 +71,8 @@ int member_id_resolve(struct cli *cli, const char **id)
 
 int member_id_resolve_to_sign(struct cli *cli, const char **id)
 {
-    int status = session_load_key(cli);
-    return status != 0 ? status : member_id_resolve(cli, id);
+    TRY(session_load_key(cli));
+    return member_id_resolve(cli, id);
 }
 
 int member_id_word(struct cli *cli, size_t i)
@@ -95,10 +93,10 @@ int member_id_option(struct cli *cli, const char *name)
 int member_id_check_new(struct cli *cli, const char *id)
 {
     struct spellings found = {.count = 0};
-    int status = session_load_key(cli);
-    status = status == 0 ? find_spellings(cli, id, &found) : status;
-    if (status != 0 || found.count == 0) {
-        return status;
+    TRY(session_load_key(cli));
+    TRY(find_spellings(cli, id, &found));
+    if (found.count == 0) {
+        return 0;
     }
     return cli_error(cli, CONCLAVE_DUPLICATE_ID,
                      "ids that differ only in letter case are one person: give somebody else "

@@ -134,10 +134,9 @@ static int resolve_member(struct cli *cli, const struct schema_field *field, con
         (option != NULL && !args_given(&cli->args, option))) {
         return 0;
     }
-    int status = signs ? session_load_key(cli) : 0; /* as member_id_resolve_to_sign does */
-    if (status != 0) {
-        return status;
-    }
+    if (signs) {
+        TRY(session_load_key(cli));
+    } /* as member_id_resolve_to_sign does */
     return option == NULL ? member_id_word(cli, 0) : member_id_option(cli, option);
 }
 
@@ -176,19 +175,18 @@ static int write_fields(struct cli *cli, const struct schema_field *fields, cons
                         struct body *body)
 {
     const struct args_option *option = cli->command->options;
-    int status = 0;
-    for (const struct schema_field *field = fields; field->name != NULL && status == 0; field++) {
+    for (const struct schema_field *field = fields; field->name != NULL; field++) {
         const char *name = is_word(fields, field) ? NULL : (option++)->name;
         size_t i = 0;
         while (but[i] != NULL && strcmp(but[i], field->name) != 0) {
             i++;
         }
         if (but[i] == NULL) {
-            status = resolve_member(cli, field, name);
-            status = status == 0 ? write_field(cli, field, name, body) : status;
+            TRY(resolve_member(cli, field, name));
+            TRY(write_field(cli, field, name, body));
         }
     }
-    return status;
+    return 0;
 }
 
 /* Returns the template `done` with its {fields} filled in from the reply or the command line. */
@@ -218,10 +216,7 @@ static int run_command(struct cli *cli)
         return cli_no_memory(cli);
     }
     ASSERT(schema != NULL && schema->done != NULL);
-    int status = write_fields(cli, schema->fields(), none, body);
-    if (status != 0) {
-        return status;
-    }
+    TRY(write_fields(cli, schema->fields(), none, body));
     struct answer reply = cli_submit(cli, schema->rule.name, PARAMS(param_body(body)));
     return cli_done(cli, reply, done_line(cli, schema->done, reply));
 }
@@ -254,10 +249,7 @@ static int run_query(struct cli *cli)
         return cli_no_memory(cli);
     }
     ASSERT(schema != NULL && schema->items != NULL);
-    int status = write_fields(cli, schema->fields(), paged, params);
-    if (status != 0) {
-        return status;
-    }
+    TRY(write_fields(cli, schema->fields(), paged, params));
     const struct schema_field *fields = schema->items();
     struct listing_column columns[OUTPUT_COLUMNS_MAX + 1] = {{.header = NULL}};
     bool is_last = false;

@@ -105,22 +105,18 @@ int session_connect(struct cli *cli)
 
 int session_cluster_id(struct cli *cli, uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES])
 {
-    int status = session_connect(cli);
-    return status == 0 && conclave_cluster_id(cli->client, cluster) != CONCLAVE_OK
-               ? cli_failure(cli, NULL)
-               : status;
+    TRY(session_connect(cli));
+    return conclave_cluster_id(cli->client, cluster) != CONCLAVE_OK ? cli_failure(cli, NULL) : 0;
 }
 
 int session_connect_to(struct cli *cli, const char *endpoint)
 {
     ASSERT(cli != NULL && endpoint != NULL);
     struct conclave_client *client;
-    int status = session_open_client(cli, &endpoint, 1, cli->timeout_ms, &client);
-    if (status == 0) {
-        conclave_close(cli->client);
-        cli->client = client;
-    }
-    return status;
+    TRY(session_open_client(cli, &endpoint, 1, cli->timeout_ms, &client));
+    conclave_close(cli->client);
+    cli->client = client;
+    return 0;
 }
 
 int session_load_key(struct cli *cli)
@@ -174,24 +170,22 @@ int session_unlock_key(struct cli *cli, const char *path, struct key_file *file,
                        struct passphrase *passphrase)
 {
     ASSERT(cli != NULL && file != NULL && file->locked && passphrase != NULL);
-    int status = passphrase_get(cli, path, passphrase);
-    if (status != 0) {
-        return status;
-    }
+    TRY(passphrase_get(cli, path, passphrase));
     enum conclave_code code = key_file_unlock(file, passphrase_slice(passphrase));
     if (code == CONCLAVE_BAD_PASSPHRASE) {
-        status = cli_error(cli, code, "", "the passphrase does not open the key file %s", path);
+        return cli_error(cli, code, "", "the passphrase does not open the key file %s", path);
     } else if (code != CONCLAVE_OK) {
-        status = cli_error(cli, code, "", "the key file %s cannot be opened: %s", path,
-                           conclave_code_text(code));
+        return cli_error(cli, code, "", "the key file %s cannot be opened: %s", path,
+                         conclave_code_text(code));
     }
-    return status;
+    return 0;
 }
 
 int session_open_key(struct cli *cli, const char *path, struct key_file *file)
 {
-    int status = session_read_key(cli, path, file);
-    if (status == 0 && file->locked) {
+    TRY(session_read_key(cli, path, file));
+    int status = 0;
+    if (file->locked) {
         struct passphrase passphrase = {.size = 0};
         status = session_unlock_key(cli, path, file, &passphrase);
         passphrase_wipe(&passphrase);

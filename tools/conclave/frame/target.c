@@ -86,11 +86,10 @@ static const char *named_endpoints(struct cli *cli)
 static int read_endpoints(struct cli *cli)
 {
     const char *named = named_endpoints(cli);
-    int status = cli_set_endpoints(cli, named != NULL          ? named
-                                        : cli->context != NULL ? cli->context->endpoints
-                                                               : DEFAULT_ENDPOINTS);
-    return status == 0 && cli->endpoint_count == 0 ? cli_usage(cli, "--endpoint has no address")
-                                                   : status;
+    TRY(cli_set_endpoints(cli, named != NULL          ? named
+                               : cli->context != NULL ? cli->context->endpoints
+                                                      : DEFAULT_ENDPOINTS));
+    return cli->endpoint_count == 0 ? cli_usage(cli, "--endpoint has no address") : 0;
 }
 
 /* --- The context --- */
@@ -132,15 +131,15 @@ static int choose_context(struct cli *cli, const char **name)
 static int read_context(struct cli *cli)
 {
     const char *name = NULL;
-    int status = choose_context(cli, &name);
-    if (status != 0 || name == NULL) {
-        return status;
+    TRY(choose_context(cli, &name));
+    if (name == NULL) {
+        return 0;
     }
     struct saved_context *context = scope_allocate(&cli->settings, 1, sizeof *context);
     if (context == NULL) {
         return cli_no_memory(cli);
     }
-    status = contexts_open(cli, name, context);
+    int status = contexts_open(cli, name, context);
     const char *named = named_endpoints(cli);
     if (status == 0 && named != NULL && !contexts_has_endpoints(context, named)) {
         bool are_options = args_given(&cli->args, "context");
@@ -206,10 +205,7 @@ const char *target_hint(const struct cli *cli, struct scope *scope, enum conclav
 
 int target_read_key_path(struct cli *cli)
 {
-    int status = read_context(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_context(cli));
     const char *path = target_setting(cli, "key", "CONCLAVE_KEY");
     if (path == NULL) {
         path = cli->context != NULL ? cli->context->key : contexts_path(&cli->scope, "key");
@@ -249,12 +245,12 @@ int target_read(struct cli *cli)
 {
     /* These commands choose their assembly themselves. */
     static const char *const choosing[] = {"host", "login", NULL};
-    int status = target_read_key_path(cli);
-    status = status == 0 ? read_tls(cli) : status;
-    status = status == 0 ? read_endpoints(cli) : status;
-    status = status == 0 ? check_certificate(cli) : status;
-    if (status != 0 || cli->context != NULL || is_group(cli, choosing)) {
-        return status;
+    TRY(target_read_key_path(cli));
+    TRY(read_tls(cli));
+    TRY(read_endpoints(cli));
+    TRY(check_certificate(cli));
+    if (cli->context != NULL || is_group(cli, choosing)) {
+        return 0;
     }
     return assembly_set_defaults(cli, target_names_endpoints(cli),
                                  target_setting(cli, "key", "CONCLAVE_KEY") != NULL);
