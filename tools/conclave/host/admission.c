@@ -81,10 +81,7 @@ static int greet(struct cli *cli, struct host *host, uint64_t deadline_ms)
         PARAMS(param_bytes("cluster", slice_of(host->cluster, sizeof host->cluster)));
     struct answer hello;
     bool said = false;
-    int status = host_connect(cli, NULL, NULL);
-    if (status != 0) {
-        return status;
-    }
+    TRY(host_connect(cli, NULL, NULL));
     conclave_set_timeout(cli->client, cli->timeout_ms < HELLO_MS ? cli->timeout_ms : HELLO_MS);
     do {
         hello = cli_ask(cli, "hello", params, .is_quiet = true);
@@ -135,10 +132,7 @@ static enum conclave_code submit(struct cli *cli, const struct admission *admiss
     struct key_request request = {.member = NODE_AUTHOR};
     uint8_t hash[AUTH_SHA256_BYTES];
     bool said = false;
-    enum conclave_code code = key_request_sign(&request, &admission->key, host->cluster);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(key_request_sign(&request, &admission->key, host->cluster));
     join_token_hash(slice_of(admission->secrets.ticket_token, JOIN_TOKEN_BYTES), hash);
     const struct param *fields =
         PARAMS(param_bytes("key", slice_of(request.key, sizeof request.key)),
@@ -148,6 +142,7 @@ static enum conclave_code submit(struct cli *cli, const struct admission *admiss
                param_bytes("token", slice_of(hash, sizeof hash)),
                param_if(args_given(&cli->args, "standby"), param_text("role", "standby")),
                param_if(admission->replaces != 0, param_number("replaces", admission->replaces)));
+    enum conclave_code code = CONCLAVE_OK;
     do {
         code = host_submit(cli, &admission->signer, "node.join", fields, reply);
     } while (
@@ -182,10 +177,7 @@ static int refuse(struct cli *cli, enum conclave_code code, struct answer reply)
 static int ask_to_join(struct cli *cli, struct admission *admission)
 {
     struct answer reply = answer_borrow(&cli->scope, NULL);
-    int status = host_connect(cli, NULL, NULL);
-    if (status != 0) {
-        return status;
-    }
+    TRY(host_connect(cli, NULL, NULL));
     bool has_key = load_lost_key(cli, admission);
     if (!has_key && admission->token == NULL) {
         return cli_usage(cli, "this host has lost its node's key: give a token on standard input");
@@ -197,6 +189,7 @@ static int ask_to_join(struct cli *cli, struct admission *admission)
         auth_key_from_seed(&admission->signer, admission->token->seed);
         code = submit(cli, admission, &reply);
     }
+    int status = 0;
     if (answer_is(reply, "reason", "node_key_taken")) { /* the interrupted node was removed */
         status = make_secrets(cli, admission);
         code = status == 0 ? submit(cli, admission, &reply) : CONCLAVE_OK;
@@ -209,10 +202,7 @@ static int ask_to_join(struct cli *cli, struct admission *admission)
 /* Sets admission->credentials, which stay missing if the cluster does not accept the new key. */
 static int ask_credentials(struct cli *cli, struct admission *admission)
 {
-    int status = host_connect(cli, NODE_AUTHOR, &admission->key);
-    if (status != 0) {
-        return status;
-    }
+    TRY(host_connect(cli, NODE_AUTHOR, &admission->key));
     admission->credentials = cli_ask(cli, "node.credentials", .is_quiet = true);
     enum conclave_code code = cli->cluster.code;
     bool is_unknown = code == CONCLAVE_UNKNOWN_AUTHOR || code == CONCLAVE_BAD_SIGNATURE ||
@@ -277,11 +267,10 @@ static int write_keys(struct cli *cli, struct admission *admission)
     if (code != CONCLAVE_OK) {
         return cli_error(cli, code, "", "%s cannot be written: %s", path, conclave_code_text(code));
     }
-    int status = host_write(cli, host, host_path(cli, place, "ca.key"),
-                            slice_of_text(answer_text(admission->credentials, "ca_key")), 0600);
-    return status != 0 ? status
-                       : host_write(cli, host, host_path(cli, place, "ca.pem"),
-                                    slice_of_text(answer_text(admission->credentials, "ca")), 0644);
+    TRY(host_write(cli, host, host_path(cli, place, "ca.key"),
+                   slice_of_text(answer_text(admission->credentials, "ca_key")), 0600));
+    return host_write(cli, host, host_path(cli, place, "ca.pem"),
+                      slice_of_text(answer_text(admission->credentials, "ca")), 0644);
 }
 
 static int write_ticket(struct cli *cli, struct admission *admission, const char *path)
@@ -309,29 +298,28 @@ static int install(struct cli *cli, struct admission *admission)
     status = status == 0 ? host_daemon_prepare(cli, host, "--join", ticket, NULL) : status;
     status = status == 0 ? host_remove(cli, ticket) : status;
     host->finished = true;
-    status = status == 0 ? host_save(cli, host) : status;
-    return status == 0 ? host_remove(cli, joining_path(cli, host)) : status;
+    TRY(status);
+    TRY(host_save(cli, host));
+    return host_remove(cli, joining_path(cli, host));
 }
 
 static int admit(struct cli *cli, struct admission *admission)
 {
     struct host *host = admission->host;
-    int status = session_number(cli, "replace", 1, UINT32_MAX, 0, &admission->replaces);
-    status = status == 0 ? greet(cli, host, admission->deadline_ms) : status;
-    status = status == 0 ? host_create(cli, host) : status;
-    status = status == 0 ? host_save(cli, host) : status;
-    if (status == 0 && host->node_id != 0) {
-        status = host_call(cli, host, host->layout->stop);
+    TRY(session_number(cli, "replace", 1, UINT32_MAX, 0, &admission->replaces));
+    TRY(greet(cli, host, admission->deadline_ms));
+    TRY(host_create(cli, host));
+    TRY(host_save(cli, host));
+    if (host->node_id != 0) {
+        TRY(host_call(cli, host, host->layout->stop));
     }
-    if (status == 0) {
-        status = read_secrets(cli, admission) ? ask_credentials(cli, admission)
-                                              : make_secrets(cli, admission);
+    TRY(read_secrets(cli, admission) ? ask_credentials(cli, admission)
+                                     : make_secrets(cli, admission));
+    if (admission->credentials.json == NULL) {
+        TRY(ask_to_join(cli, admission));
+        TRY(await_credentials(cli, admission));
     }
-    if (status == 0 && admission->credentials.json == NULL) {
-        status = ask_to_join(cli, admission);
-        status = status == 0 ? await_credentials(cli, admission) : status;
-    }
-    return status == 0 ? install(cli, admission) : status;
+    return install(cli, admission);
 }
 
 int host_admit(struct cli *cli, struct host *host, const struct token *token, uint64_t deadline_ms)

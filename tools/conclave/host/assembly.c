@@ -76,12 +76,12 @@ const char *assembly_only_name(struct cli *cli)
 int assembly_open(struct cli *cli, const char *name, struct host *host)
 {
     static const struct host_layout places_only = {.locate = assembly_locate};
-    int status = host_open(cli, &places_only, name, host);
-    if (status == 0 && host->name == NULL) {
+    TRY(host_open(cli, &places_only, name, host));
+    if (host->name == NULL) {
         return cli_error(cli, CONCLAVE_NOT_FOUND, "`conclave host list` shows all assemblies",
                          "this machine has no assembly %s", name);
     }
-    return status;
+    return 0;
 }
 
 bool assembly_has_init_node(void)

@@ -45,14 +45,13 @@ int host_run_backup(struct cli *cli)
 {
     const char *name = args_word(&cli->args, 0);
     struct host host;
-    int status = units_check_access(cli);
-    status = status == 0 && name != NULL ? assembly_open(cli, name, &host) : status;
-    if (status != 0) {
-        return status;
+    TRY(units_check_access(cli));
+    if (name != NULL) {
+        TRY(assembly_open(cli, name, &host));
     }
     json_t *results = scope_json(&cli->scope, json_array());
-    status = name != NULL ? back_up(cli, name, units_of(cli, name).backup, results)
-                          : back_up_all(cli, results);
+    int status = name != NULL ? back_up(cli, name, units_of(cli, name).backup, results)
+                              : back_up_all(cli, results);
     if (cli->output.json) {
         output_json(&cli->output, "host_backup", json_pack("{s:O}", "assemblies", results));
     }

@@ -106,8 +106,8 @@ int host_daemon_prepare(struct cli *cli, const struct host *host, const char *op
     const char *const more[5] = {"--prepare", option, path, backup == NULL ? NULL : "--restore",
                                  backup};
     pid_t child = 0;
-    int status = spawn(cli, host, more, backup != NULL, &child);
-    return status != 0 || wait_for(child) ? status : fail(cli, "prepare its data directory");
+    TRY(spawn(cli, host, more, backup != NULL, &child));
+    return wait_for(child) ? 0 : fail(cli, "prepare its data directory");
 }
 
 int host_daemon_start(struct cli *cli, const struct host *host, pid_t *child)

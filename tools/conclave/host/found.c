@@ -129,11 +129,10 @@ static int remove_leftovers(struct cli *cli, const struct host *host)
         node_path(cli, host, "genesis"),      node_path(cli, host, "node.key"),
         node_path(cli, host, "ca.pem"),       node_path(cli, host, "ca.key"),
         node_path(cli, host, "started/nodes")};
-    int status = 0;
-    for (size_t i = 0; status == 0 && i < sizeof paths / sizeof *paths; i++) {
-        status = host_remove(cli, paths[i]);
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        TRY(host_remove(cli, paths[i]));
     }
-    return status;
+    return 0;
 }
 
 static int load_founding_key(struct cli *cli, const struct host *host)
@@ -149,12 +148,10 @@ static int write_genesis(struct cli *cli, struct host *host, const struct init *
     host->node_id = FIRST_NODE;
     host->endpoints = "";
     host->finished = false;
-    int status = init_write_genesis(cli, init);
-    if (status == 0) {
-        status = certs_make_ca(cli, host->places.node, host->cluster, host->name, ISSUE_P256,
-                               ISSUE_FOREVER, false);
-    }
-    return status == 0 ? host_save(cli, host) : status;
+    TRY(init_write_genesis(cli, init));
+    TRY(certs_make_ca(cli, host->places.node, host->cluster, host->name, ISSUE_P256, ISSUE_FOREVER,
+                      false));
+    return host_save(cli, host);
 }
 
 static int make_genesis(struct cli *cli, struct founding *founding)
@@ -275,10 +272,7 @@ static int note_token(struct cli *cli, struct founding *founding, json_t *notes)
     memcpy(token.ca_hash, ca.key_hash, sizeof token.ca_hash);
     (void)snprintf(token.addresses[0], sizeof token.addresses[0], "%s",
                    host_public_endpoint(cli, host, HOST_CLIENT));
-    int status = cluster_token_make(cli, &founding->terms, &token, &made);
-    if (status != 0) {
-        return status;
-    }
+    TRY(cluster_token_make(cli, &founding->terms, &token, &made));
     notes_add(cli, notes, "token", made.text);
     notes_add(cli, notes, "token_nodes", scope_number(&cli->scope, founding->terms.nodes));
     notes_add(cli, notes, "token_expires", scope_number(&cli->scope, made.expires_ms));
@@ -372,10 +366,13 @@ static int found(struct cli *cli, struct founding *founding, bool is_begun)
     status = status == 0 ? set_up(cli, founding) : status;
     status = status == 0 ? host_parts_write(cli, host) : status;
     host->finished = true;
-    status = status == 0 ? host_save(cli, host) : status;
-    status = status == 0 ? host_remove(cli, genesis) : status;
-    status = status == 0 && founding->backup != NULL ? keep_former_backup(cli, host) : status;
-    return status == 0 ? host_call(cli, host, host->layout->start) : status;
+    TRY(status);
+    TRY(host_save(cli, host));
+    TRY(host_remove(cli, genesis));
+    if (founding->backup != NULL) {
+        TRY(keep_former_backup(cli, host));
+    }
+    return host_call(cli, host, host->layout->start);
 }
 
 /* --- Output --- */
@@ -447,8 +444,8 @@ static int run_found(struct cli *cli, struct founding *founding)
                          "this place has the assembly %s already", host->name);
     }
     if (host->name == NULL) {
-        int status = host_check_unused(cli, host);
-        return status == 0 ? found(cli, founding, false) : status;
+        TRY(host_check_unused(cli, host));
+        return found(cli, founding, false);
     }
     if (host->node_id == 0) {
         return cli_error(cli, CONCLAVE_USAGE,
@@ -467,12 +464,9 @@ int host_run_found(struct cli *cli)
 {
     struct founding founding = {.name = NULL};
     const struct host_layout *layout = host_layout_choose(cli);
-    int status = layout == NULL ? cli->status : read_options(cli, &founding);
-    status = status == 0 ? host_open(cli, layout, founding.name, &founding.host) : status;
-    status = status == 0 ? run_found(cli, &founding) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(layout == NULL ? cli->status : read_options(cli, &founding));
+    TRY(host_open(cli, layout, founding.name, &founding.host));
+    TRY(run_found(cli, &founding));
     struct answer notes = host_read_json(cli, home_path(cli, &founding.host, "founding.json"));
     print_founded(cli, &founding.host, notes);
     return layout->finish == NULL
@@ -495,12 +489,10 @@ static int invite(struct cli *cli, struct host *host)
     host_use_own_node(cli, host);
     enum conclave_code code = host_probe(cli, key, NULL);
     if (code == CONCLAVE_KEY_REVOKED || access(key, F_OK) != 0) {
-        int status = host_remove(cli, key);
-        return status != 0 ? status
-                           : cli_error(cli, CONCLAVE_KEY_REVOKED,
-                                       "members make further links themselves: conclave key link",
-                                       "%s has signed in, so this host can make no more links",
-                                       answer_text(notes, "officer"));
+        TRY(host_remove(cli, key));
+        return cli_error(
+            cli, CONCLAVE_KEY_REVOKED, "members make further links themselves: conclave key link",
+            "%s has signed in, so this host can make no more links", answer_text(notes, "officer"));
     }
     pid_t child = 0;
     int status = load_founding_key(cli, host);
@@ -510,16 +502,17 @@ static int invite(struct cli *cli, struct host *host)
     }
     status = status == 0 ? note_invitation(cli, host, notes.json) : status;
     host_daemon_stop(child);
-    status = status == 0 ? host_write_json(cli, host, path, notes.json, 0600) : status;
-    if (status == 0 && cli->output.json) {
+    TRY(status);
+    TRY(host_write_json(cli, host, path, notes.json, 0600));
+    if (cli->output.json) {
         output_json(&cli->output, "host_invitation",
                     json_pack("{s:s, s:s, s:s}", "officer", answer_text(notes, "officer"),
                               "invitation", answer_text(notes, "invitation"), "invitation_expires",
                               answer_text(notes, "invitation_expires")));
-    } else if (status == 0) {
+    } else {
         print_invitation(cli, notes);
     }
-    return status;
+    return 0;
 }
 
 int host_run_invitation(struct cli *cli)
@@ -530,11 +523,13 @@ int host_run_invitation(struct cli *cli)
     if (layout == NULL) {
         return cli->status;
     }
-    int status = layout->find != NULL && name == NULL ? layout->find(cli, NULL, &name) : 0;
-    if (status == 0 && layout->find != NULL && name == NULL) {
+    if (layout->find != NULL && name == NULL) {
+        TRY(layout->find(cli, NULL, &name));
+    }
+    if (layout->find != NULL && name == NULL) {
         return cli_usage(cli,
                          "name the assembly: `conclave host list` shows those of this machine");
     }
-    status = status == 0 ? host_open(cli, layout, name, &host) : status;
-    return status == 0 ? invite(cli, &host) : status;
+    TRY(host_open(cli, layout, name, &host));
+    return invite(cli, &host);
 }

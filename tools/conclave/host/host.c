@@ -122,10 +122,7 @@ int host_open(struct cli *cli, const struct host_layout *layout, const char *nam
               struct host *host)
 {
     *host = (struct host){.layout = layout, .endpoints = "", .address = ""};
-    int status = layout->locate(cli, name, &host->places);
-    if (status != 0) {
-        return status;
-    }
+    TRY(layout->locate(cli, name, &host->places));
     const char *path = host_path(cli, host->places.home, "host.json");
     if (access(path, R_OK) != 0) {
         return errno == ENOENT ? 0
@@ -195,14 +192,14 @@ int host_create(struct cli *cli, struct host *host)
     const char *const paths[] = {places->home,   places->node,        places->data,
                                  places->web,    places->web_state,   places->trustee,
                                  places->backup, places->backup_parts};
-    int status = host_call(cli, host, host->layout->create);
-    for (size_t i = 0; status == 0 && i < sizeof paths / sizeof *paths; i++) {
+    TRY(host_call(cli, host, host->layout->create));
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         if (access(paths[i], F_OK) != 0 && kept_directory_make(paths[i]) != CONCLAVE_OK) {
-            status = cli_error(cli, CONCLAVE_IO, "", "%s cannot be created: %s", paths[i],
-                               strerror(errno));
+            return cli_error(cli, CONCLAVE_IO, "", "%s cannot be created: %s", paths[i],
+                             strerror(errno));
         }
     }
-    return status == 0 ? lock_home(cli, places->home) : status;
+    return lock_home(cli, places->home);
 }
 
 /* A failed start on an empty disk leaves an empty log, so the log proves nothing. A node writes

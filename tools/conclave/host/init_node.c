@@ -126,16 +126,15 @@ static void add_listeners(struct cli *cli, const char *table, struct listeners *
 /* Keeps the endpoint that answers as a client port. */
 static int keep_client_address(struct cli *cli, const char *unit)
 {
-    int status = session_connect(cli);
-    for (size_t i = 0; status == 0 && i < cli->endpoint_count; i++) {
+    TRY(session_connect(cli));
+    for (size_t i = 0; i < cli->endpoint_count; i++) {
         struct conclave_bytes answer;
         if (conclave_ask(cli->client, i, "hello", NULL, 0, HELLO_MS, &answer) == CONCLAVE_OK) {
             return cli_set_endpoints(cli, cli->endpoints[i]);
         }
     }
-    return status != 0 ? status
-                       : cli_error(cli, CONCLAVE_UNREACHABLE, units_journal_hint(cli, unit),
-                                   "the node of %s answers at none of its addresses", unit);
+    return cli_error(cli, CONCLAVE_UNREACHABLE, units_journal_hint(cli, unit),
+                     "the node of %s answers at none of its addresses", unit);
 }
 
 int init_node_use(struct cli *cli, struct local_node *node)
@@ -169,6 +168,6 @@ int init_node_use(struct cli *cli, struct local_node *node)
         return cli_error(cli, CONCLAVE_UNREACHABLE, units_journal_hint(cli, node->unit),
                          "the node of %s listens at no address", node->unit);
     }
-    int status = cli_set_endpoints(cli, listeners.addresses);
-    return status == 0 ? keep_client_address(cli, node->unit) : status;
+    TRY(cli_set_endpoints(cli, listeners.addresses));
+    return keep_client_address(cli, node->unit);
 }

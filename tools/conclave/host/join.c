@@ -136,10 +136,10 @@ static int keep_node(struct cli *cli, struct host *host, bool has_token)
                          "this host's node %" PRIu64 " was removed from the cluster",
                          host->node_id);
     }
-    int status = host_parts_check(cli, host);
-    status = status == 0 ? host_create(cli, host) : status;
-    status = status == 0 ? host_drop_founding_key(cli, host) : status;
-    return status == 0 ? host_parts_write(cli, host) : status;
+    TRY(host_parts_check(cli, host));
+    TRY(host_create(cli, host));
+    TRY(host_drop_founding_key(cli, host));
+    return host_parts_write(cli, host);
 }
 
 /* --- A host that needs a node --- */
@@ -166,32 +166,26 @@ static int get_node(struct cli *cli, struct host *host, const struct token *toke
     uint64_t deadline_ms = host_deadline(cli);
     struct host early = *host;
     early.settings[HOST_ACME] = NULL; /* its check needs the cluster's site */
-    int status = host_parts_check(cli, &early);
-    status = status == 0 ? check_others(cli, host) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(host_parts_check(cli, &early));
+    TRY(check_others(cli, host));
     if (host->node_id != 0 && access(ca, F_OK) == 0) {
         cli->ca = ca;
     } else if (token == NULL) {
         return cli_usage(cli, "this host needs a token to join: give it on standard input");
     } else {
-        status = host_fetch_ca(cli, token, deadline_ms);
+        TRY(host_fetch_ca(cli, token, deadline_ms));
     }
-    return status == 0 ? host_admit(cli, host, token, deadline_ms) : status;
+    return host_admit(cli, host, token, deadline_ms);
 }
 
 int host_join(struct cli *cli, struct host *host, const struct token *token)
 {
     host_find_others(cli, host, token);
-    int status = host_settings_read(cli, host);
-    status = status == 0 ? host_settings_find_address(cli, host) : status;
-    if (status == 0) {
-        status = host->node_id == 0 || host_lost_node(cli, host)
-                     ? get_node(cli, host, token)
-                     : keep_node(cli, host, token != NULL);
-    }
-    return status == 0 ? host_call(cli, host, host->layout->start) : status;
+    TRY(host_settings_read(cli, host));
+    TRY(host_settings_find_address(cli, host));
+    TRY(host->node_id == 0 || host_lost_node(cli, host) ? get_node(cli, host, token)
+                                                        : keep_node(cli, host, token != NULL));
+    return host_call(cli, host, host->layout->start);
 }
 
 /* --- The token --- */
@@ -227,8 +221,10 @@ static int read_token(struct cli *cli, enum patience patience, struct token *tok
     }
     if (path == NULL && isatty(STDIN_FILENO) == 1) {
         line = "";
-        int status = patience == PATIENCE_FULL ? enrol_read_secret(cli, "the token", &line) : 0;
-        return status == 0 ? parse_token(cli, slice_of_text(line), token, found) : status;
+        if (patience == PATIENCE_FULL) {
+            TRY(enrol_read_secret(cli, "the token", &line));
+        }
+        return parse_token(cli, slice_of_text(line), token, found);
     }
     if (path == NULL && patience == PATIENCE_BRIEF && poll(&input, 1, INPUT_WAIT_MS) <= 0) {
         return 0;
@@ -261,11 +257,8 @@ static int find_name(struct cli *cli, const struct host_layout *layout, const st
         return status;
     }
     host_find_others(cli, &none, token);
-    status = host_fetch_ca(cli, token, host_deadline(cli));
-    status = status == 0 ? host_connect(cli, NULL, NULL) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(host_fetch_ca(cli, token, host_deadline(cli)));
+    TRY(host_connect(cli, NULL, NULL));
     struct answer hello = cli_ask(cli, "hello");
     *name = answer_text(hello, "name");
     return hello.json == NULL ? cli->status : 0;
@@ -289,30 +282,24 @@ static int join_named(struct cli *cli, const struct host_layout *layout, const c
                       const struct token *token)
 {
     struct host host;
-    int status = host_open(cli, layout, name, &host);
-    if (status == 0 && host.name == NULL) {
-        status = host_check_unused(cli, &host);
+    TRY(host_open(cli, layout, name, &host));
+    if (host.name == NULL) {
+        TRY(host_check_unused(cli, &host));
     }
-    if (status == 0 && token != NULL) {
-        status = adopt_cluster(cli, &host, token);
+    if (token != NULL) {
+        TRY(adopt_cluster(cli, &host, token));
     }
-    if (status == 0 && host.node_id == 0 && token == NULL) {
-        status = cli_usage(cli, "this host needs a token to join: give it on standard input");
+    if (host.node_id == 0 && token == NULL) {
+        return cli_usage(cli, "this host needs a token to join: give it on standard input");
     }
-    if (status == 0 && !host.finished &&
-        access(host_path(cli, host.places.node, "genesis"), F_OK) == 0) {
-        status = cli_usage(cli, "`conclave host found` was interrupted on this host: repeat it");
-    }
-    if (status != 0) {
-        return status;
+    if (!host.finished && access(host_path(cli, host.places.node, "genesis"), F_OK) == 0) {
+        return cli_usage(cli, "`conclave host found` was interrupted on this host: repeat it");
     }
     host.name = host.node_id == 0 ? name : host.name;
-    status = host_join(cli, &host, token);
-    if (status == 0) {
-        host_print(cli, &host, NULL);
-        host_print_programs(cli, &host);
-    }
-    return status;
+    TRY(host_join(cli, &host, token));
+    host_print(cli, &host, NULL);
+    host_print_programs(cli, &host);
+    return 0;
 }
 
 int host_join_again(struct cli *cli, const struct host_layout *layout, const char *name)
@@ -326,26 +313,24 @@ static int join(struct cli *cli, const struct host_layout *layout, struct token 
     const char *only = NULL;
     struct host host = {.node_id = 0};
     bool has_token = false;
-    int status = name != NULL || layout->find == NULL ? host_open(cli, layout, name, &host)
-                 : isatty(STDIN_FILENO) == 1          ? layout->find(cli, NULL, &only)
-                                                      : 0;
-    if (status == 0) {
-        status = read_token(cli,
-                            host.node_id != 0 ? PATIENCE_BRIEF
-                            : only != NULL    ? PATIENCE_NO_PROMPT
-                                              : PATIENCE_FULL,
-                            token, &has_token);
-    }
-    if (status == 0 && layout->find != NULL) {
-        status = has_token      ? find_name(cli, layout, token, &name)
-                 : name == NULL ? layout->find(cli, NULL, &name)
-                                : 0;
-        if (status == 0 && name == NULL) {
-            status = cli_usage(cli, "give a token on standard input, or name an assembly of this "
-                                    "machine with --name");
+    TRY(name != NULL || layout->find == NULL ? host_open(cli, layout, name, &host)
+        : isatty(STDIN_FILENO) == 1          ? layout->find(cli, NULL, &only)
+                                             : 0);
+    TRY(read_token(cli,
+                   host.node_id != 0 ? PATIENCE_BRIEF
+                   : only != NULL    ? PATIENCE_NO_PROMPT
+                                     : PATIENCE_FULL,
+                   token, &has_token));
+    if (layout->find != NULL) {
+        TRY(has_token      ? find_name(cli, layout, token, &name)
+            : name == NULL ? layout->find(cli, NULL, &name)
+                           : 0);
+        if (name == NULL) {
+            return cli_usage(cli, "give a token on standard input, or name an assembly of this "
+                                  "machine with --name");
         }
     }
-    return status == 0 ? join_named(cli, layout, name, has_token ? token : NULL) : status;
+    return join_named(cli, layout, name, has_token ? token : NULL);
 }
 
 int host_run_join(struct cli *cli)

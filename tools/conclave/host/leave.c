@@ -35,14 +35,15 @@ static int take_down(struct cli *cli, const struct host *host, bool *changed)
 {
     struct units units = units_of(cli, host->name);
     const char *const all[] = {units.timer, units.backup, units.web, units.trustee, units.node};
-    int status = 0;
-    for (size_t i = 0; i < sizeof all / sizeof *all && status == 0; i++) {
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
         bool is_enabled = units_is_enabled(cli, all[i]);
         *changed = *changed || is_enabled || units_is_active(cli, all[i]);
-        status = is_enabled ? units_run(cli, "disable", all[i]) : 0;
-        status = status == 0 ? units_run(cli, "stop", all[i]) : status;
+        if (is_enabled) {
+            TRY(units_run(cli, "disable", all[i]));
+        }
+        TRY(units_run(cli, "stop", all[i]));
     }
-    return status;
+    return 0;
 }
 
 /* Deletes the settings last, so that the command can be repeated after an interruption. find(1)
@@ -92,22 +93,21 @@ int host_run_leave(struct cli *cli)
     struct host host;
     bool deletes = args_given(&cli->args, "delete");
     bool changed = deletes;
-    int status = units_check_access(cli);
-    status = status == 0 ? assembly_open(cli, args_word(&cli->args, 0), &host) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(units_check_access(cli));
+    TRY(assembly_open(cli, args_word(&cli->args, 0), &host));
     if (!args_given(&cli->args, "force") && units_is_active(cli, units_of(cli, host.name).node)) {
-        status = check_quorum(cli, &host);
+        TRY(check_quorum(cli, &host));
     }
-    status = status == 0 ? take_down(cli, &host, &changed) : status;
-    status = status == 0 && deletes ? delete_files(cli, &host) : status;
-    if (status == 0 && cli->output.json) {
+    TRY(take_down(cli, &host, &changed));
+    if (deletes) {
+        TRY(delete_files(cli, &host));
+    }
+    if (cli->output.json) {
         output_json(&cli->output, "host_left",
                     json_pack("{s:b, s:s, s:s, s:b}", "changed", changed, "name", host.name, "node",
                               scope_number(&cli->scope, host.node_id), "deleted", deletes));
-    } else if (status == 0 && !cli->output.quiet) {
+    } else if (!cli->output.quiet) {
         print(cli, &host, deletes);
     }
-    return status;
+    return 0;
 }

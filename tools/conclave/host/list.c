@@ -108,9 +108,9 @@ int host_run_env(struct cli *cli)
     const char *name = cli->args.word_count > 0 ? args_word(&cli->args, 0)
                                                 : assembly_only_name(cli);
     struct host host;
-    int status = name == NULL ? cli->status : assembly_open(cli, name, &host);
-    if (name == NULL || status != 0) {
-        return status;
+    TRY(name == NULL ? cli->status : assembly_open(cli, name, &host));
+    if (name == NULL) {
+        return 0;
     }
     json_t *variables = scope_json(
         &cli->scope,

@@ -97,14 +97,12 @@ int local_node_look(struct cli *cli, struct cluster_view *view)
 {
     *view = (struct cluster_view){.leader = SIZE_MAX, .deadline_ms = client_now_ms() + LOOK_MS};
     cli->may_be_anonymous = true;
-    int status = cluster_view_find(cli, view);
-    if (status == 0 && view->named) {
+    TRY(cluster_view_find(cli, view));
+    if (view->named) {
         return cluster_view_ask(cli, view, true);
     }
-    if (status == 0) {
-        cluster_view_judge(view);
-    }
-    return status;
+    cluster_view_judge(view);
+    return 0;
 }
 
 uint64_t local_node_patience_ms(const struct cli *cli)
@@ -142,9 +140,9 @@ int local_node_require(struct cli *cli, const struct local_node *node,
                        local_node_condition *condition)
 {
     const char *why;
-    int status = local_node_await(cli, node, condition, &why);
-    if (status != 0 || why == NULL) {
-        return status;
+    TRY(local_node_await(cli, node, condition, &why));
+    if (why == NULL) {
+        return 0;
     }
     return cli_error(cli, CONCLAVE_UNREACHABLE, units_journal_hint(cli, node->unit),
                      "%s is not ready after %s: %s", node->unit,

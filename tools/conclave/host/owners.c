@@ -49,15 +49,12 @@ static int act_as(struct cli *cli, const char *name, struct host *host,
                   int (*work)(struct cli *cli, struct host *host))
 {
     struct user user;
-    int status = find_user(cli, name, &user);
-    if (status != 0) {
-        return status;
-    }
+    TRY(find_user(cli, name, &user));
     gid_t own_group = getegid();
     bool has_changed = setgroups(0, NULL) == 0 && setegid(user.group) == 0 && seteuid(user.id) == 0;
-    status = has_changed ? work(cli, host)
-                         : cli_error(cli, CONCLAVE_IO, "", "cannot act as the user %s: %s", name,
-                                     strerror(errno));
+    int status = has_changed ? work(cli, host)
+                             : cli_error(cli, CONCLAVE_IO, "", "cannot act as the user %s: %s",
+                                         name, strerror(errno));
     bool has_returned = seteuid(0) == 0 && setegid(own_group) == 0;
     ASSERT(has_returned);
     return status;
@@ -116,10 +113,7 @@ int owners_create_directories(struct cli *cli, struct host *host)
         if (directories[i].user == NULL) {
             continue;
         }
-        int status = find_user(cli, directories[i].user, &user);
-        if (status != 0) {
-            return status;
-        }
+        TRY(find_user(cli, directories[i].user, &user));
         /* A fresh mount exists already, and belongs to root. */
         if (chown(path, user.id, user.group) != 0 || chmod(path, directories[i].mode) != 0) {
             return report(cli, path);
@@ -136,10 +130,7 @@ static int give_secrets(struct cli *cli, const char *directory, const char *user
 {
     struct user user;
     struct directory files;
-    int status = find_user(cli, user_name, &user);
-    if (status != 0) {
-        return status;
-    }
+    TRY(find_user(cli, user_name, &user));
     if (!directory_read(&cli->scope, directory, NULL, &files)) {
         return report(cli, directory);
     }
@@ -157,7 +148,7 @@ static int give_secrets(struct cli *cli, const char *directory, const char *user
 
 int owners_give_secrets(struct cli *cli, struct host *host)
 {
-    int status = give_secrets(cli, host->places.node, NODE_USER);
-    status = status == 0 ? give_secrets(cli, host->places.web, WEB_USER) : status;
-    return status == 0 ? give_secrets(cli, host->places.backup, BACKUP_USER) : status;
+    TRY(give_secrets(cli, host->places.node, NODE_USER));
+    TRY(give_secrets(cli, host->places.web, WEB_USER));
+    return give_secrets(cli, host->places.backup, BACKUP_USER);
 }

@@ -205,8 +205,8 @@ int host_parts_check(struct cli *cli, const struct host *host)
         return cli_usage(cli, "the site %s needs https://, because other machines connect to it",
                          site);
     }
-    int status = check_lines(cli, node_text(cli, host, "", ""));
-    return status == 0 ? check_lines(cli, web_text(cli, host)) : status;
+    TRY(check_lines(cli, node_text(cli, host, "", "")));
+    return check_lines(cli, web_text(cli, host));
 }
 
 /* --- Writing --- */
@@ -223,8 +223,8 @@ static int copy(struct cli *cli, struct host *host, const char *from, const char
     if (text == NULL) {
         return cli_no_memory(cli);
     }
-    int status = session_read_file(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text);
-    return status == 0 ? host_write(cli, host, to, buffer_slice(text), mode) : status;
+    TRY(session_read_file(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text));
+    return host_write(cli, host, to, buffer_slice(text), mode);
 }
 
 /* Gives the gateway and the backup the same reader key. If one has lost it, it gets the other's. */
@@ -284,28 +284,25 @@ static int write_trustee(struct cli *cli, struct host *host)
     status = status == 0 ? host_key(cli, host, secret, "", &key) : status;
     host->trustee_key = key_public_text(&cli->scope, key.public_key);
     auth_key_wipe(&key);
-    status = status == 0 ? write_text(cli, host, place, "ca.pem", host->ca) : status;
-    status = status == 0 ? write_text(cli, host, place, "endpoints", endpoints.text) : status;
-    return status == 0
-               ? write_text(cli, host, place, "cluster", scope_format(&cli->scope, "%s\n", cluster))
-               : status;
+    TRY(status);
+    TRY(write_text(cli, host, place, "ca.pem", host->ca));
+    TRY(write_text(cli, host, place, "endpoints", endpoints.text));
+    return write_text(cli, host, place, "cluster", scope_format(&cli->scope, "%s\n", cluster));
 }
 
 static int write_web(struct cli *cli, struct host *host)
 {
-    int status = write_text(cli, host, host->places.web, "ca.pem", host->ca);
-    status = status == 0 ? copy_certificate(cli, host, HOST_CERTIFICATE, "web.pem") : status;
-    status = status == 0 ? copy_certificate(cli, host, HOST_CERTIFICATE_KEY, "web.key") : status;
-    return status == 0 ? write_text(cli, host, host->places.web, "web.ini", web_text(cli, host))
-                       : status;
+    TRY(write_text(cli, host, host->places.web, "ca.pem", host->ca));
+    TRY(copy_certificate(cli, host, HOST_CERTIFICATE, "web.pem"));
+    TRY(copy_certificate(cli, host, HOST_CERTIFICATE_KEY, "web.key"));
+    return write_text(cli, host, host->places.web, "web.ini", web_text(cli, host));
 }
 
 static int write_backup(struct cli *cli, struct host *host)
 {
     const char *place = host->places.backup;
-    int status = write_text(cli, host, place, "ca.pem", host->ca);
-    return status == 0 ? write_text(cli, host, place, "backup.env", backup_text(cli, host))
-                       : status;
+    TRY(write_text(cli, host, place, "ca.pem", host->ca));
+    return write_text(cli, host, place, "backup.env", backup_text(cli, host));
 }
 
 int host_parts_write(struct cli *cli, struct host *host)
@@ -313,20 +310,16 @@ int host_parts_write(struct cli *cli, struct host *host)
     const char *reader = "";
     const char *ca = host_path(cli, host->places.node, "ca.pem");
     host->ca = host_read(cli, ca);
-    int status = host->ca == NULL ? cli_error(cli, CONCLAVE_IO, "copy it from another host",
-                                              "%s cannot be read", ca)
-                                  : host_save(cli, host);
-    status = status == 0 ? write_reader(cli, host, &reader) : status;
-    status = status == 0 ? write_web(cli, host) : status;
-    status = status == 0 ? write_backup(cli, host) : status;
-    if (status == 0) {
-        status = host->layout->as_trustee == NULL
-                     ? write_trustee(cli, host)
-                     : host->layout->as_trustee(cli, host, write_trustee);
+    if (host->ca == NULL) {
+        return cli_error(cli, CONCLAVE_IO, "copy it from another host", "%s cannot be read", ca);
     }
-    if (status == 0) {
-        status = write_text(cli, host, host->places.node, "conclaved.ini",
-                            node_text(cli, host, reader, host->trustee_key));
-    }
-    return status == 0 ? host_call(cli, host, host->layout->set_owners) : status;
+    TRY(host_save(cli, host));
+    TRY(write_reader(cli, host, &reader));
+    TRY(write_web(cli, host));
+    TRY(write_backup(cli, host));
+    TRY(host->layout->as_trustee == NULL ? write_trustee(cli, host)
+                                         : host->layout->as_trustee(cli, host, write_trustee));
+    TRY(write_text(cli, host, host->places.node, "conclaved.ini",
+                   node_text(cli, host, reader, host->trustee_key)));
+    return host_call(cli, host, host->layout->set_owners);
 }

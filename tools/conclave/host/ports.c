@@ -120,16 +120,15 @@ static int choose(struct cli *cli, struct host *host, const struct listener *lis
 
 int ports_choose(struct cli *cli, struct host *host, bool is_founder)
 {
-    int status = 0;
-    for (size_t i = 0; i < LISTENERS && status == 0; i++) {
+    for (size_t i = 0; i < LISTENERS; i++) {
         bool follows_site = listeners[i].setting == HOST_WEB_LISTEN &&
                             host->settings[HOST_PROXIES] == NULL &&
                             (!is_founder || host->settings[HOST_SITE] != NULL);
         if (host->settings[listeners[i].setting] == NULL && !follows_site) {
-            status = choose(cli, host, &listeners[i]);
+            TRY(choose(cli, host, &listeners[i]));
         }
     }
-    return status;
+    return 0;
 }
 
 /* Returns true if the host's own service may listen on the port. */

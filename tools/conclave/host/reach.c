@@ -229,13 +229,11 @@ enum conclave_code host_probe(struct cli *cli, const char *path, const char *aut
 {
     struct conclave_key key;
     uint64_t deadline_ms = clock_monotonic_ms(&clock_system) + PROBES_MS;
-    enum conclave_code code = conclave_read_key(path, NULL, &key, NULL);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(conclave_read_key(path, NULL, &key, NULL));
     if (author != NULL) {
         (void)snprintf(key.member, sizeof key.member, "%s", author);
     }
+    enum conclave_code code = CONCLAVE_OK;
     for (size_t i = 0; i < cli->endpoint_count; i++) {
         code = probe_node(cli, i, &key);
         if (code == CONCLAVE_OK || code == CONCLAVE_KEY_REVOKED || code == CONCLAVE_BAD_SIGNATURE ||

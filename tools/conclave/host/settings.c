@@ -249,13 +249,15 @@ static int check_together(struct cli *cli, const struct host *host)
 
 int host_settings_read(struct cli *cli, struct host *host)
 {
-    int status = choose_encryption(cli, host);
-    for (enum host_setting setting = 0; status == 0 && setting < HOST_SETTINGS; setting++) {
+    TRY(choose_encryption(cli, host));
+    for (enum host_setting setting = 0; setting < HOST_SETTINGS; setting++) {
         const char *value = args_text(&cli->args, host_setting_names[setting]);
         if (value != NULL) {
             host->settings[setting] = value[0] == '\0' ? NULL : value;
-            status = value[0] == '\0' ? 0 : check_setting(cli, setting, &host->settings[setting]);
+            if (value[0] != '\0') {
+                TRY(check_setting(cli, setting, &host->settings[setting]));
+            }
         }
     }
-    return status == 0 ? check_together(cli, host) : status;
+    return check_together(cli, host);
 }

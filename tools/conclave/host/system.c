@@ -24,15 +24,14 @@ static int find(struct cli *cli, const uint8_t *cluster, const char **name)
 {
     struct directory names = assembly_names(cli);
     *name = cluster == NULL && names.count == 1 ? names.names[0] : NULL;
-    int status = 0;
-    for (size_t i = 0; cluster != NULL && i < names.count && status == 0; i++) {
+    for (size_t i = 0; cluster != NULL && i < names.count; i++) {
         struct host host;
-        status = assembly_open(cli, names.names[i], &host);
-        if (status == 0 && memcmp(host.cluster, cluster, sizeof host.cluster) == 0) {
+        TRY(assembly_open(cli, names.names[i], &host));
+        if (memcmp(host.cluster, cluster, sizeof host.cluster) == 0) {
             *name = names.names[i];
         }
     }
-    return status;
+    return 0;
 }
 
 /* Checks that a new assembly takes nothing over that is on this machine already. */
@@ -88,16 +87,18 @@ static int stop(struct cli *cli, struct host *host)
 static int create(struct cli *cli, struct host *host)
 {
     bool is_new = access(host_path(cli, host->places.home, "host.json"), F_OK) != 0;
-    int status = remote_check_options(cli);
-    status = status == 0 && is_new ? check_new(cli, host) : status;
-    status = status == 0 ? check_acme(cli, host) : status;
-    if (status == 0) {
-        status = ports_choose(cli, host, is_new && strcmp(cli->command->verb, "found") == 0);
+    TRY(remote_check_options(cli));
+    if (is_new) {
+        TRY(check_new(cli, host));
     }
+    TRY(check_acme(cli, host));
+    TRY(ports_choose(cli, host, is_new && strcmp(cli->command->verb, "found") == 0));
     /* The node's service may be trying to heal, and would hold the lock on the settings. */
-    status = status == 0 && !is_new && host_lost_node(cli, host) ? stop(cli, host) : status;
-    status = status == 0 ? ports_check(cli, host) : status;
-    return status == 0 ? owners_create_directories(cli, host) : status;
+    if (!is_new && host_lost_node(cli, host)) {
+        TRY(stop(cli, host));
+    }
+    TRY(ports_check(cli, host));
+    return owners_create_directories(cli, host);
 }
 
 /* Returns true if the gateway answers its readiness probe with the status 200. */
@@ -141,16 +142,15 @@ static int await_gateway(struct cli *cli, const struct host *host, const char *u
 /* Enables and starts a unit. Sets host->changed if either was necessary. */
 static int bring_up(struct cli *cli, struct host *host, const char *unit, bool must_restart)
 {
-    int status = 0;
     if (!units_is_enabled(cli, unit)) {
         host->changed = true;
-        status = units_run(cli, "enable", unit);
+        TRY(units_run(cli, "enable", unit));
     }
-    if (status == 0 && (must_restart || !units_is_active(cli, unit))) {
+    if (must_restart || !units_is_active(cli, unit)) {
         host->changed = true;
-        status = units_run(cli, "restart", unit);
+        TRY(units_run(cli, "restart", unit));
     }
-    return status;
+    return 0;
 }
 
 /* Restarts the node and the gateway only if their own files are newer than their processes. So a
@@ -163,16 +163,15 @@ static int start(struct cli *cli, struct host *host)
     bool is_node_stale = units_has_newer_files(cli, units.node, host->places.node);
     bool is_web_stale = units_has_newer_files(cli, units.web, host->places.web);
     bool has_new_files = host->changed;
-    int status = bring_up(cli, host, units.node, is_node_stale);
-    status = status == 0 ? bring_up(cli, host, units.trustee, has_new_files || is_node_stale)
-                         : status;
-    status = status == 0 ? bring_up(cli, host, units.timer, false) : status;
-    status = status == 0 ? assembly_use(cli, host) : status;
-    status = status == 0 ? local_node_require(cli, &node, local_node_why_not_in_service) : status;
+    TRY(bring_up(cli, host, units.node, is_node_stale));
+    TRY(bring_up(cli, host, units.trustee, has_new_files || is_node_stale));
+    TRY(bring_up(cli, host, units.timer, false));
+    TRY(assembly_use(cli, host));
+    TRY(local_node_require(cli, &node, local_node_why_not_in_service));
     /* A joining host learns the site, and so the gateway's port, only after `create`. */
-    status = status == 0 ? ports_check(cli, host) : status;
-    status = status == 0 ? bring_up(cli, host, units.web, is_web_stale) : status;
-    return status == 0 ? await_gateway(cli, host, units.web) : status;
+    TRY(ports_check(cli, host));
+    TRY(bring_up(cli, host, units.web, is_web_stale));
+    return await_gateway(cli, host, units.web);
 }
 
 const struct host_layout *system_layout(struct cli *cli)
@@ -195,9 +194,8 @@ const struct host_layout *system_layout(struct cli *cli)
 static int restart_neighbours(struct cli *cli, struct host *host)
 {
     struct units units = units_of(cli, host->name);
-    int status = units_restart_later(cli, units.trustee);
-    return status == 0 && units_is_enabled(cli, units.web) ? units_restart_later(cli, units.web)
-                                                           : status;
+    TRY(units_restart_later(cli, units.trustee));
+    return units_is_enabled(cli, units.web) ? units_restart_later(cli, units.web) : 0;
 }
 
 int host_run_heal(struct cli *cli)
@@ -205,9 +203,9 @@ int host_run_heal(struct cli *cli)
     const char *name = args_word(&cli->args, 0);
     const struct host_layout *system = system_layout(cli);
     struct host host;
-    int status = system == NULL ? cli->status : assembly_open(cli, name, &host);
-    if (system == NULL || status != 0) {
-        return status;
+    TRY(system == NULL ? cli->status : assembly_open(cli, name, &host));
+    if (system == NULL) {
+        return 0;
     }
     if (!host_lost_node(cli, &host)) {
         return host_drop_founding_key(cli, &host);

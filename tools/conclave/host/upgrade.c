@@ -46,11 +46,11 @@ static bool is_outdated(struct cli *cli, const char *unit)
 
 static int restart(struct upgrade *upgrade, const char *unit)
 {
-    int status = units_run(upgrade->cli, "restart", unit);
-    if (status == 0 && json_array_append_new(upgrade->restarted, json_string(unit)) != 0) {
+    TRY(units_run(upgrade->cli, "restart", unit));
+    if (json_array_append_new(upgrade->restarted, json_string(unit)) != 0) {
         scope_fail(&upgrade->cli->scope);
     }
-    return status;
+    return 0;
 }
 
 /* Directs the command's further requests to the cluster of the node that a unit runs. */
@@ -62,11 +62,7 @@ static int use_node(struct cli *cli, const char *unit, struct local_node *node)
     }
     const char *name = unit + strlen(ASSEMBLY_NODE);
     struct host host;
-    int status =
-        assembly_open(cli, scope_copy(&cli->scope, slice_of(name, strcspn(name, "."))), &host);
-    if (status != 0) {
-        return status;
-    }
+    TRY(assembly_open(cli, scope_copy(&cli->scope, slice_of(name, strcspn(name, "."))), &host));
     node->id = scope_number(&cli->scope, host.node_id);
     return assembly_use(cli, &host);
 }
@@ -79,21 +75,19 @@ static int upgrade_node(struct upgrade *upgrade, const char *unit)
     if (!is_outdated(cli, unit)) {
         return 0;
     }
-    int status = use_node(cli, unit, &node);
-    status = status == 0 ? local_node_await(cli, &node, local_node_why_needed, &why) : status;
-    if (status == 0 && why != NULL) {
+    TRY(use_node(cli, unit, &node));
+    TRY(local_node_await(cli, &node, local_node_why_needed, &why));
+    if (why != NULL) {
         const char *hint = scope_format(&cli->scope,
                                         "bring the other nodes up, and repeat this command. "
                                         "`systemctl restart %s` restarts the node regardless",
                                         unit);
         return cli_error(cli, CONCLAVE_NO_QUORUM_LEFT, hint, "%s was not restarted: %s", unit, why);
     }
-    status = status == 0 ? restart(upgrade, unit) : status;
-    status = status == 0 ? local_node_require(cli, &node, local_node_why_not_ready) : status;
-    if (status == 0) {
-        tell(cli, unit, "restarted, and has caught up");
-    }
-    return status;
+    TRY(restart(upgrade, unit));
+    TRY(local_node_require(cli, &node, local_node_why_not_ready));
+    tell(cli, unit, "restarted, and has caught up");
+    return 0;
 }
 
 /* Restarts a gateway, a trustee or the mailer. The package does so itself, `cmake --install` does
@@ -103,11 +97,9 @@ static int upgrade_service(struct upgrade *upgrade, const char *unit)
     if (!is_outdated(upgrade->cli, unit)) {
         return 0;
     }
-    int status = restart(upgrade, unit);
-    if (status == 0) {
-        tell(upgrade->cli, unit, "restarted");
-    }
-    return status;
+    TRY(restart(upgrade, unit));
+    tell(upgrade->cli, unit, "restarted");
+    return 0;
 }
 
 /* Raises the state machine version of the node's cluster with --raise, and else says if it can. */
@@ -182,15 +174,16 @@ int host_run_upgrade(struct cli *cli)
     status = status == 0 ? for_each_unit(&upgrade, others, upgrade_service) : status;
     status = status == 0 ? for_each_unit(&upgrade, nodes, upgrade_node) : status;
     bool has_restarted = json_array_size(upgrade.restarted) > 0;
-    if (status == 0 && !has_restarted) {
+    TRY(status);
+    if (!has_restarted) {
         tell(cli, "this machine", "all services run the installed programs");
     }
-    status = status == 0 ? remote_upgrade(cli) : status;
-    status = status == 0 ? for_each_unit(&upgrade, nodes, check_version) : status;
-    if (status == 0 && cli->output.json) {
+    TRY(remote_upgrade(cli));
+    TRY(for_each_unit(&upgrade, nodes, check_version));
+    if (cli->output.json) {
         output_json(&cli->output, "host_upgrade",
                     json_pack("{s:b, s:O, s:O}", "changed", has_restarted || upgrade.has_raised,
                               "restarted", upgrade.restarted, "versions", upgrade.versions));
     }
-    return status;
+    return 0;
 }
