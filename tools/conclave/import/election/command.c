@@ -66,17 +66,10 @@ static int parse_rules(struct cli *cli, struct recount_rules *rules)
     static const char *const repeats[] = {"skip", "stop", NULL};
     uint64_t seats = 0;
     uint64_t gaps = RECOUNT_GAPS_ANY;
-    int status = parse_method(cli, rules);
+    TRY(parse_method(cli, rules));
     bool stv = rules->rule.method == TALLY_STV;
-    if (status == 0) {
-        status = session_number(cli, "seats", 1, CONTEST_OPTIONS_MAX, 0, &seats);
-    }
-    if (status == 0) {
-        status = session_number(cli, "gaps", 0, ELECTION_RANKS_MAX, RECOUNT_GAPS_ANY, &gaps);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_number(cli, "seats", 1, CONTEST_OPTIONS_MAX, 0, &seats));
+    TRY(session_number(cli, "gaps", 0, ELECTION_RANKS_MAX, RECOUNT_GAPS_ANY, &gaps));
     int chosen = choose(cli, "overvotes", overvotes, stv ? RECOUNT_STOP : RECOUNT_EQUAL);
     if (chosen < 0) {
         return conclave_code_exit_status(CONCLAVE_USAGE);

@@ -81,10 +81,11 @@ int csv_options_parse(struct csv_options *options, struct cli *cli,
     options->count = args_text(&cli->args, "count");
     options->none = rules->none;
     options->needs_ranks = rules->rule.method == TALLY_STV && !args_given(&cli->args, "overvotes");
-    for (size_t i = 0; status == 0 && i < args_count(&cli->args, "map"); i++) {
-        status = parse_map_option(options, cli, args_nth(&cli->args, "map", i));
+    TRY(status);
+    for (size_t i = 0; i < args_count(&cli->args, "map"); i++) {
+        TRY(parse_map_option(options, cli, args_nth(&cli->args, "map", i)));
     }
-    return status == 0 ? parse_column_options(options, cli) : status;
+    return parse_column_options(options, cli);
 }
 
 int csv_options_check(const struct csv_options *options, struct cli *cli)

@@ -120,9 +120,9 @@ static int check_poll(const struct recording *recording, struct answer poll)
 {
     if (import_poll_has_hash(poll, recording->import->sha256) &&
         answer_is(poll, "imported.source", recording->import->source)) {
-        int status = adopt_names(recording->import, answer_at(poll, "questions.0"));
-        if (status != 0 || is_same_question(recording, poll)) {
-            return status;
+        TRY(adopt_names(recording->import, answer_at(poll, "questions.0")));
+        if (is_same_question(recording, poll)) {
+            return 0;
         }
     }
     return cli_error(recording->cli, CONCLAVE_DUPLICATE_ID, "import this one with another --id",
@@ -208,15 +208,13 @@ static json_t *question_of(const struct recording *recording)
 
 static int cancel(struct recording *recording)
 {
-    int status = import_submit(
+    TRY(import_submit(
         recording->cli, "poll.cancel",
         PARAMS(param_text("id", recording->id),
-               param_text("reason", "its members are not those of the imported ballots")));
-    return status != 0 ? status
-                       : cli_error(recording->cli, CONCLAVE_DUPLICATE_ID,
-                                   "import the election with another --id",
-                                   "%s was cancelled: other members are in the group %s",
-                                   recording->id, recording->id);
+               param_text("reason", "its members are not those of the imported ballots"))));
+    return cli_error(recording->cli, CONCLAVE_DUPLICATE_ID, "import the election with another --id",
+                     "%s was cancelled: other members are in the group %s", recording->id,
+                     recording->id);
 }
 
 /* Opens the poll, and cancels it if its roll is not exactly the members for these ballots. */
@@ -266,22 +264,13 @@ static int show(struct recording *recording, bool recorded)
 /* Submits the commands that no earlier run has submitted. */
 static int record(struct recording *recording, bool is_open)
 {
-    int status = 0;
     if (!is_open) {
-        status = put_policy(recording);
-        if (status == 0) {
-            status = submit_all(recording, "member.admit");
-        }
-        if (status == 0) {
-            status = open_poll(recording);
-        }
+        TRY(put_policy(recording));
+        TRY(submit_all(recording, "member.admit"));
+        TRY(open_poll(recording));
     }
-    if (status == 0) {
-        status = submit_all(recording, "ballot.cast");
-    }
-    return status != 0 ? status
-                       : import_submit(recording->cli, "poll.close",
-                                       PARAMS(param_text("id", recording->id)));
+    TRY(submit_all(recording, "ballot.cast"));
+    return import_submit(recording->cli, "poll.close", PARAMS(param_text("id", recording->id)));
 }
 
 int election_record(struct election_import *import)
@@ -289,24 +278,16 @@ int election_record(struct election_import *import)
     ASSERT(import != NULL && import->question.json != NULL);
     struct recording recording = {
         .import = import, .cli = import->cli, .recount = &import->recount};
-    int status = name_poll(&recording);
-    if (status == 0) {
-        status = check_sizes(&recording);
-    }
-    if (status == 0) {
-        status = session_load_key(import->cli);
-    }
-    if (status == 0) {
-        status = check_version(import->cli);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(name_poll(&recording));
+    TRY(check_sizes(&recording));
+    TRY(session_load_key(import->cli));
+    TRY(check_version(import->cli));
     struct answer poll = import_lookup_id(import->cli, "poll.get", recording.id);
-    status = poll.json == NULL ? import->cli->status : check_poll(&recording, poll);
+    int status = poll.json == NULL ? import->cli->status : check_poll(&recording, poll);
     bool closed = answer_is(poll, "state", "closed");
-    if (status == 0 && !closed) {
-        status = record(&recording, poll.json != NULL);
+    TRY(status);
+    if (!closed) {
+        TRY(record(&recording, poll.json != NULL));
     }
-    return status == 0 ? show(&recording, !closed) : status;
+    return show(&recording, !closed);
 }

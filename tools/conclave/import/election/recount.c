@@ -23,10 +23,7 @@ static enum conclave_code add_papers(const struct recount *recount, struct recou
         recount_answer(recount, paper, &chosen);
         contest_add(&counted->sums, contest, &chosen, paper->weight);
         if (contest->rule->method == TALLY_STV) {
-            enum conclave_code code = stv_papers_add(papers, &chosen, paper->weight);
-            if (code != CONCLAVE_OK) {
-                return code;
-            }
+            TRY(stv_papers_add(papers, &chosen, paper->weight));
         }
     }
     return CONCLAVE_OK;

@@ -58,10 +58,7 @@ static int mark_veto_class(struct import *import)
             return cli_usage(import->cli, "--class %s: not general=VOTER,VOTER,...", option);
         }
         names = option + 8;
-        int status = check_class(import, names);
-        if (status != 0) {
-            return status;
-        }
+        TRY(check_class(import, names));
     }
     for (size_t i = 0; i < import->minutes.ballot_count; i++) {
         struct minutes_ballot *ballot = &import->minutes.ballots[i];
@@ -160,14 +157,11 @@ static int check_and_count(struct import *import)
         return cli_error(import->cli, CONCLAVE_BAD_VALUE, NULL, "the id %s is too long",
                          import->minutes.id);
     }
-    int status = mark_veto_class(import);
-    if (status == 0) {
-        import_count(import);
-        import_check_ballots(import);
-        check_timestamps(import);
-        status = check_options(import);
-    }
-    return status;
+    TRY(mark_veto_class(import));
+    import_count(import);
+    import_check_ballots(import);
+    check_timestamps(import);
+    return check_options(import);
 }
 
 /* --- Recording --- */
@@ -239,16 +233,11 @@ static int run_minutes(struct cli *cli)
     struct import import = {.cli = cli};
     struct minutes_option options[OPTIONS_MAX];
     size_t option_count;
-    int status = find_keys_directory(&import);
-    if (status == 0) {
-        status = collect_options(cli, options, &option_count);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(find_keys_directory(&import));
+    TRY(collect_options(cli, options, &option_count));
     import.counted = answer_own(&cli->scope, json_array());
     import.members = answer_own(&cli->scope, json_object());
-    status = open_minutes(&import, options, option_count);
+    int status = open_minutes(&import, options, option_count);
     if (status == 0) {
         status = check_and_count(&import);
     }

@@ -109,10 +109,7 @@ static int submit_ballot(struct import *import, const struct minutes_ballot *bal
                          struct slice packed)
 {
     struct auth_key key;
-    int status = import_load_key(import, ballot->voter, false, &key);
-    if (status != 0) {
-        return status;
-    }
+    TRY(import_load_key(import, ballot->voter, false, &key));
     uint8_t nonce[16];
     struct conclave_bytes reply;
     enum conclave_code code = conclave_submit(import->cli->client, ballot->voter, key.secret_key,

@@ -63,12 +63,9 @@ static const char *status_wanted(const struct import *import)
 static int admit(struct import *import, const struct minutes_ballot *ballot, const json_t *classes)
 {
     struct auth_key key;
-    int status = import_load_key(import, ballot->voter, true, &key);
-    if (status != 0) {
-        return status;
-    }
+    TRY(import_load_key(import, ballot->voter, true, &key));
     const char *name = minutes_line(ballot->scope, ballot->name, LIMIT_NAME_BYTES);
-    status = import_submit(
+    int status = import_submit(
         import->cli, "member.admit",
         PARAMS(param_text("id", ballot->voter), param_text("name", name),
                param_bytes("key", slice_of(key.public_key, sizeof key.public_key)),
@@ -97,18 +94,17 @@ static int update(struct import *import, const struct minutes_ballot *ballot, st
 
 int import_make_members(struct import *import)
 {
-    int status = 0;
-    for (size_t i = 0; i < import->minutes.ballot_count && status == 0; i++) {
+    for (size_t i = 0; i < import->minutes.ballot_count; i++) {
         const struct minutes_ballot *ballot = &import->minutes.ballots[i];
         struct answer member = answer_field(import->members, ballot->voter);
         const json_t *classes = classes_of(import, ballot, member);
         if (import->cli->scope.failed) {
             return cli_no_memory(import->cli);
         }
-        status = member.json != NULL ? update(import, ballot, member, classes)
-                                     : admit(import, ballot, classes);
+        TRY(member.json != NULL ? update(import, ballot, member, classes)
+                                : admit(import, ballot, classes));
     }
-    return status;
+    return 0;
 }
 
 /* Retires the voters to keep them off the rolls of later polls. Only needed before state machine
@@ -285,14 +281,13 @@ static int check_roll(struct import *import, uint64_t heads)
     if (heads == import->minutes.ballot_count) {
         return 0;
     }
-    int status = cancel_poll(import, import->poll, "others than the voters are on its roll");
-    return status != 0 ? status
-                       : cli_error(import->cli, CONCLAVE_DUPLICATE_ID,
-                                   "import them again with --new-version, which has a roll of its "
-                                   "own",
-                                   "%s was cancelled: members without a ballot in these minutes "
-                                   "are in the group %s",
-                                   import->poll, import->voters_class);
+    TRY(cancel_poll(import, import->poll, "others than the voters are on its roll"));
+    return cli_error(import->cli, CONCLAVE_DUPLICATE_ID,
+                     "import them again with --new-version, which has a roll of its "
+                     "own",
+                     "%s was cancelled: members without a ballot in these minutes "
+                     "are in the group %s",
+                     import->poll, import->voters_class);
 }
 
 static int open_poll(struct import *import)
@@ -306,12 +301,8 @@ static int open_poll(struct import *import)
     }
     struct cli *cli = import->cli;
     json_t *questions = scope_json(&cli->scope, json_array());
-    if (status == 0) {
-        status = add_questions(import, questions);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(status);
+    TRY(add_questions(import, questions));
     const char *title = scope_format(&cli->scope, "Minutes %s, imported", import->name);
     struct answer reply = import_poll_open(cli, import->poll, title, questions,
                                            import->voters_class, import->minutes.id,
@@ -328,14 +319,10 @@ int import_make_poll(struct import *import, struct answer poll)
     if (poll.json != NULL && !answer_is(poll, "state", "open")) {
         return 0; /* an earlier run has already closed the poll */
     }
-    int status = poll.json == NULL ? open_poll(import) : 0;
-    if (status == 0) {
-        status = retire_voters(import);
+    if (poll.json == NULL) {
+        TRY(open_poll(import));
     }
-    if (status == 0) {
-        status = import_cast_ballots(import);
-    }
-    return status != 0
-               ? status
-               : import_submit(import->cli, "poll.close", PARAMS(param_text("id", import->poll)));
+    TRY(retire_voters(import));
+    TRY(import_cast_ballots(import));
+    return import_submit(import->cli, "poll.close", PARAMS(param_text("id", import->poll)));
 }

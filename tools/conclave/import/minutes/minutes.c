@@ -468,13 +468,8 @@ static enum conclave_code read_all(struct minutes *minutes, struct buffer *manif
     make_minutes_id(minutes);
     minutes->proposals_root =
         minutes_load(minutes, &minutes->scope, "proposals.json", false, manifest, NULL);
-    enum conclave_code code = read_questions(minutes);
-    if (code == CONCLAVE_OK) {
-        code = minutes_read_ballots(minutes, manifest);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(read_questions(minutes));
+    TRY(minutes_read_ballots(minutes, manifest));
     examine_drafts(minutes);
     minutes->chain_root =
         minutes_load(minutes, &minutes->scope, "voting_chain.json", true, manifest, NULL);
@@ -484,7 +479,7 @@ static enum conclave_code read_all(struct minutes *minutes, struct buffer *manif
             scope_json(&minutes->scope, json_pack("{s:O}", "results", minutes->results));
     }
     minutes_examine_chain(minutes);
-    code = minutes_read_rules(minutes);
+    enum conclave_code code = minutes_read_rules(minutes);
     if (code == CONCLAVE_OK) {
         minutes_examine_files(minutes);
         code = minutes_read_results(minutes);
@@ -516,9 +511,7 @@ enum conclave_code minutes_open(struct minutes *minutes, const char *directory,
     buffer_init(&manifest, MINUTES_FILE_BYTES * 4);
     enum conclave_code code = read_all(minutes, &manifest);
     buffer_close(&manifest);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(code);
     if (minutes->question_count == 0) {
         minutes_add_problem(minutes, "proposals.json", NULL, NULL, "no proposal could be taken");
     }

@@ -257,10 +257,7 @@ static const char *missing_question(const struct reading *reading)
 static enum conclave_code read_list(struct reading *reading)
 {
     struct minutes *minutes = reading->minutes;
-    enum conclave_code code = read_ids(reading);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(read_ids(reading));
     size_t *origins = scope_allocate(reading->scope, reading->count, sizeof *origins);
     reading->ballot->answers = scope_allocate(reading->ballot->scope, minutes->question_count,
                                               sizeof *reading->ballot->answers);
