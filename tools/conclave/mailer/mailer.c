@@ -237,8 +237,8 @@ static int open_parts(struct running *running)
     if (running->timer == NULL || mailer->straw == NULL || mailer->index == NULL) {
         return cli_no_memory(cli);
     }
-    int status = post_open(mailer);
-    return status == 0 ? server_open(mailer, running->listen, &running->server) : status;
+    TRY(post_open(mailer));
+    return server_open(mailer, running->listen, &running->server);
 }
 
 int mailer_run(struct cli *cli, const struct state *state)

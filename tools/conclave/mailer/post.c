@@ -267,10 +267,7 @@ static int read_login(struct cli *cli, const char *path, const char **login)
     if (text == NULL) {
         return cli_no_memory(cli);
     }
-    int status = session_read_file(cli, path, LOGIN_BYTES, text);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_read_file(cli, path, LOGIN_BYTES, text));
     if (stat(path, &info) == 0 && (info.st_mode & S_IRWXO) != 0) {
         return cli_error(cli, CONCLAVE_CONFIG, "",
                          "other users have access to the password: chmod 600 %s", path);
@@ -292,8 +289,9 @@ int post_open(struct mailer *mailer)
     struct smtp *smtp = NULL;
     int status = login == NULL ? 0 : read_login(cli, login, &options.login);
     const char *problem = status == 0 ? smtp_open(&cli->scope, &options, &smtp) : NULL;
-    if (status != 0 || problem != NULL) {
-        return status != 0 ? status : cli_usage(cli, "--relay: %s", problem);
+    TRY(status);
+    if (problem != NULL) {
+        return cli_usage(cli, "--relay: %s", problem);
     }
     struct post *post = memory_allocate_zeroed(1, sizeof *post);
     if (post == NULL) {
