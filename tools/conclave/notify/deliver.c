@@ -124,11 +124,8 @@ static int store_outcome(struct delivery *delivery, struct served *member,
             : send_retry_ms(stored->attempts, result.wait_ms, random_next(&random_system));
     say_failed(delivery, member, result.problem, wait_ms == 0);
     if (wait_ms == 0) {
-        int status = state_keep_undelivered(delivery->cli, delivery->state, stored->message,
-                                            result.problem, now_ms);
-        if (status != 0) {
-            return status;
-        }
+        TRY(state_keep_undelivered(delivery->cli, delivery->state, stored->message, result.problem,
+                                   now_ms));
         drop_message(member);
     } else {
         stored->retry_ms = now_ms + wait_ms;
@@ -349,13 +346,12 @@ static int deliver_list(struct delivery *delivery, struct served *member, struct
         member->concerned_at_ms = member->read_at_ms; /* plan when the command has ended */
         return status;
     }
-    if (status == 0) {
-        status = plan_next(delivery, member, answer);
+    TRY(status);
+    TRY(plan_next(delivery, member, answer));
+    if (is_ready(delivery, member)) {
+        TRY(send_stored(delivery, answer.scope, member, code));
     }
-    if (status == 0 && is_ready(delivery, member)) {
-        status = send_stored(delivery, answer.scope, member, code);
-    }
-    return status;
+    return 0;
 }
 
 /* --- Chats --- */

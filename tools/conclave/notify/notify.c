@@ -84,10 +84,7 @@ static int read_options(struct cli *cli, struct recipient *recipient)
 {
     const char *problem;
     recipient_init(recipient);
-    int status = read_channel(cli, recipient);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_channel(cli, recipient));
     for (size_t i = 0; i < RECIPIENT_KEYS; i++) {
         const char *value = args_text(&cli->args, setting_options[i]);
         if (value != NULL && (problem = recipient_set(&cli->scope, recipient, (enum recipient_key)i,
@@ -103,7 +100,7 @@ static int read_options(struct cli *cli, struct recipient *recipient)
         return 0;
     }
     const char *member = "";
-    status = todo_own_id(cli, &member);
+    int status = todo_own_id(cli, &member);
     (void)snprintf(recipient->member, sizeof recipient->member, "%s", member);
     return status;
 }
@@ -145,11 +142,8 @@ static int run_notify(struct cli *cli)
     struct recipient own;
     struct config config = {.count = 0};
     cli->stale = false; /* a node that lags would hide what is new */
-    int status = check_mode(cli);
-    if (status != 0) {
-        return status;
-    }
-    status = state_find(cli, &state);
+    TRY(check_mode(cli));
+    int status = state_find(cli, &state);
     if (!args_given(&cli->args, "state")) {
         state.directory = scope_join(&cli->scope, "", state.directory, target_state_suffix(cli));
     }

@@ -208,10 +208,7 @@ static int handle_events(struct service *service, uint64_t wait_ms)
         if (code == CONCLAVE_OK) {
             has_events = true;
             report_reachable(service);
-            int status = handle_event(service, &event);
-            if (status != 0) {
-                return status;
-            }
+            TRY(handle_event(service, &event));
         } else if (code == CONCLAVE_NOT_FOUND || code == CONCLAVE_BAD_REQUEST) {
             code = follow_from(service, &(struct conclave_place){0});
         }
@@ -287,12 +284,12 @@ static int serve(struct service *service, struct served *member)
 /* Waits until all commands have ended. Returns 0 or the exit status. */
 static int await_commands(struct delivery *delivery)
 {
-    int status = deliver_collect(delivery);
-    for (unsigned round = 0; status == 0 && delivery->running > 0; round++) {
+    TRY(deliver_collect(delivery));
+    for (unsigned round = 0; delivery->running > 0; round++) {
         program_pause(round);
-        status = deliver_collect(delivery);
+        TRY(deliver_collect(delivery));
     }
-    return status;
+    return 0;
 }
 
 static int follow(struct service *service)
@@ -329,8 +326,9 @@ static int follow(struct service *service)
         }
     }
     int last = await_commands(&service->delivery);
-    status = status == 0 ? last : status;
-    return status == 0 ? store_place(service) : status;
+    TRY(status);
+    TRY(last);
+    return store_place(service);
 }
 
 /* --- Start --- */
@@ -348,12 +346,12 @@ static int begin(struct service *service, bool once)
             if (delivery->cluster == NULL) {
                 delivery->cluster = scope_hex(&cli->scope, slice_of(id, sizeof id));
             }
-            int status = delivery->state == NULL
-                             ? 0
-                             : state_read_place(cli, delivery->state, delivery->cluster,
-                                                &service->stored_place);
-            if (status != 0 || once) {
-                return status;
+            if (delivery->state != NULL) {
+                TRY(state_read_place(cli, delivery->state, delivery->cluster,
+                                     &service->stored_place));
+            }
+            if (once) {
+                return 0;
             }
             code = follow_from(service, &service->stored_place);
         }
@@ -410,11 +408,12 @@ static int serve_all(struct service *service)
         }
     }
     int last = await_commands(delivery);
-    status = status == 0 ? last : status;
-    if (status == 0 && delivery->failed > 0) {
-        status = conclave_code_exit_status(CONCLAVE_UNREACHABLE);
+    TRY(status);
+    TRY(last);
+    if (delivery->failed > 0) {
+        TRY(conclave_code_exit_status(CONCLAVE_UNREACHABLE));
     }
-    return status;
+    return 0;
 }
 
 /* The first signal ends the program after the attempts under way, which may take a minute. The
@@ -544,10 +543,7 @@ int service_add(struct service *service, const struct recipient *recipient)
 {
     struct delivery *delivery = &service->delivery;
     ASSERT(service->hooks->begin != NULL && find(delivery, recipient->member) == NULL);
-    int status = append(service, recipient);
-    if (status != 0) {
-        return status;
-    }
+    TRY(append(service, recipient));
     struct served **members = delivery->members;
     size_t at = delivery->count - 1;
     struct served *added = members[at];

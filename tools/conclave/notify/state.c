@@ -131,10 +131,7 @@ static int make_directory(struct cli *cli, const char *path)
 int state_lock(struct cli *cli, struct state *state, const char *busy, const char *hint)
 {
     const char *path = scope_format(&cli->scope, "%s/LOCK", state->directory);
-    int status = make_directory(cli, state->directory);
-    if (status != 0) {
-        return status;
-    }
+    TRY(make_directory(cli, state->directory));
     state->lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (state->lock < 0) {
         return report(cli, CONCLAVE_IO, path);
@@ -148,11 +145,7 @@ int state_open(struct cli *cli, struct state *state)
 {
     static const char *const folders[] = {MEMBERS, UNDELIVERED};
     for (size_t i = 0; i < sizeof folders / sizeof folders[0]; i++) {
-        int status =
-            make_directory(cli, scope_format(&cli->scope, "%s/%s", state->directory, folders[i]));
-        if (status != 0) {
-            return status;
-        }
+        TRY(make_directory(cli, scope_format(&cli->scope, "%s/%s", state->directory, folders[i])));
     }
     return state_lock(
         cli, state,

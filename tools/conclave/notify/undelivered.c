@@ -49,10 +49,7 @@ int undelivered_print(struct cli *cli, const struct state *state)
 /* Sets `any` to whether the cluster has ever withheld a text. Returns 0 or the exit status. */
 static int find_withholding(struct cli *cli, bool *any)
 {
-    int status = session_connect(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_connect(cli));
     struct answer page =
         cli_ask(cli, "text.withholdings", PARAMS(param_number("limit", 1)), .is_quiet = true);
     enum conclave_code code = cli_source(cli)->code;
@@ -114,23 +111,27 @@ int undelivered_send(struct cli *cli, const struct state *state, const struct co
     size_t left = 0;
     struct answer all = state_undelivered(cli, state);
     size_t count = answer_count(all, "");
-    int status = all.json == NULL ? cli->status : 0;
-    bool refreshes = false;
-    if (status == 0 && count > 0) {
-        status = find_withholding(cli, &refreshes);
+    if (all.json == NULL) {
+        TRY(cli->status);
     }
+    bool refreshes = false;
+    if (count > 0) {
+        TRY(find_withholding(cli, &refreshes));
+    }
+    int status = 0;
     for (size_t i = 0; i < count && status == 0; i++) {
         struct scope scope = {.parent = &cli->scope};
         struct answer item = answer_item(answer_borrow(&scope, all.json), i);
         status = send_again(cli, state, config, answer_at(item, "message"), refreshes, &left);
         scope_clear(&scope);
     }
-    if (status == 0 && cli->output.json) {
+    TRY(status);
+    if (cli->output.json) {
         output_json(&cli->output, "notify.resent",
                     json_pack("{s:o, s:o}", "sent", json_sprintf("%zu", count - left), "left",
                               json_sprintf("%zu", left)));
-    } else if (status == 0 && count == 0 && !cli->output.quiet) {
+    } else if (count == 0 && !cli->output.quiet) {
         output_print(&cli->output, OUTPUT_PLAIN, "all messages were delivered\n");
     }
-    return status == 0 && left > 0 ? conclave_code_exit_status(CONCLAVE_UNREACHABLE) : status;
+    return left > 0 ? conclave_code_exit_status(CONCLAVE_UNREACHABLE) : 0;
 }
