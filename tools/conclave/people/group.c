@@ -182,10 +182,7 @@ static int run_remove(struct cli *cli)
 
 static int run_resign(struct cli *cli)
 {
-    int status = session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
     struct answer members = words_list(&cli->scope);
     words_add(members, cli->author);
     return cli_done(cli, change(cli, "remove", members),

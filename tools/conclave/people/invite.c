@@ -110,17 +110,18 @@ static int invite_some(struct inviting *inviting, struct answer people)
 static int invite_all(struct inviting *inviting)
 {
     size_t count = answer_count(inviting->people, "");
-    int status = 0;
-    while (status == 0 && inviting->invited < count) {
+    while (inviting->invited < count) {
         struct answer some = answer_own(&inviting->cli->scope, json_array());
         for (size_t i = inviting->invited; i < count && i < inviting->invited + PEOPLE_IN_COMMAND;
              i++) {
             (void)json_array_append(some.json, answer_item(inviting->people, i).json);
         }
-        status = answer_count(some, "") == 0 ? cli_no_memory(inviting->cli)
-                                             : invite_some(inviting, some);
+        if (answer_count(some, "") == 0) {
+            return cli_no_memory(inviting->cli);
+        }
+        TRY(invite_some(inviting, some));
     }
-    return status;
+    return 0;
 }
 
 /* Also prints after a failure, because the links so far must not get lost. */
@@ -158,12 +159,9 @@ static int run(struct cli *cli)
     if (is_one == (cli->args.word_count > 0)) {
         return cli_usage(cli, "name a list, or describe one person with --name");
     }
-    int status = link_form_read(cli, &inviting.form);
-    status = status == 0 ? session_load_key(cli) : status;
-    status = status == 0 ? read_until(&inviting) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(link_form_read(cli, &inviting.form));
+    TRY(session_load_key(cli));
+    TRY(read_until(&inviting));
     inviting.people = invite_list_read(cli, &inviting.warnings);
     if (inviting.people.json == NULL) {
         json_decref(inviting.warnings);
@@ -171,7 +169,7 @@ static int run(struct cli *cli)
     }
     bool is_check = args_given(&cli->args, "check");
     inviting.has_mailer = inviting.form.site != NULL;
-    status = is_check ? 0 : invite_all(&inviting);
+    int status = is_check ? 0 : invite_all(&inviting);
     if (status != 0 && inviting.invited == 0) {
         json_decref(inviting.warnings);
     } else {

@@ -58,10 +58,10 @@ static int submit(struct cli *cli, const struct joining *joining, const char *me
     const char *kind = joining->is_code ? "member.sign-in" : asks ? "member.ask" : "member.join";
     struct key_request request;
     struct body *more = body_new(&cli->scope);
-    int status = more == NULL ? cli_no_memory(cli) : enrol_prove(cli, member, device, &request);
-    if (status != 0) {
-        return status;
+    if (more == NULL) {
+        return cli_no_memory(cli);
     }
+    TRY(enrol_prove(cli, member, device, &request));
     body_text(more, "name", joining->is_code ? NULL : joining->name);
     body_text(more, asks ? "id" : "device", asks ? member : joining->device);
     struct answer reply = enrol_submit(cli, kind, answer_text(joining->whose, "member"),
@@ -87,11 +87,8 @@ int joining_finish(struct cli *cli, const struct joining *joining, struct auth_k
                    struct answer *own)
 {
     const char *member = member_of(cli, joining);
-    int status = joining_check(cli, joining);
-    status = status == 0 ? key_device_open(cli, member, device) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(joining_check(cli, joining));
+    TRY(key_device_open(cli, member, device));
     *own = enrol_whose(cli, device);
     if (own->json == NULL && cli->status == 0) {
         cli->status = answer_is(joining->whose, "state", "valid")

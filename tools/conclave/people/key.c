@@ -155,10 +155,7 @@ static void print_key(struct cli *cli, const char *id, const struct auth_key *ke
 static int run_new(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
-    int status = key_create_asking(cli, cli->key_path, id, &cli->key);
-    if (status != 0) {
-        return status;
-    }
+    TRY(key_create_asking(cli, cli->key_path, id, &cli->key));
     print_key(cli, id, &cli->key, args_given(&cli->args, "passphrase"));
     if (!cli->output.json && !cli->output.quiet) {
         output_print(&cli->output, OUTPUT_DIM,
@@ -178,10 +175,7 @@ static int run_show(struct cli *cli)
         snprintf(cli->key_path, sizeof cli->key_path, "%s", path);
     }
     struct key_file file = {.locked = false};
-    int status = session_read_key(cli, cli->key_path, &file);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_read_key(cli, cli->key_path, &file));
     if (!cli->output.json && args_given(&cli->args, "public")) {
         output_print(&cli->output, OUTPUT_PLAIN, "%s\n",
                      key_public_text(&cli->scope, file.key.public_key));

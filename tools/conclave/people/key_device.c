@@ -99,19 +99,17 @@ const struct args_option key_device_request_options[] = {
 static int check_request(struct cli *cli, const struct key_request *request)
 {
     uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES];
-    int status = session_load_key(cli);
-    if (status == 0 && strcmp(request->member, cli->author) != 0) {
+    TRY(session_load_key(cli));
+    if (strcmp(request->member, cli->author) != 0) {
         return cli_usage(cli, "the request is for a key of %s, but %s is a key of %s",
                          request->member, cli->key_path, cli->author);
     }
-    if (status == 0) {
-        status = session_cluster_id(cli, cluster);
-    }
-    return status == 0 && !key_request_proven(request, cluster)
+    TRY(session_cluster_id(cli, cluster));
+    return !key_request_proven(request, cluster)
                ? cli_error(cli, CONCLAVE_BAD_SIGNATURE,
                            "make a new request on the new device: conclave key request",
                            "the request was changed, or made for another cluster")
-               : status;
+               : 0;
 }
 
 /* Shows the new key, and asks for confirmation at a terminal. Returns 0 if the key is to be
@@ -152,13 +150,8 @@ int key_device_add(struct cli *cli)
     if (fault != NULL) {
         return cli_usage(cli, "this is not a request of `conclave key request`: %s", fault);
     }
-    int status = check_request(cli, &request);
-    if (status == 0) {
-        status = confirm_key(cli, &request);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(check_request(cli, &request));
+    TRY(confirm_key(cli, &request));
     struct answer reply =
         cli_submit(cli, "member.add-key",
                    PARAMS(param_bytes("key", slice_of(request.key, sizeof request.key)),
@@ -209,10 +202,7 @@ int key_device_list(struct cli *cli, const char *id)
         {"STATE", OUTPUT_WRAP, .text = state_cell, .style = state_style},
         {NULL},
     };
-    int status = member_id_resolve(cli, &id);
-    if (status != 0) {
-        return status;
-    }
+    TRY(member_id_resolve(cli, &id));
     struct answer member = cli_ask(cli, "member.get", PARAMS(param_text("id", id)));
     if (member.json == NULL) {
         return cli->status;
@@ -295,15 +285,10 @@ int key_device_remove(struct cli *cli)
     const char *text = args_word(&cli->args, 0);
     const char *member = args_text(&cli->args, "member");
     uint8_t key[AUTH_PUBLIC_KEY_BYTES];
-    int status = session_load_key(cli);
-    status = status == 0 ? member_id_resolve(cli, &member) : status;
+    TRY(session_load_key(cli));
+    TRY(member_id_resolve(cli, &member));
     const char *owner = member == NULL ? cli->author : member;
-    if (status == 0) {
-        status = find_key(cli, owner, text, key);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(find_key(cli, owner, text, key));
     bool is_own = memcmp(key, cli->key.public_key, sizeof key) == 0;
     struct answer reply =
         cli_submit(cli, "member.remove-key",

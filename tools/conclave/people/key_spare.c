@@ -59,10 +59,7 @@ int key_spare_link(struct cli *cli)
 {
     struct link_form form;
     struct auth_key key;
-    int status = link_form_read(cli, &form);
-    if (status != 0) {
-        return status;
-    }
+    TRY(link_form_read(cli, &form));
     const char *link = link_text(&cli->scope, &form, link_new(&cli->scope, &key));
     return add_spare(cli, "link", &key, link, "It signs in as you, once.",
                      args_given(&cli->args, "hand-over"));
@@ -97,10 +94,7 @@ static int sign_in(struct cli *cli, const char *member, const struct auth_key *c
         return cli_usage(cli, "%s has a key that %s: name a new file with --key FILE",
                          cli->key_path, answer_is(own, "state", "valid") ? "works" : "has ended");
     }
-    int status = enrol_prove(cli, member, device, &request);
-    if (status != 0) {
-        return status;
-    }
+    TRY(enrol_prove(cli, member, device, &request));
     body_text(more, "device", args_text(&cli->args, "name"));
     struct answer reply = enrol_submit(cli, "member.sign-in", member, code, &request, more);
     return cli_done(cli, reply,
@@ -134,15 +128,12 @@ int key_spare_restore(struct cli *cli)
     uint8_t secret[LETTERS_SECRET_BYTES];
     struct auth_key code;
     const char *line = "";
-    int status = enrol_read_secret(cli, "the recovery code", &line);
-    if (status != 0) {
-        return status;
-    }
+    TRY(enrol_read_secret(cli, "the recovery code", &line));
     const char *fault = letters_read_code(line, secret);
     auth_key_derive(&code, "code", slice_of(secret, sizeof secret));
     sodium_memzero(secret, sizeof secret);
-    status = fault == NULL ? restore(cli, &code)
-                           : cli_usage(cli, "this is not a recovery code: %s", fault);
+    int status = fault == NULL ? restore(cli, &code)
+                               : cli_usage(cli, "this is not a recovery code: %s", fault);
     auth_key_wipe(&code);
     return status;
 }

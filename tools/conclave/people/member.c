@@ -140,9 +140,8 @@ static int begin_change(struct cli *cli, struct change *change)
                         param_text("model", args_text(&cli->args, "model")),
                         param_if(weight > 0, param_number("weight", weight))),
                  change->body);
-    status = write_labels(cli, &classes, args_given(&cli->args, "no-classes"), change);
-    return status != 0 ? status
-                       : write_labels(cli, &roles, args_given(&cli->args, "no-roles"), change);
+    TRY(write_labels(cli, &classes, args_given(&cli->args, "no-classes"), change));
+    return write_labels(cli, &roles, args_given(&cli->args, "no-roles"), change);
 }
 
 /* Submits a change, and gives its warnings if it was accepted. */
@@ -258,8 +257,8 @@ static int write_removed_roles(struct cli *cli, struct change *change)
     struct answer member = ask_member(cli);
     const struct label_option option = {"remove-role", "remove_roles", NULL,
                                         answer_at(member, "roles")};
-    int status = member.json == NULL ? cli->status : write_labels(cli, &option, false, change);
-    return status != 0 ? status : write_groups(cli, "remove-group", "remove_", member, change);
+    TRY(member.json == NULL ? cli->status : write_labels(cli, &option, false, change));
+    return write_groups(cli, "remove-group", "remove_", member, change);
 }
 
 /* Writes the classes and roles to add and to remove. Returns an error before state machine version
@@ -268,15 +267,13 @@ static int write_removed_roles(struct cli *cli, struct change *change)
 static int write_changes(struct cli *cli, struct change *change)
 {
     uint32_t before = change->body->count;
-    int status = write_groups(cli, "add-group", "add_", answer_borrow(&cli->scope, NULL), change);
-    for (size_t i = 0; i < sizeof changes / sizeof changes[0] && status == 0; i++) {
-        status = write_labels(cli, &changes[i], false, change);
+    TRY(write_groups(cli, "add-group", "add_", answer_borrow(&cli->scope, NULL), change));
+    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
+        TRY(write_labels(cli, &changes[i], false, change));
     }
-    if (status == 0) {
-        status = write_removed_roles(cli, change);
-    }
-    return status != 0 || change->body->count == before
-               ? status
+    TRY(write_removed_roles(cli, change));
+    return change->body->count == before
+               ? 0
                : check_version(cli, "changing single groups",
                                "upgrade the state machine with `conclave cluster upgrade`, or "
                                "replace the whole set with --class or --role");
@@ -296,10 +293,7 @@ static int run_update(struct cli *cli)
         return cli_usage(cli, "nothing to change: give --name, --model, --weight, --group, "
                               "--add-group, --remove-group or --status");
     }
-    status = member_id_resolve_to_sign(cli, &id);
-    if (status != 0) {
-        return status;
-    }
+    TRY(member_id_resolve_to_sign(cli, &id));
     body_text(change.body, "id", id);
     body_text(change.body, "reason", args_text(&cli->args, "reason"));
     return cli_done(cli, submit(cli, "member.update", &change),

@@ -96,15 +96,14 @@ static int add_if_submitted(struct clean_up *work, struct answer listed)
     if (work->signer.json != NULL) { /* a rejection also cancels the poll */
         return manages(work, proposal) ? add_found(work, PROPOSALS, id) : 0;
     }
-    int status = 0;
     if (answer_is(listed, "stage", "voting")) {
         struct answer poll = ask_brief(work, listed.scope, "poll.get", answer_text(listed, "poll"));
         if (poll.json == NULL || !answer_is(poll, "author", "")) {
             return poll.json == NULL ? work->cli->status : 0;
         }
-        status = add_found(work, POLLS, answer_text(poll, "id"));
+        TRY(add_found(work, POLLS, answer_text(poll, "id")));
     }
-    return status != 0 ? status : add_found(work, PROPOSALS, id);
+    return add_found(work, PROPOSALS, id);
 }
 
 static int check_proposal(struct clean_up *work, struct answer listed)
@@ -135,10 +134,7 @@ static int find_in_list(struct clean_up *work, const char *method, const char *f
     struct pager items =
         pager_open(cli_source(work->cli), cursor, method, PARAMS(param_flag(flag, true)));
     pager_foreach (item, &items) {
-        int status = check(work, item);
-        if (status != 0) {
-            return status;
-        }
+        TRY(check(work, item));
     }
     return items.code == CONCLAVE_OK ? 0 : work->cli->status;
 }
@@ -184,10 +180,7 @@ static int find_comments(struct clean_up *work)
 
 static int find_signer(struct clean_up *work)
 {
-    int status = session_load_key(work->cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(work->cli));
     work->signer = ask_brief(work, &work->cli->scope, "member.get", work->cli->author);
     return work->signer.json == NULL ? work->cli->status : 0;
 }
@@ -195,16 +188,12 @@ static int find_signer(struct clean_up *work)
 static int find(struct clean_up *work)
 {
     struct answer member = ask_brief(work, &work->cli->scope, "member.get", work->member);
-    int status = member.json == NULL            ? work->cli->status
-                 : answer_has(member, "powers") ? find_signer(work)
-                                                : 0;
-    if (status == 0) {
-        status = find_in_list(work, "proposal.list", "underway", "id", check_proposal);
-    }
-    if (status == 0) {
-        status = find_in_list(work, "task.list", "unfinished", "place", check_task);
-    }
-    return status == 0 ? find_comments(work) : status;
+    TRY(member.json == NULL            ? work->cli->status
+        : answer_has(member, "powers") ? find_signer(work)
+                                       : 0);
+    TRY(find_in_list(work, "proposal.list", "underway", "id", check_proposal));
+    TRY(find_in_list(work, "task.list", "unfinished", "place", check_task));
+    return find_comments(work);
 }
 
 /* --- Removing --- */
@@ -284,22 +273,18 @@ int member_clean_up(struct cli *cli)
                          "conclave member clean-up ID --since 2h --reason TEXT",
                          "--since is needed, and --reason or --check");
     }
-    int status = past_read_option(cli, "since", true, &work.since_ms);
-    if (status == 0) {
-        status = member_id_resolve(cli, &work.member);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(past_read_option(cli, "since", true, &work.since_ms));
+    TRY(member_id_resolve(cli, &work.member));
     work.found = answer_own(&cli->scope, json_pack("{s:[], s:[], s:[], s:[]}", steps[POLLS].name,
                                                    steps[PROPOSALS].name, steps[TASKS].name,
                                                    steps[COMMENTS].name));
-    status = work.found.json == NULL ? cli_no_memory(cli) : find(&work);
-    if (status == 0 && !checks) {
-        status = remove_found(&work);
+    if (work.found.json == NULL) {
+        return cli_no_memory(cli);
     }
-    if (status == 0) {
-        report(&work, checks);
+    TRY(find(&work));
+    if (!checks) {
+        TRY(remove_found(&work));
     }
-    return status;
+    report(&work, checks);
+    return 0;
 }

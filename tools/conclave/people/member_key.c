@@ -25,28 +25,27 @@ struct rotation {
 
 static int read_old(struct cli *cli, struct rotation *rotation)
 {
-    int status = session_read_key(cli, cli->key_path, &rotation->old_file);
-    if (status == 0 && rotation->old_file.locked) {
-        status = session_unlock_key(cli, cli->key_path, &rotation->old_file, &rotation->passphrase);
+    TRY(session_read_key(cli, cli->key_path, &rotation->old_file));
+    if (rotation->old_file.locked) {
+        TRY(session_unlock_key(cli, cli->key_path, &rotation->old_file, &rotation->passphrase));
     }
-    if (status == 0) {
-        memcpy(cli->author, rotation->old_file.member_id, sizeof cli->author);
-        cli->key = rotation->old_file.key;
-        cli->key_loaded = true;
-    }
-    return status;
+    memcpy(cli->author, rotation->old_file.member_id, sizeof cli->author);
+    cli->key = rotation->old_file.key;
+    cli->key_loaded = true;
+    return 0;
 }
 
 /* Opens the new key file, and first tries the old file's passphrase. */
 static int read_new(struct cli *cli, struct rotation *rotation)
 {
     struct key_file *file = &rotation->new_file;
-    int status = session_read_key(cli, rotation->new_path, file);
-    if (status == 0 && file->locked && rotation->passphrase.size > 0 &&
+    TRY(session_read_key(cli, rotation->new_path, file));
+    if (file->locked && rotation->passphrase.size > 0 &&
         key_file_unlock(file, passphrase_slice(&rotation->passphrase)) != CONCLAVE_OK) {
         file->locked = true; /* the new file has another passphrase */
     }
-    if (status == 0 && file->locked) {
+    int status = 0;
+    if (file->locked) {
         struct passphrase passphrase = {.size = 0};
         status = session_unlock_key(cli, rotation->new_path, file, &passphrase);
         passphrase_wipe(&passphrase);
@@ -60,13 +59,11 @@ static int read_new(struct cli *cli, struct rotation *rotation)
 
 static int read_keys(struct cli *cli, struct rotation *rotation)
 {
-    int status = read_old(cli, rotation);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_old(cli, rotation));
     const char *given = args_text(&cli->args, "new-key");
     rotation->replaces = given == NULL;
     rotation->new_path = given != NULL ? given : scope_format(&cli->scope, "%s.new", cli->key_path);
+    int status = 0;
     if (rotation->replaces && access(rotation->new_path, F_OK) != 0 && errno == ENOENT) {
         struct auth_key made;
         status = key_create(cli, rotation->new_path, cli->author, &made, &rotation->passphrase);
@@ -80,12 +77,9 @@ static int sign_proof(struct cli *cli, const struct rotation *rotation,
                       uint8_t proof[AUTH_SIGNATURE_BYTES])
 {
     uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES];
-    int status = session_connect(cli);
-    if (status == 0 && conclave_cluster_id(cli->client, cluster) != CONCLAVE_OK) {
-        status = cli_failure(cli, NULL);
-    }
-    if (status != 0) {
-        return status;
+    TRY(session_connect(cli));
+    if (conclave_cluster_id(cli->client, cluster) != CONCLAVE_OK) {
+        TRY(cli_failure(cli, NULL));
     }
     struct buffer text;
     const struct auth_key *key = &rotation->new_file.key;
@@ -93,6 +87,7 @@ static int sign_proof(struct cli *cli, const struct rotation *rotation,
     statement_rotation(&text, cluster, slice_of_text(cli->author),
                        rotation->old_file.key.public_key, key->public_key);
     ASSERT(text.status == CONCLAVE_OK || text.status == CONCLAVE_NO_MEMORY);
+    int status = 0;
     if (text.status == CONCLAVE_OK) {
         auth_sign(key, buffer_slice(&text), proof);
     } else {
@@ -130,16 +125,13 @@ static int finish(struct cli *cli, const struct rotation *rotation)
 static int submit_rotation(struct cli *cli, const struct rotation *rotation, struct answer *reply)
 {
     uint8_t proof[AUTH_SIGNATURE_BYTES];
-    int status = sign_proof(cli, rotation, proof);
-    if (status != 0) {
-        return status;
-    }
+    TRY(sign_proof(cli, rotation, proof));
     cli->expected = CONCLAVE_KEY_REVOKED;
     *reply = cli_submit(cli, "member.rotate-key",
                         PARAMS(param_bytes("key", slice_of(rotation->new_file.key.public_key,
                                                            AUTH_PUBLIC_KEY_BYTES)),
                                param_bytes("proof", slice_of(proof, sizeof proof))));
-    status = cli->status;
+    int status = cli->status;
     cli->expected = CONCLAVE_OK;
     if (status == 0 || conclave_last_failure(cli->client)->code != CONCLAVE_KEY_REVOKED) {
         return status;

@@ -458,10 +458,9 @@ static int submit(struct admission *admission)
                       "hint: %zu of %zu were admitted; the same command admits the others\n",
                       accepted, commands.count);
     }
-    if (status == 0) {
-        status = problems_report(admission->cli, &admission->problems, "the others were admitted");
-    }
-    return status != 0 ? status : report(admission, accepted);
+    TRY(status);
+    TRY(problems_report(admission->cli, &admission->problems, "the others were admitted"));
+    return report(admission, accepted);
 }
 
 /* Reads and checks the list. Adds errors in the list to admission->problems. Returns 0, or the exit
@@ -514,8 +513,8 @@ static int admit(struct admission *admission, const char *path, const char *keys
     if (args_given(&admission->cli->args, "check")) {
         return show_missing(admission);
     }
-    status = make_keys(admission, keys);
-    return status != 0 ? status : submit(admission);
+    TRY(make_keys(admission, keys));
+    return submit(admission);
 }
 
 int member_list_admit(struct cli *cli)

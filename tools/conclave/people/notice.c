@@ -24,17 +24,18 @@ static int run_list(struct cli *cli)
 {
     const char *member = NULL;
     bool is_unread = args_given(&cli->args, "unread");
-    int status = is_unread ? todo_own_id(cli, &member) : 0;
+    if (is_unread) {
+        TRY(todo_own_id(cli, &member));
+    }
     const struct listing listing = {.method = "notice.list",
                                     .cursor = "id",
                                     .schema = "notices",
                                     .nothing = is_unread ? "no unread notices" : "no notices",
                                     .columns = columns};
-    return status != 0 ? status
-                       : listing_show(cli, &listing,
-                                      PARAMS(param_text("unread", member),
-                                             param_if(args_given(&cli->args, "recent"),
-                                                      param_flag("recent", true))));
+    return listing_show(
+        cli, &listing,
+        PARAMS(param_text("unread", member),
+               param_if(args_given(&cli->args, "recent"), param_flag("recent", true))));
 }
 
 /* Prints the member's unread notices, and sets `last` to the number of the last one, or to 0.
@@ -66,13 +67,15 @@ static int run_acknowledge(struct cli *cli)
     if (number == NULL && cli->output.json) {
         return cli_usage(cli, "with --json, name the latest notice that you have read");
     }
-    int status = session_load_key(cli);
-    status = status == 0 && number == NULL ? print_unread(cli, &through) : status;
-    if (status != 0 || through == 0) {
-        if (status == 0 && !cli->output.quiet) {
+    TRY(session_load_key(cli));
+    if (number == NULL) {
+        TRY(print_unread(cli, &through));
+    }
+    if (through == 0) {
+        if (!cli->output.quiet) {
             output_print(&cli->output, OUTPUT_PLAIN, "no unread notices\n");
         }
-        return status;
+        return 0;
     }
     return cli_done(
         cli, cli_submit(cli, "notice.acknowledge", PARAMS(param_number("through", through))),

@@ -20,10 +20,7 @@ static int read_until(struct cli *cli, uint64_t *until_ms)
     if (!until_parse_duration(text, &for_ms) || for_ms == 0 || for_ms > LIMIT_LINK_MS) {
         return cli_usage(cli, "--for %s: write a duration of at most 366d, such as 30d", text);
     }
-    int status = session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
     struct answer hello = cli_ask(cli, "hello");
     *until_ms = answer_u64(hello, "time") + for_ms;
     return hello.json == NULL ? cli->status : 0;
@@ -35,12 +32,9 @@ static int run_open(struct cli *cli)
     struct auth_key key;
     uint64_t most = 0;
     uint64_t until_ms = 0;
-    int status = session_number(cli, "most", 1, LIMIT_LINK_ASKS, DEFAULT_MAX, &most);
-    status = status == 0 ? link_form_read(cli, &form) : status;
-    status = status == 0 ? read_until(cli, &until_ms) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_number(cli, "most", 1, LIMIT_LINK_ASKS, DEFAULT_MAX, &most));
+    TRY(link_form_read(cli, &form));
+    TRY(read_until(cli, &until_ms));
     const char *link = link_text(&cli->scope, &form, link_new(&cli->scope, &key));
     struct answer reply =
         cli_submit(cli, "link.open",
@@ -69,10 +63,7 @@ static int run_close(struct cli *cli)
     if (!decimal_parse_u64(text, &number) || number == 0 || number >= UINT32_MAX) {
         return cli_usage(cli, "%s is not the number of a link", text);
     }
-    int status = session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
     /* The newest link comes first, so this page begins with the wanted one. */
     struct answer list = cli_ask(cli, "link.list",
                                  PARAMS(param_text("after", scope_number(&cli->scope, number + 1)),

@@ -35,9 +35,7 @@ static int run_request(struct cli *cli)
     }
     status = status == 0 ? enrol_prove(cli, member, &key, &request) : status;
     auth_key_wipe(&key);
-    if (status != 0) {
-        return status;
-    }
+    TRY(status);
     const char *text = key_request_text(&cli->scope, &request);
     const char *letters = letters_check(&cli->scope, request.key);
     if (cli->output.json) {
@@ -60,10 +58,7 @@ static int run_request(struct cli *cli)
 /* Takes the request from the member's recovery that another officer has begun. */
 static int find_request(struct cli *cli, const char *member, struct key_request *request)
 {
-    int status = member_id_resolve_to_sign(cli, &member);
-    if (status != 0) {
-        return status;
-    }
+    TRY(member_id_resolve_to_sign(cli, &member));
     struct answer list = cli_ask(cli, "recovery.list", PARAMS(param_text("member", member)));
     if (list.json == NULL) {
         return cli->status;
@@ -91,9 +86,11 @@ static int read_request(struct cli *cli, struct key_request *request)
         return cli_usage(cli,
                          "call the member, and give the 16 letters that you hear as --letters");
     }
-    int status = is_member ? find_request(cli, text, request) : 0;
-    return status != 0 || letters_match(letters, request->key)
-               ? status
+    if (is_member) {
+        TRY(find_request(cli, text, request));
+    }
+    return letters_match(letters, request->key)
+               ? 0
                : cli_error(cli, CONCLAVE_BAD_VALUE,
                            "ask for the letters again. If they still differ, somebody else has "
                            "made this key",
@@ -103,10 +100,7 @@ static int read_request(struct cli *cli, struct key_request *request)
 static int run_confirm(struct cli *cli)
 {
     struct key_request request = {.name = ""};
-    int status = read_request(cli, &request);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_request(cli, &request));
     struct answer reply =
         cli_submit(cli, "member.recover",
                    PARAMS(param_text("id", request.member),
@@ -119,16 +113,13 @@ static int run_confirm(struct cli *cli)
 static int run_effect(struct cli *cli)
 {
     struct key_request request = {.name = ""};
-    int status = read_request(cli, &request);
-    if (status == 0) {
-        output_print(&cli->output, OUTPUT_PLAIN,
-                     "[{\"member.replace-keys\": {\"id\": \"%s\", \"key\": \"%s\", "
-                     "\"proof\": \"%s\"}}]\n",
-                     request.member,
-                     scope_hex(&cli->scope, slice_of(request.key, sizeof request.key)),
-                     scope_hex(&cli->scope, slice_of(request.proof, sizeof request.proof)));
-    }
-    return status;
+    TRY(read_request(cli, &request));
+    output_print(&cli->output, OUTPUT_PLAIN,
+                 "[{\"member.replace-keys\": {\"id\": \"%s\", \"key\": \"%s\", "
+                 "\"proof\": \"%s\"}}]\n",
+                 request.member, scope_hex(&cli->scope, slice_of(request.key, sizeof request.key)),
+                 scope_hex(&cli->scope, slice_of(request.proof, sizeof request.proof)));
+    return 0;
 }
 
 /* --- The owner --- */
@@ -139,8 +130,9 @@ static int load_code(struct cli *cli, struct auth_key *key, const char **member)
     const char *line = "";
     int status = enrol_read_secret(cli, "the recovery code", &line);
     const char *fault = status == 0 ? letters_read_code(line, secret) : NULL;
-    if (status != 0 || fault != NULL) {
-        return status != 0 ? status : cli_usage(cli, "this is not a recovery code: %s", fault);
+    TRY(status);
+    if (fault != NULL) {
+        return cli_usage(cli, "this is not a recovery code: %s", fault);
     }
     auth_key_derive(key, "code", slice_of(secret, sizeof secret));
     sodium_memzero(secret, sizeof secret);
