@@ -470,17 +470,9 @@ static int conclude(struct auditing *auditing)
 static int run(struct auditing *auditing)
 {
     struct codec_error error = {.text = "out of memory"};
-    int status = tlog_cluster(auditing->cli, auditing->cluster_id);
-    if (status == 0) {
-        status = choose_directory(auditing);
-    }
-    if (status == 0) {
-        status = tlog_nodes(auditing->cli, auditing->cluster_id, &auditing->signers,
-                            &auditing->founding);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(tlog_cluster(auditing->cli, auditing->cluster_id));
+    TRY(choose_directory(auditing));
+    TRY(tlog_nodes(auditing->cli, auditing->cluster_id, &auditing->signers, &auditing->founding));
     enum conclave_code code =
         tlog_newest(auditing->cli, &auditing->signers, &auditing->now, &error);
     if (code != CONCLAVE_OK) {

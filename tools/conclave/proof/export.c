@@ -26,45 +26,39 @@ static int write_head(struct export *export)
     if (cluster.json == NULL) {
         return export->cli->status;
     }
-    int status = export_line(
-        export, "export",
-        json_pack("{s:s, s:s, s:o}", "cluster", answer_text(cluster, "cluster"), "name",
-                  answer_text(cluster, "name"), "from", json_sprintf("%" PRIu64, export->from)));
-    return status == 0 ? export_flush(export) : status;
+    TRY(export_line(export, "export",
+                    json_pack("{s:s, s:s, s:o}", "cluster", answer_text(cluster, "cluster"), "name",
+                              answer_text(cluster, "name"), "from",
+                              json_sprintf("%" PRIu64, export->from))));
+    return export_flush(export);
 }
 
 static int write_checkpoint(struct export *export)
 {
     const struct output *output = &export->cli->output;
     bool asked = export->to != UINT64_MAX;
-    int status = export_until_covered(export);
-    if (status == 0 && !asked && !export->covered && !output->quiet && !output->json) {
+    TRY(export_until_covered(export));
+    if (!asked && !export->covered && !output->quiet && !output->json) {
         fprintf(output->error, "conclave: no checkpoint covered the last entries in time: "
                                "they have no signatures of the nodes\n");
     }
-    return status;
+    return 0;
 }
 
 static int write_all(struct export *export)
 {
-    int status = session_connect(export->cli);
-    if (status != 0 || export->msgpack) {
-        return status == 0 ? export_entries(export) : status;
+    TRY(session_connect(export->cli));
+    if (export->msgpack) {
+        return export_entries(export);
     }
-    status = write_head(export);
-    if (status == 0 && export->first == 1) {
-        status = write_checkpoint(export);
+    TRY(write_head(export));
+    if (export->first == 1) {
+        TRY(write_checkpoint(export));
     }
-    if (status == 0) {
-        status = export_entries(export);
-    }
-    if (status == 0) {
-        status = export_decisions(export);
-    }
-    if (status == 0) {
-        status = export_line(export, "end", export_counts(export));
-    }
-    return status == 0 ? export_flush(export) : status;
+    TRY(export_entries(export));
+    TRY(export_decisions(export));
+    TRY(export_line(export, "end", export_counts(export)));
+    return export_flush(export);
 }
 
 static void print_exported(const struct export *export, const char *path)
@@ -136,15 +130,10 @@ static int run_export(struct cli *cli)
         return cli_usage(cli, "--format %s: not json or msgpack", format);
     }
     bool msgpack = format != NULL && strcmp(format, "msgpack") == 0;
-    int status = session_number(cli, "from", 1, UINT64_MAX, 1, &from);
-    if (status == 0) {
-        status = session_number(cli, "to", 1, UINT64_MAX, UINT64_MAX, &to);
-    }
-    if (status == 0 && from > to) {
-        status = cli_usage(cli, "--from %" PRIu64 " comes after --to %" PRIu64, from, to);
-    }
-    if (status != 0) {
-        return status;
+    TRY(session_number(cli, "from", 1, UINT64_MAX, 1, &from));
+    TRY(session_number(cli, "to", 1, UINT64_MAX, UINT64_MAX, &to));
+    if (from > to) {
+        return cli_usage(cli, "--from %" PRIu64 " comes after --to %" PRIu64, from, to);
     }
     if (path == NULL && msgpack && cli->output.terminal) {
         return cli_usage(

@@ -209,21 +209,23 @@ static int by_prefix(const void *a, const void *b)
 int export_decisions(struct export *export)
 {
     ASSERT(export != NULL);
-    int status = export->all_polls ? 0 : find_unnamed_polls(export);
-    if (status != 0 || export->all_polls) {
-        return status != 0 ? status : write_decisions(export, NULL);
+    if (!export->all_polls) {
+        TRY(find_unnamed_polls(export));
+    }
+    if (export->all_polls) {
+        return write_decisions(export, NULL);
     }
     struct prefix *polls = (struct prefix *)export->polls.data;
     size_t count = export->polls.size / sizeof *polls;
     if (count > 0) {
         qsort(polls, count, sizeof *polls, by_prefix);
     }
-    for (size_t i = 0; status == 0 && i < count; i++) {
+    for (size_t i = 0; i < count; i++) {
         if (i == 0 || by_prefix(&polls[i - 1], &polls[i]) != 0) {
             struct prefix id = polls[i];
             id.text[strlen(id.text) - 1] = '\0';
-            status = write_decisions(export, id.text);
+            TRY(write_decisions(export, id.text));
         }
     }
-    return status;
+    return 0;
 }

@@ -133,17 +133,17 @@ static void pause_after(struct export *export, struct answer page,
 static int write_page(struct export *export, struct answer page,
                       const struct source_packed *entries)
 {
-    int status = 0;
-    for (uint32_t i = 0; status == 0 && i < entries->count && export->from <= export->to; i++) {
-        status = has_index(&entries->items[i], export->from)
-                     ? conclude_write(export, write_entry(export, &entries->items[i]))
-                     : cli_error(export->cli, CONCLAVE_INTERNAL, "",
-                                 "the node's answer lacks entry %" PRIu64, export->from);
+    for (uint32_t i = 0; i < entries->count && export->from <= export->to; i++) {
+        if (!has_index(&entries->items[i], export->from)) {
+            return cli_error(export->cli, CONCLAVE_INTERNAL, "",
+                             "the node's answer lacks entry %" PRIu64, export->from);
+        }
+        TRY(conclude_write(export, write_entry(export, &entries->items[i])));
     }
-    if (status == 0 && export->paced) {
+    if (export->paced) {
         pause_after(export, page, entries);
     }
-    return status == 0 ? export_flush(export) : status;
+    return export_flush(export);
 }
 
 int export_entries(struct export *export)
@@ -291,11 +291,11 @@ int export_until_covered(struct export *export)
     if (checkpoint.json == NULL) {
         return cli->status;
     }
-    int status = asked ? 0 : await_checkpoint(cli, &checkpoint, &in_time);
-    if (status != 0) {
-        return status;
+    if (!asked) {
+        TRY(await_checkpoint(cli, &checkpoint, &in_time));
     }
     uint64_t size = answer_u64(checkpoint, "final");
+    int status = 0;
     if (size > 0) {
         status = export_find_entry(cli, size - 1, &index);
     }

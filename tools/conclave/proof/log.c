@@ -295,33 +295,25 @@ static int run_log(struct cli *cli)
                     !(cli->output.json && is_filtered(&view));
     view.is_short = from_end && !cli->output.json && !args_given(args, "limit");
     uint64_t from;
-    int status = session_number(cli, "limit", 1, UINT64_MAX,
-                                from_end ? LISTING_SHORT_ITEMS : UINT64_MAX, &view.limit);
-    if (status == 0) {
-        status = session_number(cli, "from", 1, UINT64_MAX, 1, &from);
-    }
-    if (status == 0) {
-        status = log_range_find(cli, &view.range);
-    }
-    if (status == 0) {
-        status = member_id_resolve(cli, &view.author);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_number(cli, "limit", 1, UINT64_MAX, from_end ? LISTING_SHORT_ITEMS : UINT64_MAX,
+                       &view.limit));
+    TRY(session_number(cli, "from", 1, UINT64_MAX, 1, &from));
+    TRY(log_range_find(cli, &view.range));
+    TRY(member_id_resolve(cli, &view.author));
     json_stream_open(&view.stream, &cli->output, "log");
-    status = from_end ? show_last(&view)
-                      : show_forward(&view, from > view.range.first ? from : view.range.first);
+    int status = from_end ? show_last(&view)
+                          : show_forward(&view, from > view.range.first ? from : view.range.first);
     if (cli->output.json) {
         return finish_json(&view, status);
     }
-    if (status == 0 && view.shown == 0) {
+    TRY(status);
+    if (view.shown == 0) {
         output_print(&cli->output, OUTPUT_DIM, "no entries\n");
-    } else if (status == 0 && view.is_short && view.more) {
+    } else if (view.is_short && view.more) {
         listing_say_more(&cli->output,
                          "there are earlier entries: add --limit N, --since TIME or --from INDEX");
     }
-    return status;
+    return 0;
 }
 
 static const struct args_option log_options[] = {

@@ -95,27 +95,26 @@ int log_range_find(struct cli *cli, struct log_range *range)
 {
     ASSERT(cli != NULL && range != NULL);
     *range = (struct log_range){.until_ms = UINT64_MAX, .first = 1, .end = UINT64_MAX};
-    int status = past_read_option(cli, "since", true, &range->since_ms);
-    if (status == 0) {
-        status = past_read_option(cli, "until", false, &range->until_ms);
-    }
-    if (status != 0 || (range->since_ms == 0 && range->until_ms == UINT64_MAX)) {
-        return status;
+    TRY(past_read_option(cli, "since", true, &range->since_ms));
+    TRY(past_read_option(cli, "until", false, &range->until_ms));
+    if (range->since_ms == 0 && range->until_ms == UINT64_MAX) {
+        return 0;
     }
     if (range->since_ms > range->until_ms) {
         return cli_usage(cli, "--since %s is later than --until %s", args_text(&cli->args, "since"),
                          args_text(&cli->args, "until"));
     }
     struct answer cluster = cli_ask(cli, "cluster.get");
-    status = cluster.json == NULL ? cli->status : 0;
+    int status = cluster.json == NULL ? cli->status : 0;
     uint64_t archived = answer_u64(cluster, "archive_before");
     uint64_t last = answer_u64(cluster, "index");
     range->last = last;
     uint64_t offset_ms = 0;
-    if (status == 0 && range->since_ms > 0) {
-        status = bisect(cli, range->since_ms, last + 1, archived, &range->first);
+    TRY(status);
+    if (range->since_ms > 0) {
+        TRY(bisect(cli, range->since_ms, last + 1, archived, &range->first));
     }
-    if (status == 0 && range->until_ms != UINT64_MAX) {
+    if (range->until_ms != UINT64_MAX) {
         status = read_offset(cli, last, &offset_ms);
         range->end = range->first;
     }

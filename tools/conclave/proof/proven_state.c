@@ -45,16 +45,11 @@ int proven_state_open(struct proven_state *state, struct cli *cli)
     }
     int status = tlog_named_cluster(cli, state->cluster_id, &state->is_pinned);
     state->is_pinned = state->is_pinned || cli->context != NULL;
-    if (status == 0) {
-        status = tlog_cluster(cli, state->cluster_id);
-    }
-    if (status == 0) {
-        status = tlog_nodes(cli, state->cluster_id, &state->founders, NULL);
-    }
-    if (status == 0) {
-        distrust_first_chair(&state->founders);
-    }
-    return status;
+    TRY(status);
+    TRY(tlog_cluster(cli, state->cluster_id));
+    TRY(tlog_nodes(cli, state->cluster_id, &state->founders, NULL));
+    distrust_first_chair(&state->founders);
+    return 0;
 }
 
 void proven_state_close(struct proven_state *state)
@@ -283,10 +278,7 @@ int proven_state_challenge(struct proven_state *state)
     uint8_t nonce[CONCLAVE_NONCE_BYTES];
     struct conclave_bytes reply;
     struct buffer body;
-    int status = session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
     /* The nonce would not do, because the endpoint's `hello` can determine most of it. */
     randombytes_buf(random, sizeof random);
     buffer_init(&body, LIMIT_QUERY_BYTES);

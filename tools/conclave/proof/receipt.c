@@ -38,15 +38,11 @@ static int parse_place(struct cli *cli, struct body *params)
 {
     uint64_t index;
     uint64_t position;
-    int status = session_number(cli, "index", 1, UINT64_MAX, 0, &index);
-    if (status == 0) {
-        status = session_number(cli, "position", 0, UINT32_MAX, 0, &position);
-    }
-    if (status == 0) {
-        body_u64(params, "index", index);
-        body_u64(params, "position", position);
-    }
-    return status;
+    TRY(session_number(cli, "index", 1, UINT64_MAX, 0, &index));
+    TRY(session_number(cli, "position", 0, UINT32_MAX, 0, &position));
+    body_u64(params, "index", index);
+    body_u64(params, "position", position);
+    return 0;
 }
 
 static int parse_command(struct cli *cli, struct body *params)
@@ -120,10 +116,7 @@ static int write_receipt(struct cli *cli, const struct audit_receipt *proven,
 {
     const struct receipt_file file = {&cli->scope, proven, buffer_slice(text), cli->chair_key};
     struct receipts_result result = RECEIPTS_NO_RESULT;
-    int status = choose_path(cli, proven, &result.path);
-    if (status != 0) {
-        return status;
-    }
+    TRY(choose_path(cli, proven, &result.path));
     if (args_given(&cli->args, "out")) {
         receipt_file_put(&file, &result);
     } else {
@@ -171,17 +164,13 @@ static int get_one(struct cli *cli, const struct body *params)
     bool named;
     struct buffer text;
     struct codec_error error = {.text = ""};
-    int status = tlog_named_cluster(cli, named_id, &named);
-    if (status == 0) {
-        status = tlog_cluster(cli, cluster_id);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(tlog_named_cluster(cli, named_id, &named));
+    TRY(tlog_cluster(cli, cluster_id));
     buffer_init(&text, RECEIPT_BYTES_MAX);
     enum conclave_code code = receipts_ask(cli, params, cluster_id,
                                            clock_monotonic_ms(&clock_system) + cli->timeout_ms,
                                            &text, &error);
+    int status;
     if (code == CONCLAVE_OK) {
         status = deliver(cli, &text, cluster_id, named);
     } else if (code == CONCLAVE_NOT_PROVEN) {
@@ -240,10 +229,7 @@ static int get_pending(struct cli *cli)
 {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     struct pending_counts tally = {.kept = 0};
-    int status = tlog_cluster(cli, cluster_id);
-    if (status != 0) {
-        return status;
-    }
+    TRY(tlog_cluster(cli, cluster_id));
     tally.list = scope_json(&cli->scope, json_array());
     size_t count = receipts_catch_up(cli, cluster_id, cli->timeout_ms, report_pending, &tally);
     if (cli->output.json) {

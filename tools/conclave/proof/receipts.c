@@ -132,12 +132,9 @@ static enum conclave_code check_answer(const struct cli *cli, struct answer answ
     if (text->status != CONCLAVE_OK) {
         return text->status;
     }
-    enum conclave_code code =
-        audit_receipt_open_with(&proven, buffer_slice(text), cluster_id, cli->chair_key, error);
-    if (code == CONCLAVE_OK) {
-        audit_receipt_close(&proven);
-    }
-    return code;
+    TRY(audit_receipt_open_with(&proven, buffer_slice(text), cluster_id, cli->chair_key, error));
+    audit_receipt_close(&proven);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code receipts_ask(struct cli *cli, const struct body *params,
@@ -229,14 +226,9 @@ static enum conclave_code match(const struct cli *cli, const struct pending *pen
 {
     uint8_t digest[LEAF_DIGEST_BYTES];
     struct slice signature;
-    enum conclave_code code = leaf_bind(buffer_slice(&pending->command), digest, &signature);
-    if (code == CONCLAVE_OK) {
-        code = audit_receipt_open_with(proven, buffer_slice(text), pending->envelope.cluster.data,
-                                       cli->chair_key, error);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(leaf_bind(buffer_slice(&pending->command), digest, &signature));
+    TRY(audit_receipt_open_with(proven, buffer_slice(text), pending->envelope.cluster.data,
+                                cli->chair_key, error));
     if (!slice_equal(slice_of(digest, sizeof digest), proven->leaf.envelope) ||
         !slice_equal(signature, proven->leaf.signature)) {
         codec_error_set(error,
@@ -254,7 +246,7 @@ static enum conclave_code match(const struct cli *cli, const struct pending *pen
     proven->receipt.command = buffer_slice(&pending->command);
     receipt_write(&whole, &proven->receipt);
     audit_receipt_close(proven);
-    code = whole.status;
+    enum conclave_code code = whole.status;
     buffer_close(text);
     *text = whole;
     return code == CONCLAVE_OK

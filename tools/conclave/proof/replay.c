@@ -20,9 +20,9 @@ enum conclave_code replay_open(struct replay *replay, const char *directory)
     if (replay->slices == NULL || replay->commands == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    enum conclave_code code = kv_scratch_open(directory, &replay->limit, &replay->store);
+    TRY(kv_scratch_open(directory, &replay->limit, &replay->store));
     const struct audit_options options = {.store = replay->store, .proof_only = true};
-    return code == CONCLAVE_OK ? audit_open_with(&options, &replay->audit) : code;
+    return audit_open_with(&options, &replay->audit);
 }
 
 void replay_close(struct replay *replay)

@@ -30,11 +30,10 @@ static void print_reply(const struct output *output, struct answer reply)
 static int run_request(struct cli *cli)
 {
     struct body *params = body_new(&cli->scope);
-    int status = params == NULL ? cli_no_memory(cli)
-                                : session_parse_request(cli, args_word(&cli->args, 0), params);
-    if (status != 0) {
-        return status;
+    if (params == NULL) {
+        return cli_no_memory(cli);
     }
+    TRY(session_parse_request(cli, args_word(&cli->args, 0), params));
     struct answer answer = cli_ask(cli, "request", PARAMS(param_body(params)));
     if (answer.json == NULL) {
         return cli->status;
@@ -42,9 +41,9 @@ static int run_request(struct cli *cli)
     const char *state = answer_text(answer, "state");
     bool committed = strcmp(state, "committed") == 0;
     bool absent = strcmp(state, "absent") == 0;
-    status = committed ? 0
-                       : conclave_code_exit_status(absent ? CONCLAVE_NOT_FOUND
-                                                          : CONCLAVE_UNKNOWN_OUTCOME);
+    int status = committed ? 0
+                           : conclave_code_exit_status(absent ? CONCLAVE_NOT_FOUND
+                                                              : CONCLAVE_UNKNOWN_OUTCOME);
     if (cli->output.json) {
         (void)json_object_set_new(answer.json, "request", json_string(args_word(&cli->args, 0)));
         output_json(&cli->output, "request", json_incref(answer.json));

@@ -38,13 +38,8 @@ int tlog_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES])
     ASSERT(cli != NULL && id != NULL);
     uint8_t reported[AUTH_CLUSTER_ID_BYTES];
     bool named;
-    int status = tlog_named_cluster(cli, id, &named);
-    if (status == 0) {
-        status = session_connect(cli);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(tlog_named_cluster(cli, id, &named));
+    TRY(session_connect(cli));
     if (conclave_cluster_id(cli->client, reported) != CONCLAVE_OK) {
         return cli_failure(cli, NULL);
     }
@@ -184,10 +179,9 @@ enum conclave_code tlog_checkpoint_verify(struct tlog_checkpoint *checkpoint, st
     json_t *former = checkpoint->links;
     checkpoint->links = json_array_size(links) > 0 ? json_incref(links) : NULL;
     json_decref(former);
-    enum conclave_code code = follow_links(&signers, links, error);
-    return code == CONCLAVE_OK ? audit_checkpoint(buffer_slice(&checkpoint->note), &signers.nodes,
-                                                  &checkpoint->verdict, error)
-                               : code;
+    TRY(follow_links(&signers, links, error));
+    return audit_checkpoint(buffer_slice(&checkpoint->note), &signers.nodes, &checkpoint->verdict,
+                            error);
 }
 
 enum conclave_code tlog_newest(struct cli *cli, const struct audit_signers *genesis,

@@ -14,10 +14,7 @@ static int run_verify(struct cli *cli)
     if (path == NULL && cli->args.word_count == 0) {
         return cli_usage(cli, "name the receipts to verify, or an export with --export FILE");
     }
-    int status = tlog_named_cluster(cli, cluster_id, &given);
-    if (status != 0) {
-        return status;
-    }
+    TRY(tlog_named_cluster(cli, cluster_id, &given));
     const struct verify_wish wish = {.path = path, .cluster_id = given ? cluster_id : NULL};
     return path != NULL ? verify_export(cli, &wish)
                         : verify_receipts(cli, given ? cluster_id : NULL);

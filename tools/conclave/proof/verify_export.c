@@ -82,16 +82,13 @@ int verify_settle(struct verify *verify)
 
 int verify_out_of_memory(struct verify *verify)
 {
-    int status = verify_settle(verify);
-    return status != 0 ? status : cli_no_memory(verify->cli);
+    TRY(verify_settle(verify));
+    return cli_no_memory(verify->cli);
 }
 
 int verify_bad_line(struct verify *verify, const char *what)
 {
-    int status = verify_settle(verify);
-    if (status != 0) {
-        return status;
-    }
+    TRY(verify_settle(verify));
     verify->fault->of_form = true;
     return refuse(verify, CONCLAVE_NOT_PROVEN, 0, "%s:%" PRIu64 ": %s", verify->path, verify->line,
                   what);
@@ -99,9 +96,11 @@ int verify_bad_line(struct verify *verify, const char *what)
 
 int verify_conclude(struct verify *verify, enum conclave_code code)
 {
-    int status = code == CONCLAVE_OK ? 0 : verify_settle(verify);
-    if (code == CONCLAVE_OK || status != 0) {
-        return status;
+    if (code != CONCLAVE_OK) {
+        TRY(verify_settle(verify));
+    }
+    if (code == CONCLAVE_OK) {
+        return 0;
     }
     return code == CONCLAVE_NOT_PROVEN ? report_audit_fault(verify)
                                        : refuse(verify, code, 0, "%s:%" PRIu64 ": %s", verify->path,
@@ -117,9 +116,11 @@ int verify_compare(struct verify *verify, uint64_t index, const json_t *shown, j
     }
     bool differs = readable_differs(shown, derived, &difference);
     json_decref(derived);
-    int status = differs ? verify_settle(verify) : 0;
-    if (!differs || status != 0) {
-        return status;
+    if (differs) {
+        TRY(verify_settle(verify));
+    }
+    if (!differs) {
+        return 0;
     }
     const char *where;
     if (index > 0) {
@@ -198,10 +199,7 @@ static int read_line(struct verify *verify, const char *text, size_t size)
 static int end_lines(struct verify *verify, enum conclave_code code)
 {
     const char *cause = code == CONCLAVE_IO ? backup_source_failure(&verify->input.source) : "";
-    int status = verify_settle(verify);
-    if (status != 0) {
-        return status;
-    }
+    TRY(verify_settle(verify));
     switch (code) {
     case CONCLAVE_IO:
         return cli_error(verify->cli, verify->input.source.failure, "", "%s cannot be read: %s",
@@ -231,10 +229,7 @@ static int read_lines(struct verify *verify)
     progress_begin(&verify->progress);
     while (!verify_signatures_failed(verify->signatures) &&
            (code = verify_input_next(&verify->input, &line)) == CONCLAVE_OK) {
-        int status = read_line(verify, (const char *)line.data, line.size);
-        if (status != 0) {
-            return status;
-        }
+        TRY(read_line(verify, (const char *)line.data, line.size));
         progress_show(&verify->progress, verify->bytes, verify->command_count);
     }
     return end_lines(verify, code);
@@ -306,19 +301,13 @@ static int run_audit(struct verify *verify)
     if (audit_open_with(&options, &verify->audit) != CONCLAVE_OK) {
         return verify_out_of_memory(verify);
     }
-    int status = 0;
-    for (size_t i = wish->first_receipt; status == 0 && i < cli->args.word_count; i++) {
-        status = expect_receipt(verify, args_word(&cli->args, i), wish->cluster_id);
-    }
-    if (status != 0) {
-        return status;
+    for (size_t i = wish->first_receipt; i < cli->args.word_count; i++) {
+        TRY(expect_receipt(verify, args_word(&cli->args, i), wish->cluster_id));
     }
     audit_set_checker(verify->audit, verify_signatures_checker(verify->signatures));
-    status = read_lines(verify);
+    int status = read_lines(verify);
     audit_set_checker(verify->audit, (struct audit_checker){.defer = NULL});
-    if (status != 0) {
-        return status;
-    }
+    TRY(status);
     if (wish->taken_ms != NULL) {
         *wish->taken_ms = convert_u64(verify->head, "taken");
     }

@@ -110,15 +110,9 @@ static int check_checkpoint(struct verify *verify, const json_t *json, const cha
     struct audit_signers signers;
     uint64_t size = 0;
     audit_founders(verify->audit, &signers);
-    int status = each_link(verify, json, follow_link, &signers);
-    if (status == 0) {
-        status =
-            verify_conclude(verify, audit_signed(verify->audit, &signers,
-                                                 slice_of_text(convert_text(json, "note")), &size));
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(each_link(verify, json, follow_link, &signers));
+    TRY(verify_conclude(verify, audit_signed(verify->audit, &signers,
+                                             slice_of_text(convert_text(json, "note")), &size)));
     json_t *derived = json_pack("{s:o}", size_name, json_sprintf("%llu", (unsigned long long)size));
     if (derived != NULL && copy_members(derived, json, proven) != 0) {
         json_decref(derived);
@@ -134,11 +128,9 @@ static int read_checkpoint(struct verify *verify, const json_t *json)
     if (verify->checkpoint == NULL) {
         return verify_out_of_memory(verify);
     }
-    int status = each_link(verify, json, expect_link, NULL);
-    return status != 0 ? status
-                       : verify_conclude(
-                             verify, audit_expect_note(verify->audit,
-                                                       slice_of_text(convert_text(json, "note"))));
+    TRY(each_link(verify, json, expect_link, NULL));
+    return verify_conclude(
+        verify, audit_expect_note(verify->audit, slice_of_text(convert_text(json, "note"))));
 }
 
 /* Reads a later checkpoint that covers all entries, from a log that has grown while the backup was
@@ -163,13 +155,10 @@ static int check_proof(struct verify *verify, const json_t *json)
     if (convert_u64(json, "from") != summary.leaves) {
         return verify_bad_line(verify, "\"from\" is not the number of leaves in the entries");
     }
-    int status = each_link(verify, json, expect_link, NULL);
-    if (status == 0) {
-        status = verify_conclude(
-            verify,
-            audit_covered(verify->audit, slice_of_text(convert_text(json, "note")), &proof));
-    }
-    return status == 0 ? check_checkpoint(verify, json, "to", proven) : status;
+    TRY(each_link(verify, json, expect_link, NULL));
+    TRY(verify_conclude(
+        verify, audit_covered(verify->audit, slice_of_text(convert_text(json, "note")), &proof)));
+    return check_checkpoint(verify, json, "to", proven);
 }
 
 /* --- The end --- */
@@ -190,14 +179,12 @@ static int finish(struct verify *verify, const json_t *json)
     static const char *const proven[] = {"schema", "note", "links", NULL};
     struct audit_summary summary;
     audit_summary(verify->audit, &summary);
-    int status = check_end(verify, json, &summary);
-    if (status == 0) {
-        status = verify_conclude(verify, audit_finish(verify->audit));
+    TRY(check_end(verify, json, &summary));
+    TRY(verify_conclude(verify, audit_finish(verify->audit)));
+    if (verify->checkpoint != NULL) {
+        TRY(check_checkpoint(verify, verify->checkpoint, "size", proven));
     }
-    if (status == 0 && verify->checkpoint != NULL) {
-        status = check_checkpoint(verify, verify->checkpoint, "size", proven);
-    }
-    return status == 0 ? check_head(verify, &summary) : status;
+    return check_head(verify, &summary);
 }
 
 /* Verifies the last line of a backup. Compares it byte by byte. */

@@ -57,10 +57,7 @@ enum conclave_code verify_input_next(struct verify_input *input, struct slice *l
 {
     const uint8_t *newline;
     while ((newline = find_newline(input)) == NULL && !input->ended) {
-        enum conclave_code code = read_more(input);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(read_more(input));
     }
     size_t end = newline == NULL ? input->bytes.size : (size_t)(newline - input->bytes.data) + 1;
     *line = slice_of(input->bytes.data + input->start, end - input->start);

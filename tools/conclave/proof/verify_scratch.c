@@ -51,9 +51,8 @@ void verify_scratch_close(struct verify_scratch *scratch)
 
 enum conclave_code verify_scratch_failure(const struct verify_scratch *scratch)
 {
-    enum conclave_code code = paged_failure(scratch->heap);
-    return code != CONCLAVE_OK || scratch->store == NULL ? code
-                                                         : kv_scratch_failure(scratch->store);
+    TRY(paged_failure(scratch->heap));
+    return scratch->store == NULL ? CONCLAVE_OK : kv_scratch_failure(scratch->store);
 }
 
 int verify_scratch_error(const struct verify_scratch *scratch, struct cli *cli)

@@ -53,7 +53,7 @@ static int read_internal_commands(struct verify *verify, const json_t *internal_
     int status = 0;
     struct buffer bytes;
     buffer_init(&bytes, LIMIT_NOTICE_BYTES);
-    for (size_t i = 0; status == 0 && i < json_array_size(internal_commands); i++) {
+    for (size_t i = 0; i < json_array_size(internal_commands); i++) {
         buffer_clear(&bytes);
         if (!convert_base64_parse(convert_text(json_array_get(internal_commands, i), "notice"),
                                   &bytes) ||
@@ -142,16 +142,9 @@ int verify_entry(struct verify *verify, const json_t *json)
         return verify_bad_line(verify,
                                "\"closes\" and \"commands\" are not lists within their limits");
     }
-    int status = check_unsigned(verify, json, type);
-    if (status == 0) {
-        status = read_commands(verify, commands);
-    }
-    if (status == 0) {
-        status = read_internal_commands(verify, internal_commands);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(check_unsigned(verify, json, type));
+    TRY(read_commands(verify, commands));
+    TRY(read_internal_commands(verify, internal_commands));
     for (size_t i = 0; i < json_array_size(closes); i++) {
         verify->closes[i] = slice_of_text(convert_item_text(closes, i));
     }
@@ -166,8 +159,8 @@ int verify_entry(struct verify *verify, const json_t *json)
         .with_internal_commands = internal_commands != NULL,
         .internal_commands = verify->internal_commands,
         .internal_count = (uint32_t)json_array_size(internal_commands)};
-    status = replay_entry(verify, &entry);
-    return status == 0 ? compare_entry(verify, json, &entry) : status;
+    TRY(replay_entry(verify, &entry));
+    return compare_entry(verify, json, &entry);
 }
 
 /* Returns true if the line has the "log_time" that compare_entry expects. It is the only field that
@@ -193,15 +186,13 @@ int verify_usual_entry(struct verify *verify, struct slice text)
                                       .commands = verify->items,
                                       .command_count = line->command_count,
                                       .with_internal_commands = line->with_internal_commands};
-    int status = check_term(verify, line->term);
-    if (status == 0) {
-        status = replay_entry(verify, &entry);
-    }
-    if (status != 0 || has_right_log_time(verify, line)) {
-        return status;
+    TRY(check_term(verify, line->term));
+    TRY(replay_entry(verify, &entry));
+    if (has_right_log_time(verify, line)) {
+        return 0;
     }
     json_t *json = json_loadb((const char *)text.data, text.size, JSON_ALLOW_NUL, NULL);
-    status = json == NULL ? verify_out_of_memory(verify) : compare_entry(verify, json, &entry);
+    int status = json == NULL ? verify_out_of_memory(verify) : compare_entry(verify, json, &entry);
     json_decref(json);
     return status;
 }
@@ -410,6 +401,6 @@ int verify_decision(struct verify *verify, const json_t *json)
     read_pair(verdict, "veto", figures->veto);
     figures->approvals = convert_u64(verdict, "approvals");
     figures->objections = convert_u64(verdict, "objections");
-    int status = verify_conclude(verify, audit_decision(verify->audit, &published));
-    return status == 0 ? compare_decision(verify, json) : status;
+    TRY(verify_conclude(verify, audit_decision(verify->audit, &published)));
+    return compare_decision(verify, json);
 }

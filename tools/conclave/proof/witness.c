@@ -66,11 +66,8 @@ static int stop_at_fork(struct witnessing *witnessing, const struct tlog_proof *
                         const char *sentence)
 {
     const char *path = "";
-    int status = witness_state_keep_evidence(witnessing->cli, &witnessing->state, &witnessing->now,
-                                             proof, sentence, &path);
-    if (status != 0) {
-        return status;
-    }
+    TRY(witness_state_keep_evidence(witnessing->cli, &witnessing->state, &witnessing->now, proof,
+                                    sentence, &path));
     return cli_error(witnessing->cli, CONCLAVE_NOT_PROVEN,
                      "both checkpoints are signed by nodes of the cluster: publish the file",
                      "%s; the evidence is in %s", sentence, path);
@@ -80,12 +77,9 @@ static int stop_at_fork(struct witnessing *witnessing, const struct tlog_proof *
 static int cosign(struct witnessing *witnessing)
 {
     const char *path = "";
-    int status = witness_state_cosign(witnessing->cli, &witnessing->state, &witnessing->now, &path);
-    if (status == 0) {
-        witnessing->left--;
-        status = print_cosigned(witnessing, path);
-    }
-    return status;
+    TRY(witness_state_cosign(witnessing->cli, &witnessing->state, &witnessing->now, &path));
+    witnessing->left--;
+    return print_cosigned(witnessing, path);
 }
 
 /* Compares the new checkpoint with the last one. Returns 0, or the exit status of a reported
@@ -142,23 +136,23 @@ static int check_cluster(struct witnessing *witnessing, enum conclave_code *code
 static int look(struct witnessing *witnessing, enum conclave_code *code, struct codec_error *error)
 {
     struct cli *cli = witnessing->cli;
-    int status = check_cluster(witnessing, code);
-    if (status == 0 && *code == CONCLAVE_OK) {
+    TRY(check_cluster(witnessing, code));
+    if (*code == CONCLAVE_OK) {
         *code = tlog_newest(cli, &witnessing->state.signers, &witnessing->now, error);
         if (*code == CONCLAVE_OK) {
-            status = witnessing->state.has_last ? compare(witnessing, code) : cosign(witnessing);
+            TRY(witnessing->state.has_last ? compare(witnessing, code) : cosign(witnessing));
         } else if (*code == CONCLAVE_NOT_PROVEN) {
             return cli_error(cli, *code, "", "%s", error->text);
         } else if (*code == CONCLAVE_NOT_FINAL) {
             return 0; /* already reported */
         }
     }
-    if (status == 0 && *code != CONCLAVE_OK) {
+    if (*code != CONCLAVE_OK) {
         const struct conclave_failure *failure = conclave_last_failure(cli->client);
         codec_error_set(error, "%s",
                         failure->code == *code ? failure->message : conclave_code_text(*code));
     }
-    return status;
+    return 0;
 }
 
 /* Reports a temporary error once, until it is over. */
@@ -179,10 +173,7 @@ static int follow(struct witnessing *witnessing)
     for (;;) {
         enum conclave_code code = CONCLAVE_OK;
         struct codec_error error = {.text = ""};
-        int status = look(witnessing, &code, &error);
-        if (status != 0) {
-            return status;
-        }
+        TRY(look(witnessing, &code, &error));
         if (code != CONCLAVE_OK && (witnessing->once || !is_temporary(code))) {
             return cli_error(witnessing->cli, code, NULL, "%s", error.text);
         }

@@ -67,10 +67,7 @@ static int read_file(struct cli *cli, const char *path, struct buffer *bytes)
 static int lock(struct cli *cli, struct witness_state *state)
 {
     const char *path = "";
-    int status = join(cli, state, &path, "LOCK");
-    if (status != 0) {
-        return status;
-    }
+    TRY(join(cli, state, &path, "LOCK"));
     state->lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (state->lock < 0) {
         return cli_error(cli, CONCLAVE_IO, "", "%s cannot be opened: %s", path, strerror(errno));
@@ -166,13 +163,10 @@ static int fetch_genesis(struct cli *cli, struct witness_state *state, const cha
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     struct buffer command;
     struct buffer text;
-    int status = tlog_cluster(cli, cluster_id);
-    if (status != 0) {
-        return status;
-    }
+    TRY(tlog_cluster(cli, cluster_id));
     buffer_init(&command, GENESIS_BYTES_MAX);
     buffer_init(&text, 2u * GENESIS_BYTES_MAX);
-    status = tlog_nodes(cli, cluster_id, &state->signers, &command);
+    int status = tlog_nodes(cli, cluster_id, &state->signers, &command);
     if (status == 0) {
         char *base64 = convert_base64(buffer_slice(&command));
         buffer_append(&text, GENESIS_HEAD, sizeof GENESIS_HEAD - 1);
@@ -194,15 +188,10 @@ static int load_cluster(struct cli *cli, struct witness_state *state)
     uint8_t named_id[AUTH_CLUSTER_ID_BYTES];
     bool named = false;
     struct buffer text;
-    int status = join(cli, state, &path, "genesis");
-    if (status == 0) {
-        status = tlog_named_cluster(cli, named_id, &named);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(join(cli, state, &path, "genesis"));
+    TRY(tlog_named_cluster(cli, named_id, &named));
     buffer_init(&text, 2u * GENESIS_BYTES_MAX);
-    status = read_file(cli, path, &text);
+    int status = read_file(cli, path, &text);
     if (status == 0) {
         status = text.size > 0 ? parse_genesis(cli, state, path, &text)
                                : fetch_genesis(cli, state, path);
@@ -233,25 +222,18 @@ static int save_links(struct cli *cli, struct witness_state *state,
     if (checkpoint->links == NULL) {
         return 0;
     }
-    int status = join(cli, state, &path, "signers");
-    if (status == 0) {
-        status = make_directory(cli, path);
-    }
-    if (status == 0) {
-        status = signers_path(cli, state, checkpoint->verdict.checkpoint.size, &path);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(join(cli, state, &path, "signers"));
+    TRY(make_directory(cli, path));
+    TRY(signers_path(cli, state, checkpoint->verdict.checkpoint.size, &path));
     buffer_init(&text, LINKS_BYTES_MAX);
     for (size_t i = 0; i < json_array_size(checkpoint->links); i++) {
         const char *link = convert_item_text(checkpoint->links, i);
         buffer_append(&text, link, strlen(link));
         buffer_append(&text, "\n", 1);
     }
-    status = text.status == CONCLAVE_OK
-                 ? write_file(cli, path, buffer_slice(&text))
-                 : cli_error(cli, text.status, NULL, "%s", conclave_code_text(text.status));
+    int status = text.status == CONCLAVE_OK
+                     ? write_file(cli, path, buffer_slice(&text))
+                     : cli_error(cli, text.status, NULL, "%s", conclave_code_text(text.status));
     buffer_close(&text);
     return status;
 }
@@ -269,12 +251,9 @@ static int load_links(struct cli *cli, struct witness_state *state, struct slice
         !note_read_number(line, &size)) {
         return 0; /* not a checkpoint; the caller refuses it */
     }
-    int status = signers_path(cli, state, size, &path);
-    if (status != 0) {
-        return status;
-    }
+    TRY(signers_path(cli, state, size, &path));
     buffer_init(&text, LINKS_BYTES_MAX);
-    status = read_file(cli, path, &text);
+    int status = read_file(cli, path, &text);
     struct slice rest = buffer_slice(&text);
     while (status == 0 && note_next_line(&rest, &line)) {
         (void)json_array_append_new(links, json_stringn((const char *)line.data, line.size));
@@ -288,13 +267,10 @@ static int load_last(struct cli *cli, struct witness_state *state)
     const char *path = "";
     struct buffer text;
     struct codec_error error = {.text = "out of memory"};
-    int status = join(cli, state, &path, "checkpoint");
-    if (status != 0) {
-        return status;
-    }
+    TRY(join(cli, state, &path, "checkpoint"));
     buffer_init(&text, NOTE_BYTES_MAX);
     json_t *links = scope_json(&cli->scope, json_array());
-    status = read_file(cli, path, &text);
+    int status = read_file(cli, path, &text);
     if (status == 0 && text.size > 0) {
         status = load_links(cli, state, buffer_slice(&text), links);
     }
@@ -322,17 +298,11 @@ int witness_state_open(struct cli *cli, const char *directory, struct witness_st
     if (directory[0] == '\0' || strlen(directory) >= CLI_PATH_BYTES) {
         return cli_usage(cli, "the path of the directory is empty or too long");
     }
-    int status = make_directory(cli, state->directory);
-    if (status == 0) {
-        status = lock(cli, state);
-    }
-    if (status == 0) {
-        status = load_key(cli, state);
-    }
-    if (status == 0) {
-        status = load_cluster(cli, state);
-    }
-    return status != 0 ? status : load_last(cli, state);
+    TRY(make_directory(cli, state->directory));
+    TRY(lock(cli, state));
+    TRY(load_key(cli, state));
+    TRY(load_cluster(cli, state));
+    return load_last(cli, state);
 }
 
 void witness_state_close(struct witness_state *state)

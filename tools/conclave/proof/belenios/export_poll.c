@@ -135,12 +135,10 @@ static int open_file(struct poll_export *export, const char *directory)
         }
     }
     export->path = scope_format(&cli->scope, "%s/%s", directory, name);
-    int status = out_stream_open(cli, &export->out, export->path, 0666);
-    if (status == 0) {
-        belenios_archive_begin(&export->archive, export->out.file,
-                               answer_u64(export->poll, "opened_at") / 1000);
-    }
-    return status;
+    TRY(out_stream_open(cli, &export->out, export->path, 0666));
+    belenios_archive_begin(&export->archive, export->out.file,
+                           answer_u64(export->poll, "opened_at") / 1000);
+    return 0;
 }
 
 static int write_setup(struct poll_export *export)
@@ -224,9 +222,9 @@ static enum conclave_code write_step(struct poll_export *export, struct answer i
     }
     struct slice data = bytes_at(export, item, "data");
     enum secret_step_verdict verdict;
-    enum conclave_code code = secret_count_add_step(export->count, step, data, &verdict);
-    if (code != CONCLAVE_OK || verdict != SECRET_STEP_COUNTS) {
-        return code;
+    TRY(secret_count_add_step(export->count, step, data, &verdict));
+    if (verdict != SECRET_STEP_COUNTS) {
+        return CONCLAVE_OK;
     }
     if (step.kind == SECRET_STEP_PART) {
         belenios_archive_step(&export->archive, "PartialDecryption", step.seat,
