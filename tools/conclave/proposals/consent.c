@@ -114,10 +114,9 @@ int consent_obtain(struct cli *cli, const struct consent *consent)
         output.color = output.error_color;
         output.terminal = output.error_terminal;
     }
-    int status = consent->print(cli, &output, consent->subject);
-    if (status != 0 || agrees) {
-        return status != 0 || output_flush(&output) ? status
-                                                    : conclave_code_exit_status(CONCLAVE_IO);
+    TRY(consent->print(cli, &output, consent->subject));
+    if (agrees) {
+        return output_flush(&output) ? 0 : conclave_code_exit_status(CONCLAVE_IO);
     }
     return output.terminal && isatty(STDIN_FILENO) == 1 ? consent_confirm(cli, consent->question)
                                                         : refuse(cli, consent);
@@ -185,8 +184,8 @@ static struct answer first_question(struct answer poll)
 
 int consent_print_poll(struct cli *cli, struct answer poll)
 {
-    int status = consent_print(cli, "If this poll passes, its proposal", effects_of(poll));
-    return status == 0 ? consent_print_options(cli, first_question(poll)) : status;
+    TRY(consent_print(cli, "If this poll passes, its proposal", effects_of(poll)));
+    return consent_print_options(cli, first_question(poll));
 }
 
 bool consent_is_needed(struct answer poll)

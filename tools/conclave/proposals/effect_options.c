@@ -57,11 +57,10 @@ static int add_group_effect(struct cli *cli, const char *option, const char *tex
 
 static int add_group_effects(struct cli *cli, const char *option, struct answer effects)
 {
-    int status = 0;
-    for (size_t i = 0; status == 0 && i < args_count(&cli->args, option); i++) {
-        status = add_group_effect(cli, option, args_nth(&cli->args, option, i), effects);
+    for (size_t i = 0; i < args_count(&cli->args, option); i++) {
+        TRY(add_group_effect(cli, option, args_nth(&cli->args, option, i), effects));
     }
-    return status;
+    return 0;
 }
 
 /* Writes the effects of options, and then those of `file`, which may be empty. */
@@ -96,12 +95,13 @@ int effect_options_write(struct cli *cli, struct body *body)
     const char *member = args_text(&cli->args, "member");
     bool removes_all = args_given(&cli->args, "no-effects");
     struct answer effects = words_list(&cli->scope);
-    int status = effects.json == NULL ? cli_no_memory(cli) : 0;
-    status = status == 0 ? add_group_effects(cli, "remove", effects) : status;
-    status = status == 0 ? add_group_effects(cli, "add", effects) : status;
-    status = status == 0 && member != NULL ? member_id_resolve_to_sign(cli, &member) : status;
-    if (status != 0) {
-        return status;
+    if (effects.json == NULL) {
+        return cli_no_memory(cli);
+    }
+    TRY(add_group_effects(cli, "remove", effects));
+    TRY(add_group_effects(cli, "add", effects));
+    if (member != NULL) {
+        TRY(member_id_resolve_to_sign(cli, &member));
     }
     bool has_effects = path != NULL || answer_count(effects, "") > 0;
     if (removes_all && has_effects) {
@@ -114,7 +114,7 @@ int effect_options_write(struct cli *cli, struct body *body)
     struct rules_file file;
     rules_file_init(&file, path);
     file.form = &form_of_effects;
-    status = path == NULL ? 0 : rules_file_read(cli, &file);
+    int status = path == NULL ? 0 : rules_file_read(cli, &file);
     status = status == 0 ? write_effects(cli, effects, &file, body) : status;
     rules_file_close(&file);
     return status;

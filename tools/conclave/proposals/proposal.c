@@ -53,9 +53,8 @@ static int run_revise(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
     struct submission submission = {.id = id, .edited = wants_editor(cli) ? id : NULL};
-    int status =
-        session_number(cli, "main-revision", 1, LIMIT_REVISIONS, 0, &submission.main_revision);
-    return status != 0 ? status : submission_send(cli, &submission);
+    TRY(session_number(cli, "main-revision", 1, LIMIT_REVISIONS, 0, &submission.main_revision));
+    return submission_send(cli, &submission);
 }
 
 static const char *stage_cell(struct answer proposal, void *cli)
@@ -161,10 +160,7 @@ static void print_step(struct cli *cli, struct answer proposal)
 static int run_show(struct cli *cli)
 {
     uint64_t revision;
-    int status = session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision));
     struct answer answer =
         cli_ask(cli, "proposal.get",
                 PARAMS(param_text("id", args_word(&cli->args, 0)),
@@ -197,9 +193,8 @@ static int run_show(struct cli *cli)
                               ? "\nIts effects, which have run:"
                               : "\nIts effects, which have not run:",
                           answer_at(answer, "effects"));
-    status = is_undecided ? consent_print_plan(cli, answer_at(answer, "effects")) : 0;
-    if (status != 0) {
-        return status;
+    if (is_undecided) {
+        TRY(consent_print_plan(cli, answer_at(answer, "effects")));
     }
     output_print(output, OUTPUT_PLAIN, "\n");
     output_block(output, 2, answer_text(answer, "body"));

@@ -148,9 +148,7 @@ static int attach(struct cli *cli, const char *kind, const char *to, struct subm
     int status = session_load_key(cli);
     submission.main = args_word(&cli->args, 0);
     submission.is_new = true;
-    if (status != 0) {
-        return status;
-    }
+    TRY(status);
     struct answer proposal = ask_brief(cli, submission.main, false);
     struct answer taken = answer_borrow(&cli->scope, NULL);
     uint64_t newest = answer_u64(proposal, "revision");
@@ -195,10 +193,7 @@ int proposal_rival(struct cli *cli)
 int proposal_nominate(struct cli *cli)
 {
     const char *member = args_word(&cli->args, 1);
-    int status = session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
     if (cli_ask(cli, "member.get", PARAMS(param_text("id", member)), .is_fresh = true).json ==
         NULL) {
         return cli->status;

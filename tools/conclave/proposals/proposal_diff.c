@@ -240,28 +240,26 @@ static int compare_with_main(struct cli *cli, struct answer proposal, struct pro
         return cli->status;
     }
     diff->from.number = answer_u64(proposal, "attachment.revision");
-    int status = compare(cli, other, proposal, diff);
-    if (status == 0) {
-        diff->to.about = diff->from.about;                 /* the title and the category stay */
-        (void)json_array_remove(diff->to.effects.json, 0); /* this effect only attaches it */
-        if (answer_has(proposal, "attachment.keeps_effects")) {
-            diff->to.effects = diff->from.effects;
-        }
+    TRY(compare(cli, other, proposal, diff));
+    diff->to.about = diff->from.about;                 /* the title and the category stay */
+    (void)json_array_remove(diff->to.effects.json, 0); /* this effect only attaches it */
+    if (answer_has(proposal, "attachment.keeps_effects")) {
+        diff->to.effects = diff->from.effects;
     }
-    return status;
+    return 0;
 }
 
 static int compare_revisions(struct cli *cli, struct answer proposal, const char *from,
                              const char *to, struct proposal_diff *diff)
 {
     diff->from.number = diff->to.number - 1;
-    int status = read_number(cli, proposal, from, &diff->from.number);
-    status = status == 0 ? read_number(cli, proposal, to, &diff->to.number) : status;
-    if (status == 0 && diff->from.number == 0) {
+    TRY(read_number(cli, proposal, from, &diff->from.number));
+    TRY(read_number(cli, proposal, to, &diff->to.number));
+    if (diff->from.number == 0) {
         return cli_error(cli, CONCLAVE_NOT_FOUND, "", "%s has not been revised yet",
                          answer_text(proposal, "id"));
     }
-    return status == 0 ? compare(cli, proposal, proposal, diff) : status;
+    return compare(cli, proposal, proposal, diff);
 }
 
 int proposal_diff_make(struct cli *cli, const char *id, const char *from, const char *to,
@@ -275,12 +273,10 @@ int proposal_diff_make(struct cli *cli, const char *id, const char *from, const 
     }
     bool is_attached = answer_is(proposal, "attachment.kind", "amendment") ||
                        answer_is(proposal, "attachment.kind", "option");
-    int status = from == NULL && is_attached ? compare_with_main(cli, proposal, diff)
-                                             : compare_revisions(cli, proposal, from, to, diff);
-    if (status == 0) {
-        compare_effects(diff);
-    }
-    return status;
+    TRY(from == NULL && is_attached ? compare_with_main(cli, proposal, diff)
+                                    : compare_revisions(cli, proposal, from, to, diff));
+    compare_effects(diff);
+    return 0;
 }
 
 /* --- Output --- */
@@ -370,10 +366,8 @@ static void print(struct cli *cli, const struct proposal_diff *diff)
 int proposal_diff(struct cli *cli)
 {
     struct proposal_diff diff;
-    int status = proposal_diff_make(cli, args_word(&cli->args, 0), args_word(&cli->args, 1),
-                                    args_word(&cli->args, 2), &diff);
-    if (status == 0) {
-        print(cli, &diff);
-    }
-    return status;
+    TRY(proposal_diff_make(cli, args_word(&cli->args, 0), args_word(&cli->args, 1),
+                           args_word(&cli->args, 2), &diff));
+    print(cli, &diff);
+    return 0;
 }

@@ -230,12 +230,12 @@ static void add_draft(struct drafts *drafts, const struct proposal_about *about,
 static int read_text(struct drafts *drafts, const char *path, struct buffer *contents)
 {
     struct saved_text_problem problem;
-    int status = session_read_file(drafts->cli, path, FILE_BYTES_MAX, contents);
-    if (status == 0 && !saved_text_decode(contents, &problem)) {
+    TRY(session_read_file(drafts->cli, path, FILE_BYTES_MAX, contents));
+    if (!saved_text_decode(contents, &problem)) {
         problems_add(&drafts->problems, (unsigned)problem.line, "%s", problem.text);
         buffer_clear(contents);
     }
-    return status;
+    return 0;
 }
 
 static int read_markdown(struct drafts *drafts, const char *path)

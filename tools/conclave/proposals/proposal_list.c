@@ -245,9 +245,7 @@ static int submit(struct submission *submission)
                       "hint: %zu of %zu were submitted; the same command submits the others\n",
                       accepted, commands.count);
     }
-    if (status != 0) {
-        return status;
-    }
+    TRY(status);
     find_missing(submission); /* leaves out drafts that others have submitted meanwhile */
     return report(submission, false);
 }
@@ -268,25 +266,14 @@ static int check_replaces(struct submission *submission)
 static int run(struct submission *submission, const char *path)
 {
     struct cli *cli = submission->drafts.cli;
-    int status = proposal_drafts_read(&submission->drafts, path, args_text(&cli->args, "metadata"));
-    if (status == 0) {
-        status = problems_report(cli, &submission->drafts.problems, "nothing was submitted");
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(proposal_drafts_read(&submission->drafts, path, args_text(&cli->args, "metadata")));
+    TRY(problems_report(cli, &submission->drafts.problems, "nothing was submitted"));
     if (!sort_drafts(submission)) {
         return cli_no_memory(cli);
     }
-    status = find_proposals(submission);
-    if (status != 0) {
-        return status;
-    }
+    TRY(find_proposals(submission));
     find_missing(submission);
-    status = check_replaces(submission);
-    if (status != 0) {
-        return status;
-    }
+    TRY(check_replaces(submission));
     return args_given(&cli->args, "check") ? report(submission, true) : submit(submission);
 }
 

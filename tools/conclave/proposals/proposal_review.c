@@ -62,11 +62,8 @@ static const char *bound_review_line(struct cli *cli, const char *id, bool appro
 static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *revision,
                    bool *is_bound)
 {
-    int status = session_load_key(cli);
-    status = status == 0 ? session_connect(cli) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
+    TRY(session_connect(cli));
     struct answer proposal = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)),
                                      .is_fresh = true, .is_quiet = true);
     if (proposal.json == NULL) {
@@ -92,11 +89,8 @@ static int review(struct cli *cli, bool approves)
     const char *id = args_word(&cli->args, 0);
     uint64_t revision;
     bool is_bound = false;
-    int status = session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision);
-    status = status == 0 ? confirm(cli, id, approves, &revision, &is_bound) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision));
+    TRY(confirm(cli, id, approves, &revision, &is_bound));
     struct answer reply = cli_submit(
         cli, "proposal.review",
         PARAMS(param_text("id", id), param_text("verdict", approves ? "approve" : "object"),

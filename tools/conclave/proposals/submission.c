@@ -33,8 +33,8 @@ static int read_body(struct cli *cli, struct buffer *text, bool *given)
     if (body != NULL) {
         buffer_append(text, body, strlen(body));
     } else if (file != NULL) {
-        int status = session_read_file(cli, file, LIMIT_PROPOSAL_BODY_BYTES, text);
-        return status != 0 || is_plain_text(text) ? status : session_decode_text(cli, file, text);
+        TRY(session_read_file(cli, file, LIMIT_PROPOSAL_BODY_BYTES, text));
+        return is_plain_text(text) ? 0 : session_decode_text(cli, file, text);
     }
     return 0;
 }
@@ -77,10 +77,7 @@ static int edit_body(struct cli *cli, const char *id, bool is_new, struct buffer
 static int confirm(struct cli *cli, const struct submission *submission, const struct body *body)
 {
     const char *id = submission->is_new ? submission->main : submission->id;
-    int status = session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
     struct source *source = cli_source(cli);
     struct answer file = effect_preview_file(source);
     if (file.json == NULL) {
@@ -120,9 +117,9 @@ static int write_fields(struct cli *cli, const struct submission *submission, co
     body_text(body, "member", submission->member);
     body_text(body, "body", text);
     proposal_replaces_write(replaces, body);
-    int status = effect_options_write(cli, body);
-    return status != 0 || body->count > 0
-               ? status
+    TRY(effect_options_write(cli, body));
+    return body->count > 0
+               ? 0
                : cli_usage(
                      cli,
                      "nothing to revise: give --title, --category, --body, --file or --replaces");

@@ -38,10 +38,7 @@ static int write_due(struct cli *cli, bool may_remove, struct body *body, uint64
             ", or a duration such as 'in 2 weeks'",
             text);
     }
-    int status = own_clock_check_zone(cli, &until);
-    if (status != 0) {
-        return status;
-    }
+    TRY(own_clock_check_zone(cli, &until));
     *due_ms = until.kind == UNTIL_DURATION ? now_ms + until.ms : until.ms;
     body_u64(body, "due", *due_ms);
     return 0;
@@ -144,21 +141,17 @@ static int run_list(struct cli *cli)
 {
     const char *on = args_text(&cli->args, "on");
     const char *owner = args_text(&cli->args, "owner");
-    int status = 0;
     if (args_given(&cli->args, "mine")) {
         if (owner != NULL) {
             return cli_usage(cli, "use either --mine or --owner, not both");
         }
-        status = session_load_key(cli);
+        TRY(session_load_key(cli));
         owner = cli->author;
     } else {
-        status = member_id_resolve(cli, &owner);
+        TRY(member_id_resolve(cli, &owner));
     }
-    if (status == 0 && on != NULL) {
-        status = discussion_complete(cli, &on);
-    }
-    if (status != 0) {
-        return status;
+    if (on != NULL) {
+        TRY(discussion_complete(cli, &on));
     }
     bool all = args_given(&cli->args, "all");
     bool since = args_given(&cli->args, "since");
@@ -229,10 +222,7 @@ static void print_history(const struct output *output, struct answer task)
 static int run_show(struct cli *cli)
 {
     uint64_t number;
-    int status = parse_number(cli, &number);
-    if (status != 0) {
-        return status;
-    }
+    TRY(parse_number(cli, &number));
     struct answer task = cli_ask(cli, "task.get", PARAMS(param_number("task", number)));
     if (task.json == NULL || add_history(cli, task) != 0 || cli_printed(cli, "task", task)) {
         return cli->status;
