@@ -134,12 +134,9 @@ static int run_insight(struct cli *cli)
     uint64_t since_ms;
     const char *members[INSIGHT_MEMBERS_MAX];
     size_t count = 0;
-    int status = parse_since(cli, &since_ms);
-    for (size_t i = 1; i <= INSIGHT_MEMBERS_MAX && status == 0; i++) {
-        status = member_id_word(cli, i);
-    }
-    if (status != 0) {
-        return status;
+    TRY(parse_since(cli, &since_ms));
+    for (size_t i = 1; i <= INSIGHT_MEMBERS_MAX; i++) {
+        TRY(member_id_word(cli, i));
     }
     for (; count < INSIGHT_MEMBERS_MAX && args_word(&cli->args, count + 1) != NULL; count++) {
         members[count] = args_word(&cli->args, count + 1);

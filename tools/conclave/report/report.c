@@ -129,32 +129,27 @@ static int choose_period(struct cli *cli, const char *zone, struct report_period
     uint64_t now_ms = own_clock_cluster_ms(cli);
     uint64_t since_ms = 0;
     now_ms = now_ms > last_ms ? now_ms : last_ms;
-    int status = past_read_option_at(cli, "since", now_ms, true, &since_ms);
-    if (status == 0) {
-        status = past_read_option_at(cli, "until", now_ms, false, &last_ms);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(past_read_option_at(cli, "since", now_ms, true, &since_ms));
+    TRY(past_read_option_at(cli, "until", now_ms, false, &last_ms));
     if (since == NULL) {
-        status = parse_period(cli, zone, last_ms + 1, period);
+        TRY(parse_period(cli, zone, last_ms + 1, period));
     } else if (args_given(&cli->args, "period")) {
         return cli_usage(cli, "--period and --since exclude each other");
     } else {
         *period = (struct report_period){"", since_ms, last_ms + 1, zone};
     }
-    if (status == 0 && period->since_ms > now_ms) {
+    if (period->since_ms > now_ms) {
         return cli_usage(cli, "the period has not begun: it begins at %s",
                          until_both_time(&cli->scope, period->since_ms));
     }
-    if (status == 0 && period->since_ms >= period->until_ms) {
+    if (period->since_ms >= period->until_ms) {
         return args_given(&cli->args, "until")
                    ? cli_usage(cli, "--since %s is later than --until %s", since,
                                args_text(&cli->args, "until"))
                    : cli_error(cli, CONCLAVE_NOT_FOUND, "",
                                "the cluster's log has nothing since %s", since);
     }
-    return status;
+    return 0;
 }
 
 /* --- The report --- */
@@ -252,19 +247,14 @@ static int run_report(struct cli *cli)
     if (url != NULL && !prometheus_open(&server, &cli->scope, url)) {
         return cli_usage(cli, "--prometheus: %s", server.problem);
     }
-    int status = choose_form(cli, &form);
-    if (status == 0) {
-        status = choose_zone(cli, form, own, &zone);
-    }
-    if (status == 0) {
-        status = choose_period(cli, zone, &period);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(choose_form(cli, &form));
+    TRY(choose_zone(cli, form, own, &zone));
+    TRY(choose_period(cli, zone, &period));
     struct answer report = make_report(cli, &period);
-    status = report.json == NULL ? 0 : put_report(cli, form, report);
-    return status != 0 ? status : cli->status;
+    if (report.json != NULL) {
+        TRY(put_report(cli, form, report));
+    }
+    return cli->status;
 }
 
 static const struct args_option report_options[] = {
