@@ -174,8 +174,8 @@ int passphrase_get(struct cli *cli, const char *path, struct passphrase *passphr
 {
     ASSERT(cli != NULL && path != NULL && passphrase != NULL);
     int fd;
-    int status = parse_descriptor(cli, &fd);
-    return status != 0 ? status : get(cli, fd, "Passphrase of ", path, passphrase);
+    TRY(parse_descriptor(cli, &fd));
+    return get(cli, fd, "Passphrase of ", path, passphrase);
 }
 
 int passphrase_choose(struct cli *cli, const char *path, struct passphrase *passphrase)
