@@ -93,8 +93,8 @@ static int copy_ca(struct cli *cli, const char *from, const char *to)
     if (text == NULL) {
         return cli_no_memory(cli);
     }
-    int status = session_read_file(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text);
-    return status == 0 ? write_file(cli, to, buffer_slice(text)) : status;
+    TRY(session_read_file(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text));
+    return write_file(cli, to, buffer_slice(text));
 }
 
 int home_point(struct cli *cli, const char *directory, const struct home_target *target)
@@ -108,12 +108,9 @@ int home_point(struct cli *cli, const char *directory, const struct home_target 
     const char *cluster =
         scope_format(&cli->scope, "%s\n",
                      scope_hex(&cli->scope, slice_of(target->cluster, AUTH_CLUSTER_ID_BYTES)));
-    int status = copy_ca(cli, target->ca, path_of(cli, directory, "ca.pem"));
-    if (status == 0) {
-        status = write_file(cli, path_of(cli, directory, "endpoints"), slice_of_text(lines.text));
-    }
-    return status == 0 ? write_file(cli, path_of(cli, directory, "cluster"), slice_of_text(cluster))
-                       : status;
+    TRY(copy_ca(cli, target->ca, path_of(cli, directory, "ca.pem")));
+    TRY(write_file(cli, path_of(cli, directory, "endpoints"), slice_of_text(lines.text)));
+    return write_file(cli, path_of(cli, directory, "cluster"), slice_of_text(cluster));
 }
 
 /* --- Opening --- */

@@ -61,9 +61,11 @@ static int run_add(struct cli *cli)
 {
     uint8_t key[AUTH_PUBLIC_KEY_BYTES];
     const char *text = args_text(&cli->args, "public-key");
-    int status = text == NULL ? cli_usage(cli, "--public-key is needed")
-                              : key_read_public(cli, text, key);
-    return status == 0 ? add(cli, args_word(&cli->args, 0), key) : status;
+    if (text == NULL) {
+        return cli_usage(cli, "--public-key is needed");
+    }
+    TRY(key_read_public(cli, text, key));
+    return add(cli, args_word(&cli->args, 0), key);
 }
 
 static int run_new(struct cli *cli)
@@ -77,20 +79,24 @@ static int run_new(struct cli *cli)
         return cli_error(cli, CONCLAVE_USAGE, "use a separate directory for each trustee",
                          "a trustee has already run in %s", directory);
     }
-    int status = endpoint_kind_require_nodes(cli, HOME_NEEDS_NODES);
-    status = status == 0 && adds ? session_load_key(cli) : status;
-    status = status == 0 ? tlog_cluster(cli, cluster) : status;
-    status = status == 0 ? home_make(cli, directory, id, key) : status;
-    status = status == 0 ? point(cli, directory, cluster) : status;
-    status = status == 0 && adds ? add(cli, id, key) : status;
-    if (status == 0 && !adds && cli->output.json) {
+    TRY(endpoint_kind_require_nodes(cli, HOME_NEEDS_NODES));
+    if (adds) {
+        TRY(session_load_key(cli));
+    }
+    TRY(tlog_cluster(cli, cluster));
+    TRY(home_make(cli, directory, id, key));
+    TRY(point(cli, directory, cluster));
+    if (adds) {
+        TRY(add(cli, id, key));
+    }
+    if (!adds && cli->output.json) {
         output_json(&cli->output, "trustee",
                     json_pack("{s:s, s:s, s:s}", "id", id, "cluster",
                               scope_hex(&cli->scope, slice_of(cluster, sizeof cluster)), "key",
                               key_public_text(&cli->scope, key)));
     }
-    if (status != 0 || cli->output.json || cli->output.quiet) {
-        return status;
+    if (cli->output.json || cli->output.quiet) {
+        return 0;
     }
     if (!adds) {
         output_print(&cli->output, OUTPUT_PLAIN,
