@@ -107,10 +107,7 @@ static void print_answers(const struct output *output, struct answer ballot, str
 
 static int run_show(struct cli *cli)
 {
-    int status = member_id_word(cli, 1);
-    if (status != 0) {
-        return status;
-    }
+    TRY(member_id_word(cli, 1));
     struct answer ballot = cli_ask(cli, "ballot.get",
                                    PARAMS(param_text("poll", args_word(&cli->args, 0)),
                                           param_text("member", args_word(&cli->args, 1))));

@@ -41,10 +41,7 @@ int closing_confirm(struct cli *cli, const char *id)
         isatty(STDIN_FILENO) != 1) {
         return 0;
     }
-    int status = session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
     struct answer poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", id)));
     if (poll.json == NULL) {
         return cli->status;

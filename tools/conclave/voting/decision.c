@@ -95,10 +95,10 @@ static int run_list(struct cli *cli)
                                     .is_short = poll == NULL || args_given(&cli->args, "since"),
                                     .is_recent = !in_force,
                                     .rank = rank_of};
-    int status = listing_show(
+    TRY(listing_show(
         cli, &listing,
-        PARAMS(param_text("poll", poll), param_if(in_force, param_flag("in_force", true))));
-    return status == 0 && adds_unvoted ? list_unvoted(cli) : status;
+        PARAMS(param_text("poll", poll), param_if(in_force, param_flag("in_force", true)))));
+    return adds_unvoted ? list_unvoted(cli) : 0;
 }
 
 static void print_roll_changes(const struct output *output, struct answer decision)
@@ -256,9 +256,8 @@ static int run_show(struct cli *cli)
     if (format != NULL) {
         return decision_document_show(cli, decision);
     }
-    int status = cli->output.json ? add_force(cli, decision) : 0;
-    if (status != 0) {
-        return status;
+    if (cli->output.json) {
+        TRY(add_force(cli, decision));
     }
     (void)task_add_to_decision(cli, decision);
     return cli_printed(cli, "decision", decision) ? 0 : print_decision(cli, decision);

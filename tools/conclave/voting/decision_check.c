@@ -112,10 +112,7 @@ static int advance(struct check *check)
 static int judge(struct check *check)
 {
     struct cli *cli = check->cli;
-    int status = advance(check);
-    if (status != 0) {
-        return status;
-    }
+    TRY(advance(check));
     scope_clear(&check->round);
     struct source source = proven_state_source(&check->state, &check->round);
     enum conclave_code code = force_find(&source, &check->wish, &check->force);
@@ -171,17 +168,16 @@ static void await_change(struct check *check)
 
 static int find_verdict(struct check *check)
 {
-    int status = judge(check);
-    while (status == 0 && check->force.state == FORCE_OPEN && time_left_ms(check) > 0) {
+    TRY(judge(check));
+    while (check->force.state == FORCE_OPEN && time_left_ms(check) > 0) {
         await_change(check);
-        status = judge(check);
+        TRY(judge(check));
     }
-    if (status == 0 && check->force.state == FORCE_IN_FORCE &&
-        args_given(&check->cli->args, "fresh")) {
-        status = proven_state_challenge(&check->state);
-        status = status == 0 ? judge(check) : status;
+    if (check->force.state == FORCE_IN_FORCE && args_given(&check->cli->args, "fresh")) {
+        TRY(proven_state_challenge(&check->state));
+        TRY(judge(check));
     }
-    return status == 0 ? proven_state_remember(&check->state) : status;
+    return proven_state_remember(&check->state);
 }
 
 /* --- Output --- */
@@ -247,11 +243,8 @@ static int print_verdict(struct check *check)
 int decision_check_run(struct cli *cli)
 {
     struct check check = {.cli = cli, .round.parent = &cli->scope};
-    int status = read_arguments(&check);
-    if (status != 0) {
-        return status;
-    }
-    status = proven_state_open(&check.state, cli);
+    TRY(read_arguments(&check));
+    int status = proven_state_open(&check.state, cli);
     if (status == 0) {
         status = find_verdict(&check);
     }

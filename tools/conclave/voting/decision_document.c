@@ -377,10 +377,7 @@ enum conclave_code decision_document_write(const struct decision_document *recor
 {
     ASSERT(record->decision.json != NULL && markdown != NULL);
     struct answer tally = answer_at(record->decision, "tally");
-    enum conclave_code code = write_front_matter(record, markdown);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(write_front_matter(record, markdown));
     cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
     block_heading(document, 1, answer_text(tally, "title"));
     add_context(document, record);

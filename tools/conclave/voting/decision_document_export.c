@@ -88,12 +88,9 @@ static int make_document(struct documents *documents, struct answer decision)
 {
     struct cli *cli = documents->cli;
     const char *proposal = answer_text(decision, "tally.proposal");
-    int status = load_ballots(documents, answer_text(decision, "poll"));
-    if (status == 0 && !answer_has(decision, "roll_groups")) {
-        status = add_roll_groups(documents, decision);
-    }
-    if (status != 0) {
-        return status;
+    TRY(load_ballots(documents, answer_text(decision, "poll")));
+    if (!answer_has(decision, "roll_groups")) {
+        TRY(add_roll_groups(documents, decision));
     }
     struct decision_document record = {
         .decision = decision, .ballots = answer_borrow(decision.scope, documents->ballots.json)};
@@ -224,9 +221,7 @@ static int export_all(struct documents *documents)
         status = status == 0 ? keep_document(documents, &scope, answer_text(decision, "id"))
                              : status;
         scope_clear(&scope);
-        if (status != 0) {
-            return status;
-        }
+        TRY(status);
     }
     return decisions.code == CONCLAVE_OK ? 0 : cli->status;
 }

@@ -174,11 +174,10 @@ static int set(struct cli *cli, const char *to, const char *poll, const char *ca
     struct scope *scope = &cli->scope;
     const char *until = args_text(&cli->args, "until");
     uint64_t until_ms = 0;
-    int status = until == NULL ? 0 : parse_until(cli, until, &until_ms);
-    status = status == 0 ? member_id_resolve_to_sign(cli, &to) : status;
-    if (status != 0) {
-        return status;
+    if (until != NULL) {
+        TRY(parse_until(cli, until, &until_ms));
     }
+    TRY(member_id_resolve_to_sign(cli, &to));
     struct answer reply =
         cli_submit(cli, "delegation.set",
                    PARAMS(param_text("poll", poll), param_text("category", category),

@@ -79,10 +79,7 @@ static void print_undecided(const struct output *output, struct answer poll)
 static int run_close(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
-    int status = closing_confirm(cli, id);
-    if (status != 0) {
-        return status;
-    }
+    TRY(closing_confirm(cli, id));
     struct answer reply = cli_submit(cli, "poll.close", PARAMS(param_text("id", id)));
     struct answer poll = answer_borrow(&cli->scope, NULL);
     if (reply.json != NULL && answer_count(reply, "result.decisions") == 0) {
@@ -206,10 +203,11 @@ static int run_show(struct cli *cli)
         output_print(&cli->output, OUTPUT_PLAIN, "\n");
         count_print_in(&cli->output, question, poll, final);
         count_wording(&cli->output, question);
-        int status = final ? 0 : consent_print_plan(cli, answer_at(question, "effects"));
-        status = status == 0 && !final ? consent_print_options(cli, question) : status;
-        if (status != 0) {
-            return status;
+        if (!final) {
+            TRY(consent_print_plan(cli, answer_at(question, "effects")));
+        }
+        if (!final) {
+            TRY(consent_print_options(cli, question));
         }
     }
     count_delegation(&cli->output, poll, final);

@@ -57,15 +57,9 @@ int poll_hidden_read(struct cli *cli, json_t *poll)
     if ((is_sealed && is_secret) || (is_sealed && written != NULL && strcmp(written, mode) != 0)) {
         return cli_usage(cli, "a poll is either sealed or secret, not both");
     }
-    int status = read_duration(cli, poll, "second", "second", &second_ms);
-    status = status == 0 ? read_duration(cli, poll, "open-within", "open_within", &within_ms)
-                         : status;
-    status = status == 0
-                 ? session_number(cli, "least", LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, 0, &least)
-                 : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_duration(cli, poll, "second", "second", &second_ms));
+    TRY(read_duration(cli, poll, "open-within", "open_within", &within_ms));
+    TRY(session_number(cli, "least", LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, 0, &least));
     if (is_sealed || is_secret || (second_ms > 0 && written == NULL)) {
         (void)json_object_set_new(poll, "hidden", json_string(mode));
     }

@@ -139,17 +139,15 @@ static int read_delegation(struct cli *cli, json_t *poll)
 {
     const char *category = args_text(&cli->args, "category");
     uint64_t steps;
-    int status = session_number(cli, "delegation-steps", 1, LIMIT_DELEGATION_STEPS, 1, &steps);
-    if (status == 0 && category != NULL &&
-        json_object_set_new(poll, "category", json_string(category)) != 0) {
+    TRY(session_number(cli, "delegation-steps", 1, LIMIT_DELEGATION_STEPS, 1, &steps));
+    if (category != NULL && json_object_set_new(poll, "category", json_string(category)) != 0) {
         return cli_usage(cli, "--category %s: it is not valid UTF-8", category);
     }
-    if (status == 0 &&
-        (args_given(&cli->args, "delegation") || args_given(&cli->args, "delegation-steps"))) {
+    if (args_given(&cli->args, "delegation") || args_given(&cli->args, "delegation-steps")) {
         (void)json_object_set_new(poll, "delegation",
                                   json_pack("{s:I}", "steps", (json_int_t)steps));
     }
-    return status;
+    return 0;
 }
 
 /* Converts the short forms and the numbers in the poll of a file. Returns 0 or the exit status. */
@@ -165,7 +163,6 @@ static int read_options(struct cli *cli, json_t *poll, struct until *end)
 {
     const char *id = args_word(&cli->args, 0);
     const char *title = args_text(&cli->args, "title");
-    int status = 0;
     (void)json_object_set_new(poll, "id", json_string(id));
     if (title != NULL && json_object_set_new(poll, "title", json_string(title)) != 0) {
         return cli_usage(cli, "--title %s: it is not valid UTF-8", title);
@@ -178,17 +175,14 @@ static int read_options(struct cli *cli, json_t *poll, struct until *end)
     if (!args_given(&cli->args, "file") || poll_questions_given(&cli->args)) {
         title = json_string_value(json_object_get(poll, "title"));
         json_t *questions = scope_json(&cli->scope, json_array());
-        status = poll_questions_read(cli, id, title, questions);
-        if (status != 0) {
-            return status;
-        }
+        TRY(poll_questions_read(cli, id, title, questions));
         (void)json_object_set(poll, "questions", questions);
     }
     json_t *classes = read_classes(cli);
     if (classes != NULL) {
         (void)json_object_set_new(poll, "classes", classes);
     }
-    status = read_delegation(cli, poll);
+    int status = read_delegation(cli, poll);
     status = status == 0 ? poll_hidden_read(cli, poll) : status;
     if (status == 0) {
         status = read_closing(cli, poll, end);
@@ -233,11 +227,11 @@ static int open_poll(struct cli *cli)
     struct until end = {.kind = UNTIL_DURATION};
     struct answer poll = answer_own(
         &cli->scope, cli->source == NULL ? json_object() : json_incref(cli->source->value));
-    int status = poll.json == NULL ? cli_no_memory(cli) : expand_file(cli, poll.json);
-    status = status == 0 ? read_options(cli, poll.json, &end) : status;
-    if (status != 0) {
-        return status;
+    if (poll.json == NULL) {
+        return cli_no_memory(cli);
     }
+    TRY(expand_file(cli, poll.json));
+    TRY(read_options(cli, poll.json, &end));
     struct answer reply = cli_submit(cli, "poll.open", PARAMS(param_fields(poll.json)));
     if (reply.json == NULL) {
         return cli->status;
@@ -249,7 +243,7 @@ static int open_poll(struct cli *cli)
     }
     warnings_give(cli, warnings, reply.json);
     uint64_t closes_ms = answer_u64(reply, "result.closes_at");
-    status = cli_done(
+    int status = cli_done(
         cli, reply,
         scope_format(&cli->scope, "opened %s: %s, closes %s", id,
                      answer_format(reply, "{result.roll} on the roll (weight {result.weight})"),
@@ -264,10 +258,10 @@ int poll_extend_run(struct cli *cli)
     const char *id = args_word(&cli->args, 0);
     struct until end = {.kind = UNTIL_DURATION};
     json_t *closing = scope_json(&cli->scope, json_object());
-    int status = closing == NULL ? cli_no_memory(cli) : read_closing(cli, closing, &end);
-    if (status != 0) {
-        return status;
+    if (closing == NULL) {
+        return cli_no_memory(cli);
     }
+    TRY(read_closing(cli, closing, &end));
     uint64_t closes_ms = end.ms;
     if (json_object_get(closing, "open_for_ms") != NULL) {
         struct answer poll =

@@ -56,10 +56,7 @@ static int complete_option(struct cli *cli, json_t *option)
     if (json_object_get(option, "title") != NULL || json_object_get(option, "proposal") != NULL) {
         return 0;
     }
-    int status = session_connect(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_connect(cli));
     /* Frees the answer early, because a proposal can be large. */
     struct scope scope = {.parent = &cli->scope};
     bool exists = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)), .scope = &scope,
@@ -111,15 +108,12 @@ static int add_option(struct cli *cli, json_t *question, const char *text)
 /* Adds one --candidate: an option with the member's id and name. Returns 0 or the exit status. */
 static int add_candidate(struct cli *cli, json_t *question, const char *id)
 {
-    int status = member_id_resolve_to_sign(cli, &id);
-    if (status != 0) {
-        return status;
-    }
+    TRY(member_id_resolve_to_sign(cli, &id));
     struct answer member = cli_ask(cli, "member.get", PARAMS(param_text("id", id)));
     if (member.json == NULL) {
         return cli->status;
     }
-    status = add_option(cli, question, answer_format(member, "{id}={name}"));
+    int status = add_option(cli, question, answer_format(member, "{id}={name}"));
     json_t *options = json_object_get(question, "options");
     (void)json_object_set_new(json_array_get(options, json_array_size(options) - 1), "member",
                               json_string(id));
@@ -205,26 +199,25 @@ static int complete_question(struct cli *cli, json_t *question)
 
 int poll_questions_read(struct cli *cli, const char *poll, const char *title, json_t *questions)
 {
-    int status = 0;
-    for (size_t i = 0; status == 0 && i < cli->args.value_count; i++) {
+    for (size_t i = 0; i < cli->args.value_count; i++) {
         const struct args_value *given = &cli->args.values[i];
         const char *name = given->option->name;
         if (strcmp(name, "question") == 0 || strcmp(name, "proposal") == 0) {
-            status = add_question(cli, questions, given);
+            TRY(add_question(cli, questions, given));
         } else if (strcmp(name, "option") == 0 || strcmp(name, "winners") == 0 ||
                    strcmp(name, "none") == 0 || strcmp(name, "order") == 0 ||
                    strcmp(name, "candidate") == 0) {
-            status = add_to_question(cli, questions, poll, title, given);
+            TRY(add_to_question(cli, questions, poll, title, given));
         }
     }
-    for (size_t i = 0; status == 0 && i < json_array_size(questions); i++) {
-        status = complete_question(cli, json_array_get(questions, i));
+    for (size_t i = 0; i < json_array_size(questions); i++) {
+        TRY(complete_question(cli, json_array_get(questions, i)));
     }
-    if (status == 0 && json_array_size(questions) == 0) {
+    if (json_array_size(questions) == 0) {
         return cli_usage(cli, "the poll has no questions: use --question, --option, --proposal "
                               "or --file");
     }
-    return status;
+    return 0;
 }
 
 /* --- Files --- */
@@ -266,10 +259,7 @@ int poll_questions_expand(struct cli *cli, json_t *questions)
         json_t *options = answer_at(question, "options").json;
         if (options != NULL) {
             json_t *full = scope_json(&cli->scope, json_array());
-            int status = expand_options(cli, options, full);
-            if (status != 0) {
-                return status;
-            }
+            TRY(expand_options(cli, options, full));
             (void)json_object_set(question.json, "options", full);
         }
     }

@@ -62,11 +62,8 @@ int reasons_tell(struct cli *cli, const struct draft *draft, struct answer poll,
     if (cli->output.json || cli->output.quiet || !has_reasons(draft)) {
         return 0;
     }
-    int status = session_load_key(cli);
-    status = status == 0 ? session_connect(cli) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
+    TRY(session_connect(cli));
     struct reasons reasons;
     struct builder lines = builder_begin(poll.scope);
     size_t count = 0;

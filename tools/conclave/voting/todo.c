@@ -121,13 +121,8 @@ static int run_todo(struct cli *cli)
     const char *member = args_word(&cli->args, 0);
     bool prompts;
     enum conclave_code code;
-    int status = member == NULL ? todo_own_id(cli, &own_id) : member_id_resolve(cli, &member);
-    if (status == 0) {
-        status = session_connect(cli);
-    }
-    if (status != 0) {
-        return status;
-    }
+    TRY(member == NULL ? todo_own_id(cli, &own_id) : member_id_resolve(cli, &member));
+    TRY(session_connect(cli));
     bool own = member == NULL || (find_own(cli, &own_id, &prompts) && strcmp(member, own_id) == 0);
     member = member == NULL ? own_id : member;
     struct answer answer = todo_ask(cli, &cli->scope, member, &code);

@@ -16,11 +16,9 @@ int trustees_known_open(struct trustees_known *known, struct cli *cli)
 {
     const char *why;
     *known = (struct trustees_known){.cli = cli};
-    int status = tlog_cluster(cli, known->cluster);
-    if (status == 0) {
-        known->directory = receipts_directory(&cli->scope, known->cluster, &why);
-    }
-    return status == 0 && cli->scope.failed ? cli_no_memory(cli) : status;
+    TRY(tlog_cluster(cli, known->cluster));
+    known->directory = receipts_directory(&cli->scope, known->cluster, &why);
+    return cli->scope.failed ? cli_no_memory(cli) : 0;
 }
 
 static const char *path_of(const struct trustees_known *known, const char *prefix, const char *name)
@@ -91,16 +89,11 @@ static enum conclave_code check_receipt(const struct trustees_known *known, stru
     struct envelope envelope;
     struct audit_receipt proven;
     uint8_t hash[SHA256_BYTES];
-    enum conclave_code code = envelope_decode(&envelope, confirm, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(envelope_decode(&envelope, confirm, error));
     sha256(envelope.bytes, hash);
     envelope_close(&envelope);
-    code = audit_receipt_open_with(&proven, text, known->cluster, known->cli->chair_key, error);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(audit_receipt_open_with(&proven, text, known->cluster, known->cli->chair_key, error));
+    enum conclave_code code = CONCLAVE_OK;
     if (!slice_is_text(proven.leaf.code, "ok") ||
         !slice_equal(proven.leaf.envelope, slice_of(hash, sizeof hash))) {
         codec_error_set(error, "the receipt is not for an accepted confirmation of this key");

@@ -33,12 +33,12 @@ static int read_file(struct cli *cli, struct map_file *file, struct draft *draft
     /* Parse the file as YAML only if its name says so. Otherwise a program's malformed JSON could
      * be valid YAML and be cast as a vote. */
     static const char *const text_keys[] = {"poll", "q", "a", "why", "review", "by", NULL};
-    int status = map_file_open(cli, file, path, tree_is_named_yaml(path) ? text_keys : NULL);
-    if (status == 0 && !draft_read_json(draft, file->value)) {
+    TRY(map_file_open(cli, file, path, tree_is_named_yaml(path) ? text_keys : NULL));
+    if (!draft_read_json(draft, file->value)) {
         map_file_point(cli, draft->problem_in, draft->problem_key);
-        status = cli_usage(cli, "%s", draft->problem);
+        return cli_usage(cli, "%s", draft->problem);
     }
-    return status;
+    return 0;
 }
 
 /* Returns the author's entry on the poll's roll, or a missing answer with cli->status set. One
@@ -139,18 +139,14 @@ static int probe(struct cli *cli, const char *poll)
  * status. */
 static int learn_mode(struct vote_words *words)
 {
-    int status = vote_words_need_poll(words);
-    if (status != 0) {
-        return status;
-    }
+    TRY(vote_words_need_poll(words));
     if (answer_has(words->poll, "hidden")) {
-        status = vote_hidden_open(&words->hidden);
-        if (status == 0) { /* what the voter is told must come from the answer that was checked */
-            words->poll = vote_hidden_poll(&words->hidden);
-        }
-        return status;
+        TRY(vote_hidden_open(&words->hidden));
+        /* what the voter is told must come from the answer that was checked */
+        words->poll = vote_hidden_poll(&words->hidden);
+        return 0;
     }
-    status = words->poll.json == NULL ? probe(words->cli, words->draft->poll) : 0;
+    int status = words->poll.json == NULL ? probe(words->cli, words->draft->poll) : 0;
     status = status == 0 ? vote_hidden_rule_out(&words->hidden) : status;
     words->draft->is_private = status != 0;
     return status;
@@ -181,12 +177,9 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
                          "asks for them",
                          draft->poll);
     }
-    int status = session_load_key(cli);
-    status = status == 0 ? vote_words_load_poll(words) : status;
-    status = status == 0 ? learn_mode(words) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
+    TRY(vote_words_load_poll(words));
+    TRY(learn_mode(words));
     struct answer poll = words->poll;
     if (!answer_is(poll, "state", "open")) {
         return cli_error(cli, CONCLAVE_POLL_CLOSED, NULL, "the poll %s is %s", draft->poll,
@@ -196,13 +189,10 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
     if (voter.json == NULL) {
         return cli->status;
     }
-    status = check_revote(cli, poll, voter);
-    status = status == 0 ? vote_by_check(words) : status;
-    status = status == 0 ? add_shown(cli, poll) : status;
-    status = status == 0 ? consent_print_poll(cli, poll) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(check_revote(cli, poll, voter));
+    TRY(vote_by_check(words));
+    TRY(add_shown(cli, poll));
+    TRY(consent_print_poll(cli, poll));
     struct reasons reasons;
     bool confirmed = args_given(&cli->args, "yes");
     bool gives_hints = !confirmed && !draft->is_private; /* their queries would show a reason */
@@ -317,9 +307,8 @@ static int submit(struct cli *cli, const struct vote_words *words, bool has_hint
                   struct answer *reply)
 {
     const char *hints = "";
-    int status = has_hints ? 0 : reasons_tell(cli, words->draft, words->poll, &hints);
-    if (status != 0) {
-        return status;
+    if (!has_hints) {
+        TRY(reasons_tell(cli, words->draft, words->poll, &hints));
     }
     if (cli->output.error_terminal) {
         (void)fputs(hints, cli->output.error);
@@ -345,15 +334,14 @@ static int submit_hidden(struct cli *cli, struct vote_words *words, bool is_late
     if (body == NULL) {
         return cli_no_memory(cli);
     }
-    int status = is_late ? vote_hidden_open(&words->hidden) : 0;
-    if (status == 0 && words->hidden.vote->view.round != round) {
+    if (is_late) {
+        TRY(vote_hidden_open(&words->hidden));
+    }
+    if (words->hidden.vote->view.round != round) {
         return cli_error(cli, CONCLAVE_POLL_CLOSED, "", "the first round of the poll %s has closed",
                          words->draft->poll);
     }
-    status = status == 0 ? vote_hidden_encrypt(&words->hidden, words->draft, body) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(vote_hidden_encrypt(&words->hidden, words->draft, body));
     *reply = cli_submit_packed(cli, "ballot.cast", buffer_slice(body));
     return reply->json == NULL ? cli->status : 0;
 }

@@ -27,10 +27,7 @@ static int hash_prompt(struct cli *cli, const char *path, uint8_t prompt[SHA256_
 /* Reads the voter's own record. Returns 0, or the exit status. */
 static int read_member(struct cli *cli, struct answer *member)
 {
-    int status = session_load_key(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
     *member = cli_ask(cli, "member.get", PARAMS(param_text("id", cli->author)));
     return member->json == NULL ? cli->status : 0;
 }
@@ -39,10 +36,7 @@ static int read_member(struct cli *cli, struct answer *member)
 static int find_model(struct cli *cli, const char **model)
 {
     struct answer member;
-    int status = read_member(cli, &member);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_member(cli, &member));
     if (!answer_has(member, "model")) {
         const char *hint = scope_format(&cli->scope,
                                         "a chair, or a holder of the power membership, adds it "
@@ -74,13 +68,13 @@ int vote_by_check(const struct vote_words *words)
         return 0;
     }
     struct answer member;
-    int status = read_member(words->cli, &member);
-    if (status == 0 && answer_is(member, "kind", "model")) {
+    TRY(read_member(words->cli, &member));
+    if (answer_is(member, "kind", "model")) {
         return cli_error(words->cli, CONCLAVE_BY_MISSING, NULL,
                          "question %s: the ballot of a model must say which model cast it",
                          required);
     }
-    return status;
+    return 0;
 }
 
 int vote_by_read(struct vote_words *words)
@@ -96,18 +90,15 @@ int vote_by_read(struct vote_words *words)
     if (version != NULL && (version[0] == '\0' || strlen(version) > LIMIT_MODEL_BYTES)) {
         return cli_usage(cli, "--model-version has 1 to %u bytes", LIMIT_MODEL_BYTES);
     }
-    int status = hash_prompt(cli, prompt, by.prompt);
-    status = status == 0 ? vote_words_load_poll(words) : status;
-    if (status != 0) {
-        return status;
-    }
+    TRY(hash_prompt(cli, prompt, by.prompt));
+    TRY(vote_words_load_poll(words));
     if (!convert_hex_parse(answer_text(words->poll, "asked"), by.question, sizeof by.question)) {
         return cli_error(cli, CONCLAVE_BAD_REQUEST, "",
                          "--prompt: ballots of the poll %s cannot say which model voted, because "
                          "it was opened before state machine version 4",
                          words->draft->poll);
     }
-    status = find_model(cli, &by.model);
+    int status = find_model(cli, &by.model);
     by.version = version == NULL ? "" : version;
     words->draft->by = by;
     return status;

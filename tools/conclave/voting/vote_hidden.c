@@ -16,12 +16,10 @@
 /* Connects, and finds the least that the poll must hide. */
 static int find_least(struct vote_hidden *hidden, struct poll_view *least)
 {
-    int status = trustees_known_open(&hidden->known, hidden->cli);
-    if (status == 0) {
-        *least = trustees_known_poll(&hidden->known, hidden->poll);
-        least->mode = least->mode < hidden->least ? hidden->least : least->mode;
-    }
-    return status;
+    TRY(trustees_known_open(&hidden->known, hidden->cli));
+    *least = trustees_known_poll(&hidden->known, hidden->poll);
+    least->mode = least->mode < hidden->least ? hidden->least : least->mode;
+    return 0;
 }
 
 static int fail(struct cli *cli, const char *poll)
@@ -41,14 +39,13 @@ int vote_hidden_rule_out(struct vote_hidden *hidden)
 {
     struct cli *cli = hidden->cli;
     struct poll_view least;
-    int status = find_least(hidden, &least);
-    if (status == 0 && hidden->accepted != NULL && least.mode == POLL_MODE_ORDINARY) {
+    TRY(find_least(hidden, &least));
+    if (hidden->accepted != NULL && least.mode == POLL_MODE_ORDINARY) {
         least.mode = POLL_MODE_SEALED; /* a voter who names trustees expects encryption */
     }
-    return status == 0 &&
-                   poll_view_confirm_ordinary(cli->client, hidden->poll, least) != CONCLAVE_OK
+    return poll_view_confirm_ordinary(cli->client, hidden->poll, least) != CONCLAVE_OK
                ? fail(cli, hidden->poll)
-               : status;
+               : 0;
 }
 
 /* --- Trustees --- */
@@ -94,14 +91,16 @@ static int trust(const struct vote_hidden *hidden)
                          "not the given one",
                          fingerprint);
     }
-    int status = found == TRUSTEES_CHANGED && !is_accepted ? accept_change(hidden) : 0;
+    if (found == TRUSTEES_CHANGED && !is_accepted) {
+        TRY(accept_change(hidden));
+    }
     /* Known trustees need the proof too. They may have been replaced because they were stolen, or
      * have published this key in a restored copy of the cluster. */
-    status = status == 0 ? trustees_known_prove(&hidden->known, hidden->vote) : status;
-    if (status == 0 && found != TRUSTEES_KNOWN) {
+    TRY(trustees_known_prove(&hidden->known, hidden->vote));
+    if (found != TRUSTEES_KNOWN) {
         trustees_known_add(&hidden->known, hidden->vote);
     }
-    return status;
+    return 0;
 }
 
 /* --- The ballot --- */
@@ -117,10 +116,7 @@ static int open_key(struct vote_hidden *hidden, const char *member)
     struct cli *cli = hidden->cli;
     struct hidden_request request = {.poll = hidden->poll, .member = member};
     struct hidden_vote *vote;
-    int status = find_least(hidden, &request.least);
-    if (status != 0) {
-        return status;
-    }
+    TRY(find_least(hidden, &request.least));
     request.wait_ms = args_given(&cli->args, "timeout") || cli->timeout_ms > KEY_WAIT_MS
                           ? cli->timeout_ms
                           : KEY_WAIT_MS;
@@ -133,13 +129,11 @@ static int open_key(struct vote_hidden *hidden, const char *member)
 
 int vote_hidden_open(struct vote_hidden *hidden)
 {
-    int status = session_load_key(hidden->cli);
-    status = status == 0 ? open_key(hidden, hidden->cli->author) : status;
-    status = status == 0 ? trust(hidden) : status;
-    if (status == 0) {
-        trustees_known_add_poll(&hidden->known, hidden->vote);
-    }
-    return status;
+    TRY(session_load_key(hidden->cli));
+    TRY(open_key(hidden, hidden->cli->author));
+    TRY(trust(hidden));
+    trustees_known_add_poll(&hidden->known, hidden->vote);
+    return 0;
 }
 
 struct answer vote_hidden_poll(const struct vote_hidden *hidden)
@@ -191,9 +185,9 @@ int vote_hidden_run_key(struct cli *cli)
         [TRUSTEES_KNOWN] = "trusts these trustees",
         [TRUSTEES_CHANGED] = "knows only other trustees, and will ask before it votes"};
     struct vote_hidden hidden = {.cli = cli, .poll = args_word(&cli->args, 0)};
-    int status = open_key(&hidden, NULL);
-    if (status != 0 || hidden.vote == NULL) {
-        return status;
+    TRY(open_key(&hidden, NULL));
+    if (hidden.vote == NULL) {
+        return 0;
     }
     const struct hidden_vote *vote = hidden.vote;
     enum trustees_trust found = trustees_known_find(&hidden.known, vote->trustees);

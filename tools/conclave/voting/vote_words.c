@@ -46,10 +46,12 @@ int vote_words_need_poll(struct vote_words *words)
 static int try_poll(struct vote_words *words)
 {
     struct cli *cli = words->cli;
-    int status = words->poll.json == NULL ? session_load_key(cli) : 0;
-    status = status == 0 ? session_connect(cli) : status;
-    if (words->poll.json != NULL || status != 0) {
-        return status;
+    if (words->poll.json == NULL) {
+        TRY(session_load_key(cli));
+    }
+    TRY(session_connect(cli));
+    if (words->poll.json != NULL) {
+        return 0;
     }
     conclave_set_timeout(cli->client, cli->timeout_ms < BRIEF_MS ? cli->timeout_ms : BRIEF_MS);
     if (ask_poll(words, true) == CONCLAVE_UNKNOWN_POLL) {
@@ -65,8 +67,8 @@ static int try_poll(struct vote_words *words)
  * because different queries would tell the node whether the voter abstains. */
 static int load_for_answer(struct vote_words *words)
 {
-    int status = try_poll(words);
-    return status == 0 ? vote_words_load_poll(words) : status;
+    TRY(try_poll(words));
+    return vote_words_load_poll(words);
 }
 
 /* Returns whether a text such as "lgo=fox" begins with a misspelt id of the question. Returns false
@@ -150,10 +152,7 @@ static int add_answer(struct vote_words *words, const char *text)
     if (value != NULL && is_plain(value + 1)) {
         return add_plain(words, draft_add_answer, text);
     }
-    int status = load_for_answer(words);
-    if (status != 0) {
-        return status;
-    }
+    TRY(load_for_answer(words));
     struct answer question = find_question(words->poll, text, &value);
     if (option_question(question)) {
         const char *id = answer_text(question, "question");
@@ -217,16 +216,15 @@ static int read_why_file(struct vote_words *words, const char *given)
 
 static int add_why(struct vote_words *words, const char *text)
 {
-    int status = strchr(text, '=') == NULL ? load_for_answer(words) : 0;
-    if (status != 0) {
-        return status;
+    if (strchr(text, '=') == NULL) {
+        TRY(load_for_answer(words));
     }
     const char *why = only_question_add(words->cli, words->poll, text);
     if (why == NULL) {
         return words->cli->status;
     }
-    status = add_plain(words, draft_add_why, why);
-    return status == 0 ? read_why_file(words, why) : status;
+    TRY(add_plain(words, draft_add_why, why));
+    return read_why_file(words, why);
 }
 
 /* --- Vetoes and reviews --- */
@@ -234,10 +232,7 @@ static int add_why(struct vote_words *words, const char *text)
 /* Adds "QUESTION", or the options to veto: "QUESTION=OPTION,OPTION". */
 static int add_veto(struct vote_words *words, const char *text)
 {
-    int status = strchr(text, '=') == NULL ? try_poll(words) : load_for_answer(words);
-    if (status != 0) {
-        return status;
-    }
+    TRY(strchr(text, '=') == NULL ? try_poll(words) : load_for_answer(words));
     const char *value;
     struct answer question = find_question(words->poll, text, &value);
     return option_question(question) && !answer_is(question, "question", text)
@@ -252,10 +247,7 @@ static int add_review(struct vote_words *words, const char *text)
     if (value != NULL && (strcmp(value, "=approve") == 0 || strcmp(value, "=object") == 0)) {
         return add_plain(words, draft_add_review, text);
     }
-    int status = load_for_answer(words);
-    if (status != 0) {
-        return status;
-    }
+    TRY(load_for_answer(words));
     struct answer question = find_question(words->poll, text, &value);
     return option_question(question) ? set_options(words, draft_set_reviews, question, value)
                                      : add_plain(words, draft_add_review,
