@@ -64,13 +64,11 @@ static int read_limits(struct cli *cli, struct wake_settings *settings)
         return cli_usage(cli, "--model-version has 1 to %u bytes", LIMIT_MODEL_BYTES);
     }
     struct ledger_rules *rules = &settings->rules;
-    int status = read_budget(cli, settings);
-    status = status != 0 ? status
-                         : read_duration(cli, "time-limit", "15m", &settings->time_limit_ms);
-    status = status != 0 ? status : read_duration(cli, "retry-after", "2m", &rules->retry_ms);
-    status = status != 0 ? status
-                         : session_number(cli, "attempts", 1, ATTEMPTS_MAX, 3, &rules->attempts);
-    return status != 0 ? status : session_number(cli, "rate", 1, AGENT_SIGNS_MAX, 1, &rate);
+    TRY(read_budget(cli, settings));
+    TRY(read_duration(cli, "time-limit", "15m", &settings->time_limit_ms));
+    TRY(read_duration(cli, "retry-after", "2m", &rules->retry_ms));
+    TRY(session_number(cli, "attempts", 1, ATTEMPTS_MAX, 3, &rules->attempts));
+    return session_number(cli, "rate", 1, AGENT_SIGNS_MAX, 1, &rate);
 }
 
 /* Checks the command now, so that a wrong name does not use up the attempts of the first poll. */
@@ -114,17 +112,14 @@ static int run_agent(struct cli *cli)
                                      .once = args_given(&cli->args, "once")};
     cli->output.json = args_given(&cli->args, "json"); /* a --json after -- is the command's */
     cli->stale = false; /* a node that lags would show settled items as new */
-    int status = read_limits(cli, &settings);
-    status = status != 0 ? status : read_command(cli, &settings);
-    status = status != 0 ? status : read_member(cli, &settings);
-    status = status != 0 ? status : state_find(cli, &state);
-    status = status != 0 ? status : session_connect(cli);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_limits(cli, &settings));
+    TRY(read_command(cli, &settings));
+    TRY(read_member(cli, &settings));
+    TRY(state_find(cli, &state));
+    TRY(session_connect(cli));
     settings.directory = directory_absolute_path(&cli->scope, state.directory);
     settings.server = server_describe(cli);
-    status = settings.server == NULL ? cli->status : wake_serve(cli, &settings);
+    int status = settings.server == NULL ? cli->status : wake_serve(cli, &settings);
     json_decref(settings.server);
     return status;
 }

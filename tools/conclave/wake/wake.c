@@ -170,9 +170,9 @@ static int prepare(struct wake *wake, struct answer items, const char **value)
     if (*value == NULL) {
         return cli_no_memory(cli);
     }
-    int status = state_write(cli, &wake->state, "", "mcp", json_incref(wake->settings->server));
-    if (status != 0 || strlen(*value) < VARIABLE_BYTES) {
-        return status;
+    TRY(state_write(cli, &wake->state, "", "mcp", json_incref(wake->settings->server)));
+    if (strlen(*value) < VARIABLE_BYTES) {
+        return 0;
     }
     *value = path_of(wake, items.scope, "items.json");
     return state_write(cli, &wake->state, "", "items", json_incref(items.json));
@@ -218,10 +218,7 @@ static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
     const struct wake_settings *settings = wake->settings;
     struct scope *scope = items.scope;
     const char *value = NULL;
-    int status = prepare(wake, items, &value);
-    if (status != 0) {
-        return status;
-    }
+    TRY(prepare(wake, items, &value));
     const struct cli *cli = wake->cli;
     const char *const variables[] = {
         scope_format(scope, "CONCLAVE_MEMBER=%s", settings->member),
@@ -244,10 +241,7 @@ static int run_for(struct wake *wake, struct answer items, uint64_t now_ms)
         .timeout_ms = settings->time_limit_ms};
     wake->resumes_ms = 0;
     ledger_begin(answer_borrow(scope, wake->ledger), items, now_ms);
-    status = save(wake);
-    if (status != 0) {
-        return status;
-    }
+    TRY(save(wake));
     uint64_t start_ms = clock_monotonic_ms(&clock_system);
     wake->has_outage = false;
     wake->probe_next_ms = start_ms + probe_ms(cli);
@@ -304,10 +298,10 @@ static int lock_member(struct wake *wake, const char *folder)
                                     wake->settings->member);
     const char *hint = "stop it first, because two agents would act as one member";
     wake->state.directory = scope_format(&cli->scope, "%s/%s", wake->settings->directory, folder);
-    int status = state_lock(cli, &wake->state, busy, hint);
-    if (status != 0 || kept_path(scope_format(&cli->scope, "agent-locks/%s", folder), path,
-                                 sizeof path) != CONCLAVE_OK) {
-        return status;
+    TRY(state_lock(cli, &wake->state, busy, hint));
+    if (kept_path(scope_format(&cli->scope, "agent-locks/%s", folder), path, sizeof path) !=
+        CONCLAVE_OK) {
+        return 0;
     }
     wake->exclusion.directory = scope_copy(&cli->scope, slice_of_text(path));
     return state_lock(cli, &wake->exclusion, busy, hint);
@@ -341,15 +335,16 @@ static int recover(struct wake *wake)
     await_orphans(wake);
     int status = state_read(cli, &wake->state, "", "ledger", &ledger);
     wake->ledger = ledger.json == NULL ? json_object() : json_deep_copy(ledger.json);
-    if (status != 0 || wake->ledger == NULL) {
-        return status != 0 ? status : cli_no_memory(cli);
+    TRY(status);
+    if (wake->ledger == NULL) {
+        return cli_no_memory(cli);
     }
     if (json_object_del(wake->ledger, "running") == 0) {
         say_run(wake, answer_at(ledger, "running"), LEDGER_FAILED, "crashed",
                 "`conclave agent` ended during the run", NULL);
-        status = save(wake);
+        TRY(save(wake));
     }
-    return status;
+    return 0;
 }
 
 static int begin(void *context, struct service *service, const char *cluster)
@@ -357,14 +352,14 @@ static int begin(void *context, struct service *service, const char *cluster)
     struct wake *wake = context;
     const struct wake_settings *settings = wake->settings;
     struct scope *scope = &wake->cli->scope;
-    int status = lock_member(
-        wake, scope_format(scope, "%.*s-%s", CLUSTER_DIGITS, cluster, settings->member));
-    status = status == 0 ? recover(wake) : status;
-    if (status == 0 && !settings->once) {
+    TRY(lock_member(wake,
+                    scope_format(scope, "%.*s-%s", CLUSTER_DIGITS, cluster, settings->member)));
+    TRY(recover(wake));
+    if (!settings->once) {
         say(wake, "agent.ready", json_pack("{s:s}", "member", settings->member),
             scope_format(scope, "waiting for work, with a budget of %s", settings->budget));
     }
-    return status == 0 ? service_add(service, &wake->recipient) : status;
+    return service_add(service, &wake->recipient);
 }
 
 int wake_serve(struct cli *cli, const struct wake_settings *settings)

@@ -19,9 +19,7 @@ static int read_server(struct cli *cli, const char *path, struct answer *server)
     json_t *description = status == 0 ? json_loadb((const char *)text.data, text.size, 0, NULL)
                                       : NULL;
     buffer_close(&text);
-    if (status != 0) {
-        return status;
-    }
+    TRY(status);
     *server = answer_at(answer_own(&cli->scope, description), "mcpServers.conclave");
     /* A server without options would replace itself for ever. */
     if (!answer_has(*server, "command") || answer_count(*server, "args") < 2) {
@@ -86,9 +84,6 @@ int woken_apply(struct cli *cli)
         return 0;
     }
     struct answer server;
-    int status = read_server(cli, path, &server);
-    if (status != 0) {
-        return status;
-    }
+    TRY(read_server(cli, path, &server));
     return cli->args.value_count == 0 ? become(cli, server) : check_limits(cli, server);
 }
