@@ -481,14 +481,10 @@ enum conclave_code web_config_load(struct web_config *config, int argc, char **a
         return code;
     }
     fill_options(config);
-    code = check_pair(config, WEB_CERTIFICATE, WEB_CERTIFICATE_KEY, error);
-    if (code == CONCLAVE_OK) {
-        code = check_pair(config, WEB_CLIENT_CERTIFICATE, WEB_CLIENT_KEY, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_own_certificate(config, error);
-    }
-    return code == CONCLAVE_OK ? check_listen(config, error) : code;
+    TRY(check_pair(config, WEB_CERTIFICATE, WEB_CERTIFICATE_KEY, error));
+    TRY(check_pair(config, WEB_CLIENT_CERTIFICATE, WEB_CLIENT_KEY, error));
+    TRY(check_own_certificate(config, error));
+    return check_listen(config, error);
 }
 
 /* --- Checks that need files --- */
@@ -542,8 +538,8 @@ enum conclave_code web_config_check(struct web_config *config, struct settings_e
         config->cluster.identify = conclave_identify_key;
         config->cluster.identify_context = &config->key;
     }
-    enum conclave_code code = check_certificate(config, error);
-    return code == CONCLAVE_OK ? check_cluster(config, error) : code;
+    TRY(check_certificate(config, error));
+    return check_cluster(config, error);
 }
 
 void web_config_help(void)

@@ -178,11 +178,7 @@ static enum conclave_code start_workers(struct upstream *upstream, enum upstream
         (void)pthread_cond_init(&worker->work, NULL);
         /* Jobs of UPSTREAM_WAITS may refer to a node by its index in the options, so keep the
          * order. */
-        enum conclave_code code =
-            open_client(options, lane == UPSTREAM_WAITS ? 0 : i, &worker->client);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+        TRY(open_client(options, lane == UPSTREAM_WAITS ? 0 : i, &worker->client));
         history_guard(history, worker->client);
         if (pthread_create(&worker->thread, NULL, work, worker) != 0) {
             conclave_close(worker->client);

@@ -88,10 +88,7 @@ static enum conclave_code open_acme(struct own_certificate *own, const struct we
         .succeeded = on_certbot_succeeded,
         .context = own,
     };
-    enum conclave_code code = certbot_open(own->gateway->base, &options, &own->certbot);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(certbot_open(own->gateway->base, &options, &own->certbot));
     return challenges_open(own->gateway, own->options, certbot_paths(own->certbot)->webroot,
                            &own->challenges, problem);
 }
@@ -128,10 +125,8 @@ enum conclave_code own_certificate_open(struct gateway *gateway, struct web_conf
     own->self_signed = scope_format(&own->scope, "%s/self-signed.pem", state_dir);
     own->timer = event_new(gateway->base, -1, EV_PERSIST, on_timer, own);
     copy_names(own, &config->hosts);
-    enum conclave_code code = config->acme_mail == NULL ? CONCLAVE_OK
-                                                        : open_acme(own, config, problem);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (config->acme_mail != NULL) {
+        TRY(open_acme(own, config, problem));
     }
     if (own->timer == NULL || own->scope.failed) {
         return CONCLAVE_NO_MEMORY;
@@ -139,7 +134,7 @@ enum conclave_code own_certificate_open(struct gateway *gateway, struct web_conf
     (void)event_add(own->timer, &(const struct timeval){.tv_sec = CHECK_EVERY_S});
     struct tls_error error;
     bool made;
-    code = choose(own, &made, &error);
+    enum conclave_code code = choose(own, &made, &error);
     if (code != CONCLAVE_OK) {
         builder_add(problem, error.text);
     }

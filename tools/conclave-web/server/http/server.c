@@ -162,12 +162,8 @@ static enum conclave_code open_parts(struct http_server *server, struct builder 
     struct connections *connections = &server->connections;
     const struct rate_limit requests = {.per_second = options->limits.address_requests,
                                         .burst = BURST_SECONDS * options->limits.address_requests};
-    enum conclave_code code = CONCLAVE_OK;
     if (options->certificate != NULL) {
-        code = http_tls_load(options->certificate, options->key, &connections->tls, problem);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+        TRY(http_tls_load(options->certificate, options->key, &connections->tls, problem));
     }
     server->http = evhttp_new(connections->base);
     connections->quota = quota_open(options->limits.address_connections, &requests);
@@ -175,12 +171,12 @@ static enum conclave_code open_parts(struct http_server *server, struct builder 
         return CONCLAVE_NO_MEMORY;
     }
     configure(server);
-    code = connections_open(connections);
-    for (size_t i = 0; code == CONCLAVE_OK && options->addresses[i] != NULL; i++) {
+    TRY(connections_open(connections));
+    for (size_t i = 0; options->addresses[i] != NULL; i++) {
         ASSERT(i < HTTP_ADDRESSES_MAX);
-        code = listen_at(server, options->addresses[i], problem);
+        TRY(listen_at(server, options->addresses[i], problem));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code http_open(struct event_base *base, const struct http_options *options,
@@ -225,12 +221,9 @@ enum conclave_code http_reload(struct http_server *server, struct builder *probl
     if (server->options->certificate == NULL) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        http_tls_load(server->options->certificate, server->options->key, &tls, problem);
-    if (code == CONCLAVE_OK) {
-        connections_set_tls(&server->connections, tls);
-    }
-    return code;
+    TRY(http_tls_load(server->options->certificate, server->options->key, &tls, problem));
+    connections_set_tls(&server->connections, tls);
+    return CONCLAVE_OK;
 }
 
 static void drained(evutil_socket_t none, short what, void *context)

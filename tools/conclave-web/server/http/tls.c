@@ -62,11 +62,7 @@ static enum conclave_code load(SSL_CTX *tls, const char *certificate, const char
                                struct builder *problem)
 {
     ERR_clear_error();
-    enum conclave_code code =
-        use_file(tls, certificate, use_chain, "cannot be read as a certificate (PEM)", problem);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(use_file(tls, certificate, use_chain, "cannot be read as a certificate (PEM)", problem));
     const EVP_PKEY *public_key = X509_get0_pubkey(SSL_CTX_get0_certificate(tls));
     if (public_key != NULL && EVP_PKEY_get_id(public_key) == EVP_PKEY_ED25519) {
         return refuse(problem, certificate,

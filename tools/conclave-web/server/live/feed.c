@@ -157,12 +157,10 @@ static enum conclave_code begin(struct feed *feed)
 {
     uint64_t end;
     bool more = true;
-    enum conclave_code code = messages_find_end(feed->client, &end);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    TRY(messages_find_end(feed->client, &end));
     uint64_t from = end > RECENT_ENTRIES ? end - RECENT_ENTRIES : 1;
     start_at(feed, from);
+    enum conclave_code code = CONCLAVE_OK;
     for (unsigned i = 0; i < RECENT_PAGES && more && code == CONCLAVE_OK; i++) {
         code = messages_read(&feed->messages, feed->client, feed, add_message, &more);
     }
