@@ -1,5 +1,5 @@
 #!/bin/sh
-# Ties a vote to one git commit. Run it in the repository, with the commit checked out. docs/guides/CHECKING.md explains it.
+# Ties a vote to one git commit. Run it in the repository, with the commit checked out. docs/guides/PROGRAMS.md explains it.
 #
 #   commit-gate.sh propose [OPTION...]   submits the proposal to deploy this commit; options of `conclave proposal submit`
 #   commit-gate.sh check [OPTION...]     exits with 0 only if that proposal is in force; options of `conclave decision check`

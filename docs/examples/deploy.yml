@@ -1,4 +1,4 @@
-# A GitHub Actions workflow that deploys a commit only if the members have approved it. docs/guides/CHECKING.md explains it.
+# A GitHub Actions workflow that deploys a commit only if the members have approved it. docs/guides/PROGRAMS.md explains it.
 # Copy it to .github/workflows/, and commit-gate.sh to .github/.
 name: Deploy
 
