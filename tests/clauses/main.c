@@ -10,7 +10,7 @@
 
 #include "clauses/scenario.h"
 #include "client/constitution/planner.h"
-#include "tools/conclave/constitution/template.h"
+#include "tools/conclave/commands/constitution/template.h"
 #include "support/constitution.h"
 #include "unit/support/json_source.h"
 

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <conclave_source_dir.h>
 
-#include "tools/conclave/constitution/rules_file.h"
-#include "tools/conclave/constitution/template.h"
+#include "tools/conclave/shared/constitutions/rules_file.h"
+#include "tools/conclave/commands/constitution/template.h"
 #include "unit/support/machine_audit.h"
 #include "unit/support/tracks.h"
 

@@ -125,7 +125,7 @@ add_executable(conclaved-rules-2 "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c" 
 target_compile_definitions(conclaved-rules-2 PRIVATE CONCLAVE_STATE_VERSION_MAX=2)
 target_include_directories(conclaved-rules-2 PRIVATE "${PROJECT_SOURCE_DIR}/src")
 target_link_libraries(conclaved-rules-2 PRIVATE conclave_daemon)
-add_executable(conclave-rules-2 ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/tools/conclave/cluster/init.c")
+add_executable(conclave-rules-2 ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/tools/conclave/commands/cluster/init.c")
 target_compile_definitions(conclave-rules-2 PRIVATE CONCLAVE_STATE_VERSION_MAX=2)
 target_include_directories(conclave-rules-2 PRIVATE "${PROJECT_SOURCE_DIR}/src")
 target_link_libraries(conclave-rules-2 PRIVATE conclave_cli)

@@ -1,10 +1,10 @@
-/* Fuzzes tools/conclave/voting/ballot_draft.h and common/json/convert.h: ballots and policies in
- * JSON, and answers in words. An accepted ballot can be written, and is a map. A refused one has an
- * error message.
+/* Fuzzes tools/conclave/shared/ballots/ballot_draft.h and common/json/convert.h: ballots and
+ * policies in JSON, and answers in words. An accepted ballot can be written, and is a map. A
+ * refused one has an error message.
  *
  * fuzz: -max_len=500
  */
-#include "tools/conclave/voting/ballot_draft.h"
+#include "tools/conclave/shared/ballots/ballot_draft.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,7 @@
 /* Fuzzes the readers of elections in all formats, and the check of their limits
- * (tools/conclave/proposals/election). What they accept must be countable by every method, with the
- * same number of ballots. Everything else must be reported as a problem with a line of the file.
+ * (tools/conclave/commands/proposals/election). What they accept must be countable by every method,
+ * with the same number of ballots. Everything else must be reported as a problem with a line of the
+ * file.
  *
  * fuzz: -max_len=800
  */

@@ -1,12 +1,12 @@
-/* Fuzzes tools/conclave/proof/verify_export.c and src/proof/audit: a whole export, as lines of
- * JSON, is verified or refused with one message.
+/* Fuzzes tools/conclave/commands/proof/verify_export.c and src/proof/audit: a whole export, as
+ * lines of JSON, is verified or refused with one message.
  *
  * In the input, the lines are MessagePack. The harness converts them to JSON, so that the mutator
  * also reaches deeply nested values.
  *
  * fuzz: -max_len=900 -entropic=0
  */
-#include "tools/conclave/proof/verify_export.h"
+#include "tools/conclave/commands/proof/verify_export.h"
 
 #include <stdio.h>
 #include <stdlib.h>

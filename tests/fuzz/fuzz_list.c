@@ -10,8 +10,8 @@
 #include "common/codec/utf8.h"
 #include "fuzz/harness.h"
 #include "common/json/convert.h"
-#include "tools/conclave/people/member_list.h"
-#include "tools/conclave/proposals/proposal_list.h"
+#include "tools/conclave/commands/people/member_list.h"
+#include "tools/conclave/commands/proposals/proposal_list.h"
 
 #define KEY "2222222222222222222222222222222222222222222222222222222222222222"
 

@@ -1,10 +1,10 @@
 /* Fuzzes the reader of constitutions and of effects in YAML or JSON
- * (tools/conclave/constitution/rules_file.h). An accepted file gives a map that can be put into
- * words. Everything else must be reported as a problem.
+ * (tools/conclave/shared/constitutions/rules_file.h). An accepted file gives a map that can be put
+ * into words. Everything else must be reported as a problem.
  *
  * fuzz: -max_len=1200
  */
-#include "tools/conclave/constitution/rules_file.h"
+#include "tools/conclave/shared/constitutions/rules_file.h"
 
 #include "client/constitution/planner.h"
 #include "client/words/effect.h"

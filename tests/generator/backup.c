@@ -9,10 +9,10 @@
 #include "common/codec/writer.h"
 #include "node/daemon/genesis_file.h"
 #include "node/daemon/restore_log.h"
-#include "tools/conclave/frame/cli.h"
+#include "tools/conclave/shell/frame/cli.h"
 #include "generator/queries.h"
 #include "support/log_memory.h"
-#include "tools/conclave/proof/verify_export.h"
+#include "tools/conclave/commands/proof/verify_export.h"
 #include "support/world.h"
 
 #define LOG_QUERIES        150u

@@ -123,7 +123,7 @@ function check(sources, exists) {
   const result = { unknown: [], count: 0 };
   for (const source of sources.filter(({ file }) => !EXEMPT.test(file))) {
     const ownKeys = new Set(written.filter(({ program }) => program.startsWith('src/') || program === programOf(source)).flatMap(({ keys }) => keys));
-    if (source.file.startsWith('tools/conclave/mailer/request')) mailRequestKeys().forEach((key) => ownKeys.add(key));
+    if (source.file.startsWith('tools/conclave/services/mailer/request')) mailRequestKeys().forEach((key) => ownKeys.add(key));
     for (const { text, offset } of pathsIn(source, readers)) {
       result.count++;
       if (!exists(text, new Set()) && !exists(text, ownKeys)) result.unknown.push(`${source.file}:${source.code.slice(0, offset).split('\n').length}: ${text}`);

@@ -11,7 +11,7 @@
 #include <cmocka.h>
 #include <stdlib.h>
 
-#include "tools/conclave/notify/service.h"
+#include "tools/conclave/services/notify/service.h"
 #include "unit/support/client_calls.h"
 
 /* A command line that writes its errors as JSON to memory. */

@@ -14,7 +14,7 @@ set(CLI_DEPENDS conclave_history conclave_constitution conclave_mcp conclave_vie
     conclave_base PkgConfig::JANSSON PkgConfig::NCURSES PkgConfig::SODIUM
     PkgConfig::YAML PkgConfig::EXPAT PkgConfig::CMARK PkgConfig::INIH Csv::CSV conclave_net PkgConfig::EVENT Iconv::Iconv Threads::Threads)
 if(CLI_SOURCES)
-    set(TEMPLATES_DIR "${PROJECT_SOURCE_DIR}/tools/conclave/constitution/templates")
+    set(TEMPLATES_DIR "${PROJECT_SOURCE_DIR}/tools/conclave/commands/constitution/templates")
     file(GLOB TEMPLATES CONFIGURE_DEPENDS "${TEMPLATES_DIR}/*.yaml")
     add_custom_command(OUTPUT templates.c
         COMMAND "${CMAKE_COMMAND}" "-DFOLDER=${TEMPLATES_DIR}" -DOUTPUT=templates.c -P "${PROJECT_SOURCE_DIR}/tools/cmake/Templates.cmake"

@@ -40,7 +40,7 @@ set(NODE_CONFIG /etc/conclave/%i.ini)
 set(NODE_DIRECTORY conclave/%i)
 install_unit(conclaved@.service conclaved.service)
 
-# The units of an assembly from `conclave host found` or `conclave host join`. tools/conclave/host/assembly.c has the same paths.
+# The units of an assembly from `conclave host found` or `conclave host join`. tools/conclave/shared/hosts/assembly.c has the same paths.
 set(NODE_SETTINGS /etc/conclave/assemblies/%i/node)
 set(WEB_SETTINGS /etc/conclave/assemblies/%i/web)
 set(BACKUP_SETTINGS /etc/conclave/assemblies/%i/backup)

@@ -2,7 +2,7 @@
 #include <stdio.h>
 
 #include "common/auth/process.h"
-#include "frame/cli.h"
+#include "shell/frame/cli.h"
 #include "common/tls/tls.h"
 
 int main(int argc, char **argv)

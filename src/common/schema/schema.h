@@ -89,7 +89,7 @@ struct schema_command {
     const char *example; /* a body in JSON, with ' for " and "hex:..." for bytes */
     /* The text that the generated ("plain") subcommand prints after success: "withdrew {id}".
      * Braces enclose a field of the body or of the result. NULL: there is no plain command for this
-     * kind (tools/conclave/frame/plain.h). */
+     * kind (tools/conclave/commands/plain.h). */
     const char *done;
 };
 

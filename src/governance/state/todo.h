@@ -5,8 +5,8 @@
  * cluster may have 10,000 members and 1,000 open polls.
  *
  * A new kind of item also needs its word in common/schema/todo.h, the command that settles it in
- * tools/conclave/voting/todo_item.c, the tool with which an AI agent does that in
- * tools/conclave/agents/reading_todo.c, and a row in docs/guides/MEMBERS.md.
+ * tools/conclave/shared/todo/todo_item.c, the tool with which an AI agent does that in
+ * tools/conclave/services/mcp/reading_todo.c, and a row in docs/guides/MEMBERS.md.
  */
 #ifndef GOVERNANCE_TODO_H
 #define GOVERNANCE_TODO_H

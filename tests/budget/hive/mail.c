@@ -12,9 +12,9 @@
 
 #include "budget/hive/hive.h"
 #include "client/fetch/smtp.h"
-#include "tools/conclave/files/kept_file.h"
-#include "tools/conclave/mailer/request.h"
-#include "tools/conclave/mailer/server.h"
+#include "tools/conclave/shell/files/kept_file.h"
+#include "tools/conclave/services/mailer/request.h"
+#include "tools/conclave/services/mailer/server.h"
 
 #define ROUND_MS    10u
 #define IDLE_ROUNDS 100u

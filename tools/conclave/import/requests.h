@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_IMPORT_REQUESTS_H
 #define CONCLAVE_IMPORT_REQUESTS_H
 
-#include "frame/session.h"
+#include "shared/session/session.h"
 
 /* Queries an object that may not exist, and ignores --stale. The answer belongs to `scope`. It is
  * missing if the object does not exist, and after a failure, which sets cli->status. */

@@ -1,7 +1,7 @@
 /* Prints the tables of docs/guides/AGENTS.md: the tools and prompts of `conclave mcp`. */
 #include <string.h>
 
-#include "agents/agent.h"
+#include "services/mcp/agent.h"
 #include "reference.h"
 
 static void print_tools(FILE *file, const struct agent_tool *tools, size_t count)

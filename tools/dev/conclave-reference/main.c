@@ -11,7 +11,7 @@
 
 #include "common/base/buffer.h"
 #include "common/base/whole_file.h"
-#include "frame/cli.h"
+#include "shell/frame/cli.h"
 #include "reference.h"
 
 #define PATH_BYTES 4096u

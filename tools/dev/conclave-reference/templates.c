@@ -4,8 +4,8 @@
 
 #include "common/base/memory.h"
 #include "common/json/convert.h"
-#include "constitution/rules_file.h"
-#include "constitution/template.h"
+#include "shared/constitutions/rules_file.h"
+#include "commands/constitution/template.h"
 #include "reference.h"
 
 static void print_template(FILE *file, const struct template_file *template)

@@ -16,7 +16,7 @@
 #include "common/json/convert.h"
 #include "support/scratch.h"
 #include "support/tier.h"
-#include "tools/conclave/frame/cli.h"
+#include "tools/conclave/shell/frame/cli.h"
 #include "unit/support/election_sample.h"
 
 #define ARGUMENTS_MAX 16u

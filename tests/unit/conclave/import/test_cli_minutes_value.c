@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "tools/conclave/import/minutes/minutes_id.h"
-#include "tools/conclave/import/minutes/minutes_value.h"
+#include "tools/conclave/import/minutes_id.h"
+#include "tools/conclave/import/minutes_value.h"
 
 static json_t *value_of(const char *json)
 {

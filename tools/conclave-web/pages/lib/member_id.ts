@@ -1,5 +1,5 @@
 // Finds the member for an id that a user typed. Ids that differ only in letter case are one person,
-// as in tools/conclave/frame/member_id.h.
+// as in tools/conclave/shared/session/member_id.h.
 import type * as Api from 'conclave-client/answers.ts';
 import { orNull } from 'conclave-client/problem.ts';
 import { get } from './api.ts';

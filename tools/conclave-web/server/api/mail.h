@@ -1,6 +1,6 @@
-/* Forwards the requests below /api/v1/mail to the mailer (tools/conclave/mailer/server.h). The
- * gateway neither checks nor stores them. They wait in line, because the mailer answers one at a
- * time. */
+/* Forwards the requests below /api/v1/mail to the mailer (tools/conclave/services/mailer/server.h).
+ * The gateway neither checks nor stores them. They wait in line, because the mailer answers one at
+ * a time. */
 #ifndef WEB_API_MAIL_H
 #define WEB_API_MAIL_H
 

@@ -4,11 +4,11 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "frame/session.h"
+#include "shared/session/session.h"
 #include "import/election/csv_options.h"
 #include "import/election/formats.h"
 #include "import/election/understood.h"
-#include "voting/count.h"
+#include "shared/counts/count.h"
 
 /* --- Options --- */
 

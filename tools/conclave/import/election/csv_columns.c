@@ -2,7 +2,7 @@
 #include <strings.h>
 
 #include "import/election/csv_table.h"
-#include "import/minutes/minutes_value.h"
+#include "import/minutes_value.h"
 
 #define LIST_BYTES 600u
 

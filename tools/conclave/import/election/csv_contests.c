@@ -11,7 +11,7 @@
 #include <stdio.h>
 
 #include "import/election/csv_table.h"
-#include "import/minutes/minutes_value.h"
+#include "import/minutes_value.h"
 
 /* With more contests than this, join_later_ranks does not try to merge them, because it compares
  * every pair of contests. */

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "import/election/csv_table.h"
-#include "import/minutes/minutes_value.h"
+#include "import/minutes_value.h"
 
 /* --- The ballots --- */
 

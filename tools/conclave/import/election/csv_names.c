@@ -2,7 +2,7 @@
  * votes of one candidate. See csv_table.h. */
 #include "import/election/csv_table.h"
 #include "import/election/scan.h"
-#include "import/minutes/minutes_value.h"
+#include "import/minutes_value.h"
 #include "client/report/rationales/words.h"
 
 /* Above this number of candidates, similar names are not reported, because most are write-ins. */

@@ -1,7 +1,7 @@
 /* See csv_options.h. */
 #include "import/election/csv_options.h"
 
-#include "frame/session.h"
+#include "shared/session/session.h"
 
 const char *csv_option_of(enum csv_role role)
 {

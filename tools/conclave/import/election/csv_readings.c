@@ -1,6 +1,6 @@
 /* Refuses a contest whose header and cells are ambiguous. See csv_table.h. */
 #include "import/election/csv_table.h"
-#include "import/minutes/minutes_value.h"
+#include "import/minutes_value.h"
 
 static bool check_list(struct csv_table *table)
 {

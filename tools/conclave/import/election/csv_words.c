@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "import/election/scan.h"
-#include "import/minutes/minutes_value.h"
+#include "import/minutes_value.h"
 
 #define WORDS_MAX  96u
 #define WORD_BYTES 32u

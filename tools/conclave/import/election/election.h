@@ -21,7 +21,7 @@
 #ifndef CONCLAVE_ELECTION_H
 #define CONCLAVE_ELECTION_H
 
-#include "files/problems.h"
+#include "shell/files/problems.h"
 #include "import/election/bag.h"
 #include "governance/tally/tally.h"
 

@@ -7,7 +7,7 @@
 #ifndef CONCLAVE_ELECTION_FILE_LIMITS_H
 #define CONCLAVE_ELECTION_FILE_LIMITS_H
 
-#include "files/problems.h"
+#include "shell/files/problems.h"
 #include "common/json/bounds.h"
 
 #define FILE_LIMITS_MIB          ((size_t)1024 * 1024)

@@ -1,7 +1,7 @@
 /* Finds the format of a file of ballots, checks its limits, decodes it, and calls its reader. */
 #include "common/base/memory.h"
-#include "files/saved_text.h"
-#include "frame/session.h"
+#include "shell/files/saved_text.h"
+#include "shared/session/session.h"
 #include "import/election/file_limits.h"
 #include "import/election/formats.h"
 #include "import/election/scan.h"

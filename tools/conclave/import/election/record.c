@@ -9,12 +9,12 @@
 #include <inttypes.h>
 
 #include "common/base/state_version.h"
-#include "frame/session.h"
-#include "frame/submit_many.h"
+#include "shared/session/session.h"
+#include "shared/session/submit_many.h"
 #include "import/election/record.h"
-#include "import/minutes/minutes_id.h"
+#include "import/minutes_id.h"
 #include "import/requests.h"
-#include "voting/count.h"
+#include "shared/counts/count.h"
 
 #define ID_BYTES (LIMIT_LABEL_BYTES - 1u) /* the id is also the name of a class */
 /* The largest original ballot that fits in a command, beside its answer and signature. */

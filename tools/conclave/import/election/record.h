@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_ELECTION_RECORD_H
 #define CONCLAVE_ELECTION_RECORD_H
 
-#include "frame/session.h"
+#include "shared/session/session.h"
 #include "import/election/command.h"
 
 #define RECORD_QUESTION "election"

@@ -2,7 +2,7 @@
 #include <strings.h>
 
 #include "import/election/recount.h"
-#include "import/minutes/minutes_id.h"
+#include "import/minutes_id.h"
 
 #define NO_PLACE UINT16_MAX
 

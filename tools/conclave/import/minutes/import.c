@@ -5,12 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "frame/commands.h"
+#include "commands/commands.h"
 #include "client/answer/format.h"
-#include "frame/member_id.h"
-#include "frame/own_clock.h"
+#include "shared/session/member_id.h"
+#include "shared/session/own_clock.h"
 #include "import/election/command.h"
-#include "import/minutes/minutes_id.h"
+#include "import/minutes_id.h"
 
 /* --- The veto class --- */
 

@@ -6,7 +6,7 @@
 #include "common/auth/auth.h"
 #include "common/base/state_version.h"
 #include "common/codec/utf8.h"
-#include "people/key.h"
+#include "shared/keys/key.h"
 #include "import/minutes/import.h"
 
 /* --- Members --- */

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 
 #include "common/json/convert.h"
-#include "import/minutes/minutes_id.h"
+#include "import/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
 #define NAME_IS_NOT_UTF8 "a name that is no UTF-8: rename the file"

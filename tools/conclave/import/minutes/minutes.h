@@ -19,8 +19,8 @@
 
 #include "client/answer/scope.h"
 #include "common/auth/auth.h"
-#include "files/saved_text.h"
-#include "import/minutes/minutes_value.h"
+#include "shell/files/saved_text.h"
+#include "import/minutes_value.h"
 
 #define MINUTES_FILE_BYTES (1024u * 1024u) /* the largest file that is read */
 /* Limit of the id of the minutes, and of a proposal's id. Joined, the two form the proposal's id in

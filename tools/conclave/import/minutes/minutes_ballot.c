@@ -7,8 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "files/directory.h"
-#include "import/minutes/minutes_id.h"
+#include "shell/files/directory.h"
+#include "import/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
 #define NAME_BYTES  255u /* limit of a voter's name */

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "files/directory.h"
-#include "import/minutes/minutes_id.h"
+#include "shell/files/directory.h"
+#include "import/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
 #define BALLOT_DEPTH 8u /* levels of JSON that are searched for a ballot */

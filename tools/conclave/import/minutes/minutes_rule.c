@@ -7,7 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "import/minutes/minutes_id.h"
+#include "import/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
 #define RULES_MAX      1000u

@@ -1,0 +1,125 @@
+/* conclave status: shows the cluster's health and its nodes.
+ *
+ * One endpoint is enough: its answer to `hello` has all nodes, and each of them is then asked for
+ * its status. If no endpoint answers, the endpoints are shown with the reasons. */
+#include <string.h>
+
+#include "client/library/connection.h"
+#include "client/words/group.h"
+#include "common/base/state_version.h"
+#include "commands/cluster/cluster_upgrade.h"
+#include "commands/commands.h"
+#include "shared/session/own_clock.h"
+#include "shared/session/session.h"
+#include "client/view/cluster_json.h"
+#include "commands/voting/todo.h"
+
+static void print_json(const struct output *output, const struct cluster_view *view,
+                       struct answer cluster)
+{
+    json_t *whole = cluster_json(view);
+    if (cluster.json != NULL) {
+        json_t *constitution = answer_at(cluster, "constitution").json;
+        (void)json_object_set(whole, "constitution",
+                              constitution == NULL ? json_null() : constitution);
+    }
+    own_clock_add(whole, client_time_offset(&view->time, &clock_system));
+    output_json(output, "status", whole);
+}
+
+/* Returns true if the command's endpoints are the cluster's nodes, in the same order. */
+static bool endpoints_are_nodes(const struct cli *cli, const struct cluster_view *view)
+{
+    bool same = cli->endpoint_count == view->node_count;
+    for (size_t i = 0; same && i < view->node_count; i++) {
+        same = strcmp(cli->endpoints[i], view->nodes[i].address) == 0;
+    }
+    return same;
+}
+
+/* Warns if the cluster could have every node check the signatures of ballots, but is not configured
+ * to. */
+static void print_ballot_checks(const struct output *output, const struct cluster_view *view)
+{
+    struct answer status = cluster_view_leader_status(view);
+    if (answer_u64(status, "rules") >= STATE_VERSION_5 &&
+        answer_is(status, "ballot_checks", "receiver")) {
+        output_print(output, OUTPUT_DIM,
+                     "only the receiving node checks a ballot: for all, conclave cluster set "
+                     "--ballot-checks every_node\n");
+    }
+}
+
+/* Prints nothing if the cluster does not work. `status` asks for no passphrase, so it cannot read
+ * the constitution with a locked key if only members may read. */
+static void print_constitution(const struct output *output, const struct cluster_view *view,
+                               struct answer cluster)
+{
+    bool is_working = cluster_view_informant(view) != SIZE_MAX &&
+                      cluster_view_halted(view).json == NULL;
+    if (cluster.json == NULL && !is_working) {
+        return;
+    }
+    output_print(output, OUTPUT_PLAIN, "\nconstitution: ");
+    output_words(output, strlen("constitution: "),
+                 cluster.json != NULL ? words_constitution(answer_at(cluster, "constitution"))
+                                      : "could not be read: try `conclave cluster show`");
+}
+
+static int run_status(struct cli *cli)
+{
+    struct cluster_view view = {.leader = SIZE_MAX,
+                                .deadline_ms = client_now_ms() + cli->timeout_ms};
+    cli->may_be_anonymous = true;
+    int status = cluster_view_find(cli, &view);
+    if (status == 0 && view.named) {
+        /* Reuse the command's client if its endpoints are the nodes. This saves a TLS handshake. */
+        view.client = endpoints_are_nodes(cli, &view) ? cli->client : NULL;
+        status = cluster_view_ask(cli, &view, true);
+    }
+    if (status == 0) {
+        if (!view.named) {
+            cluster_view_judge(&view);
+        }
+        struct answer cluster = cluster_view_ask_leader(&view, &cli->scope, "cluster.get");
+        if (cli->output.json) {
+            print_json(&cli->output, &view, cluster);
+        } else {
+            cluster_view_print(&cli->output, &cli->scope, &view);
+            cluster_view_print_tolerance(&cli->output, &view);
+            print_constitution(&cli->output, &view, cluster);
+            cluster_rules_print(&cli->output, &view);
+            print_ballot_checks(&cli->output, &view);
+            cluster_view_print_time(&cli->output, &cli->scope, &view);
+            cluster_view_print_security(&cli->output, &cli->scope, &view);
+            own_clock_say(cli, client_time_offset(&view.time, &clock_system), false);
+        }
+        status = cluster_view_no_quorum(&view) ? conclave_code_exit_status(CONCLAVE_NO_LEADER)
+                 : cluster_view_halted(&view).json != NULL
+                     ? conclave_code_exit_status(CONCLAVE_HALTED)
+                     : 0;
+    }
+    if (view.client == cli->client) {
+        view.client = NULL;
+    }
+    cluster_view_close(&view);
+    if (status == 0) {
+        todo_tell(cli, false);
+    }
+    return status;
+}
+
+static const struct command status_commands[] = {
+    {.summary = "Show the cluster's health, and each node's role, lag and problem",
+     .details = "Finds all nodes through one endpoint, and asks each of them. Behind a gateway, "
+                "NAT or a load "
+                "balancer, the nodes that answer report on the others. The first line says "
+                "healthy, degraded, halted or no quorum. Exit status: 0 if healthy or degraded, "
+                "otherwise 5.",
+     .examples = "conclave status\nconclave status --endpoint 127.0.0.1:7202\n"
+                 "conclave status --json | jq -r .health\n",
+     .run = run_status},
+};
+
+const struct command_group cli_group_status = {"status", "Show the cluster's health and its nodes",
+                                               status_commands, 1};

@@ -1,0 +1,117 @@
+/* conclave constitution: writes, shows, checks and adopts the file with an assembly's rules. */
+#include "commands/constitution/adopt.h"
+#include "shared/constitutions/show.h"
+#include "commands/constitution/template.h"
+#include "commands/commands.h"
+#include "shared/session/listing.h"
+
+#define YES_OPTION                                                          \
+    {                                                                       \
+        .name = "yes", .letter = 'y', .help = "Do not ask for confirmation" \
+    }
+#define REPLACES_OPTION                                                                \
+    {                                                                                  \
+        .name = "replaces", .argument = "HASH",                                        \
+        .help = "Stop unless the file in force has this hash, or this beginning of it" \
+    }
+
+static const struct args_option new_options[] = {
+    {.name = "template",
+     .argument = "NAME",
+     .help = "The template: team (default), association, club, cncf, debian, governor, hive, "
+             "kubernetes, nodejs, project, rust or steering-council"},
+    ARGS_END};
+
+static const struct args_option show_options[] = {
+    {.name = "version-number",
+     .argument = "N",
+     .help = "The version to show (default: the one in force)"},
+    {.name = "explain", .help = "Say its policies in words, and draw its tracks"},
+    ARGS_END};
+
+static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END};
+
+static const struct args_option plan_options[] = {
+    {.name = "all", .help = "Print every row of a long plan"}, ARGS_END};
+
+static const struct args_option apply_options[] = {
+    {.name = "reason", .argument = "TEXT", .help = "The reason, for the notice to all members"},
+    REPLACES_OPTION,
+    YES_OPTION,
+    ARGS_END};
+
+static const struct args_option propose_options[] = {
+    {.name = "id", .argument = "ID", .help = "The proposal's id (default: amendment-N)"},
+    {.name = "title", .argument = "TEXT", .help = "The proposal's title"},
+    {.name = "reason", .argument = "TEXT", .help = "Why the rules should change"},
+    {.name = "revise",
+     .argument = "ID",
+     .help = "Put the file into this proposal of yours instead"},
+    REPLACES_OPTION,
+    YES_OPTION,
+    ARGS_END};
+
+static const struct command constitution_commands[] = {
+    {.verb = "new",
+     .summary = "Write a commented constitution from a template",
+     .usage = "[FILE] [--template NAME]",
+     .details = "Writes FILE (default: constitution.yaml; - for standard output), unless it "
+                "exists. Needs no cluster.",
+     .examples =
+         "conclave constitution new\nconclave constitution new rules.yaml --template team\n",
+     .options = new_options,
+     .words_max = 1,
+     .run = template_run},
+    {.verb = "plan",
+     .summary = "Show what a file would change, and who could pass or block what",
+     .usage = "[FILE] [--all]",
+     .details = "Changes nothing. Checks FILE (YAML or JSON; - for standard input), and compares "
+                "it with the rules in force. Without FILE, analyses the constitution in force. The "
+                "figures are for the members of today.",
+     .examples = "conclave constitution plan constitution.yaml\nconclave constitution plan\n",
+     .options = plan_options,
+     .words_max = 1,
+     .run = adopt_run_plan},
+    {.verb = "apply",
+     .summary = "Adopt a file as the constitution, without a vote",
+     .usage = "FILE [--reason TEXT] [--yes]",
+     .details = "Replaces the whole constitution at once. A chair adopts the first one, and "
+                "afterwards this needs the power `rules`. Shows the plan first, and asks for "
+                "confirmation. Without a terminal it needs --yes.",
+     .examples = "conclave constitution apply constitution.yaml\n",
+     .options = apply_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = adopt_run_apply},
+    {.verb = "propose",
+     .summary = "Propose a file as an amendment to the constitution",
+     .usage = "FILE [--title TEXT] [--reason TEXT] [--yes]",
+     .details = "Submits a proposal on the amending track. The rules in force decide it, and the "
+                "cluster adopts the file if it passes. Shows the plan first, and asks for "
+                "confirmation. Without a terminal it needs --yes.",
+     .examples = "conclave constitution show > constitution.yaml\n"
+                 "conclave constitution propose constitution.yaml --title 'Two reviewers'\n",
+     .options = propose_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = adopt_run_propose},
+    {.verb = "list",
+     .summary = "List the versions of the constitution",
+     .examples = "conclave constitution list\n",
+     .options = list_options,
+     .run = show_run_list},
+    {.verb = "show",
+     .summary = "Print the constitution as a file",
+     .usage = "[--version-number N] [--explain]",
+     .details = "The output can be edited, and then applied or proposed. Standard error says when "
+                "and by which decision the version was adopted.",
+     .examples = "conclave constitution show > constitution.yaml\n"
+                 "conclave constitution show --explain\n"
+                 "conclave constitution show --version-number 1\n",
+     .options = show_options,
+     .run = show_run},
+};
+
+const struct command_group cli_group_constitution = {
+    "constitution", "Write, check and adopt the rules that bind everybody", constitution_commands,
+    COMMANDS_COUNT(constitution_commands)};

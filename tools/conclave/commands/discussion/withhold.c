@@ -1,0 +1,334 @@
+/* conclave text: finds texts in the log, and withholds them (docs/guides/TAKING_DOWN.md).
+ *
+ * It searches the log and not the answers, because only the log has every text: earlier versions,
+ * replaced ballots and refused commands. */
+#include <inttypes.h>
+#include <unistd.h>
+
+#include "client/answer/pager.h"
+#include "common/base/sha256.h"
+#include "common/codec/envelope.h"
+#include "common/codec/utf8.h"
+#include "common/json/convert.h"
+#include "common/schema/texts.h"
+#include "common/schema/withholding.h"
+#include "commands/commands.h"
+#include "shared/session/member_id.h"
+#include "shared/session/session.h"
+#include "commands/proof/original.h"
+#include "shell/terminal/prompt.h"
+
+#define TEXTS_MAX     1000u /* more than anybody checks before saying yes */
+#define EXCERPT_BYTES 60u
+#define WORDS_BYTES   LIMIT_RATIONALE_BYTES
+
+struct finding {
+    struct cli *cli;
+    struct slice words; /* empty: every text */
+    const char *of;     /* NULL: any member */
+    uint64_t index;     /* of the entry that is being searched */
+    const struct envelope *envelope;
+    struct buffer *digests; /* each only once */
+    json_t *items;          /* where each digest was first found */
+};
+
+/* Returns the offset of the words in the text, in any case of ASCII letters, or SIZE_MAX. */
+static size_t offset_of(struct slice text, struct slice words)
+{
+    for (size_t at = 0; at + words.size <= text.size; at++) {
+        size_t same = 0;
+        while (same < words.size &&
+               slice_lower_case(text.data[at + same]) == slice_lower_case(words.data[same])) {
+            same++;
+        }
+        if (same == words.size) {
+            return at;
+        }
+    }
+    return SIZE_MAX;
+}
+
+static const char *excerpt(struct scope *scope, struct slice text, size_t at)
+{
+    size_t from = at > EXCERPT_BYTES / 3 ? at - EXCERPT_BYTES / 3 : 0;
+    while (from > 0 && (text.data[from] & 0xc0) == 0x80) {
+        from--;
+    }
+    size_t size = text.size - from < EXCERPT_BYTES ? text.size - from : EXCERPT_BYTES;
+    struct slice part = codec_utf8_whole(slice_of(text.data + from, size));
+    return !codec_utf8_valid(part)
+               ? ""
+               : scope_join(scope, "", from > 0 ? "..." : "", scope_copy(scope, part),
+                            from + size < text.size ? "..." : "");
+}
+
+static enum conclave_code add(struct finding *finding, struct slice text, const char *field,
+                              const char *shown)
+{
+    struct scope *scope = &finding->cli->scope;
+    uint8_t digest[SHA256_BYTES];
+    sha256(text, digest);
+    for (size_t at = 0; at < finding->digests->size; at += sizeof digest) {
+        if (memcmp(finding->digests->data + at, digest, sizeof digest) == 0) {
+            return CONCLAVE_OK;
+        }
+    }
+    buffer_append(finding->digests, digest, sizeof digest);
+    json_t *item = json_pack("{s:s, s:s, s:s, s:s, s:s}", "entry",
+                             scope_number(scope, finding->index), "author",
+                             scope_copy(scope, finding->envelope->author), "kind",
+                             scope_safe(scope, scope_copy(scope, finding->envelope->kind)), "field",
+                             field, "excerpt", shown);
+    return json_array_append_new(finding->items, item) == 0 ? finding->digests->status
+                                                            : CONCLAVE_NO_MEMORY;
+}
+
+/* Returns whether a withholding for the member `of` covers the text. Titles are not covered,
+ * because polls, events and to-do items copy them without their author. */
+static bool belongs(const struct finding *finding, const struct texts_place *place)
+{
+    struct slice kind = finding->envelope->kind;
+    struct slice member = finding->envelope->author;
+    if (strcmp(place->field, "name") == 0 || strcmp(place->field, "device") == 0) {
+        const msgpack_object *id = texts_field(place->map, "id");
+        return slice_is_text(id == NULL ? member : texts_bytes(id), finding->of);
+    }
+    return slice_is_text(member, finding->of) &&
+           (slice_is_text(kind, "comment.add") || slice_is_text(kind, "comment.edit") ||
+            slice_is_text(kind, "ballot.cast") || slice_is_text(kind, "proposal.review"));
+}
+
+static enum conclave_code visit(void *context, msgpack_object *value,
+                                const struct texts_place *place)
+{
+    struct finding *finding = context;
+    struct slice text = texts_bytes(value);
+    size_t at = offset_of(text, finding->words);
+    if (at == SIZE_MAX || strcmp(place->field, "digests") == 0 ||
+        (finding->of != NULL && !belongs(finding, place))) {
+        return CONCLAVE_OK;
+    }
+    return add(finding, text, place->field,
+               value->type == MSGPACK_OBJECT_STR ? excerpt(&finding->cli->scope, text, at) : "");
+}
+
+static enum conclave_code search_command(struct finding *finding, const msgpack_object *command)
+{
+    struct envelope envelope;
+    struct codec_error error;
+    enum conclave_code code =
+        envelope_decode(&envelope, texts_bytes(texts_field(command, "command")), &error);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_OK; /* it has no texts */
+    }
+    finding->envelope = &envelope;
+    if (slice_is_text(texts_bytes(texts_field(command, "code")), "ok")) {
+        code = texts_of_command(envelope.kind, envelope.body, visit, finding);
+    } else if (offset_of(envelope.bytes, finding->words) != SIZE_MAX &&
+               (finding->of == NULL || slice_is_text(envelope.author, finding->of))) {
+        code = add(finding, envelope.bytes, "", "(the whole command, which was refused)");
+    }
+    finding->envelope = NULL;
+    envelope_close(&envelope);
+    return code;
+}
+
+static int search_log(struct finding *finding, uint64_t entry)
+{
+    struct cli *cli = finding->cli;
+    struct source_packed entries = {.count = 0};
+    struct pager log =
+        pager_open(cli_source(cli), NULL, "log.original", .packed = &entries, .is_quiet = true);
+    enum conclave_code code = CONCLAVE_OK;
+    finding->index = entry > 0 ? entry : 1;
+    pager_seek(&log, finding->index);
+    log.wanted = entry > 0 ? 1 : PAGER_ALL;
+    while (code == CONCLAVE_OK && pager_next(&log)) {
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < entries.count; i++, finding->index++) {
+            const msgpack_object *commands = texts_field(&entries.items[i], "commands");
+            bool has_commands = commands != NULL && commands->type == MSGPACK_OBJECT_ARRAY;
+            for (uint32_t j = 0;
+                 has_commands && code == CONCLAVE_OK && j < commands->via.array.size; j++) {
+                code = search_command(finding, &commands->via.array.ptr[j]);
+            }
+        }
+    }
+    if (code == CONCLAVE_TOO_LARGE) {
+        return cli_error(cli, code, "give more words, or --entry",
+                         "more than %u different texts have these words", TEXTS_MAX);
+    }
+    if (log.code != CONCLAVE_OK) {
+        return original_failure(cli, log.code, "only an active member can search the signed log");
+    }
+    return code == CONCLAVE_OK ? 0 : cli_no_memory(cli);
+}
+
+static int read_words(struct cli *cli, struct slice *words)
+{
+    const char *given = args_word(&cli->args, 0);
+    *words = slice_of_text(given == NULL ? "" : given);
+    if (given != NULL && strcmp(given, "-") == 0) {
+        struct buffer *read = scope_buffer(&cli->scope, WORDS_BYTES);
+        if (read == NULL) {
+            return cli_no_memory(cli);
+        }
+        TRY(session_read_file(cli, "-", WORDS_BYTES, read));
+        *words = buffer_slice(read);
+        while (words->size > 0 && strchr("\r\n", words->data[words->size - 1]) != NULL) {
+            words->size--;
+        }
+    }
+    return words->size > 0 || (given == NULL && args_given(&cli->args, "entry"))
+               ? 0
+               : cli_usage(cli, "give the words that the texts contain, or --entry");
+}
+
+static int find(struct cli *cli, struct finding *finding)
+{
+    uint64_t entry = 0;
+    *finding = (struct finding){.cli = cli,
+                                .of = args_text(&cli->args, "of"),
+                                .digests = scope_buffer(&cli->scope, TEXTS_MAX * SHA256_BYTES),
+                                .items = scope_json(&cli->scope, json_array())};
+    if (finding->digests == NULL || finding->items == NULL) {
+        return cli_no_memory(cli);
+    }
+    TRY(session_number(cli, "entry", 1, UINT64_MAX, 0, &entry));
+    TRY(read_words(cli, &finding->words));
+    TRY(member_id_resolve(cli, &finding->of));
+    return search_log(finding, entry);
+}
+
+static void print_found(const struct finding *finding)
+{
+    static const char *const columns[][2] = {{"ENTRY", "entry"},
+                                             {"AUTHOR", "author"},
+                                             {"COMMAND", "kind"},
+                                             {"FIELD", "field"},
+                                             {"TEXT", "excerpt"}};
+    const size_t count = sizeof columns / sizeof columns[0];
+    struct output_table table;
+    output_table_init(&table);
+    for (size_t i = 0; i < count; i++) {
+        output_table_column(&table, columns[i][0], i + 1 == count ? OUTPUT_SHRINK : OUTPUT_LEFT);
+    }
+    for (size_t row = 0; row < json_array_size(finding->items); row++) {
+        for (size_t i = 0; i < count; i++) {
+            output_table_cell(&table,
+                              convert_text(json_array_get(finding->items, row), columns[i][1]));
+        }
+    }
+    output_table_finish(&table, &finding->cli->output, "no such texts");
+}
+
+static int run_find(struct cli *cli)
+{
+    struct finding finding;
+    TRY(find(cli, &finding));
+    if (cli->output.json) {
+        output_json(&cli->output, "texts", json_pack("{s:O}", "items", finding.items));
+    } else {
+        print_found(&finding);
+    }
+    return 0;
+}
+
+static int confirm(struct cli *cli)
+{
+    struct prompt prompt;
+    bool yes = false;
+    if (args_given(&cli->args, "yes")) {
+        return 0;
+    }
+    if (cli->output.json || !isatty(STDIN_FILENO)) {
+        return cli_usage(cli, "check the texts with `conclave text find`, and add --yes");
+    }
+    prompt_open(&prompt, &cli->output, stdin);
+    bool answered = prompt_confirm(&prompt, "Withhold these texts? [y/N] ", &yes);
+    int signal_number = prompt_close(&prompt);
+    if (signal_number != 0) {
+        prompt_raise(signal_number);
+    }
+    return answered && yes ? 0 : cli_error(cli, CONCLAVE_BAD_REQUEST, "", "nothing was withheld");
+}
+
+static int submit(struct cli *cli, const struct finding *finding)
+{
+    const size_t most = (size_t)LIMIT_WITHHELD_TEXTS * SHA256_BYTES;
+    for (size_t at = 0; at < finding->digests->size; at += most) {
+        size_t size = finding->digests->size - at < most ? finding->digests->size - at : most;
+        struct answer reply =
+            cli_submit(cli, "text.withhold",
+                       PARAMS(param_bytes("digests", slice_of(finding->digests->data + at, size)),
+                              param_text("ground", args_text(&cli->args, "ground")),
+                              param_text("of", finding->of),
+                              param_text("reason", args_text(&cli->args, "reason"))));
+        TRY(cli_done(cli, reply,
+                     scope_format(&cli->scope, "withholding %" PRIu64 " withholds %zu text%s",
+                                  answer_u64(reply, "result.withholding"), size / SHA256_BYTES,
+                                  size == SHA256_BYTES ? "" : "s")));
+    }
+    return 0;
+}
+
+static int run_withhold(struct cli *cli)
+{
+    struct finding finding;
+    if (!args_given(&cli->args, "ground")) {
+        return cli_usage(cli, "--ground is needed: " WITHHOLDING_GROUNDS);
+    }
+    TRY(find(cli, &finding));
+    if (finding.digests->size == 0) {
+        return cli_error(cli, CONCLAVE_NOT_FOUND, "", "the log has no such texts");
+    }
+    if (!cli->output.json && !(cli->output.quiet && args_given(&cli->args, "yes"))) {
+        print_found(&finding);
+    }
+    TRY(confirm(cli));
+    return submit(cli, &finding);
+}
+
+#define FIND_OPTIONS                                                                           \
+    {.name = "entry", .argument = "INDEX", .help = "Only the texts in this entry of the log"}, \
+    {                                                                                          \
+        .name = "of", .argument = "ID",                                                        \
+        .help = "Only this member's name, comments and reasons, and not equal ones of others"  \
+    }
+
+static const struct args_option find_options[] = {FIND_OPTIONS, ARGS_END};
+
+static const struct args_option withhold_options[] = {
+    {.name = "ground", .argument = "WORD", .help = WITHHOLDING_GROUNDS},
+    {.name = "reason", .argument = "TEXT", .help = "More about the ground, for everybody to read"},
+    FIND_OPTIONS,
+    {.name = "yes", .letter = 'y', .help = "Do not ask"},
+    ARGS_END};
+
+static const struct command text_commands[] = {
+    {.verb = "find",
+     .summary = "Find the texts and names in the log that contain some words",
+     .usage = "[WORDS] [--entry INDEX] [--of ID]",
+     .details = "Reads the whole log, also earlier versions, refused commands and withheld texts. "
+                "Only active members may do this. Equal texts are listed once. With - for WORDS, "
+                "they are read from standard input, which keeps a secret out of your shell's "
+                "history.",
+     .examples = "conclave text find 'Mira Primer'\nconclave text find --entry 812\n",
+     .options = find_options,
+     .words_max = 1,
+     .run = run_find},
+    {.verb = "withhold",
+     .summary = "Take down the texts and names that contain some words",
+     .usage = "[WORDS] --ground WORD [--reason TEXT] [--entry INDEX] [--of ID] [--yes]",
+     .details = "Shows the texts as `conclave text find` does, and asks. Each is withheld as a "
+                "whole, wherever it is shown. The log keeps it, for members only: exports and "
+                "backups then need a member's key. Under a constitution, the constitution and "
+                "what an open vote asks stay visible.",
+     .examples = "conclave text withhold - --ground secret --yes < password.txt\n"
+                 "conclave text withhold 'Mira Primer' --of mira --ground personal\n",
+     .options = withhold_options,
+     .words_max = 1,
+     .run = run_withhold},
+};
+
+const struct command_group cli_group_text = {"text", "Take texts down, and show them again",
+                                             text_commands, COMMANDS_COUNT(text_commands)};

@@ -1,0 +1,535 @@
+/* conclave host found and invitation: the first host of an assembly.
+ *
+ * The happy path is: make the founding key, the genesis and the CA -> write host.json and the parts
+ * -> prepare the data directory -> run the node as a child -> submit the setup commands -> store
+ * the token and the invitation -> start the services. After an interruption before host.json is
+ * written, everything is made again. Later steps can each be repeated. A host that has finished is
+ * never founded again, except from a backup: it behaves as with `conclave host join`. */
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "client/words/page.h"
+#include "commands/cluster/certs_make.h"
+#include "commands/cluster/cluster_tokens.h"
+#include "commands/cluster/restore.h"
+#include "common/auth/node_trustee.h"
+#include "common/base/clock.h"
+#include "common/base/state_version.h"
+#include "common/codec/envelope.h"
+#include "common/json/convert.h"
+#include "shell/frame/warnings.h"
+#include "commands/host/daemon.h"
+#include "commands/host/host_commands.h"
+#include "commands/host/join.h"
+#include "commands/host/parts.h"
+#include "commands/host/reach.h"
+#include "shared/hosts/settings.h"
+#include "shared/keys/key.h"
+#include "commands/people/key_spare.h"
+
+#define FIRST_NODE 1u
+
+struct founding {
+    struct host host;
+    const char *name, *officer, *reads;
+    const char *backup;      /* NULL: a new assembly */
+    const char *operator_id; /* NULL: none */
+    uint8_t operator_key[AUTH_PUBLIC_KEY_BYTES];
+    struct token_terms terms;
+};
+
+static const char *home_path(struct cli *cli, const struct host *host, const char *name)
+{
+    return host_path(cli, host->places.home, name);
+}
+
+static const char *node_path(struct cli *cli, const struct host *host, const char *name)
+{
+    return host_path(cli, host->places.node, name);
+}
+
+/* --- Options --- */
+
+static int read_operator(struct cli *cli, struct founding *founding)
+{
+    const char *id = founding->operator_id = args_text(&cli->args, "operator");
+    const char *key = args_text(&cli->args, "operator-key");
+    if ((id == NULL) != (key == NULL)) {
+        return cli_usage(cli, "--operator and --operator-key go together");
+    }
+    if (id != NULL &&
+        (!envelope_id_valid(slice_of_text(id)) || strcmp(id, founding->officer) == 0)) {
+        return cli_usage(cli, "--operator %s: not a valid member id, other than the officer's", id);
+    }
+    if (id == NULL) {
+        return 0;
+    }
+    const char *text = host_read(cli, key);
+    if (text != NULL && strncmp(text, "ed25519:", strlen("ed25519:")) == 0) {
+        key = host_next_word(cli, &text, " \r\n");
+    }
+    return key_read_public_as(cli, "--operator-key", key, founding->operator_key);
+}
+
+static int read_members(struct cli *cli, struct founding *founding)
+{
+    static const char *const options[] = {"officer", "officer-name", "reads", "operator",
+                                          "operator-key"};
+    for (size_t i = 0; founding->backup != NULL && i < sizeof options / sizeof *options; i++) {
+        if (args_given(&cli->args, options[i])) {
+            return cli_usage(cli,
+                             "--%s: a restored assembly has the members and settings of its "
+                             "backup",
+                             options[i]);
+        }
+    }
+    if (founding->backup != NULL) {
+        return 0;
+    }
+    const char *name = args_text(&cli->args, "officer-name");
+    if (founding->officer == NULL || !envelope_id_valid(slice_of_text(founding->officer))) {
+        return cli_usage(cli, "--officer needs the first officer's member id, such as alice");
+    }
+    if (name != NULL && (name[0] == '\0' || strlen(name) > LIMIT_NAME_BYTES)) {
+        return cli_usage(cli, "--officer-name: a name has 1 to %u bytes", LIMIT_NAME_BYTES);
+    }
+    if (strcmp(founding->reads, "public") != 0 && strcmp(founding->reads, "members") != 0) {
+        return cli_usage(cli, "--reads %s: not public or members", founding->reads);
+    }
+    return read_operator(cli, founding);
+}
+
+static int read_options(struct cli *cli, struct founding *founding)
+{
+    const char *reads = args_text(&cli->args, "reads");
+    founding->name = args_text(&cli->args, "name");
+    founding->officer = args_text(&cli->args, "officer");
+    founding->backup = args_text(&cli->args, "restore");
+    founding->reads = reads != NULL ? reads : "members";
+    if (founding->name == NULL) {
+        return cli_usage(cli, "--name NAME is needed: the assembly's name");
+    }
+    int status = init_check_name(cli, founding->name);
+    status = status == 0 ? read_members(cli, founding) : status;
+    size_t others = args_count(&cli->args, "also");
+    return status == 0 ? cluster_token_read_terms(cli, others > 2 ? others : 2, &founding->terms)
+                       : status;
+}
+
+/* --- The genesis --- */
+
+/* Deletes what an interrupted run, or the host's former cluster, has left. The trustee stays,
+ * because open polls in a backup need it. */
+static int remove_leftovers(struct cli *cli, const struct host *host)
+{
+    const char *const paths[] = {
+        home_path(cli, host, "founding.key"), home_path(cli, host, "founding.json"),
+        home_path(cli, host, "token"),        home_path(cli, host, "joining"),
+        node_path(cli, host, "genesis"),      node_path(cli, host, "node.key"),
+        node_path(cli, host, "ca.pem"),       node_path(cli, host, "ca.key"),
+        node_path(cli, host, "started/nodes")};
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        TRY(host_remove(cli, paths[i]));
+    }
+    return 0;
+}
+
+static int load_founding_key(struct cli *cli, const struct host *host)
+{
+    (void)snprintf(cli->key_path, sizeof cli->key_path, "%s", home_path(cli, host, "founding.key"));
+    return session_load_key(cli);
+}
+
+/* Writes the genesis and the CA of `init`, which is signed, and makes the host its node. */
+static int write_genesis(struct cli *cli, struct host *host, const struct init *init)
+{
+    memcpy(host->cluster, init->cluster_id, sizeof host->cluster);
+    host->node_id = FIRST_NODE;
+    host->endpoints = "";
+    host->finished = false;
+    TRY(init_write_genesis(cli, init));
+    TRY(certs_make_ca(cli, host->places.node, host->cluster, host->name, ISSUE_P256, ISSUE_FOREVER,
+                      false));
+    return host_save(cli, host);
+}
+
+static int make_genesis(struct cli *cli, struct founding *founding)
+{
+    struct host *host = &founding->host;
+    struct init init = {.name = founding->name,
+                        .chair = founding->officer,
+                        .chair_name = args_text(&cli->args, "officer-name"),
+                        .reads = founding->backup == NULL ? founding->reads : NULL,
+                        .directory = host->places.node,
+                        .nodes = {{.id = FIRST_NODE,
+                                   .peer = host_public_endpoint(cli, host, HOST_PEER),
+                                   .client = host_public_endpoint(cli, host, HOST_CLIENT),
+                                   .key_path = node_path(cli, host, "node.key")}},
+                        .node_count = 1};
+    buffer_init(&init.command, LIMIT_FRAME_BYTES);
+    int status;
+    if (founding->backup != NULL) {
+        /* The former cluster's files stay until the backup is proven. */
+        init.nodes[0].key_path = home_path(cli, host, "restored.key");
+        status = restore_sign(cli, founding->backup, &init);
+        founding->backup = init.backup;
+        status = status == 0 ? remove_leftovers(cli, host) : status;
+        status = status == 0
+                     ? host_move(cli, init.nodes[0].key_path, node_path(cli, host, "node.key"))
+                     : status;
+    } else {
+        const char *key = home_path(cli, host, "founding.key");
+        status = remove_leftovers(cli, host);
+        status = status == 0 ? key_create(cli, key, founding->officer, &cli->key, NULL) : status;
+        status = status == 0 ? init_sign(cli, &init) : status;
+    }
+    status = status == 0 ? write_genesis(cli, host, &init) : status;
+    buffer_close(&init.command);
+    return status;
+}
+
+/* --- Setup commands --- */
+
+static int describe_assembly(struct cli *cli, const struct founding *founding)
+{
+    const json_t *trustees = scope_json(&cli->scope, json_pack("[s]", TRUSTEES_OF_NODES));
+    if (cli_submit(cli, "cluster.describe",
+                   PARAMS(param_text("site", host_site(cli, &founding->host))))
+                .json == NULL ||
+        cli_submit(cli, "cluster.set", PARAMS(param_json("trustees", trustees))).json == NULL) {
+        return cli->status;
+    }
+    if (founding->operator_id == NULL) {
+        return 0;
+    }
+    struct answer present = cli_ask(
+        cli, "member.get", PARAMS(param_text("id", founding->operator_id)), .is_quiet = true);
+    /* The status `applicant` keeps an operator off every roll. */
+    struct answer reply =
+        present.json != NULL
+            ? present
+            : cli_submit(
+                  cli, "member.admit",
+                  PARAMS(param_text("id", founding->operator_id),
+                         param_bytes("key", slice_of(founding->operator_key,
+                                                     sizeof founding->operator_key)),
+                         param_json("roles", scope_json(&cli->scope, json_pack("[s]", "operator"))),
+                         param_text("status", "applicant"), param_text("kind", "service")));
+    return reply.json == NULL ? cli->status : 0;
+}
+
+/* A restored cluster has the site and the state machine version of its backup. Hosts need version
+ * 5 for their tokens and keys. */
+static int adopt_backup(struct cli *cli, struct host *host)
+{
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (host->settings[HOST_SITE] == NULL) {
+        host->settings[HOST_SITE] = page_site(&cli->scope, answer_text(cluster, "site"));
+    }
+    if (cluster.json != NULL && answer_u64(cluster, "rules") < STATE_VERSION_5) {
+        cluster =
+            cli_submit(cli, "cluster.upgrade", PARAMS(param_number("rules", STATE_VERSION_5)));
+    }
+    return cluster.json == NULL ? cli->status : 0;
+}
+
+static void notes_add(struct cli *cli, json_t *notes, const char *key, const char *text)
+{
+    if (json_object_set_new(notes, key, json_string(text)) != 0) {
+        scope_fail(&cli->scope);
+    }
+}
+
+/* Ends the tokens that an interrupted run has made but never printed. */
+static int end_tokens(struct cli *cli)
+{
+    struct answer tokens = cli_ask(cli, "node.tokens");
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+    answer_foreach (token, tokens, "items") {
+        if (answer_is(token, "state", "open") &&
+            convert_hex_parse(answer_text(token, "key"), key, sizeof key) &&
+            cli_submit(cli, "node.uninvite", PARAMS(param_bytes("key", slice_of(key, sizeof key))))
+                    .json == NULL) {
+            return cli->status;
+        }
+    }
+    return tokens.json == NULL ? cli->status : 0;
+}
+
+static int note_token(struct cli *cli, struct founding *founding, json_t *notes)
+{
+    struct host *host = &founding->host;
+    struct token token = {.address_count = 1};
+    struct certificate ca;
+    struct tls_error error;
+    struct token_made made;
+    size_t count;
+    enum conclave_code code = certificate_read(cli->ca, &ca, 1, &count, &error);
+    if (code != CONCLAVE_OK) {
+        return certs_fail(cli, code, &error);
+    }
+    memcpy(token.ca_hash, ca.key_hash, sizeof token.ca_hash);
+    (void)snprintf(token.addresses[0], sizeof token.addresses[0], "%s",
+                   host_public_endpoint(cli, host, HOST_CLIENT));
+    TRY(cluster_token_make(cli, &founding->terms, &token, &made));
+    notes_add(cli, notes, "token", made.text);
+    notes_add(cli, notes, "token_nodes", scope_number(&cli->scope, founding->terms.nodes));
+    notes_add(cli, notes, "token_expires", scope_number(&cli->scope, made.expires_ms));
+    return host_write(cli, host, home_path(cli, host, "token"),
+                      slice_of_text(scope_format(&cli->scope, "%s\n", made.text)), 0600);
+}
+
+static int note_invitation(struct cli *cli, const struct host *host, json_t *notes)
+{
+    const struct link_form form = {.site = host_site(cli, host), .tail = ""};
+    const char *link = "";
+    struct conclave_time time;
+    int status = key_spare_handover(cli, &form, &link);
+    conclave_time(cli->client, &time);
+    notes_add(cli, notes, "officer", cli->author);
+    notes_add(cli, notes, "invitation", link);
+    notes_add(cli, notes, "invitation_expires",
+              scope_number(&cli->scope, time.now_ms + LIMIT_SIGN_IN_LINK_MS));
+    return status;
+}
+
+/* Connects with the loaded key to the host's node, and before it to cli->endpoints. */
+static int connect_with_key(struct cli *cli, const struct host *host)
+{
+    struct auth_key key = cli->key;
+    host_use_own_node(cli, host);
+    int status = host_connect(cli, scope_copy(&cli->scope, slice_of_text(cli->author)), &key);
+    auth_key_wipe(&key);
+    return status;
+}
+
+static int set_up(struct cli *cli, struct founding *founding)
+{
+    struct host *host = &founding->host;
+    bool is_new = founding->backup == NULL;
+    json_t *notes = scope_json(&cli->scope, json_object());
+    pid_t child = 0;
+    int status = is_new ? load_founding_key(cli, host) : session_load_key(cli);
+    status = status == 0 ? connect_with_key(cli, host) : status;
+    status = status == 0 ? host_daemon_start(cli, host, &child) : status;
+    if (status == 0) {
+        status = is_new ? describe_assembly(cli, founding) : adopt_backup(cli, host);
+    }
+    status = status == 0 ? end_tokens(cli) : status;
+    status = status == 0 ? note_token(cli, founding, notes) : status;
+    status = status == 0 && is_new ? note_invitation(cli, host, notes) : status;
+    host_daemon_stop(child);
+    return status == 0
+               ? host_write_json(cli, host, home_path(cli, host, "founding.json"), notes, 0600)
+               : status;
+}
+
+/* An incremental backup belongs to one cluster, so the parts of the former cluster make way. */
+static int keep_former_backup(struct cli *cli, const struct host *host)
+{
+    const char *parts = host->places.backup_parts;
+    const char *kept = scope_format(&cli->scope, "%s-before-%s", parts,
+                                    scope_hex(&cli->scope, slice_of(host->cluster, 4)));
+    if (access(host_path(cli, parts, "000001.backup"), F_OK) != 0) {
+        return 0;
+    }
+    if (rename(parts, kept) != 0) {
+        return cli_error(cli, CONCLAVE_IO, "move it yourself, and repeat the command",
+                         "the former cluster's backup %s cannot be moved: %s", parts,
+                         strerror(errno));
+    }
+    warnings_now(cli, "the former cluster's backup is now in %s", kept);
+    return 0;
+}
+
+static int found(struct cli *cli, struct founding *founding, bool is_begun)
+{
+    struct host *host = &founding->host;
+    const char *genesis = node_path(cli, host, "genesis");
+    host->name = founding->name;
+    host->changed = true;
+    cli->endpoint_count = 0;
+    int status = host_settings_read(cli, host);
+    status = status == 0 ? host_settings_find_address(cli, host) : status;
+    status = status == 0 ? host_parts_check(cli, host) : status;
+    status = status == 0 ? host_create(cli, host) : status;
+    if (status == 0 && host->node_id != 0) {
+        status = host_call(cli, host, host->layout->stop);
+    }
+    status = status == 0 && !is_begun ? make_genesis(cli, founding) : status;
+    status = status == 0 ? host_parts_write(cli, host) : status;
+    if (status == 0) {
+        status = host_daemon_prepare(cli, host, "--bootstrap", genesis, founding->backup);
+    }
+    status = status == 0 ? host_call(cli, host, host->layout->set_owners) : status;
+    status = status == 0 ? set_up(cli, founding) : status;
+    status = status == 0 ? host_parts_write(cli, host) : status;
+    host->finished = true;
+    TRY(status);
+    TRY(host_save(cli, host));
+    TRY(host_remove(cli, genesis));
+    if (founding->backup != NULL) {
+        TRY(keep_former_backup(cli, host));
+    }
+    return host_call(cli, host, host->layout->start);
+}
+
+/* --- Output --- */
+
+static void print_invitation(struct cli *cli, struct answer notes)
+{
+    const struct output *output = &cli->output;
+    if (answer_u64(notes, "invitation_expires") < clock_wall_ms(&clock_system)) {
+        output_print(
+            output, OUTPUT_PLAIN,
+            "The officer's link has expired. `conclave host invitation` makes a new one.\n");
+        return;
+    }
+    output_print(output, OUTPUT_BOLD, "%s\n",
+                 answer_format(notes, "Send {officer} this link, which signs in once, until "
+                                      "{invitation_expires:time}:"));
+    output_print(output, OUTPUT_PLAIN, "  %s\n", answer_text(notes, "invitation"));
+}
+
+/* Returns the command for the other hosts. Each gateway gets its own certificate by ACME. */
+static const char *join_command(struct cli *cli, const struct host *host)
+{
+    const char *mail = host->settings[HOST_ACME], *server = host->settings[HOST_ACME_SERVER];
+    struct scope *scope = &cli->scope;
+    return scope_join(scope, " ",
+                      host->layout->start == NULL ? "conclave host join --dir DIR"
+                                                  : "sudo conclave host join",
+                      mail == NULL ? "" : scope_format(scope, "--acme '%s'", mail),
+                      server == NULL ? "" : scope_format(scope, "--acme-server '%s'", server));
+}
+
+static void print_founded(struct cli *cli, const struct host *host, struct answer notes)
+{
+    const struct output *output = &cli->output;
+    host_print(cli, host, notes.json);
+    host_print_programs(cli, host);
+    if (output->json || output->quiet || notes.json == NULL) {
+        return;
+    }
+    if (access(home_path(cli, host, "founding.key"), F_OK) == 0) {
+        output_print(output, OUTPUT_PLAIN, "\n");
+        print_invitation(cli, notes);
+    }
+    if (args_given(&cli->args, "also")) {
+        return; /* the command uses the token itself */
+    }
+    const struct token_made made = {.text = answer_text(notes, "token"),
+                                    .expires_ms = answer_u64(notes, "token_expires")};
+    if (made.expires_ms > clock_wall_ms(&clock_system)) {
+        output_print(output, OUTPUT_PLAIN, "\n");
+        cluster_token_print(cli, &made, answer_u64(notes, "token_nodes"), join_command(cli, host));
+    }
+    host_find_others(cli, host, NULL);
+    if (cli->endpoint_count == 0) {
+        output_print(
+            output, OUTPUT_NOTICE,
+            "\nWith one node, votes stop while this machine is down, and are lost with its "
+            "disk.\nThree hosts survive the loss of one, and allow sealed and secret polls.\n");
+    }
+}
+
+/* --- The commands --- */
+
+static int run_found(struct cli *cli, struct founding *founding)
+{
+    struct host *host = &founding->host;
+    if (host->name != NULL && strcmp(host->name, founding->name) != 0) {
+        return cli_error(cli, CONCLAVE_USAGE, "give each assembly its own --dir",
+                         "this place has the assembly %s already", host->name);
+    }
+    if (host->name == NULL) {
+        TRY(host_check_unused(cli, host));
+        return found(cli, founding, false);
+    }
+    if (host->node_id == 0) {
+        return cli_error(cli, CONCLAVE_USAGE,
+                         scope_format(&cli->scope, "repeat it, or give it up by deleting %s",
+                                      home_path(cli, host, "host.json")),
+                         "`conclave host join` was begun on this host");
+    }
+    if (!host->finished && access(node_path(cli, host, "genesis"), F_OK) == 0) {
+        return found(cli, founding, true);
+    }
+    return founding->backup != NULL && !host_has_data(cli, host) ? found(cli, founding, false)
+                                                                 : host_join(cli, host, NULL);
+}
+
+int host_run_found(struct cli *cli)
+{
+    struct founding founding = {.name = NULL};
+    const struct host_layout *layout = host_layout_choose(cli);
+    TRY(layout == NULL ? cli->status : read_options(cli, &founding));
+    TRY(host_open(cli, layout, founding.name, &founding.host));
+    TRY(run_found(cli, &founding));
+    struct answer notes = host_read_json(cli, home_path(cli, &founding.host, "founding.json"));
+    print_founded(cli, &founding.host, notes);
+    return layout->finish == NULL
+               ? 0
+               : layout->finish(cli, &founding.host, answer_text(notes, "token"));
+}
+
+static int invite(struct cli *cli, struct host *host)
+{
+    const char *key = home_path(cli, host, "founding.key");
+    const char *path = home_path(cli, host, "founding.json");
+    struct answer notes = host_read_json(cli, path);
+    if (!answer_has(notes, "invitation")) {
+        return cli_error(cli, CONCLAVE_NOT_FOUND,
+                         "run this command where `conclave host found` ran",
+                         "%s has no founding key", host->places.home);
+    }
+    host_find_others(cli, host, NULL);
+    bool is_alone = cli->endpoint_count == 0;
+    host_use_own_node(cli, host);
+    enum conclave_code code = host_probe(cli, key, NULL);
+    if (code == CONCLAVE_KEY_REVOKED || access(key, F_OK) != 0) {
+        TRY(host_remove(cli, key));
+        return cli_error(
+            cli, CONCLAVE_KEY_REVOKED, "members make further links themselves: conclave key link",
+            "%s has signed in, so this host can make no more links", answer_text(notes, "officer"));
+    }
+    pid_t child = 0;
+    int status = load_founding_key(cli, host);
+    status = status == 0 ? connect_with_key(cli, host) : status;
+    if (status == 0 && code == CONCLAVE_UNREACHABLE && is_alone && host->layout->start == NULL) {
+        status = host_daemon_start(cli, host, &child);
+    }
+    status = status == 0 ? note_invitation(cli, host, notes.json) : status;
+    host_daemon_stop(child);
+    TRY(status);
+    TRY(host_write_json(cli, host, path, notes.json, 0600));
+    if (cli->output.json) {
+        output_json(&cli->output, "host_invitation",
+                    json_pack("{s:s, s:s, s:s}", "officer", answer_text(notes, "officer"),
+                              "invitation", answer_text(notes, "invitation"), "invitation_expires",
+                              answer_text(notes, "invitation_expires")));
+    } else {
+        print_invitation(cli, notes);
+    }
+    return 0;
+}
+
+int host_run_invitation(struct cli *cli)
+{
+    const char *name = args_word(&cli->args, 0);
+    const struct host_layout *layout = host_layout_choose(cli);
+    struct host host;
+    if (layout == NULL) {
+        return cli->status;
+    }
+    if (layout->find != NULL && name == NULL) {
+        TRY(layout->find(cli, NULL, &name));
+    }
+    if (layout->find != NULL && name == NULL) {
+        return cli_usage(cli,
+                         "name the assembly: `conclave host list` shows those of this machine");
+    }
+    TRY(host_open(cli, layout, name, &host));
+    return invite(cli, &host);
+}

@@ -1,0 +1,184 @@
+/* conclave host: the table of its commands and options. */
+#include "commands/host/host_commands.h"
+
+#include "commands/cluster/cluster_upgrade.h"
+#include "commands/commands.h"
+#include "commands/host/system.h"
+
+#define DIR_OPTION                                                                                 \
+    {                                                                                              \
+        .name = "dir", .argument = "DIR",                                                          \
+        .help = "Write all files below this directory, and start no services; needs neither root " \
+                "nor systemd"                                                                      \
+    }
+
+#define SETTING_OPTIONS                                                                         \
+    {.name = "address",                                                                         \
+     .argument = "HOST",                                                                        \
+     .help = "The name or IP address at which others reach this host (default auto: the "       \
+             "address from which it reaches them)"},                                            \
+        {.name = "peer-port", .argument = "PORT", .help = "The port for nodes (default 7101)"}, \
+        {.name = "client-port",                                                                 \
+         .argument = "PORT",                                                                    \
+         .help = "The port for clients (default 7201)"},                                        \
+        {.name = "http-address",                                                                \
+         .argument = "IP:PORT",                                                                 \
+         .help = "Where the node serves metrics and probes, without encryption"},               \
+        {.name = "site",                                                                        \
+         .argument = "URL",                                                                     \
+         .help = "The address of the web pages (default: the cluster's site, or else https:// " \
+                 "and this host's address)"},                                                   \
+        {.name = "web-listen",                                                                  \
+         .argument = "IP:PORT",                                                                 \
+         .help = "Where the gateway listens (default: the site's port)"},                       \
+        {.name = "web-http-address",                                                            \
+         .argument = "IP:PORT",                                                                 \
+         .help = "Where the gateway serves metrics and probes"},                                \
+        {.name = "certificate", .argument = "FILE", .help = "The gateway's certificate"},       \
+        {.name = "certificate-key", .argument = "FILE", .help = "The key of that certificate"}, \
+        {.name = "acme",                                                                        \
+         .argument = "MAIL",                                                                    \
+         .help = "Get the gateway's certificate by ACME, with this contact address"},           \
+        {.name = "acme-server", .argument = "URL", .help = "The directory of the ACME server"}, \
+        {.name = "proxies",                                                                     \
+         .argument = "NETWORKS",                                                                \
+         .help = "Serve plain HTTP to reverse proxies in these networks, which do the TLS"},    \
+        DIR_OPTION
+
+#define ALSO_OPTION(help_)                                                      \
+    {                                                                           \
+        .name = "also", .argument = "HOST", .help = (help_), .repeatable = true \
+    }
+
+static const struct args_option found_options[] = {
+    {.name = "name", .argument = "NAME", .help = "The assembly's name"},
+    {.name = "officer", .argument = "ID", .help = "The member id of the first officer, a chair"},
+    {.name = "officer-name", .argument = "NAME", .help = "The officer's name, shown to users"},
+    {.name = "reads", .argument = "WHO", .help = "Who may read: members (default) or public"},
+    {.name = "nodes", .argument = "N", .help = "How many nodes the token admits (default 2)"},
+    {.name = "for", .argument = "DURATION", .help = "How long the token is valid (default 24h)"},
+    ALSO_OPTION("Then let this machine join, by ssh"),
+    {.name = "operator", .argument = "ID", .help = "Admit an operator, who manages only nodes"},
+    {.name = "operator-key",
+     .argument = "KEY",
+     .help = "The operator's public key: ed25519:..., or a file with it"},
+    {.name = "restore",
+     .argument = "BACKUP",
+     .help = "Continue from this backup; --key must have the power nodes in it"},
+    SETTING_OPTIONS,
+    ARGS_END};
+
+static const struct args_option join_options[] = {
+    {.name = "token-file",
+     .argument = "FILE",
+     .help = "Read the token from this file (default: CONCLAVE_JOIN_TOKEN, or standard input)"},
+    {.name = "name",
+     .argument = "NAME",
+     .help = "The assembly's name on this machine (default: the cluster's name)"},
+    {.name = "replace", .argument = "NODE", .help = "Replace this node, which is lost"},
+    {.name = "standby", .help = "Keep a copy of the log, but do not vote"},
+    SETTING_OPTIONS,
+    ARGS_END};
+
+static const struct args_option invitation_options[] = {DIR_OPTION, ARGS_END};
+
+static const struct args_option upgrade_options[] = {
+    ALSO_OPTION("Then do the same on this machine, by ssh"),
+    {.name = "raise",
+     .help = "At the end, raise the state machine version, which cannot be undone; --key must "
+             "have the power nodes"},
+    CLUSTER_KEEP_OPERATORS_OPTION,
+    ARGS_END};
+
+static const struct args_option leave_options[] = {
+    {.name = "delete", .help = "Also delete the keys, the log and the backups on this machine"},
+    {.name = "force", .help = "Stop the node even if the cluster loses its quorum"},
+    ARGS_END};
+
+static const struct command host_commands[] = {
+    {.verb = "found",
+     .summary = "Found an assembly, with this machine as its first host",
+     .usage = "--name NAME --officer ID [--site URL] [--dir DIR]",
+     .details = "Sets up a node, a gateway, a trustee and a nightly backup. Prints a link with "
+                "which the first officer signs in, and the command with which other machines "
+                "join. Until the officer has signed in, this machine has the officer's key. "
+                "Repeating the command changes only this host's addresses, ports and gateway. The "
+                "options for members, reads and the token count only the first time.",
+     .examples = "sudo conclave host found --name hive --officer alice --site "
+                 "https://vote.example.org\n",
+     .options = found_options,
+     .run = host_run_found},
+    {.verb = "join",
+     .summary = "Make this machine a host of an assembly, with a token",
+     .usage = "[--token-file FILE] [--replace NODE] [--dir DIR]",
+     .details = "Sets up a node, a gateway, a trustee and a nightly backup. The token comes from "
+                "`conclave host found` or `conclave cluster token`. The command waits for the "
+                "cluster until --timeout (default 5m), and --endpoint overrides the addresses in "
+                "the token. Repeating the command needs no token, and changes only the settings "
+                "that its options change. If the node's data is lost, the host joins as a new "
+                "node and replaces its old one. That needs a token only if the node's key is lost "
+                "too.",
+     .examples = "sudo conclave host join --token-file token\n",
+     .options = join_options,
+     .run = host_run_join},
+    {.verb = "invitation",
+     .summary = "Print a new link for the first officer, who has not signed in yet",
+     .usage = "[NAME | --dir DIR]",
+     .details = "Works only on the host that founded the assembly.",
+     .examples = "sudo conclave host invitation\n",
+     .options = invitation_options,
+     .words_max = 1,
+     .run = host_run_invitation},
+    {.verb = "list",
+     .summary = "List this machine's assemblies, with their ports, health and last backup",
+     .examples = "conclave host list\n",
+     .run = host_run_list},
+    {.verb = "env",
+     .summary = "Print the variables with which commands reach an assembly",
+     .usage = "[NAME]",
+     .details = "A machine with one assembly needs none, because commands without endpoints use "
+                "that assembly. Without a key of its own, root reads with the host's reader key.",
+     .examples = "eval \"$(conclave host env hive)\"\n",
+     .words_max = 1,
+     .run = host_run_env},
+    {.verb = "backup",
+     .summary = "Run the nightly backup now, for all assemblies or for one",
+     .usage = "[NAME]",
+     .details = "A backup that fails does not stop the others, but the exit status is then not 0.",
+     .examples = "sudo conclave host backup\n",
+     .words_max = 1,
+     .run = host_run_backup},
+    {.verb = "upgrade",
+     .summary = "Restart the services of all assemblies after a new package was installed",
+     .usage = "[--also HOST]... [--raise --key FILE]",
+     .details = "Restarts a node only when its cluster keeps a quorum without it, and waits until "
+                "it has caught up, each until --timeout (default 5m). A cluster of one or two "
+                "voters pauses meanwhile. Services that run the installed programs are left "
+                "alone. Also restarts the nodes of clusters from `conclave init`. Upgrade one "
+                "machine at a time, as --also does.",
+     .examples = "sudo conclave host upgrade --also admin@host2 --also admin@host3\n",
+     .options = upgrade_options,
+     .run = host_run_upgrade},
+    {.verb = "leave",
+     .summary = "Stop and disable an assembly's services on this machine",
+     .usage = "NAME [--delete] [--force]",
+     .details = "Keeps all files unless --delete is given. The node stays in its cluster until "
+                "`conclave cluster remove` removes it, which is best done first.",
+     .examples = "sudo conclave host leave hive\n",
+     .options = leave_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = host_run_leave},
+    {.verb = "heal",
+     .summary = "Join again if the node's data is lost; the node's service runs this",
+     .usage = "NAME",
+     .details = "Does nothing if the node has its data. Otherwise a new node replaces the old one, "
+                "which needs a quorum of the other nodes.",
+     .examples = "sudo conclave host heal hive\n",
+     .words_min = 1,
+     .words_max = 1,
+     .run = host_run_heal},
+};
+
+const struct command_group cli_group_host = {"host", "Run an assembly's services on this machine",
+                                             host_commands, COMMANDS_COUNT(host_commands)};

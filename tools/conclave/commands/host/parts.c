@@ -1,0 +1,325 @@
+/* See parts.h. */
+#include "commands/host/parts.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "commands/cluster/init.h"
+#include "common/auth/node_author.h"
+#include "common/auth/node_trustee.h"
+#include "common/net/endpoint.h"
+#include "commands/host/reach.h"
+#include "shared/hosts/settings.h"
+#include "shared/keys/key.h"
+
+#define GENERATED \
+    "Written by `conclave host`, which overwrites changes. Its options set the values."
+
+/* Adds "key = value", unless the value is NULL or "". */
+static void add_line(struct builder *text, const char *key, const char *value)
+{
+    if (value != NULL && value[0] != '\0') {
+        builder_format(text, "%s = %s\n", key, value);
+    }
+}
+
+/* Returns the host's own node and then the others, as many as fit into a line of settings. */
+static const char *list_endpoints(struct cli *cli, const struct host *host)
+{
+    struct builder list = builder_begin(&cli->scope);
+    const char *own = host_public_endpoint(cli, host, HOST_CLIENT);
+    builder_add(&list, host_local_endpoint(cli, host));
+    const char *rest = host->endpoints;
+    for (const char *next; (next = host_next_word(cli, &rest, ",")) != NULL;) {
+        if (strcmp(next, own) != 0 &&
+            strlen("endpoints = ,") + list.size + strlen(next) <= INIT_LINE_BYTES) {
+            builder_add_item(&list, ",", next);
+        }
+    }
+    return list.text;
+}
+
+/* --- The node --- */
+
+static void add_port(struct cli *cli, const struct host *host, enum host_setting port,
+                     struct builder *text)
+{
+    const char *name = port == HOST_PEER ? "peer" : "client";
+    const char *given = host->settings[HOST_ADDRESS];
+    const char *public = host_public_endpoint(cli, host, port);
+    struct net_endpoint endpoint;
+    struct codec_error why;
+    bool is_loopback = host_is_loopback(public);
+    builder_format(
+        text, "advertise_%s = %s\n", name,
+        given != NULL || is_loopback ? public : host_endpoint(cli, "auto", host_port(host, port)));
+    /* With an IP address the node would listen only there. But the host's services connect through
+     * loopback, and behind NAT the address does not belong to this machine. */
+    if (given != NULL && !is_loopback &&
+        net_endpoint_parse(public, &endpoint, &why) == CONCLAVE_OK &&
+        endpoint.kind == NET_HOST_IP) {
+        builder_format(text, "listen_%s = %s:%s\n", name, public[0] == '[' ? "[::]" : "0.0.0.0",
+                       host_port(host, port));
+    }
+}
+
+static const char *node_text(struct cli *cli, const struct host *host, const char *reader,
+                             const char *trustee)
+{
+    struct builder text = builder_begin(&cli->scope);
+    builder_format(&text, "; " GENERATED "\n[node]\nid = %" PRIu64 "\n", host->node_id);
+    add_line(&text, "data_dir", host->places.data);
+    add_line(&text, "node_key", host_path(cli, host->places.node, "node.key"));
+    add_port(cli, host, HOST_PEER, &text);
+    add_port(cli, host, HOST_CLIENT, &text);
+    add_line(&text, "reader_key", reader);
+    add_line(&text, "trustee_key", trustee);
+    builder_add(&text, "\n[tls]\n");
+    add_line(&text, "ca", host_path(cli, host->places.node, "ca.pem"));
+    add_line(&text, "ca_key", host_path(cli, host->places.node, "ca.key"));
+    if (host->settings[HOST_HTTP_ADDRESS] != NULL) {
+        builder_add(&text, "\n[http]\n");
+        add_line(&text, "address", host->settings[HOST_HTTP_ADDRESS]);
+    }
+    return text.text;
+}
+
+/* --- The gateway --- */
+
+/* A gateway with a user of its own cannot read the operator's files, so it gets copies. */
+static bool copies_certificate(const struct host *host)
+{
+    return host->settings[HOST_CERTIFICATE] != NULL && host->layout->set_owners != NULL;
+}
+
+bool host_signs_own_certificate(struct cli *cli, const struct host *host)
+{
+    const char *const *settings = host->settings;
+    return host_site_split(cli, host_site(cli, host)).is_https &&
+           settings[HOST_CERTIFICATE] == NULL && settings[HOST_ACME] == NULL &&
+           settings[HOST_PROXIES] == NULL;
+}
+
+static void add_encryption(struct cli *cli, const struct host *host, struct builder *text)
+{
+    const char *const *settings = host->settings;
+    bool copies = copies_certificate(host);
+    add_line(text, "certificate",
+             copies ? host_path(cli, host->places.web, "web.pem") : settings[HOST_CERTIFICATE]);
+    add_line(text, "certificate_key",
+             copies ? host_path(cli, host->places.web, "web.key") : settings[HOST_CERTIFICATE_KEY]);
+    add_line(text, "acme", settings[HOST_ACME]);
+    add_line(text, "acme_server", settings[HOST_ACME_SERVER]);
+    add_line(text, "proxies", settings[HOST_PROXIES]);
+    if (host_signs_own_certificate(cli, host)) {
+        add_line(text, "self_signed", "yes");
+    }
+}
+
+/* The gateway also answers under the host's own address, for the day when the site's host is
+ * lost. */
+static const char *web_text(struct cli *cli, const struct host *host)
+{
+    const char *site = host_site(cli, host);
+    const struct host_site_parts parts = host_site_split(cli, site);
+    struct builder text = builder_begin(&cli->scope);
+    builder_add(&text, "; " GENERATED "\n[web]\n");
+    add_line(&text, "listen", host_web_listen(cli, host));
+    add_line(&text, "hosts",
+             scope_join(&cli->scope, ", ", parts.name,
+                        strcmp(parts.name, host->address) == 0 ? "" : host->address));
+    add_line(&text, "site", site);
+    add_line(&text, "path", parts.path);
+    add_encryption(cli, host, &text);
+    builder_add(&text, "\n[cluster]\n");
+    add_line(&text, "endpoints", list_endpoints(cli, host));
+    add_line(&text, "follow_nodes", "yes");
+    add_line(&text, "ca", host_path(cli, host->places.web, "ca.pem"));
+    add_line(&text, "key", host_path(cli, host->places.web, "reader.key"));
+    add_line(&text, "state_dir", host->places.web_state);
+    if (host->settings[HOST_WEB_HTTP_ADDRESS] != NULL) {
+        builder_add(&text, "\n[metrics]\n");
+        add_line(&text, "address", host->settings[HOST_WEB_HTTP_ADDRESS]);
+    }
+    return text.text;
+}
+
+/* --- The backup --- */
+
+/* Both a shell and systemd's EnvironmentFile read this form. Values have quotes only if they need
+ * them, because `docker run --env-file` would keep the quotes. */
+static void add_variable(struct builder *text, const char *name, const char *value)
+{
+    const char *quote = strpbrk(value, " \t\"$&()<>|`\\#") != NULL ? "'" : "";
+    builder_format(text, "%s=%s%s%s\n", name, quote, value, quote);
+}
+
+static const char *backup_text(struct cli *cli, const struct host *host)
+{
+    struct builder text = builder_begin(&cli->scope);
+    builder_add(&text, "# " GENERATED "\n");
+    add_variable(&text, "CONCLAVE_ENDPOINTS", list_endpoints(cli, host));
+    add_variable(&text, "CONCLAVE_CA", host_path(cli, host->places.backup, "ca.pem"));
+    add_variable(&text, "CONCLAVE_KEY", host_path(cli, host->places.backup, "reader.key"));
+    add_variable(&text, "CONCLAVE_CLUSTER",
+                 scope_hex(&cli->scope, slice_of(host->cluster, sizeof host->cluster)));
+    return text.text;
+}
+
+/* --- Checking --- */
+
+static int check_lines(struct cli *cli, const char *text)
+{
+    for (const char *line; (line = host_next_word(cli, &text, "\n")) != NULL;) {
+        if (strlen(line) > INIT_LINE_BYTES) {
+            return cli_usage(cli,
+                             "a line of settings has at most %d bytes, and this one is longer: %s",
+                             INIT_LINE_BYTES, line);
+        }
+    }
+    return 0;
+}
+
+static bool is_dns_name(struct cli *cli, const char *name)
+{
+    struct net_endpoint endpoint;
+    struct codec_error why;
+    return name[0] != '[' &&
+           (net_endpoint_parse(host_endpoint(cli, name, "1"), &endpoint, &why) != CONCLAVE_OK ||
+            endpoint.kind == NET_HOST_NAME);
+}
+
+int host_parts_check(struct cli *cli, const struct host *host)
+{
+    const char *site = host_site(cli, host);
+    const struct host_site_parts parts = host_site_split(cli, site);
+    if (strpbrk(host->places.node, "\r\n;'") != NULL) {
+        return cli_usage(cli, "--dir: the path has a line feed, a semicolon or an apostrophe");
+    }
+    if (host->settings[HOST_ACME] != NULL && !is_dns_name(cli, parts.name)) {
+        return cli_usage(cli, "--acme needs a --site with a public name, and the site is %s", site);
+    }
+    if (!parts.is_https && host->settings[HOST_PROXIES] == NULL &&
+        !host_is_loopback(host_endpoint(cli, parts.name, "1"))) {
+        return cli_usage(cli, "the site %s needs https://, because other machines connect to it",
+                         site);
+    }
+    TRY(check_lines(cli, node_text(cli, host, "", "")));
+    return check_lines(cli, web_text(cli, host));
+}
+
+/* --- Writing --- */
+
+static int write_text(struct cli *cli, struct host *host, const char *place, const char *name,
+                      const char *text)
+{
+    return host_write(cli, host, host_path(cli, place, name), slice_of_text(text), 0644);
+}
+
+static int copy(struct cli *cli, struct host *host, const char *from, const char *to, unsigned mode)
+{
+    struct buffer *text = scope_buffer(&cli->scope, BOUNDED_FILE_SETTINGS_BYTES);
+    if (text == NULL) {
+        return cli_no_memory(cli);
+    }
+    TRY(session_read_file(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text));
+    return host_write(cli, host, to, buffer_slice(text), mode);
+}
+
+/* Gives the gateway and the backup the same reader key. If one has lost it, it gets the other's. */
+static int write_reader(struct cli *cli, struct host *host, const char **public_key)
+{
+    const char *web = host_path(cli, host->places.web, "reader.key");
+    const char *backup = host_path(cli, host->places.backup, "reader.key");
+    bool is_from_backup = access(web, F_OK) != 0 && access(backup, F_OK) == 0;
+    struct auth_key key = {.public_key = {0}};
+    int status = host_key(cli, host, is_from_backup ? backup : web, READER_AUTHOR, &key);
+    *public_key = key_public_text(&cli->scope, key.public_key);
+    auth_key_wipe(&key);
+    return status != 0      ? status
+           : is_from_backup ? copy(cli, host, backup, web, 0600)
+                            : copy(cli, host, web, backup, 0600);
+}
+
+/* Keeps the earlier copy if the operator has deleted the original. */
+static int copy_certificate(struct cli *cli, struct host *host, enum host_setting setting,
+                            const char *name)
+{
+    const char *to = host_path(cli, host->places.web, name);
+    return !copies_certificate(host) ||
+                   (access(host->settings[setting], F_OK) != 0 && access(to, F_OK) == 0)
+               ? 0
+               : copy(cli, host, host->settings[setting], to, 0600);
+}
+
+/* The trustee's id has a part of its key, so the key is made first. */
+static int make_trustee(struct cli *cli, struct host *host, const char *path)
+{
+    struct auth_key key;
+    char id[LIMIT_ID_BYTES + 1];
+    auth_key_generate(&key);
+    trustee_id_of_key(key.public_key, id);
+    enum conclave_code code = auth_key_save(path, id, &key);
+    auth_key_wipe(&key);
+    host->changed = true;
+    return code == CONCLAVE_OK ? 0
+                               : cli_error(cli, code, "", "%s cannot be written: %s", path,
+                                           conclave_code_text(code));
+}
+
+/* Runs as the trustee's user, who cannot read the other parts. */
+static int write_trustee(struct cli *cli, struct host *host)
+{
+    const char *place = host->places.trustee;
+    const char *secret = host_path(cli, place, "secret");
+    struct auth_key key = {.public_key = {0}};
+    struct builder endpoints = builder_begin(&cli->scope);
+    const char *list = list_endpoints(cli, host);
+    for (const char *next; (next = host_next_word(cli, &list, ",")) != NULL;) {
+        builder_format(&endpoints, "%s\n", next);
+    }
+    const char *cluster = scope_hex(&cli->scope, slice_of(host->cluster, sizeof host->cluster));
+    int status = access(secret, F_OK) == 0 ? 0 : make_trustee(cli, host, secret);
+    status = status == 0 ? host_key(cli, host, secret, "", &key) : status;
+    host->trustee_key = key_public_text(&cli->scope, key.public_key);
+    auth_key_wipe(&key);
+    TRY(status);
+    TRY(write_text(cli, host, place, "ca.pem", host->ca));
+    TRY(write_text(cli, host, place, "endpoints", endpoints.text));
+    return write_text(cli, host, place, "cluster", scope_format(&cli->scope, "%s\n", cluster));
+}
+
+static int write_web(struct cli *cli, struct host *host)
+{
+    TRY(write_text(cli, host, host->places.web, "ca.pem", host->ca));
+    TRY(copy_certificate(cli, host, HOST_CERTIFICATE, "web.pem"));
+    TRY(copy_certificate(cli, host, HOST_CERTIFICATE_KEY, "web.key"));
+    return write_text(cli, host, host->places.web, "web.ini", web_text(cli, host));
+}
+
+static int write_backup(struct cli *cli, struct host *host)
+{
+    const char *place = host->places.backup;
+    TRY(write_text(cli, host, place, "ca.pem", host->ca));
+    return write_text(cli, host, place, "backup.env", backup_text(cli, host));
+}
+
+int host_parts_write(struct cli *cli, struct host *host)
+{
+    const char *reader = "";
+    const char *ca = host_path(cli, host->places.node, "ca.pem");
+    host->ca = host_read(cli, ca);
+    if (host->ca == NULL) {
+        return cli_error(cli, CONCLAVE_IO, "copy it from another host", "%s cannot be read", ca);
+    }
+    TRY(host_save(cli, host));
+    TRY(write_reader(cli, host, &reader));
+    TRY(write_web(cli, host));
+    TRY(write_backup(cli, host));
+    TRY(host->layout->as_trustee == NULL ? write_trustee(cli, host)
+                                         : host->layout->as_trustee(cli, host, write_trustee));
+    TRY(write_text(cli, host, host->places.node, "conclaved.ini",
+                   node_text(cli, host, reader, host->trustee_key)));
+    return host_call(cli, host, host->layout->set_owners);
+}

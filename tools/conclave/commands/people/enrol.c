@@ -1,0 +1,95 @@
+/* See enrol.h. */
+#include "commands/people/enrol.h"
+
+#include <sodium.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "common/auth/statement.h"
+#include "commands/people/link.h"
+
+#define WHOSE_MS (5u * 60u * 1000u)
+
+static void wipe_line(void *line)
+{
+    sodium_memzero(line, LINK_TEXT_BYTES);
+}
+
+int enrol_read_secret(struct cli *cli, const char *what, const char **line)
+{
+    char *text = scope_allocate(&cli->scope, LINK_TEXT_BYTES, 1);
+    if (scope_own(&cli->scope, text, wipe_line) == NULL) {
+        return cli_no_memory(cli);
+    }
+    if (isatty(STDIN_FILENO) == 1) {
+        (void)fprintf(cli->output.error, "Paste %s: ", what);
+    }
+    while (fgets(text, (int)LINK_TEXT_BYTES, stdin) != NULL) {
+        *line = text + (strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0);
+        if ((*line)[strspn(*line, " \t\r\n")] != '\0') {
+            return 0;
+        }
+    }
+    return cli_usage(cli, "give %s on standard input", what);
+}
+
+struct answer enrol_whose(struct cli *cli, const struct auth_key *key)
+{
+    uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES];
+    uint8_t signature[AUTH_SIGNATURE_BYTES];
+    struct answer missing = answer_borrow(&cli->scope, NULL);
+    cli->status = session_cluster_id(cli, cluster);
+    struct answer hello = cli->status == 0 ? cli_ask(cli, "hello") : missing;
+    if (hello.json == NULL) {
+        return missing;
+    }
+    struct buffer *statement = scope_buffer(&cli->scope, KEY_REQUEST_BYTES);
+    if (statement == NULL) {
+        cli->status = cli_no_memory(cli);
+        return missing;
+    }
+    uint64_t clock_ms = answer_u64(hello, "clock");
+    uint64_t not_after_ms = (clock_ms != 0 ? clock_ms : answer_u64(hello, "time")) + WHOSE_MS;
+    statement_whose(statement, cluster, not_after_ms, key->public_key);
+    auth_sign(key, buffer_slice(statement), signature);
+    return cli_ask(cli, "key.whose",
+                   PARAMS(param_bytes("key", slice_of(key->public_key, sizeof key->public_key)),
+                          param_number("not_after", not_after_ms),
+                          param_bytes("signature", slice_of(signature, sizeof signature))),
+                   .may_be_missing = true);
+}
+
+int enrol_prove(struct cli *cli, const char *member, const struct auth_key *key,
+                struct key_request *request)
+{
+    uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES];
+    int status = session_cluster_id(cli, cluster);
+    *request = (struct key_request){.name = ""};
+    (void)snprintf(request->member, sizeof request->member, "%s", member);
+    return status == 0 && key_request_sign(request, key, cluster) != CONCLAVE_OK
+               ? cli_no_memory(cli)
+               : status;
+}
+
+struct answer enrol_submit(struct cli *cli, const char *kind, const char *author,
+                           const struct auth_key *signer, const struct key_request *request,
+                           const struct body *more)
+{
+    (void)snprintf(cli->author, sizeof cli->author, "%s", author);
+    cli->key = *signer;
+    cli->key_loaded = true;
+    static const struct key_request none;
+    const struct key_request *added = request != NULL ? request : &none;
+    struct answer reply = cli_submit(
+        cli, kind,
+        PARAMS(
+            param_bytes("by", slice_of(signer->public_key, sizeof signer->public_key)),
+            param_if(request != NULL, param_bytes("key", slice_of(added->key, sizeof added->key))),
+            param_if(request != NULL,
+                     param_bytes("proof", slice_of(added->proof, sizeof added->proof))),
+            param_if(more != NULL, param_body(more))));
+    auth_key_wipe(&cli->key);
+    cli->key_loaded = false;
+    return reply;
+}

@@ -1,0 +1,239 @@
+/* See invite_list.h. A row without an id stands for the member of the same name, if there is one.
+ * So the same list invites only the rest when it is used again. */
+#include "commands/people/invite_list.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "client/answer/fields.h"
+#include "client/words/words.h"
+#include "common/codec/envelope.h"
+#include "common/schema/schema.h"
+#include "shell/files/list.h"
+#include "shell/frame/warnings.h"
+#include "commands/people/letters.h"
+
+#define NOTHING_DONE "nobody was invited"
+
+enum {
+    NAME,
+    FIRST_NAME,
+    LAST_NAME,
+    ID,
+    ADDRESS,
+    KIND,
+    STATUS,
+    FIELDS
+};
+
+static const struct list_field fields[FIELDS] = {
+    [NAME] = {.names = "name fullname displayname nome"},
+    [FIRST_NAME] = {.names = "firstname givenname vorname", .names_row = true},
+    [LAST_NAME] = {.names = "lastname surname familyname nachname sobrenome", .names_row = true},
+    [ID] = {.names = "id member memberid handle login username", .names_row = true},
+    [ADDRESS] = {.names = "email mail emailaddress mailaddress"},
+    [KIND] = {.names = "kind type"},
+    [STATUS] = {.names = "status"},
+};
+
+struct reading {
+    struct cli *cli;
+    struct problems problems;
+    json_t **warnings;
+    struct answer members; /* by key_of: lists of {id, joined} */
+    struct answer lines;   /* by key_of: the line that has it */
+    struct answer people;
+};
+
+/* Returns a key under which equal ids or names meet, whatever their case and normal form. */
+static const char *key_of(struct scope *scope, const char *field, const char *text)
+{
+    return scope_format(scope, "%s %s", field, words_folded(scope, text));
+}
+
+static int read_members(struct reading *reading)
+{
+    struct pager members = pager_open(cli_source(reading->cli), "id", "member.list");
+    pager_foreach (member, &members) {
+        json_t *brief = json_pack("{s:s, s:b}", "id", answer_text(member, "id"), "joined",
+                                  !answer_has(member, "invitation"));
+        for (const char *const *field = (const char *const[]){"id", "name", NULL}; *field != NULL;
+             field++) {
+            const char *key = key_of(member.scope, *field, answer_text(member, *field));
+            (void)json_array_append(answer_field_array(reading->members, key).json, brief);
+        }
+        json_decref(brief);
+    }
+    return members.code == CONCLAVE_OK ? 0 : reading->cli->status;
+}
+
+/* Returns the word of `words` that `text` is in any letter case, or adds a problem. */
+static const char *word_of(struct reading *reading, unsigned line, const char *text,
+                           const char *words)
+{
+    struct slice word;
+    for (const char *rest = words; schema_next_word(&rest, &word);) {
+        if (strlen(text) == word.size &&
+            strncasecmp(text, (const char *)word.data, word.size) == 0) {
+            return scope_copy(&reading->cli->scope, word);
+        }
+    }
+    problems_add(&reading->problems, line, "\"%.100s\": write %s", text, words);
+    return "";
+}
+
+static bool is_valid(struct reading *reading, unsigned line, const char *name, const char *id,
+                     const char *address)
+{
+    struct problems *problems = &reading->problems;
+    size_t before = problems_count(problems);
+    const char *at = strrchr(address, '@');
+    if (name[0] == '\0' && id[0] == '\0') {
+        problems_add(problems, line, "the name is missing");
+    } else if (strlen(name) > LIMIT_NAME_BYTES || strpbrk(name, "\t\r\n") != NULL) {
+        problems_add(problems, line, "\"%.100s\": a name is one line of at most %u bytes", name,
+                     LIMIT_NAME_BYTES);
+    } else if (strchr(name, '@') != NULL) {
+        problems_add(problems, line,
+                     "\"%.100s\": names stay in the log for ever, so put the address into a column "
+                     "`email`",
+                     name);
+    }
+    if (id[0] != '\0' && !envelope_id_valid(slice_of_text(id))) {
+        problems_add(problems, line, "\"%.100s\": an id has only letters, digits and . _ - : +",
+                     id);
+    }
+    if (address[0] != '\0' &&
+        (at == NULL || at == address || at[1] == '\0' || strpbrk(address, " ,;<>\t\r\n") != NULL)) {
+        problems_add(problems, line, "\"%.100s\" is not one mail address", address);
+    }
+    return problems_count(problems) == before;
+}
+
+/* Returns whether the person gets a link. Sets `id` if it is a member's. */
+static bool is_due(struct reading *reading, unsigned line, const char *name, const char **id,
+                   bool *is_again)
+{
+    struct scope *scope = &reading->cli->scope;
+    bool has_id = (*id)[0] != '\0';
+    const char *shown = has_id ? *id : name;
+    const char *key = key_of(scope, has_id ? "id" : "name", shown);
+    struct answer members = answer_field(reading->members, key);
+    struct answer first = answer_field(reading->lines, key);
+    if (first.json != NULL) {
+        problems_add(&reading->problems, line,
+                     "\"%s\" is also in line %s: remove one, or give each an id of its own", shown,
+                     answer_text(first, ""));
+        return false;
+    }
+    (void)json_object_set_new(reading->lines.json, key, json_string(scope_number(scope, line)));
+    if (members.json == NULL) {
+        return true;
+    }
+    bool has_joined = answer_has(members, "0.joined");
+    *is_again = !has_joined && args_given(&reading->cli->args, "again");
+    if (answer_count(members, "") > 1) {
+        problems_add(&reading->problems, line, "several members are called \"%s\": give the id",
+                     shown);
+    } else if (!*is_again) {
+        warnings_add(reading->warnings, "%s %s: for somebody else, give a new id", shown,
+                     has_joined ? "is a member already"
+                                : "is invited already, and gets a new link with --again");
+    }
+    *id = answer_text(members, "0.id");
+    return *is_again;
+}
+
+static void add_person(struct reading *reading, unsigned line, const char *const values[FIELDS])
+{
+    struct cli *cli = reading->cli;
+    const char *id = values[ID];
+    /* Beside a column for the first name alone, "Name" is the last name. */
+    const char *name =
+        values[NAME][0] != '\0' && (values[FIRST_NAME][0] == '\0' || values[LAST_NAME][0] != '\0' ||
+                                    strstr(values[NAME], values[FIRST_NAME]) != NULL)
+            ? values[NAME]
+            : scope_join(&cli->scope, " ", values[FIRST_NAME], values[NAME], values[LAST_NAME]);
+    const char *kind = word_of(reading, line, values[KIND], "person, model or service");
+    const char *status = word_of(reading, line, values[STATUS], "active or applicant");
+    bool is_again = false;
+    if (!is_valid(reading, line, name, id, values[ADDRESS]) ||
+        !is_due(reading, line, name, &id, &is_again)) {
+        return;
+    }
+    json_t *person = json_pack("{s:s, s:s, s:s, s:s, s:s, s:b}", "id",
+                               id[0] != '\0' ? id : letters_new_id(&cli->scope), "name",
+                               name[0] != '\0' ? name : id, "address", values[ADDRESS], "kind",
+                               kind, "status", status, "again", is_again);
+    if (json_array_append_new(reading->people.json, person) != 0) {
+        problems_add(&reading->problems, line, "the text is not UTF-8");
+    }
+}
+
+/* Fills in the options: they describe the one person, or are the defaults of a list. */
+static void read_options(const struct cli *cli, const char *values[FIELDS])
+{
+    static const char *const options[FIELDS][2] = {[NAME] = {"name", ""},
+                                                   [ID] = {"id", ""},
+                                                   [ADDRESS] = {"mail", ""},
+                                                   [KIND] = {"kind", "person"},
+                                                   [STATUS] = {"status", "active"}};
+    for (size_t i = 0; i < FIELDS; i++) {
+        const char *name = options[i][0];
+        values[i] = name == NULL                   ? ""
+                    : args_given(&cli->args, name) ? args_text(&cli->args, name)
+                                                   : options[i][1];
+    }
+}
+
+static int read_file(struct reading *reading, const char *path)
+{
+    struct buffer contents;
+    struct list list;
+    buffer_init(&contents, LIST_FILE_BYTES + 1);
+    int status = list_load(reading->cli, path, &contents, NOTHING_DONE);
+    if (status == 0) {
+        list_read(&list, fields, FIELDS, &contents, &reading->problems);
+        for (size_t i = 0; i < list_row_count(&list); i++) {
+            const char *values[FIELDS];
+            read_options(reading->cli, values);
+            for (unsigned field = 0; field < FIELDS; field++) {
+                const struct list_cell *cell = list_find(&list, list_row(&list, i), field);
+                values[field] = cell == NULL ? values[field] : list_text(&list, cell);
+            }
+            add_person(reading, list_row(&list, i)->line, values);
+        }
+        if (list.unused[0] != '\0') {
+            warnings_add(reading->warnings, "%s: not used: %s", path, list.unused);
+        }
+        if (list_row_count(&list) == 0 && problems_count(&reading->problems) == 0) {
+            problems_add(&reading->problems, 0, "the list has no people");
+        }
+        list_close(&list);
+    }
+    buffer_close(&contents);
+    return status;
+}
+
+struct answer invite_list_read(struct cli *cli, json_t **warnings)
+{
+    const char *path = args_word(&cli->args, 0);
+    struct reading reading = {.cli = cli,
+                              .problems = {.file = path != NULL ? path : "the options"},
+                              .warnings = warnings,
+                              .members = answer_own(&cli->scope, json_object()),
+                              .lines = answer_own(&cli->scope, json_object()),
+                              .people = answer_own(&cli->scope, json_array())};
+    int status = read_members(&reading);
+    if (status == 0 && path != NULL) {
+        status = read_file(&reading, path);
+    } else if (status == 0) {
+        const char *values[FIELDS];
+        read_options(cli, values);
+        add_person(&reading, 0, values);
+    }
+    status = status == 0 ? problems_report(cli, &reading.problems, NOTHING_DONE) : status;
+    cli->status = status == 0 && cli->scope.failed ? cli_no_memory(cli) : status;
+    problems_close(&reading.problems);
+    return cli->status == 0 ? reading.people : answer_borrow(&cli->scope, NULL);
+}

@@ -1,0 +1,12 @@
+/* The people whom `conclave invite` invites: from a list, or one from the options. */
+#ifndef CONCLAVE_INVITE_LIST_H
+#define CONCLAVE_INVITE_LIST_H
+
+#include "shared/session/session.h"
+
+/* Returns [{id, name, address, kind, status, again}] of those who get a link. `id` is new unless
+ * it was given, and `again` is true for a member who has not joined. Adds the others to `warnings`.
+ * After a problem, which it reports, the answer is missing and cli->status is set. */
+struct answer invite_list_read(struct cli *cli, json_t **warnings) MUST_USE;
+
+#endif

@@ -1,0 +1,541 @@
+/* conclave member admit --file: admits the members in a list.
+ *
+ * The happy path is: read the file -> check every row, alone and against the existing members ->
+ * make missing keys (--make-keys) -> submit the commands, many at a time. The failure modes are:
+ * rows with problems (all problems are reported and nobody is admitted), and an interrupted
+ * submission (the same command then admits the others).
+ */
+#include "commands/people/member_list.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "common/codec/writer.h"
+#include "shared/session/submit_many.h"
+#include "shell/frame/warnings.h"
+#include "common/json/convert.h"
+#include "shared/keys/key.h"
+#include "commands/people/member_words.h"
+#include "shared/session/listing.h"
+
+struct admission {
+    struct cli *cli;
+    struct people people;
+    struct problems problems;
+    json_t *warnings;
+    struct person **by_id, **by_key; /* the people in the list, sorted by id and by key */
+    size_t count, key_count;
+    struct person **missing; /* people to admit, in the order of the list */
+    size_t missing_count, keys_made;
+    struct answer similar; /* id in the list -> the members who have it in another letter case */
+};
+
+/* --- Existing members --- */
+
+static int compare_ids(const void *left, const void *right)
+{
+    return strcasecmp((*(struct person *const *)left)->id, (*(struct person *const *)right)->id);
+}
+
+static int compare_keys(const void *left, const void *right)
+{
+    return memcmp((*(struct person *const *)left)->key, (*(struct person *const *)right)->key,
+                  AUTH_PUBLIC_KEY_BYTES);
+}
+
+static struct person *find(struct person **sorted, size_t count, const struct person *wanted,
+                           int (*compare)(const void *, const void *))
+{
+    struct person **found = count == 0 ? NULL
+                                       : bsearch(&wanted, sorted, count, sizeof *sorted, compare);
+    return found == NULL ? NULL : *found;
+}
+
+static bool same_labels(const struct admission *admission, size_t at, uint32_t count,
+                        struct answer labels)
+{
+    const char *wanted = (const char *)admission->people.labels.data + at;
+    bool same = answer_count(labels, "") == count;
+    for (uint32_t i = 0; i < count && same; i++) {
+        same = answer_contains(labels, "", wanted);
+        wanted += strlen(wanted) + 1;
+    }
+    return same;
+}
+
+/* Returns the size of the first `count` labels, including their NUL bytes. */
+static size_t labels_size(const char *labels, uint32_t count)
+{
+    size_t size = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        size += strlen(labels + size) + 1;
+    }
+    return size;
+}
+
+/* Warns if an existing member differs from the list, because the list does not change members. */
+static void compare_member(struct admission *admission, const struct person *person,
+                           struct answer member)
+{
+    const char *labels = (const char *)admission->people.labels.data + person->labels;
+    size_t roles = person->labels + labels_size(labels, person->class_count);
+    const char *what = NULL;
+    if (person->weight != 0 && answer_u64(member, "weight") != person->weight) {
+        what = "weight";
+    } else if (person->name[0] != '\0' && !answer_is(member, "name", person->name)) {
+        what = "name";
+    } else if (person->model[0] != '\0' && !answer_is(member, "model", person->model)) {
+        what = "model";
+    } else if (person->class_count > 0 &&
+               !same_labels(admission, person->labels, person->class_count,
+                            answer_at(member, "classes"))) {
+        what = "class";
+    } else if (person->role_count > 0 &&
+               !same_labels(admission, roles, person->role_count, answer_at(member, "roles"))) {
+        what = "role";
+    }
+    if (what != NULL) {
+        warnings_add(&admission->warnings,
+                     "%s:%u: %s is already a member, with another %s: change it with `conclave "
+                     "member update %s --%s ...`",
+                     admission->problems.file, person->line, person->id, what, person->id, what);
+    }
+}
+
+/* Returns whether the key in the list is or was a key of the member. Sets `status` to the exit
+ * status of the query. */
+static bool had_key(struct admission *admission, const struct person *person, int *status)
+{
+    struct cli *cli = admission->cli;
+    struct scope scope = {.parent = &cli->scope};
+    struct answer member =
+        cli_ask(cli, "member.get", PARAMS(param_text("id", person->id)), .scope = &scope);
+    bool had = false;
+    *status = member.json == NULL ? cli->status : 0;
+    answer_foreach (key, member, "keys") {
+        had = had || key_answer_is(key, person->key);
+    }
+    scope_clear(&scope);
+    return had;
+}
+
+/* Remembers a member whose id differs from the person's only in letter case. */
+static int add_similar(struct admission *admission, const struct person *person,
+                       struct answer member)
+{
+    if (answer_field(admission->similar, person->id).json == NULL) {
+        (void)json_object_set_new(admission->similar.json, person->id, json_array());
+    }
+    return json_array_append(answer_field(admission->similar, person->id).json, member.json) == 0
+               ? 0
+               : cli_no_memory(admission->cli);
+}
+
+static int match_member(struct admission *admission, struct answer member)
+{
+    struct person wanted;
+    int status = 0;
+    (void)snprintf(wanted.id, sizeof wanted.id, "%s", answer_text(member, "id"));
+    if (!convert_hex_parse(answer_text(member, "key"), wanted.key, sizeof wanted.key)) {
+        return 0;
+    }
+    struct person *same_id = find(admission->by_id, admission->count, &wanted, compare_ids);
+    struct person *same_key = find(admission->by_key, admission->key_count, &wanted, compare_keys);
+    if (same_key != NULL && same_key != same_id) {
+        problems_add(&admission->problems, same_key->line,
+                     "\"%s\" has the key of the member \"%s\": each member has a key of its own",
+                     same_key->id, wanted.id);
+    }
+    if (same_id == NULL) {
+        return 0;
+    }
+    if (strcmp(same_id->id, wanted.id) != 0) {
+        return add_similar(admission, same_id, member);
+    }
+    same_id->is_member = true;
+    admission->people.present++;
+    if (same_id->has_key && same_id != same_key && !had_key(admission, same_id, &status)) {
+        problems_add(&admission->problems, same_id->line,
+                     "\"%s\" is already a member, with another key: remove the row, or give the "
+                     "new member another id",
+                     same_id->id);
+    } else {
+        compare_member(admission, same_id, member);
+    }
+    return status;
+}
+
+/* Matches a person with the member who has the same id in another letter case, unless a member has
+ * exactly this id. The rules are those of shared/session/member_id.h. */
+static int match_similar(struct admission *admission, struct person *person)
+{
+    struct answer members = answer_field(admission->similar, person->id);
+    const char *id = answer_text(members, "0.id");
+    if (members.json == NULL || person->is_member) {
+        return 0;
+    }
+    if (answer_count(members, "") > 1) {
+        problems_add(&admission->problems, person->line,
+                     "\"%s\" is ambiguous, because several members have this id in another letter "
+                     "case: write %s or %s",
+                     person->id, id, answer_text(members, "1.id"));
+        person->is_member = true;
+        return 0;
+    }
+    warnings_add(&admission->warnings,
+                 "%s:%u: %s is already a member, as %s: if this is somebody else, give them "
+                 "another id",
+                 admission->problems.file, person->line, person->id, id);
+    (void)snprintf(person->id, sizeof person->id, "%s", id);
+    return match_member(admission, answer_item(members, 0));
+}
+
+/* Compares the list with all members of the cluster. Returns 0, or the exit status. */
+static int find_members(struct admission *admission)
+{
+    struct pager members = pager_open(cli_source(admission->cli), "id", "member.list");
+    struct answer member;
+    int status = 0;
+    while (status == 0 && pager_next_item(&members, &member)) {
+        status = match_member(admission, member);
+    }
+    status = members.code == CONCLAVE_OK ? status : admission->cli->status;
+    for (size_t i = 0; i < people_count(&admission->people) && status == 0; i++) {
+        status = match_similar(admission, people_at(&admission->people, i));
+    }
+    return status;
+}
+
+static bool sort_people(struct admission *admission)
+{
+    struct scope *scope = &admission->cli->scope;
+    size_t count = people_count(&admission->people);
+    admission->by_id = scope_allocate(scope, count + 1, sizeof(struct person *));
+    admission->by_key = scope_allocate(scope, count + 1, sizeof(struct person *));
+    admission->missing = scope_allocate(scope, count + 1, sizeof(struct person *));
+    if (admission->by_id == NULL || admission->by_key == NULL || admission->missing == NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < count; i++) {
+        struct person *person = people_at(&admission->people, i);
+        admission->by_id[admission->count++] = person;
+        if (person->has_key) {
+            admission->by_key[admission->key_count++] = person;
+        }
+    }
+    qsort(admission->by_id, admission->count, sizeof(struct person *), compare_ids);
+    qsort(admission->by_key, admission->key_count, sizeof(struct person *), compare_keys);
+    return true;
+}
+
+/* --- Missing keys --- */
+
+static const char *key_path(struct scope *scope, const char *directory, const struct person *person)
+{
+    return scope_format(scope, "%s/%s.key", directory, person->id);
+}
+
+/* Collects the people to admit. With --make-keys, a person without a key gets the key from an
+ * earlier run, or a new one in make_keys. Without --make-keys, a missing key is a problem. */
+static void find_missing(struct admission *admission, const char *keys)
+{
+    for (size_t i = 0; i < people_count(&admission->people); i++) {
+        struct person *person = people_at(&admission->people, i);
+        struct key_file file = {.locked = false};
+        struct scope scope = {.parent = &admission->cli->scope};
+        if (person->is_member) {
+            continue;
+        }
+        admission->missing[admission->missing_count++] = person;
+        if (person->has_key) {
+            continue;
+        }
+        if (keys == NULL) {
+            problems_add(&admission->problems, person->line,
+                         "\"%s\" has no public key: the member can make a key with `conclave key "
+                         "new %s`, or use --make-keys DIR to make it here",
+                         person->id, person->id);
+            continue;
+        }
+        const char *path = key_path(&scope, keys, person);
+        enum conclave_code code = key_file_read(path, &file);
+        if (code == CONCLAVE_OK && strcmp(file.member_id, person->id) == 0) {
+            memcpy(person->key, file.key.public_key, sizeof person->key);
+            person->has_key = true;
+        } else if (code != CONCLAVE_NOT_FOUND) {
+            problems_add(
+                &admission->problems, person->line,
+                "\"%s\": the file %s exists, but is not a key file of this member: move it away",
+                person->id, path);
+        }
+        key_file_wipe(&file);
+        scope_clear(&scope);
+    }
+}
+
+static int make_keys(struct admission *admission, const char *keys)
+{
+    int status = 0;
+    for (size_t i = 0; i < admission->missing_count && status == 0; i++) {
+        struct person *person = admission->missing[i];
+        if (!person->has_key) {
+            struct scope scope = {.parent = &admission->cli->scope};
+            struct auth_key key;
+            const char *path = key_path(&scope, keys, person);
+            status = key_create(admission->cli, path, person->id, &key, NULL);
+            memcpy(person->key, key.public_key, sizeof person->key);
+            person->has_key = status == 0;
+            admission->keys_made += status == 0;
+            auth_key_wipe(&key);
+            scope_clear(&scope);
+        }
+    }
+    return status;
+}
+
+/* --- Submitting --- */
+
+static const char *write_labels(struct body *body, const char *field, const char *labels,
+                                uint32_t count)
+{
+    if (count > 0) {
+        body_key(body, field);
+        codec_write_array(&body->pairs, count);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        codec_write_text(&body->pairs, labels);
+        labels += strlen(labels) + 1;
+    }
+    return labels;
+}
+
+static void write_person(const void *context, size_t i, struct body *body)
+{
+    const struct admission *admission = context;
+    const struct person *person = admission->missing[i];
+    const char *labels = (const char *)admission->people.labels.data + person->labels;
+    body_text(body, "id", person->id);
+    body_bytes(body, "key", slice_of(person->key, sizeof person->key));
+    body_text(body, "name", person->name[0] == '\0' ? NULL : person->name);
+    body_text(body, "kind", person->kind[0] == '\0' ? NULL : person->kind);
+    body_text(body, "model", person->model[0] == '\0' ? NULL : person->model);
+    body_text(body, "status", person->applies ? "applicant" : NULL);
+    if (person->weight != 0) {
+        body_u64(body, "weight", person->weight);
+    }
+    labels = write_labels(body, "classes", labels, person->class_count);
+    (void)write_labels(body, "roles", labels, person->role_count);
+}
+
+static const char *name_person(const void *context, size_t i)
+{
+    return ((const struct admission *)context)->missing[i]->id;
+}
+
+/* Compares the i-th person to admit with the member of the same id, who was admitted by someone
+ * else after find_members ran. */
+static int match_late_member(void *context, size_t i)
+{
+    struct admission *admission = context;
+    struct cli *cli = admission->cli;
+    struct scope scope = {.parent = &cli->scope};
+    struct answer member = cli_ask(
+        cli, "member.get", PARAMS(param_text("id", name_person(context, i))), .scope = &scope);
+    int status = member.json == NULL ? cli->status : match_member(admission, member);
+    scope_clear(&scope);
+    return status;
+}
+
+/* --- Reporting --- */
+
+static json_t *labels_json(const char *labels, uint32_t count)
+{
+    json_t *array = json_array();
+    for (uint32_t i = 0; i < count; i++) {
+        (void)json_array_append_new(array, json_string(labels));
+        labels += strlen(labels) + 1;
+    }
+    return array;
+}
+
+/* Returns the fields with which a person would be admitted, as a new reference. */
+static json_t *describe(struct scope *scope, const struct admission *admission,
+                        const struct person *person)
+{
+    const char *classes = (const char *)admission->people.labels.data + person->labels;
+    const char *roles = classes + labels_size(classes, person->class_count);
+    const char *key = person->has_key ? key_public_text(scope, person->key) : "";
+    return json_pack("{s:s, s:s, s:s, s:s, s:o, s:o, s:o, s:s}", "id", person->id, "name",
+                     person->name[0] == '\0' ? person->id : person->name, "kind",
+                     person->kind[0] == '\0' ? "model" : person->kind, "status",
+                     person->applies ? "applicant" : "active", "weight",
+                     json_sprintf("%" PRIu32, person->weight == 0 ? 1 : person->weight), "classes",
+                     labels_json(classes, person->class_count), "roles",
+                     labels_json(roles, person->role_count), "public_key", key);
+}
+
+/* Prints the people who would be admitted (--check). */
+static int show_missing(struct admission *admission)
+{
+    static const struct listing_column columns[] = {
+        {"ID", OUTPUT_LEFT, "{id}"},
+        {"NAME", OUTPUT_SHRINK, "{name}"},
+        {"KIND", OUTPUT_LEFT, "{kind}"},
+        {"STATUS", OUTPUT_LEFT, "{status}"},
+        {"WEIGHT", OUTPUT_RIGHT, "{weight}"},
+        {"GROUPS", OUTPUT_SHRINK, .text = member_words_groups},
+        {"KEY", OUTPUT_LEFT, "{public_key|(to be made)}"},
+        {NULL},
+    };
+    struct cli *cli = admission->cli;
+    struct scope row = {.parent = &cli->scope};
+    json_t *members = scope_json(&cli->scope, json_array());
+    struct output_table table;
+    listing_table_init(&table, columns);
+    for (size_t i = 0; i < admission->missing_count; i++) {
+        struct answer member = answer_own(&row, describe(&row, admission, admission->missing[i]));
+        if (cli->output.json) {
+            (void)json_array_append(members, member.json);
+        } else {
+            listing_add_row(&table, columns, member, NULL);
+        }
+        scope_clear(&row);
+    }
+    if (cli->output.json) {
+        json_t *result = json_pack("{s:O, s:o}", "members", members, "members_already",
+                                   json_sprintf("%zu", admission->people.present));
+        warnings_give(cli, admission->warnings, result);
+        output_json(&cli->output, "check", result);
+        output_table_drop(&table);
+    } else {
+        warnings_give(cli, admission->warnings, NULL);
+        output_table_finish(&table, &cli->output, "nobody would be admitted");
+    }
+    admission->warnings = NULL;
+    return 0;
+}
+
+static int report(struct admission *admission, size_t accepted)
+{
+    struct cli *cli = admission->cli;
+    const struct output *output = &cli->output;
+    size_t present = admission->people.present;
+    if (output->json) {
+        json_t *reply = json_pack("{s:o, s:o, s:o}", "admitted", json_sprintf("%zu", accepted),
+                                  "members_already", json_sprintf("%zu", present), "keys_made",
+                                  json_sprintf("%zu", admission->keys_made));
+        warnings_give(cli, admission->warnings, reply);
+        output_json(output, "admitted", reply);
+    } else {
+        warnings_give(cli, admission->warnings, NULL);
+        if (!output->quiet) {
+            output_print(output, OUTPUT_PLAIN, "admitted %zu %s", accepted,
+                         accepted == 1 ? "member" : "members");
+            output_print(output, OUTPUT_PLAIN,
+                         present == 0 ? "\n" : "; %zu of the list %s already\n", present,
+                         present == 1 ? "was one" : "were members");
+        }
+    }
+    admission->warnings = NULL;
+    return 0;
+}
+
+static int submit(struct admission *admission)
+{
+    const struct submit_many commands = {.kind = "member.admit",
+                                         .count = admission->missing_count,
+                                         .context = admission,
+                                         .write = write_person,
+                                         .name = name_person,
+                                         .on_repeated = match_late_member};
+    size_t accepted = 0;
+    int status = commands.count == 0 ? 0 : submit_many(admission->cli, &commands, &accepted);
+    if (status != 0 && accepted > 0 && !admission->cli->output.json) {
+        (void)fprintf(admission->cli->output.error,
+                      "hint: %zu of %zu were admitted; the same command admits the others\n",
+                      accepted, commands.count);
+    }
+    TRY(status);
+    TRY(problems_report(admission->cli, &admission->problems, "the others were admitted"));
+    return report(admission, accepted);
+}
+
+/* Reads and checks the list. Adds errors in the list to admission->problems. Returns 0, or the exit
+ * status if the file cannot be read. */
+static int read_list(struct admission *admission, const char *path)
+{
+    struct buffer contents;
+    struct list list;
+    buffer_init(&contents, LIST_FILE_BYTES + 1);
+    int status = list_load(admission->cli, path, &contents, "nobody was admitted");
+    if (status != 0) {
+        buffer_close(&contents);
+        return status;
+    }
+    const char *slash = strrchr(path, '/');
+    const char *directory = scope_copy(
+        &admission->cli->scope, slice_of(path, slash == NULL ? 0 : (size_t)(slash - path + 1)));
+    list_read(&list, member_list_fields, member_list_field_count, &contents, &admission->problems);
+    buffer_close(&contents);
+    if (list.unused[0] != '\0') {
+        warnings_add(&admission->warnings, "%s: not used: %s", path, list.unused);
+    }
+    member_list_check(&admission->people, &list, directory, &admission->problems,
+                      &admission->warnings);
+    list_close(&list);
+    if (problems_count(&admission->problems) == 0 && people_count(&admission->people) == 0) {
+        problems_add(&admission->problems, 0, "the list has no members");
+    }
+    return 0;
+}
+
+static int admit(struct admission *admission, const char *path, const char *keys)
+{
+    int status = read_list(admission, path);
+    if (status == 0 && !sort_people(admission)) {
+        status = cli_no_memory(admission->cli);
+    }
+    if (status == 0 && people_count(&admission->people) > 0) {
+        status = session_load_key(admission->cli);
+        status = status == 0 ? find_members(admission) : status;
+    }
+    if (status == 0) {
+        find_missing(admission, keys);
+        status = admission->cli->scope.failed ? cli_no_memory(admission->cli) : 0;
+    }
+    int wrong = problems_report(admission->cli, &admission->problems, "nobody was admitted");
+    if (wrong != 0 || status != 0) {
+        return wrong != 0 ? wrong : status;
+    }
+    if (args_given(&admission->cli->args, "check")) {
+        return show_missing(admission);
+    }
+    TRY(make_keys(admission, keys));
+    return submit(admission);
+}
+
+int member_list_admit(struct cli *cli)
+{
+    const char *path = args_text(&cli->args, "file");
+    static const char *const single[] = {"public-key", "name",  "kind", "status",
+                                         "weight",     "class", "role"};
+    for (size_t i = 0; i < sizeof single / sizeof single[0]; i++) {
+        if (args_given(&cli->args, single[i])) {
+            return cli_usage(cli, "--%s is for a single member: write it in the list", single[i]);
+        }
+    }
+    if (args_word(&cli->args, 0) != NULL) {
+        return cli_usage(cli, "--file admits the members in the list: remove %s",
+                         args_word(&cli->args, 0));
+    }
+    struct admission admission = {
+        .cli = cli, .problems = {.file = path}, .similar = answer_own(&cli->scope, json_object())};
+    int status = admit(&admission, path, args_text(&cli->args, "make-keys"));
+    json_decref(admission.warnings);
+    problems_close(&admission.problems);
+    member_list_close(&admission.people);
+    return status;
+}

@@ -1,0 +1,52 @@
+/* conclave member admit --file: members from a list in CSV, YAML or JSON. */
+#ifndef CONCLAVE_MEMBER_LIST_H
+#define CONCLAVE_MEMBER_LIST_H
+
+#include "shell/files/list.h"
+#include "shared/session/session.h"
+
+/* Runs the command. Returns the exit status. */
+int member_list_admit(struct cli *cli) MUST_USE;
+
+/* --- The people in the list --- */
+
+struct person {
+    char id[LIMIT_ID_BYTES + 1];
+    char name[LIMIT_NAME_BYTES + 1]; /* "": the id is the name */
+    char kind[LIMIT_LABEL_BYTES + 1];
+    char model[LIMIT_MODEL_BYTES + 1]; /* "": not known */
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+    uint32_t weight;
+    uint32_t line;
+    uint32_t class_count, role_count;
+    size_t labels; /* offset in people->labels: classes, then roles, each ending with NUL */
+    bool has_key;
+    bool applies;   /* is registered as an applicant, not admitted as an active member */
+    bool is_member; /* exists in the cluster, so is not admitted again */
+};
+
+struct people {
+    struct buffer all, labels;
+    size_t present;
+};
+
+/* Checks every row and adds the valid ones to `people`. A key may be the path of a file, relative
+ * to `directory`. Adds values that are valid but suspicious to `warnings`. */
+void member_list_check(struct people *people, const struct list *list, const char *directory,
+                       struct problems *problems, json_t **warnings);
+void member_list_close(struct people *people);
+
+extern const struct list_field member_list_fields[];
+extern const size_t member_list_field_count;
+
+static inline size_t people_count(const struct people *people)
+{
+    return people->all.size / sizeof(struct person);
+}
+
+static inline struct person *people_at(const struct people *people, size_t i)
+{
+    return (struct person *)(void *)people->all.data + i;
+}
+
+#endif

@@ -1,0 +1,333 @@
+/* See proven_state.h. */
+#include "commands/proof/proven_state.h"
+
+#include <poll.h>
+#include <sodium.h>
+#include <stdlib.h>
+
+#include "client/history/history.h"
+#include "common/base/clock.h"
+#include "common/codec/writer.h"
+#include "proof/audit/value.h"
+#include "shared/receipts/receipts.h"
+
+#define LOOK_MS         100 /* between requests for a newer checkpoint */
+#define CHALLENGE_BYTES 16u
+
+#define OTHER_ENDPOINT "this endpoint cannot be trusted: try another one, and tell its operator"
+
+static const char *scratch_directory(void)
+{
+    const char *named = getenv("TMPDIR");
+    return named != NULL && named[0] != '\0' ? named : "/var/tmp";
+}
+
+/* A receipt also accepts signers whom the first chair has appointed. With them, that one member
+ * could sign a log of their own, even long after losing office. So only a key that the user names
+ * may appoint signers here. */
+static void distrust_first_chair(struct audit_signers *signers)
+{
+    signers->chair_count--;
+    signers->chairs[0] = signers->chairs[signers->chair_count];
+}
+
+int proven_state_open(struct proven_state *state, struct cli *cli)
+{
+    ASSERT(state != NULL && cli != NULL);
+    *state = (struct proven_state){.cli = cli};
+    tlog_checkpoint_init(&state->checkpoint);
+    buffer_init(&state->challenge, LIMIT_COMMAND_BYTES);
+    buffer_init(&state->answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = replay_open(&state->replay, scratch_directory());
+    if (code != CONCLAVE_OK) {
+        return cli_error(cli, code, "set TMPDIR to a directory with free space",
+                         "a temporary file cannot be created in %s", scratch_directory());
+    }
+    int status = tlog_named_cluster(cli, state->cluster_id, &state->is_pinned);
+    state->is_pinned = state->is_pinned || cli->context != NULL;
+    TRY(status);
+    TRY(tlog_cluster(cli, state->cluster_id));
+    TRY(tlog_nodes(cli, state->cluster_id, &state->founders, NULL));
+    distrust_first_chair(&state->founders);
+    return 0;
+}
+
+void proven_state_close(struct proven_state *state)
+{
+    replay_close(&state->replay);
+    tlog_checkpoint_close(&state->checkpoint);
+    buffer_close(&state->challenge);
+    buffer_close(&state->answer);
+}
+
+/* --- The checkpoint --- */
+
+/* Sets `heads` to the checkpoint that this machine remembers, and to that of its newest receipt. */
+static void read_known(const struct proven_state *state, struct scope *scope,
+                       struct replay_head heads[2])
+{
+    const char *why;
+    const char *directory = receipts_directory(scope, state->cluster_id, &why);
+    struct known_cluster cluster = {.chair_key = state->cli->chair_key,
+                                    .directory = directory == NULL ? "" : directory,
+                                    .scope = scope};
+    struct known known;
+    memcpy(cluster.id, state->cluster_id, sizeof cluster.id);
+    known_init(&known);
+    known_read_remembered(&known, &cluster);
+    heads[0] = (struct replay_head){known.size, known.root};
+    known_read_newest_receipt(&known, &cluster);
+    heads[1] = (struct replay_head){known.size, known.root};
+    known_close(&known);
+}
+
+static uint64_t most(uint64_t a, uint64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* Pauses before the next request for a checkpoint. Returns false if the time is up. */
+static bool pause_until(uint64_t deadline_ms)
+{
+    if (clock_monotonic_ms(&clock_system) >= deadline_ms) {
+        return false;
+    }
+    (void)poll(NULL, 0, LOOK_MS);
+    return true;
+}
+
+/* Sets `leaves` to the size of the log with everything that was acknowledged so far. */
+static enum conclave_code ask_size(struct cli *cli, struct scope *scope, uint64_t deadline_ms,
+                                   uint64_t *leaves)
+{
+    /* record.checkpoint is not linearizable, so it must reach the index of a query that is. */
+    struct answer answer = cli_ask(cli, "cluster.get", .scope = scope, .is_quiet = true);
+    uint64_t index = answer_u64(answer, "index");
+    while (answer.json != NULL) {
+        answer = cli_ask(cli, "record.checkpoint", .scope = scope, .is_quiet = true);
+        *leaves = answer_u64(answer, "size");
+        if (answer.json != NULL && answer_u64(answer, "index") >= index) {
+            return CONCLAVE_OK;
+        }
+        if (answer.json != NULL && !pause_until(deadline_ms)) {
+            return CONCLAVE_NOT_FINAL;
+        }
+    }
+    return cli->cluster.code;
+}
+
+/* Waits for a valid checkpoint of at least `leaves` leaves, and of the endpoint's whole log. */
+static enum conclave_code await_checkpoint(struct proven_state *state, struct scope *scope,
+                                           uint64_t leaves)
+{
+    uint64_t deadline_ms = clock_monotonic_ms(&clock_system) + state->cli->timeout_ms;
+    uint64_t size = 0;
+    enum conclave_code code = ask_size(state->cli, scope, deadline_ms, &size);
+    leaves = most(leaves, size);
+    while (code == CONCLAVE_OK) {
+        code = tlog_newest(state->cli, &state->founders, &state->checkpoint, &state->error);
+        if (code == CONCLAVE_OK && state->checkpoint.verdict.checkpoint.size >= leaves) {
+            return CONCLAVE_OK;
+        }
+        if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FINAL) {
+            state->error.text[0] = '\0';
+            code = pause_until(deadline_ms) ? CONCLAVE_OK : CONCLAVE_NOT_FINAL;
+        }
+    }
+    if (code == CONCLAVE_NOT_FINAL) {
+        codec_error_set(&state->error, "no final checkpoint covers the newest entries of the log");
+        state->hint = "`conclave status` shows whether a majority of the nodes signs checkpoints";
+    }
+    return code;
+}
+
+/* --- The log --- */
+
+/* Notes whether one of the entries that the replay has taken has the challenge. */
+static void find_challenge(struct proven_state *state, const msgpack_object *entries,
+                           uint64_t taken)
+{
+    for (uint32_t i = 0; i < taken && state->challenge.size > 0; i++) {
+        const msgpack_object *commands = value_get(value_item(entries, i), "commands");
+        for (uint32_t k = 0; k < value_count(commands); k++) {
+            struct slice bytes = value_bytes(value_get(value_item(commands, k), "command"));
+            state->has_challenge |= slice_equal(bytes, buffer_slice(&state->challenge));
+        }
+    }
+}
+
+/* Reads the next page of the log with `method`, and replays it up to `leaves` leaves. */
+static enum conclave_code replay_page(struct proven_state *state, const char *method,
+                                      uint64_t leaves, bool *is_masked)
+{
+    struct cli *cli = state->cli;
+    struct scope scope = {.parent = &cli->scope};
+    struct source_packed page = {.count = 0};
+    uint64_t before = state->replay.index;
+    struct answer answer =
+        cli_ask(cli, method,
+                PARAMS(param_number("from", before + 1), param_number("limit", LIMIT_PAGE_ITEMS)),
+                .scope = &scope, .packed = &page, .is_quiet = true);
+    enum conclave_code code = cli->cluster.code;
+    *is_masked = false;
+    if (answer.json != NULL) {
+        const msgpack_object entries = {.type = MSGPACK_OBJECT_ARRAY,
+                                        .via.array = {page.count, (msgpack_object *)page.items}};
+        code = replay_apply(&state->replay, &entries, leaves, &state->error);
+        find_challenge(state, &entries, state->replay.index - before);
+        *is_masked = code == CONCLAVE_UNAUTHORISED;
+    }
+    if (code == CONCLAVE_OK && state->replay.index == before) {
+        codec_error_set(&state->error, "the log ends before its checkpoint");
+        code = CONCLAVE_NOT_PROVEN;
+    }
+    scope_clear(&scope);
+    return code;
+}
+
+static enum conclave_code replay_log(struct proven_state *state, uint64_t leaves)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    while (code == CONCLAVE_OK && state->replay.leaves < leaves) {
+        bool is_masked;
+        code = replay_page(state, "log.read", leaves, &is_masked);
+        if (is_masked) {
+            state->error.text[0] = '\0';
+            code = replay_page(state, "log.original", leaves, &is_masked);
+            state->hint = conclave_code_exit_status(code) ==
+                                  conclave_code_exit_status(CONCLAVE_PROOF_NEEDED)
+                              ? "the log has withheld texts, so its replay needs the key of an "
+                                "active member: use --key FILE"
+                              : NULL;
+        }
+    }
+    state->hint = code == CONCLAVE_NOT_PROVEN ? OTHER_ENDPOINT : state->hint;
+    return code;
+}
+
+static enum conclave_code compare(struct proven_state *state, const struct replay_head *head,
+                                  const struct replay_head known[2])
+{
+    if (state->replay.leaves != head->leaves ||
+        replay_compare(&state->replay, head) != REPLAY_SAME) {
+        codec_error_set(&state->error, "the log is not the one that the nodes have signed");
+        state->hint = OTHER_ENDPOINT;
+        return CONCLAVE_NOT_PROVEN;
+    }
+    if (replay_compare(&state->replay, &known[0]) != REPLAY_SAME ||
+        replay_compare(&state->replay, &known[1]) != REPLAY_SAME) {
+        codec_error_set(&state->error, "the log contradicts a checkpoint that this machine keeps");
+        return CONCLAVE_FORK;
+    }
+    if (state->challenge.size > 0 && !state->has_challenge) {
+        codec_error_set(&state->error, "the log lacks the command that was just sent, so it may "
+                                       "be outdated");
+        state->hint = OTHER_ENDPOINT;
+        return CONCLAVE_NOT_PROVEN;
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code proven_state_advance(struct proven_state *state)
+{
+    ASSERT(state != NULL && state->replay.audit != NULL);
+    struct scope scope = {.parent = &state->cli->scope};
+    struct replay_head known[2];
+    state->error.text[0] = '\0';
+    state->hint = NULL;
+    read_known(state, &scope, known);
+    uint64_t least = most(state->replay.leaves, most(known[0].leaves, known[1].leaves));
+    enum conclave_code code = await_checkpoint(state, &scope, least);
+    const struct checkpoint *newest = &state->checkpoint.verdict.checkpoint;
+    const struct replay_head head = {newest->size, newest->root};
+    if (code == CONCLAVE_OK) {
+        code = replay_log(state, head.leaves);
+    }
+    if (code == CONCLAVE_OK) {
+        code = compare(state, &head, known);
+    }
+    state->replay.covered = code == CONCLAVE_OK;
+    scope_clear(&scope);
+    return code;
+}
+
+int proven_state_remember(struct proven_state *state)
+{
+    struct cli *cli = state->cli;
+    const char *why;
+    /* After another failure than a fork, the machine keeps its earlier checkpoint. */
+    return receipts_directory(&cli->scope, state->cluster_id, &why) != NULL &&
+                   history_refresh(cli->client) == CONCLAVE_FORK
+               ? cli_failure(cli, NULL)
+               : 0;
+}
+
+int proven_state_failure(struct proven_state *state, enum conclave_code code)
+{
+    if (state->error.text[0] != '\0') {
+        return cli_error(state->cli, code, state->hint, "%s", state->error.text);
+    }
+    return state->hint != NULL ? cli_failure_hinted(state->cli, state->hint, NULL)
+                               : cli_query_failure(state->cli, code);
+}
+
+int proven_state_challenge(struct proven_state *state)
+{
+    struct cli *cli = state->cli;
+    uint8_t random[CHALLENGE_BYTES];
+    uint8_t nonce[CONCLAVE_NONCE_BYTES];
+    struct conclave_bytes reply;
+    struct buffer body;
+    TRY(session_load_key(cli));
+    /* The nonce would not do, because the endpoint's `hello` can determine most of it. */
+    randombytes_buf(random, sizeof random);
+    buffer_init(&body, LIMIT_QUERY_BYTES);
+    codec_write_map(&body, 1);
+    codec_write_text(&body, "decision_check");
+    codec_write_bytes(&body, slice_of(random, sizeof random));
+    if (body.status != CONCLAVE_OK) {
+        buffer_close(&body);
+        return cli_no_memory(cli);
+    }
+    /* Applicants may send this kind too, and its handler refuses the unknown field. */
+    enum conclave_code code = conclave_submit(cli->client, cli->author, cli->key.secret_key,
+                                              "comment.acknowledge", body.data, body.size, nonce,
+                                              &reply);
+    buffer_close(&body);
+    if (reply.size == 0 || code != CONCLAVE_BAD_REQUEST) {
+        return code == CONCLAVE_OK ? cli_error(cli, CONCLAVE_NOT_PROVEN, OTHER_ENDPOINT,
+                                               "the endpoint has accepted an invalid command")
+                                   : cli_failure(cli, NULL);
+    }
+    struct conclave_bytes command = conclave_last_command(cli->client);
+    buffer_clear(&state->challenge);
+    buffer_append(&state->challenge, command.data, command.size);
+    state->has_challenge = false;
+    return state->challenge.status == CONCLAVE_OK ? 0 : cli_no_memory(cli);
+}
+
+/* --- Queries --- */
+
+static enum conclave_code send_query(void *context, const char *method, struct slice params,
+                                     struct slice *answer)
+{
+    struct proven_state *state = context;
+    ASSERT(state->replay.covered);
+    buffer_clear(&state->answer);
+    enum conclave_code code = audit_query(state->replay.audit, method, params, &state->answer);
+    *answer = buffer_slice(&state->answer);
+    return code;
+}
+
+static void ignore_failure(void *context, enum conclave_code code, const char *problem)
+{
+    (void)context;
+    (void)code;
+    (void)problem;
+}
+
+struct source proven_state_source(struct proven_state *state, struct scope *scope)
+{
+    return (struct source){
+        .context = state, .send = send_query, .report = ignore_failure, .scope = scope};
+}

@@ -1,0 +1,57 @@
+/* The cluster's state as this program derives it itself, so that no node or gateway can lie about
+ * it. Decisions are in no leaf, so no receipt can prove one: only a replay of the log can.
+ *
+ * The happy path is: verify a final checkpoint with the cluster's id -> replay the log up to its
+ * size -> compare the roots -> answer queries from the replay. The failure modes are: no checkpoint
+ * covers the newest entry in time (NOT_FINAL), a checkpoint or a log that is not valid
+ * (NOT_PROVEN), a log that contradicts a checkpoint that this machine remembers (FORK), and the
+ * errors of the client.
+ *
+ * An old checkpoint is as valid as the newest. A remembered one rules out those before it, and
+ * proven_state_challenge rules out all of them. */
+#ifndef CONCLAVE_PROVEN_STATE_H
+#define CONCLAVE_PROVEN_STATE_H
+
+#include "shared/receipts/tlog_ask.h"
+#include "shared/receipts/replay.h"
+
+struct proven_state {
+    struct cli *cli;
+    uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
+    bool is_pinned; /* the id comes from the user, and not from the endpoint */
+    struct audit_signers founders;
+    struct tlog_checkpoint checkpoint; /* the one that covers the replay */
+    struct replay replay;
+    struct buffer challenge; /* a signed command that the log must have; empty: none */
+    bool has_challenge;      /* the replay has passed that command */
+    struct buffer answer;
+    struct codec_error error; /* why the last advance failed; "": the client has the reason */
+    const char *hint;
+};
+
+/* Connects, and reads the genesis command. Returns 0, or the exit status. Call proven_state_close
+ * in any case. */
+int proven_state_open(struct proven_state *state, struct cli *cli) MUST_USE;
+void proven_state_close(struct proven_state *state);
+
+/* Advances the replay to a final checkpoint that covers all that the endpoint has. Prints nothing.
+ * After an error with the exit status 5 it may be called again. */
+enum conclave_code proven_state_advance(struct proven_state *state) MUST_USE;
+
+/* Remembers the cluster's checkpoint beside the receipts, so that no later run accepts an older
+ * one. Returns 0, or the exit status. */
+int proven_state_remember(struct proven_state *state) MUST_USE;
+
+/* Prints why proven_state_advance has failed. Returns the exit status. */
+int proven_state_failure(struct proven_state *state, enum conclave_code code);
+
+/* Submits a command with random bytes, which the cluster refuses and logs. Later advances succeed
+ * only with a checkpoint that covers it, and so is newer than this call. Returns 0, or the exit
+ * status. */
+int proven_state_challenge(struct proven_state *state) MUST_USE;
+
+/* Returns a source that answers from the replay, after a successful advance. It reports no
+ * failures. */
+struct source proven_state_source(struct proven_state *state, struct scope *scope);
+
+#endif

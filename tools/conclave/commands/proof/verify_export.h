@@ -1,0 +1,41 @@
+/* conclave verify --export: verifies a whole export without a server. */
+#ifndef CONCLAVE_VERIFY_EXPORT_H
+#define CONCLAVE_VERIFY_EXPORT_H
+
+#include "shell/frame/cli.h"
+
+#include "proof/audit/audit.h"
+
+/* The exit status if nothing is wrong, but not everything is proven. */
+#define VERIFY_IN_PART 8
+
+/* The exit status if the proof holds, but the auditor's second opinion differs
+ * (proof/audit/audit.h), or trustees have signed a false result. */
+#define VERIFY_DISPUTED 9
+
+/* A reason not to accept a file. */
+struct verify_fault {
+    enum conclave_code code; /* OK: there is none */
+    bool of_form;            /* the fault is a malformed line, not a finding of the auditor */
+    uint64_t index;          /* the faulty log entry, or else the last entry that was read */
+    const char *text;        /* belongs to cli->scope */
+    enum audit_invariant invariant;
+};
+
+struct verify_wish {
+    const char *path;          /* "-": standard input */
+    const uint8_t *cluster_id; /* the id of the expected cluster, 16 bytes; NULL: any */
+    size_t first_receipt;      /* index of the first command-line argument that is a receipt */
+    /* Called instead of printing the result if the proof holds. `dispute` is the objection of the
+     * second opinion, or NULL. Returns the exit status. May be NULL. */
+    int (*proven)(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,
+                  void *context);
+    void *context;
+    uint64_t *taken_ms; /* if the proof holds, gets the time at which a backup was saved; or NULL */
+};
+
+/* Verifies an export or a backup, and compares it with the receipts. Prints the result. Returns the
+ * exit status. */
+int verify_export(struct cli *cli, const struct verify_wish *wish) MUST_USE;
+
+#endif

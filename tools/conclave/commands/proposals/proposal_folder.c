@@ -1,0 +1,504 @@
+/* Reads drafts of proposals from folders of Markdown files and from lists. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "common/base/bounded_file.h"
+#include "common/codec/envelope.h"
+#include "shell/files/directory.h"
+#include "shell/files/saved_text.h"
+#include "shell/frame/warnings.h"
+#include "commands/proposals/proposal_list.h"
+
+#define RATIONALE_HEADING "\n\n## Rationale\n\n"
+#define NOTHING_DONE      "nothing was submitted"
+/* Limit of a file before it is converted to UTF-8. */
+#define FILE_BYTES_MAX (4u * LIMIT_PROPOSAL_BODY_BYTES)
+
+const struct list_field proposal_list_fields[PROPOSAL_FIELDS] = {
+    [PROPOSAL_ID] = {.names = "id proposal proposalid number bip"},
+    [PROPOSAL_TITLE] = {.names = "title name subject"},
+    [PROPOSAL_CATEGORY] = {.names = "category"},
+    [PROPOSAL_FILE] = {.names = "file path document"},
+    [PROPOSAL_BODY] = {.names = "body text content"},
+    [PROPOSAL_DESCRIPTION] = {.names = "description summary abstract"},
+    [PROPOSAL_RATIONALE] = {.names = "rationale motivation"},
+    [PROPOSAL_REPLACES] = {.names = "replaces"},
+};
+
+/* --- Id, title and category --- */
+
+static bool has_control(const char *text)
+{
+    for (; *text != '\0'; text++) {
+        if ((uint8_t)*text < ' ' || *text == 0x7f) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool proposal_about_set(struct proposal_about *about, enum proposal_field field, const char *text,
+                        unsigned line, struct problems *problems)
+{
+    const char *damage = list_spreadsheet_damage(text);
+    char *to = field == PROPOSAL_ID      ? about->id
+               : field == PROPOSAL_TITLE ? about->title
+                                         : about->category;
+    const char *name = field == PROPOSAL_TITLE ? "title" : "category";
+    size_t most = field == PROPOSAL_TITLE ? LIMIT_TITLE_BYTES : LIMIT_NAME_BYTES;
+    size_t size = strlen(text);
+    if (field == PROPOSAL_REPLACES) {
+        proposal_replaces_add(&about->replaces, text, line, problems);
+        return !about->replaces.wrong;
+    }
+    if (field > PROPOSAL_CATEGORY) {
+        return true;
+    }
+    if (damage != NULL) {
+        problems_add(problems, line, "\"%s\": %s", text, damage);
+        return false;
+    }
+    if (field == PROPOSAL_ID && !envelope_id_valid(slice_of_text(text))) {
+        problems_add(
+            problems, line,
+            "id \"%s\": use 1 to %u letters, digits and . _ - : + without spaces, a letter "
+            "or digit first",
+            text, LIMIT_ID_BYTES);
+        return false;
+    }
+    if (field != PROPOSAL_ID && (size > most || has_control(text))) {
+        problems_add(problems, line, "%s \"%.60s...\": write one line of at most %zu bytes", name,
+                     text, most);
+        return false;
+    }
+    memcpy(to, text, size + 1);
+    return true;
+}
+
+static const char *base_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash == NULL ? path : slash + 1;
+}
+
+/* Sets the id to the name of the file, without its extension and with "-" for spaces. Used if
+ * neither the text nor the metadata has an id. */
+static void set_id_by_name(struct proposal_about *about, const char *path,
+                           struct problems *problems)
+{
+    const char *name = base_name(path);
+    const char *dot = strrchr(name, '.');
+    size_t size = dot != NULL && dot != name ? (size_t)(dot - name) : strlen(name);
+    size = size < sizeof about->id ? size : 0; /* too long for an id */
+    for (size_t i = 0; i < size; i++) {
+        about->id[i] = name[i] == ' ' ? '-' : name[i];
+    }
+    about->id[size] = '\0';
+    if (!envelope_id_valid(slice_of_text(about->id))) {
+        problems_add(problems, 0,
+                     "the file name is not a valid id: begin the text with \"---\", \"id: ...\" "
+                     "and \"---\", each on its own line, or use only letters, digits and . _ - in "
+                     "the file name");
+        about->id[0] = '\0';
+    }
+}
+
+/* --- Metadata --- */
+
+static void copy_row(const struct list *list, const struct list_row *row,
+                     struct proposal_about *about, struct problems *problems)
+{
+    const struct list_cell *cells = list_cells(list, row);
+    for (size_t i = 0; i < row->cell_count; i++) {
+        (void)proposal_about_set(about, cells[i].field, list_text(list, &cells[i]), cells[i].line,
+                                 problems);
+    }
+}
+
+/* Returns whether an entry in the metadata is about a file: it names the file or has its id. */
+static bool row_is_about(const struct list *list, const struct list_row *row, const char *path,
+                         const char *id)
+{
+    const struct list_cell *file = list_find(list, row, PROPOSAL_FILE);
+    const struct list_cell *own = list_find(list, row, PROPOSAL_ID);
+    return (file != NULL && strcmp(base_name(list_text(list, file)), base_name(path)) == 0) ||
+           (own != NULL && strcmp(list_text(list, own), id) == 0);
+}
+
+/* Copies the file's entry in the metadata to `about`. The metadata takes precedence over the
+ * file. */
+static void apply_metadata(struct drafts *drafts, const char *path, struct proposal_about *about)
+{
+    const struct list *list = &drafts->metadata;
+    for (size_t i = 0; i < list_row_count(list); i++) {
+        const struct list_row *row = list_row(list, i);
+        if (row_is_about(list, row, path, about->id)) {
+            const char *file = drafts->problems.file;
+            drafts->problems.file = drafts->metadata_file;
+            copy_row(list, row, about, &drafts->problems);
+            drafts->problems.file = file;
+            drafts->metadata_matches++;
+            return;
+        }
+    }
+}
+
+static int read_metadata(struct drafts *drafts, const char *path)
+{
+    struct buffer contents;
+    buffer_init(&contents, LIST_FILE_BYTES + 1);
+    int status = list_load(drafts->cli, path, &contents, NOTHING_DONE);
+    if (status == 0) {
+        drafts->metadata_file = path;
+        drafts->problems.file = path;
+        list_read(&drafts->metadata, proposal_list_fields, PROPOSAL_FIELDS, &contents,
+                  &drafts->problems);
+    }
+    buffer_close(&contents);
+    return status;
+}
+
+/* --- Texts --- */
+
+static bool check_size(struct drafts *drafts, size_t size, unsigned line)
+{
+    if (size > LIMIT_PROPOSAL_BODY_BYTES) {
+        problems_add(&drafts->problems, line, "the text has %zu bytes, at most %u are allowed",
+                     size, LIMIT_PROPOSAL_BODY_BYTES);
+    }
+    return size <= LIMIT_PROPOSAL_BODY_BYTES;
+}
+
+/* Returns 0, or the exit status if the texts of all proposals are too large together. */
+static int check_total(struct drafts *drafts, const char *path, uint64_t bytes)
+{
+    char size[BOUNDED_FILE_SIZE_BYTES];
+    return bytes <= LIST_FILE_BYTES
+               ? 0
+               : cli_error(
+                     drafts->cli, CONCLAVE_TOO_LARGE, "submit them in several parts",
+                     "%s: the files of the proposals together are larger than the limit of %s",
+                     path, bounded_file_size_text(LIST_FILE_BYTES, size));
+}
+
+/* Returns the size of a file, or 0 if it is unknown or the file alone is too large. */
+static uint64_t size_of(const char *path)
+{
+    struct stat about;
+    return stat(path, &about) == 0 && (uint64_t)about.st_size <= FILE_BYTES_MAX
+               ? (uint64_t)about.st_size
+               : 0;
+}
+
+/* Adds a draft with the text `body`. `path` is the file that the draft is from, and must outlive
+ * the drafts. */
+static void add_draft(struct drafts *drafts, const struct proposal_about *about, const char *path,
+                      unsigned line, struct slice body)
+{
+    struct draft draft = {.about = *about,
+                          .file = path,
+                          .line = line,
+                          .body = drafts->text.size,
+                          .body_size = body.size};
+    if (draft.about.title[0] == '\0' && body.size > 0) {
+        problems_add(&drafts->problems, line,
+                     "there is no title: begin the text with a heading, \"# ...\", or write "
+                     "\"title: ...\"");
+    }
+    if (!check_size(drafts, body.size, line)) {
+        body.size = 0; /* drop the text: after this problem the draft is never submitted */
+        draft.body_size = 0;
+    } else if (body.size == 0 || memchr(body.data, '\0', body.size) != NULL) {
+        problems_add(&drafts->problems, line, "%s",
+                     body.size == 0 ? "there is no text: write body or description, or name a file"
+                                    : "the text has a NUL byte");
+    }
+    buffer_append(&drafts->text, body.data, body.size);
+    buffer_append(&drafts->text, "", 1);
+    buffer_append(&drafts->all, &draft, sizeof draft);
+    if (drafts->all.status != CONCLAVE_OK || drafts->text.status != CONCLAVE_OK) {
+        problems_add(&drafts->problems, 0, "out of memory");
+    }
+}
+
+/* Reads a text file as UTF-8. Reports a problem if the encoding is invalid. Returns 0, or the exit
+ * status if the file cannot be read. */
+static int read_text(struct drafts *drafts, const char *path, struct buffer *contents)
+{
+    struct saved_text_problem problem;
+    TRY(session_read_file(drafts->cli, path, FILE_BYTES_MAX, contents));
+    if (!saved_text_decode(contents, &problem)) {
+        problems_add(&drafts->problems, (unsigned)problem.line, "%s", problem.text);
+        buffer_clear(contents);
+    }
+    return 0;
+}
+
+static int read_markdown(struct drafts *drafts, const char *path)
+{
+    struct proposal_about about = {.id = ""};
+    struct buffer contents;
+    drafts->problems.file = path;
+    buffer_init(&contents, FILE_BYTES_MAX + 1);
+    size_t before = problems_count(&drafts->problems);
+    int status = read_text(drafts, path, &contents);
+    if (status == 0 && problems_count(&drafts->problems) == before &&
+        check_size(drafts, contents.size, 0)) {
+        proposal_markdown_about(buffer_slice(&contents), &about, &drafts->problems);
+        apply_metadata(drafts, path, &about);
+        if (about.id[0] == '\0') {
+            set_id_by_name(&about, path, &drafts->problems);
+            apply_metadata(drafts, path, &about);
+        }
+        if (problems_count(&drafts->problems) == before) {
+            add_draft(drafts, &about, path, 0, buffer_slice(&contents));
+        }
+    }
+    buffer_close(&contents);
+    return status;
+}
+
+/* --- Lists --- */
+
+/* Returns the path of a file that the list at `path` names. */
+static const char *path_beside(struct scope *scope, const char *path, const char *name)
+{
+    int folder = name[0] == '/' ? 0 : (int)(base_name(path) - path);
+    return scope_format(scope, "%.*s%s", folder, path, name);
+}
+
+/* Returns the sum of the sizes of the files that a list names, or a sum past the limit. */
+static uint64_t size_of_named_files(struct scope *parent, const struct list *list, const char *path)
+{
+    uint64_t bytes = 0;
+    struct scope scope = {.parent = parent};
+    for (size_t i = 0; i < list_row_count(list) && bytes <= LIST_FILE_BYTES; i++) {
+        const struct list_cell *file = list_find(list, list_row(list, i), PROPOSAL_FILE);
+        if (file != NULL && list_find(list, list_row(list, i), PROPOSAL_BODY) == NULL) {
+            bytes += size_of(path_beside(&scope, path, list_text(list, file)));
+            scope_clear(&scope);
+        }
+    }
+    return bytes;
+}
+
+/* Adds the draft in one entry of a list. Its text is the body, the file, or the description and
+ * rationale. Returns 0, or the exit status. */
+static int read_row(struct drafts *drafts, const struct list *list, const struct list_row *row,
+                    const char *path)
+{
+    struct proposal_about about = {.id = ""};
+    struct buffer text;
+    int status = 0;
+    const struct list_cell *file = list_find(list, row, PROPOSAL_FILE);
+    const struct list_cell *body = list_find(list, row, PROPOSAL_BODY);
+    const struct list_cell *description = list_find(list, row, PROPOSAL_DESCRIPTION);
+    const struct list_cell *rationale = list_find(list, row, PROPOSAL_RATIONALE);
+    buffer_init(&text, FILE_BYTES_MAX + 1);
+    copy_row(list, row, &about, &drafts->problems);
+    if (list_find(list, row, PROPOSAL_ID) == NULL) {
+        problems_add(&drafts->problems, row->line, "the entry has no id: write one");
+    }
+    if (body == NULL && file != NULL) {
+        const char *name = list_text(list, file);
+        const char *place = path_beside(&drafts->cli->scope, path, name);
+        if (access(place, R_OK) == 0) {
+            status = read_text(drafts, place, &text);
+        } else if (description == NULL) {
+            problems_add(&drafts->problems, file->line, "file \"%s\": there is no such file %s",
+                         name, "beside the list");
+        }
+    }
+    if (text.size == 0) {
+        body = body != NULL ? body : description;
+        const char *first = body == NULL ? "" : list_text(list, body);
+        buffer_append(&text, first, strlen(first));
+        if (rationale != NULL) {
+            const char *second = list_text(list, rationale);
+            buffer_append(&text, RATIONALE_HEADING,
+                          text.size == 0 ? 0 : sizeof RATIONALE_HEADING - 1);
+            buffer_append(&text, second, strlen(second));
+        }
+    }
+    add_draft(drafts, &about, path, row->line, buffer_slice(&text));
+    buffer_close(&text);
+    return status;
+}
+
+static int read_list(struct drafts *drafts, const char *path)
+{
+    struct buffer contents;
+    struct list list;
+    drafts->problems.file = path;
+    buffer_init(&contents, LIST_FILE_BYTES + 1);
+    int status = list_load(drafts->cli, path, &contents, NOTHING_DONE);
+    if (status != 0) {
+        buffer_close(&contents);
+        return status;
+    }
+    list_read(&list, proposal_list_fields, PROPOSAL_FIELDS, &contents, &drafts->problems);
+    if (list.unused[0] != '\0') {
+        warnings_add(&drafts->warnings, "%s: not used: %s", path, list.unused);
+    }
+    status = check_total(drafts, path, size_of_named_files(&drafts->cli->scope, &list, path));
+    for (size_t i = 0; i < list_row_count(&list) && status == 0; i++) {
+        if (list_row(&list, i)->cell_count > 0) {
+            status = read_row(drafts, &list, list_row(&list, i), path);
+        }
+    }
+    list_close(&list);
+    buffer_close(&contents);
+    return status;
+}
+
+/* --- Folders --- */
+
+static bool name_ends(const char *name, const char *end)
+{
+    size_t size = strlen(name);
+    size_t end_size = strlen(end);
+    return size > end_size && strcasecmp(name + size - end_size, end) == 0;
+}
+
+static bool is_markdown(const char *name)
+{
+    return name_ends(name, ".md") || name_ends(name, ".markdown");
+}
+
+static bool is_proposal(const char *name)
+{
+    return name[0] != '.' && is_markdown(name) && strncasecmp(name, "README.", 7) != 0;
+}
+
+static const char *const metadata_names[] = {"proposals.json", "proposals.yaml", "proposals.csv",
+                                             "metadata.json"};
+#define METADATA_NAMES (sizeof metadata_names / sizeof metadata_names[0])
+
+static bool is_other(const char *name)
+{
+    bool other = name[0] != '.' && !is_markdown(name);
+    for (size_t i = 0; i < METADATA_NAMES; i++) {
+        other = other && strcmp(name, metadata_names[i]) != 0;
+    }
+    return other;
+}
+
+/* Warns of other files in the folder, because a proposal may be a PDF. */
+static void warn_of_other_files(struct drafts *drafts, const char *path)
+{
+    struct directory others;
+    if (directory_read(&drafts->cli->scope, path, is_other, &others) && others.count > 0) {
+        warnings_add(&drafts->warnings,
+                     "%s: ignored, because only Markdown files (*.md) are read: %s%s", path,
+                     others.names[0], others.count > 1 ? " and others" : "");
+    }
+}
+
+static int read_folder(struct drafts *drafts, const char *path)
+{
+    struct directory files;
+    int status = 0;
+    if (!directory_read(&drafts->cli->scope, path, is_proposal, &files)) {
+        return cli_error(drafts->cli, CONCLAVE_IO, "", "%s cannot be read", path);
+    }
+    drafts->problems.file = path;
+    if (files.count == 0) {
+        problems_add(&drafts->problems, 0, "there are no Markdown files (*.md) in it");
+    }
+    uint64_t bytes = 0;
+    for (size_t i = 0; i < files.count && status == 0; i++) {
+        files.names[i] = scope_format(&drafts->cli->scope, "%s/%s", path, files.names[i]);
+        bytes += size_of(files.names[i]);
+        status = check_total(drafts, path, bytes);
+    }
+    for (size_t i = 0; i < files.count && status == 0; i++) {
+        status = read_markdown(drafts, files.names[i]);
+    }
+    warn_of_other_files(drafts, path);
+    return status;
+}
+
+static int find_metadata(struct drafts *drafts, const char *folder)
+{
+    for (size_t i = 0; i < METADATA_NAMES; i++) {
+        const char *path = scope_format(&drafts->cli->scope, "%s/%s", folder, metadata_names[i]);
+        if (access(path, F_OK) == 0) {
+            return read_metadata(drafts, path);
+        }
+    }
+    return 0;
+}
+
+/* --- Drafts --- */
+
+static int compare_ids(const void *left, const void *right)
+{
+    const struct draft *const *a = left;
+    const struct draft *const *b = right;
+    int order = strcasecmp((*a)->about.id, (*b)->about.id);
+    return order != 0 ? order : (*a > *b) - (*a < *b);
+}
+
+static void check_duplicates(struct drafts *drafts)
+{
+    size_t count = drafts_count(drafts);
+    const struct draft **sorted = scope_allocate(&drafts->cli->scope, count + 1, sizeof *sorted);
+    for (size_t i = 0; sorted != NULL && i < count; i++) {
+        sorted[i] = drafts_at(drafts, i);
+    }
+    if (sorted != NULL) {
+        qsort(sorted, count, sizeof *sorted, compare_ids);
+    }
+    for (size_t i = 1; sorted != NULL && i < count; i++) {
+        const struct draft *first = sorted[i - 1];
+        const char *id = sorted[i]->about.id;
+        if (id[0] != '\0' && strcasecmp(id, first->about.id) == 0) {
+            drafts->problems.file = sorted[i]->file;
+            problems_add(&drafts->problems, sorted[i]->line,
+                         "id \"%s\" is also used by %s: each proposal needs a different id", id,
+                         strcmp(first->file, sorted[i]->file) == 0 ? "another entry" : first->file);
+        }
+    }
+}
+
+int proposal_drafts_read(struct drafts *drafts, const char *path, const char *metadata)
+{
+    ASSERT(drafts != NULL && drafts->cli != NULL && path != NULL);
+    struct stat about;
+    buffer_init(&drafts->all, SIZE_MAX / 2);
+    buffer_init(&drafts->text, SIZE_MAX / 2);
+    drafts->problems.file = path;
+    bool is_folder = stat(path, &about) == 0 && S_ISDIR(about.st_mode);
+    int status = metadata != NULL ? read_metadata(drafts, metadata)
+                 : is_folder      ? find_metadata(drafts, path)
+                                  : 0;
+    if (status == 0) {
+        status = is_folder           ? read_folder(drafts, path)
+                 : is_markdown(path) ? read_markdown(drafts, path)
+                                     : read_list(drafts, path);
+    }
+    if (status == 0) {
+        check_duplicates(drafts);
+    }
+    if (list_row_count(&drafts->metadata) > drafts->metadata_matches) {
+        warnings_add(&drafts->warnings, "%s: %zu of %zu entries have no Markdown file in %s",
+                     drafts->metadata_file,
+                     list_row_count(&drafts->metadata) - drafts->metadata_matches,
+                     list_row_count(&drafts->metadata), path);
+    }
+    drafts->problems.file = path;
+    return status;
+}
+
+void proposal_drafts_close(struct drafts *drafts)
+{
+    buffer_close(&drafts->all);
+    buffer_close(&drafts->text);
+    list_close(&drafts->metadata);
+    problems_close(&drafts->problems);
+    json_decref(drafts->warnings);
+}

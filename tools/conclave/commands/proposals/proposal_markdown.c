@@ -1,0 +1,238 @@
+/* Reads a proposal's id, title and category from a Markdown file, with libcmark. */
+#include <cmark.h>
+#include <string.h>
+
+#include "commands/proposals/proposal_list.h"
+
+/* --- Front matter --- */
+
+/* Returns the size of the line at offset `at`, including its end: LF, CR LF or CR. */
+static size_t line_size(struct slice text, size_t at)
+{
+    for (size_t i = at; i < text.size; i++) {
+        if (text.data[i] == '\n') {
+            return i + 1 - at;
+        }
+        if (text.data[i] == '\r') {
+            return i + 1 - at + (i + 1 < text.size && text.data[i + 1] == '\n');
+        }
+    }
+    return text.size - at;
+}
+
+static bool line_is(struct slice text, size_t at, const char *mark)
+{
+    size_t size = line_size(text, at);
+    while (size > 0 && memchr(" \t\r\n", text.data[at + size - 1], 4) != NULL) {
+        size--;
+    }
+    return slice_is_text(slice_of(text.data + at, size), mark);
+}
+
+/* Returns the offset of the first line that is not blank. */
+static size_t first_line(struct slice text)
+{
+    size_t at = 0;
+    while (at < text.size && line_is(text, at, "")) {
+        at += line_size(text, at);
+    }
+    return at;
+}
+
+/* Returns the offset of the line that ends the front matter, or 0 if there is no front matter. Sets
+ * `*behind` to the offset of the Markdown text. */
+static size_t front_matter_size(struct slice text, size_t *behind)
+{
+    size_t first = first_line(text);
+    *behind = 0;
+    if (first == text.size || !line_is(text, first, "---")) {
+        return 0;
+    }
+    for (size_t at = first + line_size(text, first); at < text.size; at += line_size(text, at)) {
+        if (line_is(text, at, "---") || line_is(text, at, "...")) {
+            *behind = at + line_size(text, at);
+            return at;
+        }
+    }
+    return 0;
+}
+
+size_t proposal_markdown_start(struct slice text)
+{
+    size_t start;
+    (void)front_matter_size(text, &start);
+    return start;
+}
+
+/* Reports a missing end of the front matter: the first line is "---", the next one has a known
+ * name, such as "id: P-001", and no line ends the front matter. */
+static void check_front_matter_end(struct slice text, const struct list *names,
+                                   struct problems *problems)
+{
+    size_t first = first_line(text);
+    size_t at = first == text.size ? first : first + line_size(text, first);
+    const uint8_t *colon = at == text.size ? NULL
+                                           : memchr(text.data + at, ':', line_size(text, at));
+    if (colon != NULL && line_is(text, first, "---") &&
+        list_field_named(names, slice_of(text.data + at, (size_t)(colon - text.data) - at)) !=
+            LIST_NO_FIELD) {
+        problems_add(problems, 0,
+                     "the front matter has no end: write a line \"---\" between it and the text");
+    }
+}
+
+static void set_if_empty(struct proposal_about *about, unsigned field, const char *text,
+                         unsigned line, struct problems *problems)
+{
+    const char *has = field == PROPOSAL_ID         ? about->id
+                      : field == PROPOSAL_TITLE    ? about->title
+                      : field == PROPOSAL_CATEGORY ? about->category
+                      : field == PROPOSAL_REPLACES ? ""
+                                                   : "other";
+    if (has[0] == '\0') {
+        (void)proposal_about_set(about, (enum proposal_field)field, text, line, problems);
+    }
+}
+
+/* Reads the front matter. Returns false if it has no names and values: its first and last line are
+ * then horizontal rules. */
+static bool read_front_matter(struct slice yaml, struct proposal_about *about,
+                              struct problems *problems)
+{
+    struct buffer contents;
+    struct list list;
+    buffer_init(&contents, yaml.size);
+    buffer_append(&contents, yaml.data, yaml.size);
+    size_t before = problems_count(problems);
+    list_read_record(&list, proposal_list_fields, PROPOSAL_FIELDS, &contents, problems);
+    bool has_values = list_row_count(&list) == 1;
+    if (has_values) {
+        const struct list_row *row = list_row(&list, 0);
+        const struct list_cell *cells = list_cells(&list, row);
+        for (size_t i = 0; i < row->cell_count; i++) {
+            set_if_empty(about, cells[i].field, list_text(&list, &cells[i]), cells[i].line,
+                         problems);
+        }
+    }
+    list_close(&list);
+    buffer_close(&contents);
+    return has_values || problems_count(problems) > before;
+}
+
+/* --- Markdown --- */
+
+/* Appends the text of a node and its children, without markup. */
+static void plain_text(cmark_node *node, struct builder *text)
+{
+    cmark_iter *iter = cmark_iter_new(node);
+    for (cmark_event_type event; (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE;) {
+        cmark_node *at = cmark_iter_get_node(iter);
+        cmark_node_type type = cmark_node_get_type(at);
+        if (event == CMARK_EVENT_ENTER && (type == CMARK_NODE_TEXT || type == CMARK_NODE_CODE)) {
+            builder_add(text, cmark_node_get_literal(at));
+        } else if (event == CMARK_EVENT_ENTER && type == CMARK_NODE_SOFTBREAK) {
+            builder_add(text, " ");
+        }
+    }
+    cmark_iter_free(iter);
+}
+
+static bool is_break(cmark_node *node)
+{
+    cmark_node_type type = cmark_node_get_type(node);
+    return type == CMARK_NODE_SOFTBREAK || type == CMARK_NODE_LINEBREAK;
+}
+
+/* Reads the lines "**Title**: text" or "**Title:** text" in a paragraph. */
+static void read_named_lines(cmark_node *paragraph, const struct list *names,
+                             struct proposal_about *about, struct problems *problems)
+{
+    struct scope scope = {0};
+    cmark_node *node = cmark_node_first_child(paragraph);
+    while (node != NULL) {
+        struct builder strong = builder_begin(&scope);
+        struct builder rest = builder_begin(&scope);
+        if (cmark_node_get_type(node) == CMARK_NODE_STRONG) {
+            plain_text(node, &strong);
+            node = cmark_node_next(node);
+        }
+        for (; node != NULL && !is_break(node); node = cmark_node_next(node)) {
+            plain_text(node, &rest);
+        }
+        node = node == NULL ? NULL : cmark_node_next(node);
+        const char *name = strong.text;
+        const char *value = rest.text;
+        size_t name_size = strcspn(name, ":");
+        const char *text = value + (value[0] == ':');
+        unsigned field = list_field_named(names, slice_of(name, name_size));
+        text += strspn(text, " ");
+        bool named = name[0] != '\0' && (name[name_size] == ':' || value[0] == ':');
+        if (named && field != LIST_NO_FIELD && text[0] != '\0') {
+            set_if_empty(about, field, text, (unsigned)cmark_node_get_start_line(paragraph),
+                         problems);
+        }
+        scope_clear(&scope);
+    }
+}
+
+/* Reads the named lines in the first block below the headings. The first heading is the title if no
+ * line names one. */
+static void read_document(cmark_node *document, const struct list *names,
+                          struct proposal_about *about, struct problems *problems)
+{
+    struct scope scope = {0};
+    struct builder heading = builder_begin(&scope);
+    unsigned heading_line = 0;
+    cmark_node *block = cmark_node_first_child(document);
+    for (; block != NULL && cmark_node_get_type(block) == CMARK_NODE_HEADING;
+         block = cmark_node_next(block)) {
+        if (heading.size == 0) {
+            plain_text(block, &heading);
+            heading_line = (unsigned)cmark_node_get_start_line(block);
+        }
+    }
+    if (block != NULL && cmark_node_get_type(block) == CMARK_NODE_PARAGRAPH) {
+        read_named_lines(block, names, about, problems);
+    } else if (block != NULL && cmark_node_get_type(block) == CMARK_NODE_LIST) {
+        for (cmark_node *item = cmark_node_first_child(block); item != NULL;
+             item = cmark_node_next(item)) {
+            cmark_node *text = cmark_node_first_child(item);
+            if (text != NULL && cmark_node_get_type(text) == CMARK_NODE_PARAGRAPH) {
+                read_named_lines(text, names, about, problems);
+            }
+        }
+    }
+    for (; block != NULL && heading.size == 0; block = cmark_node_next(block)) {
+        if (cmark_node_get_type(block) == CMARK_NODE_HEADING) {
+            plain_text(block, &heading);
+            heading_line = (unsigned)cmark_node_get_start_line(block);
+        }
+    }
+    if (heading.size > 0) {
+        set_if_empty(about, PROPOSAL_TITLE, heading.text, heading_line, problems);
+    }
+    scope_clear(&scope);
+}
+
+void proposal_markdown_about(struct slice text, struct proposal_about *about,
+                             struct problems *problems)
+{
+    ASSERT(about != NULL && problems != NULL);
+    const struct list names = {.fields = proposal_list_fields, .field_count = PROPOSAL_FIELDS};
+    size_t behind;
+    size_t front = front_matter_size(text, &behind);
+    if (front == 0) {
+        check_front_matter_end(text, &names, problems);
+    }
+    if (front > 0 && !read_front_matter(slice_of(text.data, front), about, problems)) {
+        behind = 0;
+    }
+    cmark_node *document = cmark_parse_document((const char *)text.data + behind,
+                                                text.size - behind, CMARK_OPT_DEFAULT);
+    if (document == NULL) {
+        problems_add(problems, 0, "out of memory");
+        return;
+    }
+    read_document(document, &names, about, problems);
+    cmark_node_free(document);
+}

@@ -1,0 +1,273 @@
+/* See decision_check.h.
+ *
+ * The happy path is: advance the proven state -> judge the decision in it -> print the verdict.
+ * With --wait, an open decision is judged again after each event that can have changed it. Events
+ * are only hints: every verdict comes from the proven state. While the wait lasts, a cluster that
+ * cannot be reached is asked again. */
+#include "commands/voting/decision_check.h"
+
+#include <poll.h>
+#include <string.h>
+
+#include "shell/arguments/until.h"
+#include "common/base/clock.h"
+#include "common/base/sha256.h"
+#include "common/codec/envelope.h"
+#include "common/json/convert.h"
+#include "proof/audit/value.h"
+#include "commands/proof/proven_state.h"
+#include "commands/voting/force.h"
+
+#define RETRY_MS 500
+/* A node that is cut off from the others sends no events, and does not close the watch. */
+#define SILENCE_MAX_MS 30000u
+
+/* The exit statuses continue those of codes.h and verify_export.h. */
+static const struct {
+    const char *name;
+    int status;
+} states[] = {
+    [FORCE_IN_FORCE] = {"in_force", 0},      [FORCE_FAILED] = {"failed", 10},
+    [FORCE_SUPERSEDED] = {"superseded", 11}, [FORCE_OPEN] = {"open", 12},
+    [FORCE_DIFFERENT] = {"different", 13},
+};
+
+struct check {
+    struct cli *cli;
+    struct force_wish wish;
+    uint64_t until_ms; /* the end of --wait, on the monotonic clock; 0: no wait */
+    bool is_watching;
+    struct proven_state state;
+    struct force force;
+    struct scope round; /* owns `force` */
+};
+
+static uint64_t time_left_ms(const struct check *check)
+{
+    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    return check->until_ms > now_ms ? check->until_ms - now_ms : 0;
+}
+
+static bool is_name(const char *id)
+{
+    size_t size = strcspn(id, "/");
+    return envelope_id_valid(slice_of(id, size)) &&
+           (id[size] == '\0' || envelope_id_valid(slice_of_text(id + size + 1)));
+}
+
+static int read_arguments(struct check *check)
+{
+    struct cli *cli = check->cli;
+    const char *hash = args_text(&cli->args, "sha256");
+    const char *wait = args_text(&cli->args, "wait");
+    uint8_t digest[SHA256_BYTES];
+    uint64_t wait_ms = 0;
+    check->wish = (struct force_wish){.id = args_word(&cli->args, 0),
+                                      .track = args_text(&cli->args, "track")};
+    if (!is_name(check->wish.id)) {
+        return cli_usage(cli, "name a decision as POLL/QUESTION, or a proposal by its id");
+    }
+    if (hash != NULL && !convert_hex_parse(hash, digest, sizeof digest)) {
+        return cli_usage(
+            cli, "--sha256 %s: a hash is 64 hexadecimal digits, as sha256sum prints it", hash);
+    }
+    if (wait != NULL && !until_parse_duration(wait, &wait_ms)) {
+        return cli_usage(cli, "--wait %s: not a duration, such as 30m or 2d", wait);
+    }
+    if (cli->stale) {
+        return cli_usage(cli, "--stale could hide a repeal: leave it out");
+    }
+    check->wish.sha256 = hash == NULL ? NULL
+                                      : scope_hex(&cli->scope, slice_of(digest, sizeof digest));
+    check->until_ms = wait_ms == 0 ? 0 : clock_monotonic_ms(&clock_system) + wait_ms;
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
+    }
+    return args_given(&cli->args, "fresh") ? session_load_key(cli) : 0;
+}
+
+/* --- Judging and waiting --- */
+
+/* Advances the proven state. The watch begins first, so that no event falls between the two. */
+static int advance(struct check *check)
+{
+    struct cli *cli = check->cli;
+    for (;;) {
+        uint64_t index;
+        if (!check->is_watching && time_left_ms(check) > 0) {
+            check->is_watching = conclave_watch(cli->client, &index) == CONCLAVE_OK;
+        }
+        enum conclave_code code = proven_state_advance(&check->state);
+        if (code == CONCLAVE_OK) {
+            return 0;
+        }
+        if (conclave_code_exit_status(code) != conclave_code_exit_status(CONCLAVE_UNREACHABLE) ||
+            time_left_ms(check) == 0) {
+            return proven_state_failure(&check->state, code);
+        }
+        (void)poll(NULL, 0, RETRY_MS);
+    }
+}
+
+static int judge(struct check *check)
+{
+    struct cli *cli = check->cli;
+    TRY(advance(check));
+    scope_clear(&check->round);
+    struct source source = proven_state_source(&check->state, &check->round);
+    enum conclave_code code = force_find(&source, &check->wish, &check->force);
+    switch (code) {
+    case CONCLAVE_OK:
+        return 0;
+    case CONCLAVE_UNKNOWN_PROPOSAL:
+        return cli_error(cli, code, "name the decision of a poll as POLL/QUESTION",
+                         "there is no proposal %s", check->wish.id);
+    case CONCLAVE_UNKNOWN_POLL:
+    case CONCLAVE_NOT_FOUND:
+        return cli_error(cli, code, "`conclave poll show POLL` shows the questions of a poll",
+                         "there is no poll with the question %s", check->wish.id);
+    case CONCLAVE_NOT_SUPPORTED:
+        return cli_error(cli, code, "a chair can upgrade it with `conclave cluster upgrade`",
+                         "the cluster's state machine is older than version 4, and does not "
+                         "record what is in force");
+    default:
+        return cli_error(cli, code, NULL, "%s", conclave_code_text(code));
+    }
+}
+
+static bool can_decide(struct conclave_bytes packed)
+{
+    struct codec_tree event;
+    if (codec_parse(&event, slice_of(packed.data, packed.size)) != CONCLAVE_OK) {
+        return true;
+    }
+    const msgpack_object *type = value_get(&event.root, "type");
+    bool can = value_is(type, "poll.closed") || value_is(type, "proposal.changed") ||
+               value_is(type, "proposal.enacted");
+    codec_tree_close(&event);
+    return can;
+}
+
+/* Returns when the decision may have changed, or the time is up. */
+static void await_change(struct check *check)
+{
+    uint64_t left_ms = time_left_ms(check);
+    uint64_t end_ms = left_ms > SILENCE_MAX_MS ? left_ms - SILENCE_MAX_MS : 0;
+    struct conclave_bytes event;
+    while (check->is_watching && (left_ms = time_left_ms(check)) > end_ms) {
+        enum conclave_code code = conclave_next_event(check->cli->client, left_ms - end_ms, &event);
+        if (code == CONCLAVE_OK && can_decide(event)) {
+            return;
+        }
+        check->is_watching = code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_OUTCOME;
+    }
+    if (!check->is_watching) {
+        (void)poll(NULL, 0, RETRY_MS);
+    }
+}
+
+static int find_verdict(struct check *check)
+{
+    TRY(judge(check));
+    while (check->force.state == FORCE_OPEN && time_left_ms(check) > 0) {
+        await_change(check);
+        TRY(judge(check));
+    }
+    if (check->force.state == FORCE_IN_FORCE && args_given(&check->cli->args, "fresh")) {
+        TRY(proven_state_challenge(&check->state));
+        TRY(judge(check));
+    }
+    return proven_state_remember(&check->state);
+}
+
+/* --- Output --- */
+
+static json_t *text_or_null(const char *text)
+{
+    return text[0] == '\0' ? json_null() : json_string(text);
+}
+
+static json_t *describe(struct check *check)
+{
+    const struct force *force = &check->force;
+    const struct proven_state *state = &check->state;
+    struct scope *scope = &check->round;
+    struct audit_summary summary;
+    audit_summary(state->replay.audit, &summary);
+    return json_pack(
+        "{s:s, s:b, s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:{s:s, s:s, s:s, s:s}}",
+        "id", check->wish.id, "in_force", force->state == FORCE_IN_FORCE, "state",
+        states[force->state].name, "message",
+        scope_format(scope, "%s %s", check->wish.id, force->reason), "decision",
+        text_or_null(force->decision), "outcome", text_or_null(force->outcome), "proposal",
+        text_or_null(force->proposal), "track", text_or_null(force->track), "winners",
+        force->winners.json == NULL ? json_array() : json_incref(force->winners.json), "cluster",
+        scope_hex(scope, slice_of(state->cluster_id, sizeof state->cluster_id)), "pinned",
+        state->is_pinned, "fresh", state->has_challenge, "checkpoint", "size",
+        scope_number(scope, summary.leaves), "root",
+        scope_hex(scope, slice_of(summary.root.bytes, MERKLE_HASH_BYTES)), "index",
+        scope_number(scope, summary.last_index), "time", scope_number(scope, summary.time_ms));
+}
+
+static int print_verdict(struct check *check)
+{
+    struct cli *cli = check->cli;
+    const struct output *output = &cli->output;
+    struct answer verdict = answer_own(&check->round, describe(check));
+    if (verdict.json == NULL || check->round.failed) {
+        return cli_no_memory(cli);
+    }
+    if (!cli_printed(cli, "decision.check", verdict) && !output->quiet) {
+        struct builder winners = builder_begin(verdict.scope);
+        answer_foreach (winner, verdict, "winners") {
+            builder_add_item(&winners, ", ", answer_text(winner, ""));
+        }
+        output_safe(output, check->force.state == FORCE_IN_FORCE ? OUTPUT_GOOD : OUTPUT_BAD,
+                    answer_text(verdict, "message"));
+        output_print(output, OUTPUT_PLAIN, "\n");
+        output_field(output, "winners", winners.text);
+        output_field(output, "proven",
+                     scope_format(verdict.scope, "%s, signed by nodes %s",
+                                  answer_format(verdict, "up to log {checkpoint.index} of "
+                                                         "{checkpoint.time:time}"),
+                                  tlog_signers(verdict.scope, &check->state.checkpoint.verdict)));
+        output_field(output, "cluster",
+                     answer_format(verdict, check->state.is_pinned
+                                                ? "{cluster}"
+                                                : "{cluster}, as the endpoint says: pin it with "
+                                                  "--cluster"));
+    }
+    return states[check->force.state].status;
+}
+
+int decision_check_run(struct cli *cli)
+{
+    struct check check = {.cli = cli, .round.parent = &cli->scope};
+    TRY(read_arguments(&check));
+    int status = proven_state_open(&check.state, cli);
+    if (status == 0) {
+        status = find_verdict(&check);
+    }
+    if (status == 0) {
+        status = print_verdict(&check);
+    }
+    proven_state_close(&check.state);
+    scope_clear(&check.round);
+    return status;
+}
+
+const struct args_option decision_check_options[] = {
+    {.name = "wait", .argument = "DURATION", .help = "Wait this long while the decision is open"},
+    {.name = "sha256",
+     .argument = "HASH",
+     .help = "Require this text: the SHA-256 of the proposal, or else of the title of the question "
+             "or of a winning option"},
+    {.name = "track", .argument = "ID", .help = "Require that the proposal has taken this track"},
+    {.name = "cluster",
+     .argument = "ID",
+     .help = "The id of the expected cluster, 32 hex digits (CONCLAVE_CLUSTER; default: that of "
+             "the context, or else the endpoint's)"},
+    {.name = "fresh",
+     .help = "Prove that no later entry is hidden: sign a command that changes nothing, and "
+             "require it in the log"},
+    ARGS_END};

@@ -1,0 +1,413 @@
+/* See compose.h. Every text of a member passes through scope_safe, which keeps it on one line. So a
+ * title cannot imitate the lines that the mailer writes. */
+#include "services/mailer/compose.h"
+
+#include <string.h>
+
+#include "client/words/catalogue.h"
+#include "client/words/name.h"
+#include "client/words/outcome.h"
+#include "client/words/time.h"
+#include "client/words/todo.h"
+#include "services/mailer/allowance.h"
+#include "shared/todo/delegate.h"
+#include "services/notify/message.h"
+#include "shared/todo/notices.h"
+
+struct draft {
+    struct mailer *mailer;
+    struct scope *scope;
+    struct answer fields, letter;
+    struct answer member; /* the answer of member.get */
+    struct answer todo;   /* the member's list, once it was needed */
+    const char *group;    /* the cluster's name */
+    uint64_t now_ms;
+    bool has_failed; /* a query was not answered */
+    struct mime_mail *mail;
+    struct builder text; /* stays empty if there is nothing to say */
+    const char *token;   /* for unsubscribing; "": the mail is a warning */
+};
+
+/* Returns the answer to the last query, and records if the cluster did not give one. */
+static struct answer checked(struct draft *draft, struct answer answer)
+{
+    if (answer.json == NULL && !mailer_found_nothing(draft->mailer)) {
+        draft->has_failed = true;
+    }
+    return answer;
+}
+
+#define ask(draft_, ...) checked(draft_, mailer_ask((draft_)->mailer, (draft_)->scope, __VA_ARGS__))
+
+static const char *safe(struct answer answer, const char *path)
+{
+    return scope_safe(answer.scope, answer_text(answer, path));
+}
+
+/* Adds a paragraph. Links stand on lines of their own, where mail programs find their ends. */
+static void say(struct draft *draft, const char *text, const char *page)
+{
+    builder_format(&draft->text, "%s\n", text);
+    if (page != NULL) {
+        builder_format(&draft->text, "%s%s\n", draft->mailer->site, page);
+    }
+    builder_add(&draft->text, "\n");
+}
+
+/* Returns a text for the query of a URL. */
+static const char *encode(struct scope *scope, const char *text)
+{
+    struct builder encoded = builder_begin(scope);
+    for (; *text != '\0'; text++) {
+        builder_add_slice(&encoded, *text == '+' ? slice_of_text("%2B") : slice_of(text, 1));
+    }
+    return encoded.text;
+}
+
+/* --- Invitations --- */
+
+/* Returns the answer of key.whose if the mailbox has a link that can still be used and mailed. The
+ * address may have unsubscribed from the invitation of another member. */
+static struct answer ask_link(struct draft *draft)
+{
+    struct answer whose = answer_borrow(draft->scope, NULL);
+    if (answer_has(draft->fields, "link") &&
+        !allowance_is_blocked(draft->mailer, draft->scope, "invitation",
+                              answer_text(draft->fields, "address"))) {
+        whose = checked(draft, mailer_ask_link(draft->mailer, draft->scope,
+                                               answer_text(draft->fields, "link.secret")));
+    }
+    return answer_is(whose, "state", "valid") ? whose : answer_borrow(draft->scope, NULL);
+}
+
+static void say_link(struct draft *draft, struct answer whose)
+{
+    struct scope *scope = draft->scope;
+    say(draft, words_say(scope, "mail.invitation.join"),
+        answer_format(draft->fields, "/join#{link.secret}"));
+    say(draft,
+        words_say(scope, "mail.invitation.personal", "time",
+                  words_date(scope, answer_u64(whose, "until"))),
+        NULL);
+    const struct mailbox *inviter = mailbox_find(draft->mailer, answer_text(whose, "inviter.id"));
+    if (inviter != NULL && answer_has(mailbox_fields(scope, inviter), "address")) {
+        draft->mail->reply_to = answer_text(mailbox_fields(scope, inviter), "address");
+    }
+}
+
+static void write_invitation(struct draft *draft)
+{
+    struct scope *scope = draft->scope;
+    struct answer whose = ask_link(draft);
+    if (whose.json == NULL) {
+        return;
+    }
+    const char *inviter = safe(whose, "inviter.name");
+    draft->mail->subject =
+        words_say(scope, "mail.invitation.subject", "inviter", inviter, "group", draft->group);
+    if (answer_is(draft->letter, "key", "reminder")) {
+        draft->mail->subject = words_say(scope, "todo.reminder", "text", draft->mail->subject);
+    }
+    const char *text = answer_is(whose, "status", "applicant") ? "mail.invitation.apply"
+                                                               : "mail.invitation.text";
+    say(draft, words_say(scope, text, "inviter", inviter, "group", draft->group), NULL);
+    say_link(draft, whose);
+}
+
+/* --- News and digests --- */
+
+/* Each function say_KIND adds an item if it is still of interest. It returns the subject of a mail
+ * with only this item, or NULL. */
+
+/* Returns the member's entry in the roll of the item's poll. It is missing if there is none. */
+static struct answer ask_voter(struct draft *draft, struct answer item)
+{
+    return answer_at(ask(draft, "poll.roll",
+                         PARAMS(param_text("id", answer_text(item, "id")),
+                                param_text("member", answer_text(draft->member, "id")))),
+                     "items.0");
+}
+
+static const char *say_result(struct draft *draft, struct answer item)
+{
+    struct scope *scope = draft->scope;
+    const char *id = answer_text(item, "id");
+    if (ask_voter(draft, item).json == NULL) {
+        return NULL;
+    }
+    struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", id)));
+    struct builder lines = builder_begin(scope);
+    builder_add(&lines, words_say(scope, "mail.result.text", "title", safe(poll, "title")));
+    answer_foreach (outcome, words_poll_outcomes(poll), "") {
+        builder_format(&lines, "\n  %s", answer_text(outcome, ""));
+    }
+    say(draft, lines.text, answer_format(item, "/polls/{id}"));
+    return words_say(scope, "mail.result.subject", "title", safe(poll, "title"));
+}
+
+/* Tells the roll of a later deadline, and those who have voted of an option that was withdrawn. */
+static const char *say_change(struct draft *draft, struct answer item)
+{
+    struct scope *scope = draft->scope;
+    bool is_extended = answer_is(item, "kind", "extended");
+    struct answer voter = ask_voter(draft, item);
+    struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))));
+    if (!answer_has(voter, is_extended ? "member" : "voted") || !answer_is(poll, "state", "open") ||
+        answer_is(poll, "hidden.phase", "opening")) {
+        return NULL;
+    }
+    const char *title = safe(poll, "title");
+    say(draft,
+        words_say(scope, is_extended ? "mail.vote.extended" : "mail.vote.withdrawn", "title", title,
+                  "time", words_date(scope, answer_u64(poll, "closes_at"))),
+        answer_format(item, "/polls/{id}"));
+    return words_say(scope, "mail.vote.changed", "title", title);
+}
+
+static const char *say_receipt(struct draft *draft, struct answer item)
+{
+    struct scope *scope = draft->scope;
+    struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))));
+    if (poll.json == NULL) {
+        return NULL;
+    }
+    say(draft,
+        words_say(scope, "mail.receipt.text", "title", safe(poll, "title"), "time",
+                  words_date(scope, answer_u64(item, "time")), "entry", answer_text(item, "on")),
+        answer_format(item, "/polls/{id}"));
+    return words_say(scope, "mail.receipt.subject", "title", safe(poll, "title"));
+}
+
+/* Returns the item as the member's to-do list has it now. It is missing if it is settled. */
+static struct answer find_todo(struct draft *draft, struct answer wanted)
+{
+    if (draft->todo.json == NULL) {
+        draft->todo = ask(draft, "todo",
+                          PARAMS(param_text("member", answer_text(draft->member, "id")),
+                                 param_number("limit", LIMIT_PAGE_ITEMS)));
+    }
+    answer_foreach (item, draft->todo, "items") {
+        if (answer_is(item, "kind", answer_text(wanted, "kind")) &&
+            (answer_is(item, "kind", "notices") || answer_is(item, "kind", "vote") ||
+             answer_is(item, "on", answer_text(wanted, "on"))) &&
+            (answer_is(item, "kind", "notices") ||
+             answer_is(item, "id", answer_text(wanted, "id")))) {
+            return item;
+        }
+    }
+    return answer_borrow(draft->scope, NULL);
+}
+
+static void say_vote(struct draft *draft, struct answer item, bool is_reminder)
+{
+    struct scope *scope = draft->scope;
+    bool is_invitee = answer_has(draft->fields, "inviter");
+    struct answer whose = is_invitee ? ask_link(draft) : answer_borrow(scope, NULL);
+    if (is_invitee && whose.json == NULL) {
+        return;
+    }
+    const char *text = scope_join(
+        scope, "\n",
+        words_say(scope, is_reminder ? "mail.vote.missing" : "mail.vote.opened", "title",
+                  safe(item, "title")),
+        words_say(scope, "mail.vote.closes", "time", words_date(scope, answer_u64(item, "due"))),
+        words_sentence(scope, safe(item, "detail")));
+    say(draft, text, is_invitee ? NULL : page_of_todo(item));
+    if (is_invitee) {
+        say_link(draft, whose);
+    }
+}
+
+static const char *say_todo(struct draft *draft, struct answer wanted)
+{
+    struct scope *scope = draft->scope;
+    struct answer item = find_todo(draft, wanted);
+    if (item.json == NULL) {
+        return NULL;
+    }
+    const char *member = answer_text(draft->member, "id");
+    struct answer alone = answer_own(scope, json_pack("[O]", item.json));
+    bool is_reminder = answer_is(wanted, "topic", "deadlines") ||
+                       answer_is(wanted, "topic", "reminders");
+    const char *title = safe(item, "title");
+    if (answer_is(item, "kind", "vote")) {
+        delegate_add(draft->mailer->cli, member, alone);
+        say_vote(draft, item, is_reminder);
+    } else {
+        notices_add(draft->mailer->cli, member, alone, answer_u64(wanted, "told"));
+        /* The details of other items are English, and have ids. */
+        say(draft, message_item(item, draft->mailer->site, false), NULL);
+        title = words_say(scope, "todo.item", "what", words_capital(scope, words_todo(item)),
+                          "title", title);
+    }
+    return is_reminder ? words_say(scope, "todo.reminder", "text", title) : title;
+}
+
+static void write_news(struct draft *draft)
+{
+    const char *subject = NULL;
+    answer_foreach (item, draft->letter, "items") {
+        if (!draft->has_failed &&
+            strcmp(mailbox_choice(draft->fields, answer_text(item, "topic")), "off") != 0) {
+            bool is_change = answer_is(item, "kind", "extended") ||
+                             answer_is(item, "kind", "withdrawn");
+            subject = is_change                            ? say_change(draft, item)
+                      : answer_is(item, "kind", "result")  ? say_result(draft, item)
+                      : answer_is(item, "kind", "receipt") ? say_receipt(draft, item)
+                                                           : say_todo(draft, item);
+        }
+    }
+    draft->mail->subject =
+        answer_is(draft->letter, "kind", "digest") || subject == NULL || subject[0] == '\0'
+            ? words_say(draft->scope, "mail.digest.subject", "group", draft->group)
+            : subject;
+}
+
+/* --- Addresses, keys and recovery --- */
+
+static void write_confirmation(struct draft *draft)
+{
+    struct scope *scope = draft->scope;
+    if (answer_u64(draft->fields, "pending.until") <= draft->now_ms) {
+        return;
+    }
+    draft->mail->to = answer_text(draft->fields, "pending.address");
+    draft->token = answer_text(draft->fields, "pending.stop");
+    draft->mail->subject = words_say(scope, "mail.confirmation.subject", "group", draft->group);
+    say(draft, words_say(scope, "mail.confirmation.text", "group", draft->group),
+        answer_format(draft->fields, "/mail/confirm#{pending.token}"));
+    say(draft, words_say(scope, "mail.confirmation.other"), NULL);
+}
+
+static void write_lost(struct draft *draft)
+{
+    struct scope *scope = draft->scope;
+    if (answer_u64(draft->fields, "ticket.until") <= draft->now_ms) {
+        return;
+    }
+    draft->token = "";
+    draft->mail->subject = words_say(scope, "mail.lost.subject", "group", draft->group);
+    say(draft, words_say(scope, "mail.lost.text", "group", draft->group),
+        scope_format(scope, "/lost?member=%s&ticket=%s",
+                     encode(scope, answer_text(draft->member, "id")),
+                     answer_text(draft->fields, "ticket.token")));
+    say(draft, words_say(scope, "mail.lost.other"), NULL);
+}
+
+static void write_request(struct draft *draft)
+{
+    struct scope *scope = draft->scope;
+    struct answer owner =
+        ask(draft, "member.get", PARAMS(param_text("id", answer_text(draft->letter, "member"))));
+    if (owner.json == NULL || strcmp(mailbox_choice(draft->fields, "questions"), "off") == 0) {
+        return;
+    }
+    const char *name = safe(owner, "name");
+    draft->mail->subject = words_say(scope, "mail.request.subject", "name", name);
+    say(draft, words_say(scope, "mail.request.text", "name", name),
+        scope_format(scope, "/people/recover?request=%s",
+                     encode(scope, answer_text(draft->letter, "request"))));
+}
+
+static void write_warning(struct draft *draft)
+{
+    struct scope *scope = draft->scope;
+    struct answer letter = draft->letter;
+    const char *what = answer_text(letter, "what");
+    bool is_recovery = answer_is(letter, "what", "recovery");
+    const char *subject = words_id(scope, "mail.warning.subject.", what);
+    const char *text = words_id(scope, "mail.warning.text.", what);
+    if (subject == NULL || text == NULL ||
+        (is_recovery && answer_u64(letter, "until") <= draft->now_ms)) {
+        return;
+    }
+    draft->mail->to = answer_text(letter, "to");
+    draft->token = "";
+    draft->mail->subject = words_say(scope, subject, "group", draft->group);
+    const char *time = words_date(scope, answer_u64(letter, is_recovery ? "until" : "since"));
+    say(draft, words_say(scope, text, "group", draft->group, "time", time), NULL);
+    if (is_recovery) {
+        say(draft, words_say(scope, "mail.warning.stop"), "/lost/stop");
+    } else if (answer_is(letter, "what", "joined") || answer_has(draft->fields, "inviter")) {
+        say(draft, words_say(scope, "mail.warning.dispute"), NULL);
+    } else {
+        say(draft, words_say(scope, "mail.warning.check"), "/account");
+    }
+}
+
+/* --- The whole mail --- */
+
+static void finish(struct draft *draft)
+{
+    struct scope *scope = draft->scope;
+    const char *site = draft->mailer->site;
+    struct builder body = builder_begin(scope);
+    /* An address that has not confirmed may be a stranger's, who gets no text of the member. */
+    if (!answer_is(draft->letter, "kind", "confirmation")) {
+        builder_format(&body, "%s\n\n",
+                       words_say(scope, "mail.greeting", "name", safe(draft->member, "name")));
+    }
+    builder_format(&body, "%s-- \n%s\n", draft->text.text, draft->group);
+    if (draft->token[0] != '\0') {
+        builder_format(&body, "%s\n%s/mail/unsubscribe#%s\n", words_say(scope, "mail.unsubscribe"),
+                       site, draft->token);
+        draft->mail->unsubscribe =
+            scope_format(scope, "%s/api/v1/mail/unsubscribe?token=%s", site, draft->token);
+    }
+    draft->mail->from_name = draft->group;
+    draft->mail->body = body.text;
+}
+
+enum compose_outcome compose(struct mailer *mailer, struct mailbox *box, struct answer letter,
+                             struct mime_mail *mail)
+{
+    static const struct {
+        const char *kind;
+        void (*write)(struct draft *draft);
+    } writers[] = {
+        {"news", write_news},       {"digest", write_news},
+        {"warning", write_warning}, {"invitation", write_invitation},
+        {"lost", write_lost},       {"confirmation", write_confirmation},
+        {"request", write_request},
+    };
+    struct scope *scope = letter.scope;
+    struct answer fields = mailbox_fields(scope, box);
+    struct draft draft = {.mailer = mailer,
+                          .scope = scope,
+                          .fields = fields,
+                          .letter = letter,
+                          .todo = answer_borrow(scope, NULL),
+                          .now_ms = mailer_now_ms(mailer),
+                          .mail = mail,
+                          .text = builder_begin(scope),
+                          .token = answer_text(fields, "token")};
+    *mail = (struct mime_mail){.from = mailer->from,
+                               .to = answer_text(fields, "address"),
+                               .reply_to = mailer->reply_to,
+                               .id = answer_text(letter, "id"),
+                               .time_ms = draft.now_ms,
+                               .has_crlf = true};
+    draft.member = ask(&draft, "member.get", PARAMS(param_text("id", box->recipient.member)));
+    if (!draft.has_failed) {
+        draft.group = safe(ask(&draft, "cluster.get", NULL), "name");
+    }
+    if (draft.has_failed) {
+        return COMPOSE_LATER;
+    }
+    if (draft.member.json == NULL || mailer_has_left(draft.member)) {
+        return draft.member.json == NULL ? COMPOSE_NEEDLESS : COMPOSE_LEFT;
+    }
+    (void)words_set_language(scope, answer_text(fields, "language"));
+    words_use_names(scope, cli_source(mailer->cli));
+    (void)!hours_use_zone(mailbox_zone(mailer, fields)); /* an unknown zone acts as UTC */
+    for (size_t i = 0; i < sizeof writers / sizeof writers[0]; i++) {
+        if (answer_is(letter, "kind", writers[i].kind)) {
+            writers[i].write(&draft);
+        }
+    }
+    if (draft.has_failed || draft.text.size == 0 || !mime_is_address(mail->to)) {
+        return draft.has_failed ? COMPOSE_LATER : COMPOSE_NEEDLESS;
+    }
+    finish(&draft);
+    return COMPOSE_DONE;
+}

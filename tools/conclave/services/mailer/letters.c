@@ -1,0 +1,427 @@
+/* See letters.h. */
+#include "services/mailer/letters.h"
+
+#include <sodium.h>
+#include <string.h>
+#include <time.h>
+
+#include "client/answer/fields.h"
+#include "services/mailer/allowance.h"
+
+/* The limits count each sort of news by itself: see sort_of. */
+#define NEWS_PER_DAY    20u
+#define STRAW_PER_DAY   5u /* every member may be allowed to open many straw polls */
+#define INVITEE_PER_DAY 3u /* nobody has confirmed an invitee's address */
+#define DIGEST_ITEMS    100u
+#define DIGEST_STRAW    20u
+#define WARNING_PER_DAY 20u
+#define DIGEST_MINUTE   (8u * 60u)
+#define HOUR_MS         UINT64_C(3600000)
+/* A warning waits for the other events of its command, which may say more. */
+#define WARNING_DELAY_MS 500u
+
+struct answer letter_add(struct mailer *mailer, struct scope *scope, struct mailbox *box,
+                         const char *kind, const char *key, uint64_t at_ms)
+{
+    struct answer letters = answer_at(mailbox_fields(scope, box), "letters");
+    answer_foreach (letter, letters, "") {
+        if (answer_is(letter, "key", key) && !answer_has(letter, "is_sealed")) {
+            mailbox_changed(mailer, box);
+            return letter;
+        }
+    }
+    uint8_t random[16];
+    randombytes_buf(random, sizeof random);
+    struct answer letter = answer_own(
+        scope, json_pack("{s:s+, s:s, s:s, s:I, s:I}", "id", "msg_",
+                         scope_hex(scope, slice_of(random, sizeof random)), "kind", kind, "key",
+                         key, "since", (json_int_t)at_ms, "at", (json_int_t)at_ms));
+    if (json_array_append(letters.json, letter.json) != 0) {
+        scope_fail(scope);
+    }
+    mailbox_changed(mailer, box);
+    return letter;
+}
+
+void letters_remove(struct mailer *mailer, struct mailbox *box, const char *field, const char *text)
+{
+    struct scope scope = {.parent = &mailer->cli->scope};
+    struct answer letters = answer_at(mailbox_fields(&scope, box), "letters");
+    text = scope_copy(&scope, slice_of_text(text)); /* it may belong to a letter */
+    for (size_t i = answer_count(letters, ""); i-- > 0;) {
+        if (answer_is(answer_item(letters, i), field, text)) {
+            (void)json_array_remove(letters.json, i);
+        }
+    }
+    mailbox_changed(mailer, box);
+    scope_clear(&scope);
+}
+
+bool letter_is_urgent(struct answer letter)
+{
+    return !answer_is(letter, "kind", "news") && !answer_is(letter, "kind", "digest") &&
+           !answer_is(letter, "kind", "invitation");
+}
+
+/* --- Warnings --- */
+
+static struct answer add_warning(struct mailer *mailer, struct scope *scope, struct mailbox *box,
+                                 const char *what, const char *about, uint64_t at_ms)
+{
+    struct answer letter =
+        letter_add(mailer, scope, box, "warning", scope_format(scope, "warning %s", about), at_ms);
+    if (!answer_is(letter, "what", "joined")) {
+        mailer_set(letter, "what", json_string(what));
+    }
+    mailer_set(letter, "about", json_string(about));
+    return letter;
+}
+
+void letters_warn(struct mailer *mailer, struct scope *scope, struct mailbox *box, const char *what,
+                  const char *about)
+{
+    uint64_t now_ms = mailer_now_ms(mailer);
+    if (allowance_take(answer_at(mailbox_fields(scope, box), "counts"), what, WARNING_PER_DAY,
+                       now_ms)) {
+        (void)add_warning(mailer, scope, box, what, about, now_ms + WARNING_DELAY_MS);
+    }
+}
+
+void letters_warn_invited(struct mailer *mailer, struct scope *scope, struct mailbox *box,
+                          const char *address)
+{
+    struct answer letter =
+        add_warning(mailer, scope, box, "address", address, mailer_now_ms(mailer));
+    mailer_set(letter, "to", json_string(address));
+}
+
+static void copy_warning(struct mailer *mailer, struct mailbox *box, struct answer warning,
+                         const char *to)
+{
+    const char *key = scope_format(warning.scope, "%s %s", answer_text(warning, "id"), to);
+    struct answer copy =
+        letter_add(mailer, warning.scope, box, "warning", key, answer_u64(warning, "at"));
+    mailer_set(copy, "to", json_string(to));
+    if (json_object_update_missing(copy.json, warning.json) != 0) {
+        scope_fail(warning.scope);
+    }
+}
+
+void letters_address_warning(struct mailer *mailer, struct mailbox *box, struct answer warning)
+{
+    struct answer fields = mailbox_fields(warning.scope, box);
+    /* The new address needs no warning about itself. */
+    if (answer_has(fields, "address") && !answer_is(warning, "what", "address")) {
+        copy_warning(mailer, box, warning, answer_text(fields, "address"));
+    }
+    answer_foreach (former, fields, "former") {
+        if (answer_u64(former, "until") > mailer_now_ms(mailer)) {
+            copy_warning(mailer, box, warning, answer_text(former, "address"));
+        }
+    }
+    letters_remove(mailer, box, "id", answer_text(warning, "id"));
+}
+
+/* Warns of a recovery when its wait begins, halfway, and a day before its end. */
+static void follow_recovery(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    if (answer_is(event, "change", "confirmed") || answer_is(event, "change", "withdrawn")) {
+        return;
+    }
+    letters_remove(mailer, box, "what", "recovery");
+    uint64_t since_ms = answer_u64(event, "time");
+    uint64_t until_ms = answer_u64(event, "until");
+    if (!answer_is(event, "change", "waiting") || until_ms < since_ms + MAILER_DAY_MS) {
+        return;
+    }
+    const uint64_t times_ms[] = {since_ms, since_ms + (until_ms - since_ms) / 2,
+                                 until_ms - MAILER_DAY_MS};
+    for (size_t i = 0; i < sizeof times_ms / sizeof times_ms[0]; i++) {
+        struct answer letter = add_warning(mailer, event.scope, box, "recovery",
+                                           scope_number(event.scope, times_ms[i]), times_ms[i]);
+        mailer_set_number(letter, "until", until_ms);
+    }
+}
+
+/* --- News and digests --- */
+
+/* Returns when a digest that begins now is sent, or 0 if the member wants none. */
+static uint64_t digest_time(const struct mailer *mailer, struct answer fields)
+{
+    const char *choice = mailbox_choice(fields, "digest");
+    if (strcmp(choice, "off") == 0) {
+        return 0;
+    }
+    (void)!hours_use_zone(mailbox_zone(mailer, fields)); /* an unknown zone acts as UTC */
+    uint64_t at_ms = hours_next(DIGEST_MINUTE, mailer_now_ms(mailer));
+    for (unsigned day = 1; day < 7 && strcmp(choice, "weekly") == 0; day++) {
+        time_t seconds = (time_t)(at_ms / 1000u);
+        struct tm local;
+        if (localtime_r(&seconds, &local) == NULL || local.tm_wday == 1) { /* Monday */
+            break;
+        }
+        at_ms = hours_next(DIGEST_MINUTE, at_ms);
+    }
+    return at_ms;
+}
+
+void letters_move_digest(struct mailer *mailer, struct scope *scope, struct mailbox *box)
+{
+    struct answer fields = mailbox_fields(scope, box);
+    uint64_t at_ms = digest_time(mailer, fields);
+    answer_foreach (letter, fields, "letters") {
+        if (answer_is(letter, "kind", "digest") &&
+            answer_u64(letter, "at") > mailer_now_ms(mailer)) {
+            mailer_set_number(letter, "since", at_ms);
+            mailer_set_number(letter, "at", at_ms);
+        }
+    }
+    if (at_ms == 0) {
+        letters_remove(mailer, box, "kind", "digest");
+    }
+    mailbox_changed(mailer, box);
+}
+
+/* Returns what identifies an item. The item for the notices stays the same when they grow. */
+static const char *key_of(struct answer item)
+{
+    return answer_is(item, "kind", "notices") ? "notices" : answer_format(item, "{kind} {on} {id}");
+}
+
+/* Returns the name under which an item counts towards the limits. So the news that any member can
+ * cause, such as comments and straw polls, does not use up the mails of binding votes or reviews.
+ */
+static const char *sort_of(struct answer item)
+{
+    if (answer_is(item, "kind", "question") || answer_is(item, "kind", "answered") ||
+        answer_is(item, "kind", "mention")) {
+        return "comments";
+    }
+    return scope_join(item.scope, " ", answer_text(item, "topic"), answer_text(item, "kind"),
+                      answer_has(item, "is_straw") ? "straw" : "");
+}
+
+static void add_item(struct answer letter, struct answer item)
+{
+    struct answer items = answer_field_array(letter, "items");
+    const char *key = key_of(item);
+    const char *sort = sort_of(item);
+    size_t alike = 0;
+    answer_foreach (other, items, "") {
+        if (strcmp(key_of(other), key) == 0) {
+            return;
+        }
+        alike += strcmp(sort_of(other), sort) == 0;
+    }
+    if (alike < (answer_has(item, "is_straw") ? DIGEST_STRAW : DIGEST_ITEMS) &&
+        json_array_append(items.json, item.json) != 0) {
+        scope_fail(letter.scope);
+    }
+}
+
+/* Puts an item into a mail of its own or into the digest, as the member has chosen. An item does
+ * not wait for a digest that comes after its deadline `due_ms` (0: none). */
+static void add_news(struct mailer *mailer, struct mailbox *box, struct answer item,
+                     uint64_t due_ms)
+{
+    struct scope *scope = item.scope;
+    struct answer fields = mailbox_fields(scope, box);
+    uint64_t now_ms = mailer_now_ms(mailer);
+    const char *topic = answer_text(item, "topic");
+    const char *choice = mailbox_choice(fields, topic);
+    bool is_invitee = answer_has(fields, "inviter");
+    if (strcmp(choice, "off") == 0 || !mailbox_is_reachable(fields, now_ms) ||
+        (is_invitee && !answer_is(item, "kind", "vote"))) {
+        return;
+    }
+    uint64_t digest_ms = is_invitee ? 0 : digest_time(mailer, fields);
+    bool is_now = strcmp(choice, "now") == 0 || (due_ms > now_ms && due_ms <= digest_ms);
+    uint64_t most = is_invitee                     ? INVITEE_PER_DAY
+                    : answer_has(item, "is_straw") ? STRAW_PER_DAY
+                                                   : NEWS_PER_DAY;
+    if (is_now && allowance_take(answer_at(fields, "counts"), sort_of(item), most, now_ms)) {
+        const char *key = scope_format(scope, "%s %s", topic, key_of(item));
+        add_item(letter_add(mailer, scope, box, "news", key, now_ms), item);
+    } else if (digest_ms != 0) {
+        add_item(letter_add(mailer, scope, box, "digest", "digest", digest_ms), item);
+    }
+}
+
+static struct answer make_item(struct scope *scope, const char *topic, const char *kind,
+                               const char *on, const char *id)
+{
+    return answer_own(
+        scope, json_pack("{s:s, s:s, s:s, s:s}", "topic", topic, "kind", kind, "on", on, "id", id));
+}
+
+static struct answer make_poll_item(struct scope *scope, const char *topic, const char *kind,
+                                    const char *poll, bool is_straw)
+{
+    struct answer item = make_item(scope, topic, kind, "", poll);
+    mailer_set(item, "is_straw", json_boolean(is_straw));
+    return item;
+}
+
+static bool is_about_ballot(struct answer item)
+{
+    return answer_is(item, "kind", "vote") || answer_is(item, "kind", "reconsider");
+}
+
+static const char *topic_of(struct answer item)
+{
+    static const char *const personal[] = {"question", "answered",  "mention",  "review", "revise",
+                                           "stuck",    "applicant", "recover",  "asks",   "join",
+                                           "repeat",   "nominated", "postponed"};
+    if (answer_is(item, "change", "reminder")) {
+        return "deadlines";
+    }
+    for (size_t i = 0; i < sizeof personal / sizeof personal[0]; i++) {
+        if (answer_is(item, "kind", personal[i])) {
+            return "questions";
+        }
+    }
+    return is_about_ballot(item) ? "votes" : "digest";
+}
+
+void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer item,
+                     uint64_t notice)
+{
+    uint64_t due_ms = answer_u64(item, "due");
+    /* The plan also reminds an hour before a deadline, which is too late for a mail. Nobody needs a
+     * reminder of another member's recovery, and the owner gets warnings. */
+    if (answer_is(item, "change", "reminder") &&
+        (due_ms <= mailer_now_ms(mailer) + HOUR_MS || answer_is(item, "kind", "recovery"))) {
+        return;
+    }
+    struct answer news = make_item(item.scope, topic_of(item), answer_text(item, "kind"),
+                                   answer_text(item, "on"), answer_text(item, "id"));
+    if (answer_is(item, "kind", "notices")) {
+        mailer_set_number(news, "told", notice);
+    } else if (is_about_ballot(item)) {
+        mailer_set(news, "is_straw",
+                   json_boolean(mailer_is_straw(mailer, answer_text(item, "id"))));
+    }
+    add_news(mailer, box, news, due_ms);
+}
+
+void letters_remind(struct mailer *mailer, struct scope *scope, struct mailbox *box,
+                    const char *poll, bool is_straw)
+{
+    add_news(mailer, box, make_poll_item(scope, "reminders", "vote", poll, is_straw), 0);
+}
+
+static bool has_reminder(struct answer fields, bool is_straw, uint64_t now_ms)
+{
+    struct answer item = make_poll_item(fields.scope, "reminders", "vote", "", is_straw);
+    return allowance_used(answer_at(fields, "counts"), sort_of(item), now_ms) > 0;
+}
+
+bool letters_have_reminded(struct answer fields, bool is_straw, uint64_t now_ms)
+{
+    return has_reminder(fields, false, now_ms) || (is_straw && has_reminder(fields, true, now_ms));
+}
+
+/* --- Events --- */
+
+/* Returns whether an event is new to a mailbox, and records it. After a restore from a backup, new
+ * events have smaller indexes but later times. */
+static bool see(struct mailer *mailer, struct mailbox *box, struct answer event,
+                const struct conclave_place *after)
+{
+    struct answer fields = mailbox_fields(event.scope, box);
+    uint64_t time_ms = answer_u64(event, "time");
+    uint64_t index = answer_u64(fields, "seen.1");
+    if (time_ms <= answer_u64(fields, "seen.0") &&
+        (after->index < index ||
+         (after->index == index && after->position <= answer_u64(fields, "seen.2")))) {
+        return false;
+    }
+    mailer_set(fields, "seen",
+               json_pack("[I, I, I]", (json_int_t)time_ms, (json_int_t)after->index,
+                         (json_int_t)after->position));
+    mailbox_changed(mailer, box);
+    return true;
+}
+
+/* Adds news of a poll for everybody. compose.c leaves out those whom it does not concern. */
+static void tell_all(struct mailer *mailer, struct answer event, const struct conclave_place *after,
+                     const char *topic, const char *kind)
+{
+    const char *poll = answer_text(event, "poll");
+    bool is_straw = mailer_is_straw(mailer, poll);
+    for (size_t i = 0; i < mailer->count; i++) {
+        struct scope scope = {.parent = event.scope};
+        struct mailbox *box = mailer->mailboxes[i];
+        if (box->is_served && see(mailer, box, event, after)) {
+            add_news(mailer, box, make_poll_item(&scope, topic, kind, poll, is_straw), 0);
+        }
+        scope_clear(&scope);
+    }
+}
+
+static void add_receipt(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    const char *entry = answer_text(event, "index");
+    struct answer item =
+        make_item(event.scope, "receipts", "receipt", entry, answer_text(event, "poll"));
+    mailer_set_number(item, "time", answer_u64(event, "time"));
+    add_news(mailer, box, item, 0);
+}
+
+static void warn_joined(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    /* A member who has joined long ago signs in by a link with the same event. */
+    if (json_object_del(box->json, "inviter") == 0) {
+        (void)json_object_del(box->json, "link");
+        letters_remove(mailer, box, "kind", "invitation");
+        letters_warn(mailer, event.scope, box, "joined", answer_text(event, "key"));
+    }
+}
+
+static void warn_key(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    letters_warn(mailer, event.scope, box, "key", answer_text(event, "key"));
+}
+
+static void warn_spare(struct mailer *mailer, struct mailbox *box, struct answer event)
+{
+    /* A link for signing in gets its warning when it is used. */
+    if (!answer_is(event, "purpose", "link")) {
+        letters_warn(mailer, event.scope, box,
+                     answer_is(event, "purpose", "code") ? "code" : "passkey",
+                     answer_text(event, "key"));
+    }
+}
+
+void letters_of_event(struct mailer *mailer, struct answer event,
+                      const struct conclave_place *after)
+{
+    static const struct {
+        const char *type;
+        void (*handle)(struct mailer *mailer, struct mailbox *box, struct answer event);
+    } handlers[] = {
+        {"ballot.in", add_receipt},
+        {"member.joined", warn_joined},
+        {"member.key-added", warn_key},
+        {"member.spare-added", warn_spare},
+        {"recovery.changed", follow_recovery},
+    };
+    struct mailbox *box = mailbox_find(mailer, answer_text(event, "member"));
+    if (answer_is(event, "type", "poll.closed")) {
+        tell_all(mailer, event, after, "results", "result");
+    } else if (answer_is(event, "type", "poll.extended")) {
+        tell_all(mailer, event, after, "votes", "extended");
+    } else if (answer_is(event, "type", "option.withdrawn")) {
+        tell_all(mailer, event, after, "votes", "withdrawn");
+    } else if (box != NULL && answer_is(event, "type", "member.changed")) {
+        if (mailer_has_left(event) && see(mailer, box, event, after)) {
+            mailbox_delete(mailer, box);
+        }
+    } else if (box != NULL) {
+        for (size_t i = 0; i < sizeof handlers / sizeof handlers[0]; i++) {
+            if (answer_is(event, "type", handlers[i].type) && see(mailer, box, event, after)) {
+                handlers[i].handle(mailer, box, event);
+            }
+        }
+    }
+}

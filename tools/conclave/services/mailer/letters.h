@@ -1,0 +1,65 @@
+/* Decides which mails a member gets, and when. A letter is a mail that waits in a mailbox:
+ *
+ *     id                for the Message-ID
+ *     kind              "news", "digest", "invitation", "confirmation", "lost", "request" (to an
+ *                       officer, for a recovery) or "warning"
+ *     key               a second letter with this key is not added while this one waits
+ *     since, at         when it was first due, and when its next attempt is
+ *     attempts          how often the relay has deferred it
+ *     is_sealed         its text was made, so it may have arrived and must not change
+ *     items             of news and digests: [{kind, on, id, topic, is_straw}]. `topic` is one of
+ *                       mailbox_choices. Besides the kinds of the to-do list, there are "result",
+ *                       "receipt", "extended" and "withdrawn"
+ *     what, to, about   of warnings. One without `to` becomes a copy for each address when it
+ *                       is due
+ *
+ * Each sort of news and each kind of warning is limited to some mails a day. So no member can flood
+ * another, or use up the allowance of other mails. Further news goes into the digest. */
+#ifndef MAILER_LETTERS_H
+#define MAILER_LETTERS_H
+
+#include "services/mailer/mailbox.h"
+
+/* Adds a letter, and returns it. If one with this key waits already, returns that one. */
+struct answer letter_add(struct mailer *mailer, struct scope *scope, struct mailbox *box,
+                         const char *kind, const char *key, uint64_t at_ms);
+
+/* Removes the letters whose `field` has this text. */
+void letters_remove(struct mailer *mailer, struct mailbox *box, const char *field,
+                    const char *text);
+
+/* Returns whether a letter goes before news and digests. */
+bool letter_is_urgent(struct answer letter);
+
+/* Adds the warning `what` for all addresses of the member. `about` tells it from similar ones. */
+void letters_warn(struct mailer *mailer, struct scope *scope, struct mailbox *box, const char *what,
+                  const char *about);
+
+/* Warns only `address` that an invitation now goes elsewhere. An officer could otherwise flood the
+ * earlier addresses with corrections, and warnings have no link for unsubscribing. */
+void letters_warn_invited(struct mailer *mailer, struct scope *scope, struct mailbox *box,
+                          const char *address);
+
+/* Replaces a warning without `to` by its copies. */
+void letters_address_warning(struct mailer *mailer, struct mailbox *box, struct answer warning);
+
+/* Adds the letters for an item that plan.h has planned. `notice` is the result of notices_told. */
+void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer item,
+                     uint64_t notice);
+
+/* Adds an officer's reminder of a poll. */
+void letters_remind(struct mailer *mailer, struct scope *scope, struct mailbox *box,
+                    const char *poll, bool is_straw);
+
+/* Returns whether the member with this mailbox was reminded within a day. The reminder of a straw
+ * poll does not count for a binding vote, or any member could block those. */
+bool letters_have_reminded(struct answer fields, bool is_straw, uint64_t now_ms);
+
+/* Adds the letters for an event, and deletes the mailbox of a member who has left. */
+void letters_of_event(struct mailer *mailer, struct answer event,
+                      const struct conclave_place *after);
+
+/* Moves a digest that waits to the time that the member's settings now give. */
+void letters_move_digest(struct mailer *mailer, struct scope *scope, struct mailbox *box);
+
+#endif

@@ -1,0 +1,90 @@
+/* What the mailer knows of each member. A mailbox is a JSON object in the file mailbox/ID.json, so
+ * one write changes its settings and its letters together. Times are the cluster's, in ms.
+ *
+ *     address, token    where mails go, and the token of their link for unsubscribing
+ *     refused           the relay's reply, if it refused the last mail to the address
+ *     pending           {address, token, stop, until}: an address that must confirm with `token`;
+ *                       `stop` is its token for unsubscribing
+ *     former            [{address, until}]: earlier addresses, which still get warnings
+ *     inviter, link     until the member joins: who invited, and {secret, until} while it is valid
+ *     ticket            {token, until}: lets "I lost access" mail a request to the officers
+ *     language, zone, choices
+ *     counts, nonces    see allowance.h
+ *     seen              [time, index, position] of the last event that changed the mailbox
+ *     letters           see letters.h */
+#ifndef MAILER_MAILBOX_H
+#define MAILER_MAILBOX_H
+
+#include "services/mailer/mailer.h"
+
+#define MAILBOX_FORMER_MAX 8u
+
+struct mailbox {
+    struct recipient recipient; /* has the member's id */
+    json_t *json;
+    json_t *index_keys; /* under which index.h finds it */
+    bool is_served;     /* the service reads the member's to-do list */
+    /* When the first letter is due, and the first urgent one. DEADLINE_NEVER: there is none. */
+    struct deadline due, due_urgent;
+    struct deadline unsaved; /* 0 after a change, and DEADLINE_NEVER once it is saved */
+};
+
+/* The kinds of mail that members can choose, each with its values. The first is the default. */
+struct mailbox_choice {
+    const char *name;
+    const char *values[4]; /* NULL after the last */
+};
+
+#define MAILBOX_CHOICES 7u
+extern const struct mailbox_choice mailbox_choices[MAILBOX_CHOICES];
+
+/* After a failure, these functions have reported it and set mailer->status. */
+
+void mailbox_read_all(struct mailer *mailer);
+
+/* Saves the changed mailboxes, and frees all. */
+void mailbox_close_all(struct mailer *mailer);
+
+/* Returns the member's mailbox, or NULL. */
+struct mailbox *mailbox_find(const struct mailer *mailer, const char *member);
+
+/* Returns the member's mailbox, which may be a new one, or NULL after a failure. */
+struct mailbox *mailbox_open(struct mailer *mailer, const char *member) MUST_USE;
+
+/* Deletes a mailbox with its file, and frees it. */
+void mailbox_delete(struct mailer *mailer, struct mailbox *box);
+
+/* Must follow every change of the object. The mailbox is then saved soon, or by mailbox_save. */
+void mailbox_changed(struct mailer *mailer, struct mailbox *box);
+void mailbox_save(struct mailer *mailer, struct mailbox *box);
+
+/* Saves a few changed mailboxes, so that requests need not wait while a result goes to thousands.
+ * Returns whether more are left. */
+bool mailbox_save_some(struct mailer *mailer);
+bool mailbox_all_saved(const struct mailer *mailer);
+
+/* Deletes the addresses, tokens and counts that have expired. */
+void mailbox_tidy_all(struct mailer *mailer);
+
+static inline struct answer mailbox_fields(struct scope *scope, const struct mailbox *box)
+{
+    return answer_borrow(scope, box->json);
+}
+
+/* Returns the member's choice for a kind of mail. */
+const char *mailbox_choice(struct answer fields, const char *name);
+
+const char *mailbox_zone(const struct mailer *mailer, struct answer fields);
+
+/* Returns whether mails can go to the member: there is an address, and the member has joined or can
+ * still join. */
+bool mailbox_is_reachable(struct answer fields, uint64_t now_ms);
+
+/* Sets the language and the zone of `given`, if this machine knows them. */
+void mailbox_set_place(struct answer fields, struct answer given);
+
+/* Replaces the address, or deletes it for "". The old one gets warnings for 30 days, so that a
+ * thief or an officer cannot silence them. Returns whether there was such an address to warn. */
+bool mailbox_set_address(struct answer fields, const char *address, uint64_t now_ms);
+
+#endif

@@ -1,0 +1,81 @@
+/* The mailer, `conclave notify --serve` (docs/operating/MAIL.md). It is the service of notify/,
+ * with recipients who manage their own settings, and with SMTP as its channel.
+ *
+ * The happy path is: a new to-do item, an event or a request (server.c) -> a letter in the member's
+ * mailbox (letters.c) -> when it is due, its text is made from the cluster's present answers
+ * (compose.c) -> a thread hands it to the relay (post.c) -> the letter is removed. A letter has
+ * only ids. So a mail that had to wait shows neither a closed vote nor a text that was withheld.
+ *
+ * The failure modes are: the relay or the cluster does not answer (letters wait), the relay refuses
+ * an address (the mailbox records it for the officers), and a crash (the last mail may be sent
+ * again, with the same Message-ID). If a file cannot be written, the program ends. */
+#ifndef MAILER_MAILER_H
+#define MAILER_MAILER_H
+
+#include "common/base/deadlines.h"
+#include "shared/session/session.h"
+#include "services/notify/service.h"
+
+#define MAILER_DAY_MS UINT64_C(86400000)
+
+struct event_base;
+struct mailbox;
+struct post;
+
+struct mailer {
+    struct cli *cli;
+    const struct state *state;
+    struct service *service;
+    struct event_base *base;
+    struct post *post;
+    uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
+    int status; /* the exit status after a failure that must end the program */
+
+    const char *site, *from;
+    const char *reply_to;       /* "": none */
+    const char *zone;           /* for members who have not chosen one */
+    uint64_t strangers_per_day; /* most invitations a day, and most requests to confirm */
+
+    struct mailbox **mailboxes; /* sorted by member */
+    size_t count;
+    struct deadlines due, due_urgent, unsaved; /* of mailboxes: see struct mailbox */
+    json_t *index;                             /* see index.h */
+    json_t *limits; /* what was sent to unconfirmed addresses: see allowance.h */
+    json_t *straw;  /* a cache of mailer_is_straw, by the id of the poll */
+};
+
+/* Runs the mailer with the command line's options until SIGTERM or SIGINT. The state must be open.
+ * Returns the exit status. */
+int mailer_run(struct cli *cli, const struct state *state);
+
+/* Returns the cluster's time. */
+uint64_t mailer_now_ms(const struct mailer *mailer);
+
+/* Sends a query without reporting a failure. The answer belongs to `scope_`. */
+#define mailer_ask(mailer_, scope_, ...) \
+    cli_ask((mailer_)->cli, __VA_ARGS__, .scope = (scope_), .is_quiet = true)
+
+/* Returns whether the last query failed only because its object does not exist. */
+bool mailer_found_nothing(const struct mailer *mailer);
+
+/* Returns the answer of key.whose for the key of an invitation link. It is missing if the query
+ * fails. `secret` must satisfy mailer_is_token. */
+struct answer mailer_ask_link(struct mailer *mailer, struct scope *scope, const char *secret);
+
+/* Returns whether a poll is a straw poll. Returns false if the cluster does not answer. */
+bool mailer_is_straw(struct mailer *mailer, const char *poll);
+
+/* Returns a new token of 128 random bits in base64url, which is also the form of a link's
+ * secret. */
+const char *mailer_token(struct scope *scope);
+bool mailer_is_token(const char *text);
+
+/* Returns whether a member with this `status` has left for good. */
+bool mailer_has_left(struct answer member);
+
+/* Sets a field of an object, and takes the reference to `value`. Marks the object's scope as failed
+ * if memory runs out. */
+void mailer_set(struct answer object, const char *key, json_t *value);
+void mailer_set_number(struct answer object, const char *key, uint64_t number);
+
+#endif

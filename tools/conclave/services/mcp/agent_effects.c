@@ -1,0 +1,159 @@
+/* See agent_effects.h. */
+#include "services/mcp/agent_effects.h"
+
+#include <string.h>
+
+#include "services/mcp/quote.h"
+#include "client/constitution/planner.h"
+#include "client/words/effect.h"
+#include "common/base/sha256.h"
+#include "common/codec/writer.h"
+#include "shared/constitutions/rules_file.h"
+
+#define SEEN_BYTES 16u
+
+/* --- Writing --- */
+
+/* Parses a text of the agent. On failure returns false and sets `result`. */
+static bool parse(struct agent *agent, struct rules_file *file, const char *text,
+                  struct mcp_result *result)
+{
+    struct problems problems = {.file = file->path};
+    buffer_append(&file->text, text, strlen(text));
+    if (file->text.status != CONCLAVE_OK) {
+        agent_fail(result, "nothing was sent: `%s` is too long", file->path);
+    } else if (!rules_file_parse(file, agent_scope(agent), &problems)) {
+        struct answer first = answer_item(answer_borrow(agent_scope(agent), problems.items), 0);
+        agent_fail(result, "nothing was sent: `%s`%s", file->path,
+                   scope_safe(first.scope, answer_format(first, file->form == &form_of_file
+                                                                    ? "[, line {line}]: {text}"
+                                                                    : ": {text}")));
+    }
+    problems_close(&problems);
+    return result->outcome == MCP_DONE;
+}
+
+static void write_amendment(struct agent *agent, const struct rules_file *file, struct body *body,
+                            struct mcp_result *result)
+{
+    struct answer in_force = agent_ask_fresh(agent, result, "constitution.get");
+    struct body *apply = body_new(agent_scope(agent));
+    if (in_force.json == NULL) {
+        if (result->outcome == MCP_DONE) {
+            agent_fail(result, "nothing was sent: the cluster has no constitution to amend");
+        }
+        return;
+    }
+    if (apply != NULL) { /* half of a command is left for the proposal's text */
+        (void)rules_file_write(file, in_force, LIMIT_COMMAND_BYTES / 2, apply);
+    }
+    if (apply == NULL || rules_file_write_amendment(apply, body) != CONCLAVE_OK) {
+        agent_fail(result, "out of memory");
+    }
+}
+
+bool agent_effects_write(struct agent *agent, struct answer arguments, struct body *body,
+                         struct mcp_result *result)
+{
+    struct answer effects = answer_at(arguments, "effects");
+    bool amends = answer_has(arguments, "constitution");
+    if (amends ? effects.json != NULL : words_amendment(effects).json != NULL) {
+        agent_fail(
+            result,
+            "nothing was sent: give a new constitution as `constitution`, without `effects`");
+        return false;
+    }
+    if (!amends && effects.json == NULL) {
+        return true;
+    }
+    struct rules_file file;
+    rules_file_init(&file, amends ? "constitution" : "effects");
+    file.form = amends ? &form_of_file : &form_of_effects;
+    if (parse(agent, &file,
+              amends ? answer_text(arguments, "constitution") : quote_dump(effects, 0), result)) {
+        if (amends) {
+            write_amendment(agent, &file, body, result);
+        } else {
+            body_key(body, "effects");
+            codec_write_raw(&body->pairs, buffer_slice(&file.packed));
+        }
+    }
+    rules_file_close(&file);
+    return result->outcome == MCP_DONE;
+}
+
+/* --- Showing --- */
+
+struct answer agent_effects_plan(struct agent *agent, struct answer effects,
+                                 struct mcp_result *result)
+{
+    struct answer amendment = words_amendment(effects);
+    if (amendment.json == NULL) {
+        return amendment;
+    }
+    struct answer plan = planner_lines(agent_source(agent, result), amendment);
+    if (plan.json == NULL && result->outcome == MCP_DONE) {
+        agent_fail(result, "out of memory");
+    }
+    return plan;
+}
+
+void agent_effects_add_texts(json_t *shown, struct answer texts, const char *by)
+{
+    json_t *quotes = scope_json(texts.scope, json_object());
+    answer_foreach (text, texts, "") {
+        (void)json_object_set_new(quotes, scope_number(texts.scope, text_index + 1),
+                                  quote_text(texts.scope, answer_text(text, ""), by));
+    }
+    if (json_object_size(quotes) > 0) {
+        (void)json_object_set(shown, "texts", quotes);
+    }
+}
+
+bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effects,
+                        bool is_undecided, struct mcp_result *result)
+{
+    struct answer texts = words_list(effects.scope);
+    struct answer lines = words_effects_for_agent(effects, texts);
+    if (answer_count(lines, "") > 0) {
+        (void)json_object_set(shown, "effects", lines.json);
+        agent_effects_add_texts(shown, texts, QUOTE_SOMEBODY);
+    }
+    struct answer plan = is_undecided ? agent_effects_plan(agent, effects, result)
+                                      : answer_borrow(effects.scope, NULL);
+    if (plan.json != NULL) {
+        (void)json_object_set_new(
+            shown, "plan", quote_text(plan.scope, words_list_join(plan, "\n"), QUOTE_SOMEBODY));
+    }
+    return result->outcome == MCP_DONE;
+}
+
+static const char *seen_of(struct answer effects)
+{
+    uint8_t digest[SHA256_BYTES];
+    sha256(slice_of_text(quote_dump(effects, JSON_SORT_KEYS)), digest);
+    return scope_hex(effects.scope, slice_of(digest, SEEN_BYTES));
+}
+
+void agent_effects_add_seen(json_t *shown, struct answer effects)
+{
+    if (answer_count(effects, "") > 0) {
+        (void)json_object_set_new(shown, "seen", json_string(seen_of(effects)));
+    }
+}
+
+bool agent_effects_check_seen(struct agent *agent, struct answer effects, const char *seen,
+                              struct mcp_result *result)
+{
+    if (answer_count(effects, "") == 0 || strcmp(seen_of(effects), seen) == 0) {
+        return true;
+    }
+    json_t *shown = scope_json(effects.scope, json_object());
+    if (agent_effects_show(agent, shown, effects, true, result)) {
+        agent_effects_add_seen(shown, effects);
+        agent_fail(result, "nothing was sent yet: the proposal has these `effects` if it is "
+                           "enacted. Read them, and to go on, repeat the call with `seen`");
+        result->details = json_incref(shown);
+    }
+    return false;
+}

@@ -1,0 +1,291 @@
+/* The table of the tools that query the cluster. See agent.h, and reading.h for their functions. */
+#include "services/mcp/reading.h"
+
+#include "services/mcp/todo_wait.h"
+
+/* --- Arguments that are not fields of a query --- */
+
+static void add_argument(json_t *properties, const char *name, const char *type,
+                         const char *description)
+{
+    (void)json_object_set_new(properties, name,
+                              json_pack("{s:s, s:s}", "type", type, "description", description));
+}
+
+static void add_wait_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "seconds", "integer", "Default and at most: 50");
+    (void)json_object_set_new(json_object_get(properties, "seconds"), "minimum", json_integer(0));
+}
+
+static void add_poll_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "count", "boolean", "Show the count before you vote");
+    add_argument(properties, "after", "string", "`next.after` of the previous part");
+}
+
+static void add_ballot_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "count", "boolean", "Show others' answers before you vote");
+}
+
+/* Adds the arguments of ballot_get. `member` is optional here, but not in the cluster's query. */
+static void add_member_arguments(json_t *properties, json_t *required)
+{
+    add_ballot_arguments(properties, required);
+    add_argument(properties, "member", "string", "The voter (default: you)");
+}
+
+static void add_proposal_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "reviews", "boolean", "Also show the reviews");
+    add_argument(properties, "from", "integer", "From `next`, for a long text");
+}
+
+static void add_diff_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "from", "integer", "The older revision");
+    add_argument(properties, "to", "integer", "The newer revision");
+    add_argument(properties, "offset", "integer", "From `next`");
+}
+
+static void add_rules_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "track", "string", "Only this one, with its policies");
+    add_argument(properties, "policy", "string", "Only this one");
+    add_argument(properties, "after", "string", "From `next`");
+}
+
+static void add_member_list_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "id", "string", "Only this member, with groups and powers");
+}
+
+static void add_constitution_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "file", "boolean", "Show the whole file, to amend it");
+}
+
+static void add_group_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "group", "string", "List the holders of this group");
+}
+
+static void add_notice_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "all", "boolean", "Also those that you have acknowledged");
+}
+
+static void add_meeting_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "minutes", "boolean", "Show its latest minutes instead");
+}
+
+static void add_report_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(
+        properties, "period", "string",
+        "day, week (default), month, quarter, all, or such as 2026-12-24, 2026-W52 or 2026-Q4");
+    add_argument(properties, "zone", "string", "Time zone, such as Europe/Berlin (default UTC)");
+}
+
+static void add_request_arguments(json_t *properties, json_t *required)
+{
+    add_argument(properties, "request", "string", "From the answer to the command");
+    (void)json_array_append_new(required, json_string("request"));
+}
+
+static void add_receipt_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "poll", "string", "Your own ballot in this poll");
+    add_argument(properties, "receipt", "string", "Or the text of a receipt");
+}
+
+/* --- The table --- */
+
+/* In the results of these tools, `next` has the arguments for the next page. */
+const struct agent_tool agent_reading[] = {
+    {.name = "todo",
+     .title = "What waits for you",
+     .description = "Begin here. Lists what waits for you, by deadline. In each item, `do` is the "
+                    "task, `read` the tool to call first, and `settle` the tool that completes it "
+                    "once you add your own arguments.",
+     .run = reading_todo},
+    {.name = "todo_wait",
+     .title = "Wait for work",
+     .description = "Waits for to-do items that you have not been shown, and lists them like todo. "
+                    "If none came, you can call it again.",
+     .add_arguments = add_wait_arguments,
+     .run = todo_wait_run},
+    {.name = "text_search",
+     .title = "Search",
+     .description = "Finds words in proposals, polls, decisions, meetings, names and comments.",
+     .source = "text.search",
+     .fields = "q after",
+     .run = reading_text_search},
+    {.name = "poll_list",
+     .title = "List polls",
+     .description = "Lists polls, the newest first.",
+     .source = "poll.list",
+     .fields = "state after limit",
+     .run = reading_poll_list},
+    {.name = "poll_get",
+     .title = "Read a poll",
+     .description =
+         "Shows the questions of a poll, their texts, and the rules that decide. vote_cast needs "
+         "its `seen`. A long poll comes in parts: call again with `next` until you get `seen`. "
+         "Until you have voted, the count is left out, so that you form an opinion of your own.",
+     .source = "poll.get",
+     .fields = "id",
+     .add_arguments = add_poll_arguments,
+     .run = reading_poll_get},
+    {.name = "ballot_get",
+     .title = "Read a ballot",
+     .description = "Shows your ballot in a poll, or that of another member, with the reasons.",
+     .source = "ballot.get",
+     .fields = "poll",
+     .add_arguments = add_member_arguments,
+     .run = reading_ballot_get},
+    {.name = "ballot_list",
+     .title = "Read all ballots",
+     .description = "Shows how the members voted in a poll, and their reasons.",
+     .source = "ballot.list",
+     .fields = "poll after limit",
+     .add_arguments = add_ballot_arguments,
+     .run = reading_ballot_list},
+    {.name = "delegation_list",
+     .title = "List delegations",
+     .description = "Shows whose ballots count for you if you do not vote, and for whom yours "
+                    "counts.",
+     .run = reading_delegation_list},
+    {.name = "decision_list",
+     .title = "List decisions",
+     .description = "Lists what was decided. With `in_force`, only what holds today, the newest "
+                    "first. proposal_list with `unvoted` has what holds without a vote.",
+     .source = "decision.list",
+     .fields = "poll in_force since after limit",
+     .run = reading_decision_list},
+    {.name = "decision_get",
+     .title = "Read a decision",
+     .description = "Shows the outcome of a question, why, and what has superseded it.",
+     .source = "decision.get",
+     .fields = "poll question",
+     .run = reading_decision_get},
+    {.name = "proposal_list",
+     .title = "List proposals",
+     .description = "Lists proposals, each with its present step.",
+     .source = "proposal.list",
+     .fields = "stage search underway main unvoted after limit",
+     .run = reading_proposal_list},
+    {.name = "proposal_get",
+     .title = "Read a proposal",
+     .description = "Shows the text of a proposal, its step, and how it got there. comment_list "
+                    "has the comments `on` it.",
+     .source = "proposal.get",
+     .fields = "id revision",
+     .add_arguments = add_proposal_arguments,
+     .run = reading_proposal_get},
+    {.name = "proposal_diff",
+     .title = "Compare revisions",
+     .description = "Shows what a proposal's newest revision changed, or how an amendment differs "
+                    "from its main proposal.",
+     .source = "proposal.get",
+     .fields = "id",
+     .add_arguments = add_diff_arguments,
+     .run = reading_proposal_diff},
+    {.name = "rules_get",
+     .title = "Read the rules",
+     .description = "Explains the settings, the tracks (steps of proposals) and the policies (how "
+                    "votes count).",
+     .add_arguments = add_rules_arguments,
+     .run = reading_rules_get},
+    {.name = "constitution_get",
+     .title = "Read the constitution",
+     .description = "Shows its tracks, its powers, and your groups.",
+     .add_arguments = add_constitution_arguments,
+     .run = reading_constitution_get},
+    {.name = "member_list",
+     .title = "List members",
+     .description = "Lists or searches the members.",
+     .source = "member.list",
+     .fields = "named after limit",
+     .add_arguments = add_member_list_arguments,
+     .run = reading_member_list},
+    {.name = "group_list",
+     .title = "List groups",
+     .description = "Lists the groups of members, or the holders of one.",
+     .source = "group.list",
+     .fields = "after",
+     .add_arguments = add_group_arguments,
+     .run = reading_group_list},
+    {.name = "notice_list",
+     .title = "Read notices",
+     .description = "Shows your unread notices: who changed rules, members or groups, and why.",
+     .source = "notice.list",
+     .fields = "after limit",
+     .add_arguments = add_notice_arguments,
+     .run = reading_notice_list},
+    {.name = "comment_list",
+     .title = "Read a discussion",
+     .description =
+         "Shows the comments on a subject, oldest first. Read them before you write one.",
+     .source = "comment.list",
+     .fields = "on open since after last limit",
+     .run = reading_comment_list},
+    {.name = "meeting_list",
+     .title = "List meetings",
+     .description = "Lists meetings with their next time.",
+     .source = "meeting.list",
+     .fields = "coming after limit",
+     .run = reading_meeting_list},
+    {.name = "meeting_get",
+     .title = "Read a meeting",
+     .description = "Shows a meeting's time, agenda, quorum, and the proposals before it.",
+     .source = "meeting.sitting",
+     .fields = "id",
+     .add_arguments = add_meeting_arguments,
+     .run = reading_meeting_get},
+    {.name = "task_list",
+     .title = "List tasks",
+     .description = "Lists tasks that carry out decisions, unfinished ones first.",
+     .source = "task.list",
+     .fields = "on owner unfinished after limit",
+     .run = reading_task_list},
+    {.name = "task_get",
+     .title = "Read a task",
+     .description = "Shows a task with its notes.",
+     .source = "task.get",
+     .fields = "task",
+     .run = reading_task_get},
+    {.name = "report_get",
+     .title = "Read a report",
+     .description =
+         "Shows what was decided in a period, what is open or late, acts by hand, and the turnout.",
+     .add_arguments = add_report_arguments,
+     .run = reading_report_get},
+    {.name = "request_status",
+     .title = "Check a command",
+     .description = "Shows what became of a command that you signed, such as after a timeout. "
+                    "`absent`: it may still arrive. `unknown`: it is too long ago.",
+     .add_arguments = add_request_arguments,
+     .run = reading_request_status},
+    {.name = "receipt_verify",
+     .title = "Verify a receipt",
+     .description = "Proves that a ballot is in the cluster's log as it was signed.",
+     .add_arguments = add_receipt_arguments,
+     .run = reading_receipt_verify},
+};
+const size_t agent_reading_count = sizeof agent_reading / sizeof agent_reading[0];

@@ -1,0 +1,428 @@
+/* See follower.h. */
+#include "services/trustee/follower.h"
+
+#include <inttypes.h>
+#include <poll.h>
+
+#include "common/base/clock.h"
+#include "common/base/logger.h"
+#include "proof/audit/value.h"
+
+#define URGENT_MS    20u   /* between looks while a hidden poll waits */
+#define LAZY_MS      1000u /* between looks while other events wait */
+#define IDLE_MS      3000u /* between checks that the node still follows a leader */
+#define ASK_MS       2000u /* with IDLE_MS well below the 10 s of a stage in making a key */
+#define HURRY_MS     500u
+#define LAG_MAX_MS   4000u /* how long a node may owe what is awaited */
+#define RETRY_MIN_MS 50u   /* after each round of failed nodes; doubles */
+#define RETRY_MAX_MS 2000u
+#define RESTART_MAX_MS                                                                    \
+    600000u              /* a replay from the start is expensive, so its pause grows more \
+                          */
+#define EVENTS_MAX 4096u /* events that are read after the time is up */
+
+static uint64_t now_ms(void)
+{
+    return clock_monotonic_ms(&clock_system);
+}
+
+static uint64_t least(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+void follower_open(struct follower *follower, const struct home *home)
+{
+    ASSERT(follower != NULL && home != NULL && home->endpoint_count > 0);
+    *follower = (struct follower){.home = home};
+    buffer_init(&follower->note, NOTE_BYTES_MAX);
+    buffer_init(&follower->fork, 3u * NOTE_BYTES_MAX);
+}
+
+static void disconnect(struct follower *follower)
+{
+    struct conclave_client *client = follower->client;
+    follower->client = NULL;
+    conclave_close(client);
+}
+
+static void drop_replay(struct follower *follower)
+{
+    if (follower->replay.audit != NULL) {
+        replay_close(&follower->replay);
+    }
+}
+
+void follower_close(struct follower *follower)
+{
+    disconnect(follower);
+    drop_replay(follower);
+    buffer_close(&follower->note);
+    buffer_close(&follower->fork);
+}
+
+void follower_stop(struct follower *follower)
+{
+    struct conclave_client *client = follower->client;
+    follower->stopped = 1;
+    if (client != NULL) {
+        conclave_interrupt(client); /* only writes to a descriptor */
+    }
+}
+
+/* --- Failures --- */
+
+void follower_fail(struct follower *follower, enum conclave_code code, const char *why)
+{
+    const struct home *home = follower->home;
+    bool ends_round = ++follower->failures % home->endpoint_count == 0;
+    if (code != follower->reported[follower->endpoint] && !follower->stopped) {
+        LOG_WARN("a node cannot be followed; trying the next",
+                 FIELD_TEXT("node", home->endpoints[follower->endpoint]),
+                 FIELD_TEXT("code", conclave_code_name(code)), FIELD_TEXT("why", why));
+        follower->reported[follower->endpoint] = code;
+    }
+    uint64_t rounds = least(follower->failures / home->endpoint_count, 16);
+    follower->look_ms = now_ms() + (ends_round ? least(RETRY_MIN_MS << rounds, RETRY_MAX_MS) : 0);
+    follower->endpoint = (follower->endpoint + 1) % home->endpoint_count;
+    follower->awaited_index = follower->awaited_leaves = follower->awaited_ms = 0;
+    disconnect(follower);
+}
+
+static bool fail_request(struct follower *follower, enum conclave_code code)
+{
+    follower_fail(follower, code, conclave_last_failure(follower->client)->message);
+    return false;
+}
+
+static bool restart(struct follower *follower, enum conclave_code code, const char *why)
+{
+    LOG_ERROR("the replay has failed; starting it again with the next node",
+              FIELD_TEXT("node", follower->home->endpoints[follower->endpoint]),
+              FIELD_TEXT("why", why));
+    follower_fail(follower, code, why);
+    drop_replay(follower);
+    follower->look_ms =
+        now_ms() + least((uint64_t)RETRY_MIN_MS << least(++follower->restarts, 16), RESTART_MAX_MS);
+    return false;
+}
+
+static void append_text(struct buffer *buffer, const char *text)
+{
+    buffer_append(buffer, text, strlen(text));
+}
+
+enum replay_match follower_compare(struct follower *follower, const struct replay_head *head,
+                                   struct slice note)
+{
+    ASSERT(follower->replay.covered);
+    enum replay_match match = replay_compare(&follower->replay, head);
+    if (match != REPLAY_DIFFERENT || follower->fork.size > 0) {
+        return match;
+    }
+    struct scope scope = {0};
+    append_text(&follower->fork, "The nodes have signed two logs that contradict each other.\n");
+    append_text(&follower->fork,
+                scope_format(&scope, "One has the root %s at %" PRIu64 " leaves.\n\n",
+                             scope_hex(&scope, slice_of(head->root.bytes, MERKLE_HASH_BYTES)),
+                             head->leaves));
+    buffer_append(&follower->fork, note.data, note.size);
+    append_text(&follower->fork,
+                "\nThe other one has another root there, and this checkpoint:\n\n");
+    buffer_append(&follower->fork, follower->note.data, follower->note.size);
+    scope_clear(&scope);
+    return match;
+}
+
+/* --- Looking --- */
+
+/* Sends a query to the node. The caller closes `answer`, which is valid until the next request. */
+static enum conclave_code ask(const struct follower *follower, const char *method,
+                              const struct param *params, uint64_t timeout_ms,
+                              struct codec_tree *answer)
+{
+    struct body body;
+    struct buffer packed;
+    struct conclave_bytes bytes = {.size = 0};
+    *answer = (struct codec_tree){.zone = NULL};
+    body_init(&body);
+    buffer_init(&packed, LIMIT_FRAME_BYTES);
+    params_write(params, &body);
+    enum conclave_code code = body_finish(&body, &packed);
+    if (code == CONCLAVE_OK) {
+        code =
+            conclave_ask(follower->client, 0, method, packed.data, packed.size, timeout_ms, &bytes);
+    }
+    buffer_close(&packed);
+    body_close(&body);
+    return code == CONCLAVE_OK ? codec_parse(answer, slice_of(bytes.data, bytes.size)) : code;
+}
+
+void follower_await(struct follower *follower, uint64_t index, uint64_t leaves)
+{
+    if (index <= follower->replay.index && leaves <= follower->replay.leaves) {
+        return;
+    }
+    follower->awaited_index = index > follower->awaited_index ? index : follower->awaited_index;
+    follower->awaited_leaves = leaves > follower->awaited_leaves ? leaves
+                                                                 : follower->awaited_leaves;
+    follower->awaited_ms = follower->awaited_ms == 0 ? now_ms() : follower->awaited_ms;
+    if (!follower->urgent && follower->client != NULL) {
+        follower->look_ms = 0;
+    }
+    follower->urgent = true;
+}
+
+static bool connect_node(struct follower *follower)
+{
+    const struct home *home = follower->home;
+    struct conclave_client *client;
+    struct conclave_failure failure;
+    struct codec_tree answer;
+    uint64_t index = 0;
+    if (home_open_client(home, home->endpoints[follower->endpoint], &client, &failure) !=
+        CONCLAVE_OK) {
+        follower_fail(follower, failure.code, failure.message);
+        return false;
+    }
+    follower->client = client;
+    if (follower->stopped) { /* the signal came before it could interrupt this client */
+        return false;
+    }
+    enum conclave_code code =
+        ask(follower, "hello",
+            PARAMS(param_bytes("cluster", slice_of(home->cluster, sizeof home->cluster))), ASK_MS,
+            &answer);
+    codec_tree_close(&answer);
+    if (code == CONCLAVE_WRONG_CLUSTER) {
+        follower_fail(follower, code,
+                      "the node belongs to another cluster; after a restore, run `conclave trustee "
+                      "point`");
+        return false;
+    }
+    code = code == CONCLAVE_OK ? conclave_watch(client, &index) : code;
+    if (code != CONCLAVE_OK) {
+        return fail_request(follower, code);
+    }
+    follower_await(follower, index, 0); /* events may have been missed */
+    return true;
+}
+
+/* Asks for the end of the log through the leader. This fails if the node is cut off from the
+ * others, which its silent watch would not show. */
+static bool check_node(struct follower *follower)
+{
+    struct codec_tree page;
+    enum conclave_code code =
+        ask(follower, "log.read", PARAMS(param_number("from", INT64_MAX)), ASK_MS, &page);
+    codec_tree_close(&page);
+    return code == CONCLAVE_OK || fail_request(follower, code);
+}
+
+/* Makes the nodes sign the awaited entry now instead of within a second, by waiting for a receipt.
+ * A failure only costs that second: an entry of timers, for example, has no receipt. */
+static void hurry(const struct follower *follower)
+{
+    struct codec_tree receipt;
+    (void)ask(follower, "record.receipt",
+              PARAMS(param_number("index", follower->awaited_index), param_number("position", 0),
+                     param_flag("stale", true)),
+              HURRY_MS, &receipt);
+    codec_tree_close(&receipt);
+}
+
+/* Replays the log until the tree has `leaves` leaves. */
+static bool read_log(struct follower *follower, uint64_t leaves)
+{
+    struct replay *replay = &follower->replay;
+    bool original = false;
+    while (replay->leaves < leaves) {
+        struct codec_tree page;
+        struct codec_error error = {.text = ""};
+        uint64_t from = replay->index + 1;
+        enum conclave_code code = ask(follower, original ? "log.original" : "log.read",
+                                      PARAMS(param_number("from", from), param_flag("stale", true)),
+                                      follower->home->timeout_ms, &page);
+        if (code != CONCLAVE_OK) {
+            return fail_request(follower, code);
+        }
+        code = replay_apply(replay, value_get(&page.root, "items"), leaves, &error);
+        codec_tree_close(&page);
+        if (code == CONCLAVE_UNAUTHORISED && !original) {
+            original = true;
+        } else if (code != CONCLAVE_OK) {
+            return restart(follower, code, error.text);
+        } else if (replay->index < from) {
+            follower_fail(follower, CONCLAVE_NOT_FOUND,
+                          "the node lacks entries that it has signed");
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Verifies a checkpoint of the replay's size, and that it continues the last verified one. */
+static bool cover(struct follower *follower, const struct replay_head *head, struct slice note)
+{
+    struct replay *replay = &follower->replay;
+    if (head->leaves != replay->leaves || replay_compare(replay, head) != REPLAY_SAME ||
+        !replay_is_final(replay, follower->home->cluster, note)) {
+        return restart(follower, CONCLAVE_NOT_PROVEN,
+                       "no final checkpoint of this cluster covers the node's log");
+    }
+    replay->covered = true;
+    follower->restarts = 0;
+    if (follower_compare(follower, &follower->verified, note) == REPLAY_SAME) {
+        follower->verified = *head;
+        buffer_clear(&follower->note);
+        buffer_append(&follower->note, note.data, note.size);
+    }
+    return true;
+}
+
+/* Advances the replay to the checkpoint in an answer to record.checkpoint. */
+static bool follow(struct follower *follower, const msgpack_object *answer)
+{
+    struct replay *replay = &follower->replay;
+    struct replay_head head = {.leaves = 0};
+    struct slice note = value_bytes(value_get(answer, "note"));
+    if (!replay_read_note(note, &head)) {
+        return true; /* a new cluster has no checkpoint yet */
+    }
+    if (head.leaves <= replay->leaves && replay->covered) {
+        if (replay_compare(replay, &head) == REPLAY_DIFFERENT && replay_is_signed(replay, answer)) {
+            (void)follower_compare(follower, &head, note);
+        }
+        return true;
+    }
+    if (head.leaves < replay->leaves && follower->failures < 2 * follower->home->endpoint_count) {
+        /* The node before this one failed in the middle of a replay, or has sent false entries. */
+        follower_fail(follower, CONCLAVE_NOT_FINAL, "the node's checkpoint is behind the replay");
+        return false;
+    }
+    struct buffer copy; /* the next request overwrites `note` */
+    buffer_init(&copy, LIMIT_ANSWER_BYTES);
+    buffer_append(&copy, note.data, note.size);
+    bool done = read_log(follower, head.leaves) && cover(follower, &head, buffer_slice(&copy));
+    buffer_close(&copy);
+    return done;
+}
+
+/* Sets the time of the next look. The node has applied `index`, and has `leaves` leaves. */
+static void plan(struct follower *follower, uint64_t index, uint64_t leaves, bool advanced)
+{
+    const struct replay *replay = &follower->replay;
+    /* The awaited entry may have no leaves, and is then never replayed. */
+    bool has_index = replay->index >= follower->awaited_index ||
+                     (index >= follower->awaited_index && replay->leaves >= leaves);
+    if (has_index && replay->leaves >= follower->awaited_leaves) {
+        follower->awaited_index = follower->awaited_leaves = 0;
+        follower->urgent = false;
+    }
+    bool behind = follower->urgent || replay->leaves < leaves ||
+                  replay->leaves < follower->verified.leaves;
+    if (!behind || advanced || follower->awaited_ms == 0) {
+        follower->awaited_ms = behind ? now_ms() : 0;
+    }
+    if (behind && now_ms() - follower->awaited_ms > LAG_MAX_MS) {
+        follower_fail(follower, CONCLAVE_NOT_FINAL,
+                      "the node has no checkpoint of the newest entry");
+        return;
+    }
+    follower->look_ms = now_ms() + (follower->urgent ? URGENT_MS : behind ? LAZY_MS : IDLE_MS);
+    if (advanced || !behind) {
+        if (follower->failures > 0) {
+            LOG_INFO("following the log",
+                     FIELD_TEXT("node", follower->home->endpoints[follower->endpoint]));
+        }
+        follower->failures = 0;
+        follower->reported[follower->endpoint] = CONCLAVE_OK;
+    }
+}
+
+static void look(struct follower *follower)
+{
+    struct replay *replay = &follower->replay;
+    if (replay->audit == NULL) {
+        enum conclave_code code = replay_open(replay, follower->home->directory);
+        if (code != CONCLAVE_OK) {
+            replay_close(replay);
+            (void)restart(follower, code, "its temporary file cannot be created");
+            return;
+        }
+    }
+    if (follower->client == NULL && !connect_node(follower)) {
+        return;
+    }
+    if (follower->urgent && follower->awaited_index > replay->index) {
+        hurry(follower);
+    } else if (!follower->urgent && !check_node(follower)) {
+        return;
+    }
+    struct codec_tree answer;
+    enum conclave_code code = ask(follower, "record.checkpoint", NULL, ASK_MS, &answer);
+    if (code != CONCLAVE_OK) {
+        (void)fail_request(follower, code);
+        return;
+    }
+    uint64_t index = value_u64(value_get(&answer.root, "index"), 0);
+    uint64_t leaves = value_u64(value_get(&answer.root, "size"), 0);
+    uint64_t before = replay->leaves;
+    if (follow(follower, &answer.root)) {
+        plan(follower, index, leaves, replay->leaves > before);
+    }
+    codec_tree_close(&answer);
+}
+
+bool follower_look(struct follower *follower)
+{
+    ASSERT(follower != NULL);
+    if (now_ms() >= follower->look_ms) {
+        look(follower);
+    }
+    return follower->client != NULL && follower->replay.covered && follower->fork.size == 0 &&
+           follower->replay.leaves >= follower->verified.leaves;
+}
+
+/* --- Waiting --- */
+
+static void note_event(struct follower *follower, struct conclave_bytes packed)
+{
+    struct codec_tree event;
+    if (codec_parse(&event, slice_of(packed.data, packed.size)) != CONCLAVE_OK) {
+        return;
+    }
+    const msgpack_object *type = value_get(&event.root, "type");
+    if (value_is(type, "trustee.step") || value_is(type, "poll.opening") ||
+        value_is(type, "poll.revealed")) {
+        follower_await(follower, value_u64(value_get(&event.root, "index"), 0), 0);
+    } else {
+        follower->look_ms = least(follower->look_ms, now_ms() + LAZY_MS);
+    }
+    codec_tree_close(&event);
+}
+
+void follower_wait(struct follower *follower, uint64_t until_ms)
+{
+    ASSERT(follower != NULL);
+    for (unsigned late = 0; late < EVENTS_MAX;) {
+        uint64_t at_ms = now_ms();
+        uint64_t end_ms = least(until_ms, follower->look_ms);
+        uint64_t wait_ms = end_ms > at_ms ? end_ms - at_ms : 0;
+        struct conclave_bytes event;
+        if (follower->client == NULL) {
+            (void)poll(NULL, 0, (int)least(wait_ms, RETRY_MAX_MS));
+            return;
+        }
+        enum conclave_code code = conclave_next_event(follower->client, wait_ms, &event);
+        if (code == CONCLAVE_UNKNOWN_OUTCOME) {
+            return;
+        }
+        if (code != CONCLAVE_OK) {
+            (void)fail_request(follower, code);
+            return;
+        }
+        note_event(follower, event);
+        late += wait_ms == 0;
+    }
+}

@@ -1,0 +1,231 @@
+/* See survey.h. */
+#include "services/trustee/survey.h"
+
+#include <poll.h>
+#include <signal.h>
+
+#include "common/base/clock.h"
+#include "common/codec/writer.h"
+#include "proof/audit/value.h"
+
+#define SILENCE_MS    10000u
+#define REFUSAL_MS    1000u /* a connection that fails sooner was refused, and did not time out */
+#define PROOF_MS      1000u
+#define ASK_AGAIN_MS  200
+#define QUESTIONS_MAX (sizeof((struct survey *)NULL)->questions / sizeof(struct survey_question))
+
+static void ask_proof(struct survey_question *question)
+{
+    struct codec_tree answer = {.zone = NULL};
+    struct buffer params;
+    uint64_t leaves = codec_parse(&answer, buffer_slice(&question->answer)) == CONCLAVE_OK
+                          ? value_u64(value_get(&answer.root, "final"), 0)
+                          : 0;
+    codec_tree_close(&answer);
+    buffer_init(&params, LIMIT_FRAME_BYTES);
+    codec_write_map(&params, 3);
+    codec_write_text(&params, "from");
+    codec_write_u64(&params, question->leaves);
+    codec_write_text(&params, "to");
+    codec_write_u64(&params, leaves);
+    codec_write_text(&params, "stale");
+    codec_write_bool(&params, true);
+    if (leaves <= question->leaves || params.status != CONCLAVE_OK ||
+        conclave_ask(question->client, 0, "record.proof", params.data, params.size, PROOF_MS,
+                     &question->proof) != CONCLAVE_OK) {
+        question->proof.size = 0;
+    }
+    buffer_close(&params);
+}
+
+static void *ask_node(void *context)
+{
+    struct survey_question *question = context;
+    uint64_t at_ms = clock_monotonic_ms(&clock_system);
+    uint64_t end_ms = at_ms + SILENCE_MS;
+    while (at_ms < end_ms && !atomic_load(&question->cancelled)) {
+        struct conclave_bytes answer = {.size = 0};
+        enum conclave_code code = conclave_ask(question->client, 0, "record.checkpoint", NULL, 0,
+                                               end_ms - at_ms, &answer);
+        if (code == CONCLAVE_OK) {
+            buffer_append(&question->answer, answer.data, answer.size);
+            ask_proof(question);
+            break;
+        }
+        if (code == CONCLAVE_UNREACHABLE &&
+            clock_monotonic_ms(&clock_system) - at_ms < REFUSAL_MS) {
+            break;
+        }
+        (void)poll(NULL, 0, ASK_AGAIN_MS);
+        at_ms = clock_monotonic_ms(&clock_system);
+    }
+    atomic_store(&question->ended, true);
+    return NULL;
+}
+
+static enum conclave_code add_question(struct survey *survey, const struct home *home,
+                                       const char *endpoint)
+{
+    struct survey_question *question = &survey->questions[survey->count];
+    struct conclave_failure failure;
+    sigset_t all;
+    sigset_t before;
+    *question = (struct survey_question){.leaves = survey->begun_leaves};
+    buffer_init(&question->answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = home_open_client(home, endpoint, &question->client, &failure);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_USAGE ? CONCLAVE_OK : code; /* nobody can reach such an address */
+    }
+    /* Only the main thread handles signals. */
+    (void)sigfillset(&all);
+    (void)pthread_sigmask(SIG_SETMASK, &all, &before);
+    int error = pthread_create(&question->thread, NULL, ask_node, question);
+    (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
+    if (error != 0) {
+        conclave_close(question->client);
+        return CONCLAVE_NO_MEMORY;
+    }
+    survey->count++;
+    return CONCLAVE_OK;
+}
+
+static bool is_endpoint(const struct home *home, const char *address)
+{
+    for (size_t i = 0; i < home->endpoint_count; i++) {
+        if (strcmp(home->endpoints[i], address) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Adds the nodes of the log that are not among the trustee's endpoints. */
+static enum conclave_code add_nodes(struct survey *survey, const struct follower *follower)
+{
+    static const uint8_t no_params[] = {0x80};
+    struct scope scope = {0};
+    struct buffer answer;
+    struct codec_tree tree = {.zone = NULL};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = audit_query(follower->replay.audit, "node.list",
+                                          slice_of(no_params, sizeof no_params), &answer);
+    code = code == CONCLAVE_OK ? codec_parse(&tree, buffer_slice(&answer)) : code;
+    const msgpack_object *nodes = value_get(&tree.root, "items");
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(nodes); i++) {
+        const msgpack_object *node = value_item(nodes, i);
+        const char *address = scope_copy(&scope, value_bytes(value_get(node, "client")));
+        if (scope.failed) {
+            code = CONCLAVE_NO_MEMORY;
+        } else if (!value_is(value_get(node, "role"), "removed") &&
+                   !is_endpoint(follower->home, address)) {
+            code = survey->count < QUESTIONS_MAX ? add_question(survey, follower->home, address)
+                                                 : CONCLAVE_LIMIT_REACHED;
+        }
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    scope_clear(&scope);
+    return code;
+}
+
+enum conclave_code survey_begin(struct survey *survey, struct follower *follower)
+{
+    ASSERT(survey != NULL && follower->replay.covered);
+    const struct home *home = follower->home;
+    enum conclave_code code = CONCLAVE_OK;
+    if (survey->count > 0) {
+        return code;
+    }
+    survey->begun_leaves = follower->replay.leaves;
+    for (size_t i = 0; code == CONCLAVE_OK && i < home->endpoint_count; i++) {
+        code = add_question(survey, home, home->endpoints[i]);
+    }
+    code = code == CONCLAVE_OK ? add_nodes(survey, follower) : code;
+    if (code != CONCLAVE_OK) {
+        survey_close(survey);
+    }
+    return code;
+}
+
+static bool read_hash(const msgpack_object *value, struct merkle_hash *hash)
+{
+    struct slice bytes = value_bytes(value);
+    if (bytes.size == sizeof hash->bytes) {
+        memcpy(hash->bytes, bytes.data, bytes.size);
+    }
+    return bytes.size == sizeof hash->bytes;
+}
+
+/* Replaces a head by the earlier one that the node has proven to be part of it, if it has. */
+static void shorten(const struct survey_question *question, struct replay_head *head)
+{
+    struct codec_tree answer = {.zone = NULL};
+    struct replay_head earlier = {.leaves = question->leaves};
+    bool valid = question->proof.size > 0 &&
+                 codec_parse(&answer, slice_of(question->proof.data, question->proof.size)) ==
+                     CONCLAVE_OK &&
+                 read_hash(value_get(&answer.root, "from_root"), &earlier.root);
+    const msgpack_object *hashes = value_get(&answer.root, "hashes");
+    struct merkle_proof proof = {.count = value_count(hashes)};
+    for (uint32_t i = 0; valid && i < proof.count; i++) {
+        valid = i < MERKLE_PROOF_HASHES && read_hash(value_item(hashes, i), &proof.hashes[i]);
+    }
+    if (valid && merkle_verify_consistency(earlier.leaves, &earlier.root, head->leaves, &head->root,
+                                           &proof)) {
+        *head = earlier;
+    }
+    codec_tree_close(&answer);
+}
+
+/* Returns whether an answer agrees with the replay, or proves nothing. A larger checkpoint
+ * without a proof must wait until the replay has reached it. */
+static bool agrees(struct follower *follower, const struct survey_question *question)
+{
+    struct codec_tree answer;
+    struct replay_head head = {.leaves = 0};
+    enum conclave_code code = codec_parse(&answer, buffer_slice(&question->answer));
+    if (code != CONCLAVE_OK) {
+        return code != CONCLAVE_NO_MEMORY;
+    }
+    struct slice note = value_bytes(value_get(&answer.root, "note"));
+    enum replay_match match = REPLAY_SAME;
+    if (replay_read_note(note, &head) && replay_compare(&follower->replay, &head) != REPLAY_SAME &&
+        replay_is_signed(&follower->replay, &answer.root)) {
+        shorten(question, &head);
+        match = follower_compare(follower, &head, note);
+        follower_await(follower, 0, head.leaves);
+    }
+    codec_tree_close(&answer);
+    return match == REPLAY_SAME;
+}
+
+void survey_settle(struct survey *survey, struct follower *follower)
+{
+    ASSERT(survey != NULL && follower->replay.covered);
+    bool agreed = survey->count > 0;
+    for (size_t i = 0; i < survey->count; i++) {
+        const struct survey_question *question = &survey->questions[i];
+        if (!atomic_load(&question->ended) || question->answer.status == CONCLAVE_NO_MEMORY ||
+            (question->answer.size > 0 && !agrees(follower, question))) {
+            agreed = false;
+        }
+    }
+    if (agreed) {
+        survey->agreed_leaves = survey->begun_leaves;
+        survey_close(survey);
+    }
+}
+
+void survey_close(struct survey *survey)
+{
+    for (size_t i = 0; i < survey->count; i++) {
+        atomic_store(&survey->questions[i].cancelled, true);
+        conclave_interrupt(survey->questions[i].client);
+    }
+    for (size_t i = 0; i < survey->count; i++) {
+        (void)pthread_join(survey->questions[i].thread, NULL);
+        conclave_close(survey->questions[i].client);
+        buffer_close(&survey->questions[i].answer);
+    }
+    survey->count = 0;
+}

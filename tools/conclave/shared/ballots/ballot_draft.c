@@ -1,0 +1,236 @@
+/* Collects the answers of a ballot before it is sent. See ballot_draft.h. */
+#include "shared/ballots/ballot_draft.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "client/library/ballot_body.h"
+#include "common/base/decimal.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
+
+void draft_init(struct draft *draft, struct scope *scope, const char *poll)
+{
+    ASSERT(draft != NULL && scope != NULL && poll != NULL);
+    *draft = (struct draft){
+        .scope = scope, .poll = poll, .by = {.model = "", .version = ""}, .problem = ""};
+}
+
+struct draft_answer *draft_answer(struct draft *draft, struct slice question)
+{
+    ASSERT(draft != NULL);
+    if (!envelope_id_valid(question)) {
+        draft->problem = scope_format(draft->scope, "\"%.*s\" is not a valid question id",
+                                      (int)(question.size < 64 ? question.size : 64),
+                                      (const char *)question.data);
+        return NULL;
+    }
+    for (size_t i = 0; i < draft->answer_count; i++) {
+        if (slice_is_text(question, draft->answers[i].question)) {
+            return &draft->answers[i];
+        }
+    }
+    if (draft->answer_count == LIMIT_QUESTIONS) {
+        draft->problem = scope_format(draft->scope, "more than %u questions", LIMIT_QUESTIONS);
+        return NULL;
+    }
+    struct draft_answer *answer = &draft->answers[draft->answer_count++];
+    *answer = (struct draft_answer){
+        .question = scope_copy(draft->scope, question), .choice = "", .review = ""};
+    return answer;
+}
+
+/* Splits "QUESTION=VALUE" at the first `=`, because ids cannot have one. */
+static struct draft_answer *split(struct draft *draft, const char *text, const char *form,
+                                  const char **value)
+{
+    size_t size = strcspn(text, "=");
+    if (text[size] != '=') {
+        draft->problem = scope_format(draft->scope, "\"%.100s\" is not %s", text, form);
+        return NULL;
+    }
+    *value = text + size + 1;
+    return draft_answer(draft, slice_of(text, size));
+}
+
+/* Returns the length of a whole number without a fraction of zeros: 1 for "8.0". Returns the full
+ * length of any other text. */
+static size_t whole_number_size(const char *text)
+{
+    size_t digits = strspn(text, "0123456789");
+    size_t zeros = text[digits] == '.' ? strspn(text + digits + 1, "0") : 0;
+    return digits > 0 && zeros > 0 && text[digits + 1 + zeros] == '\0' ? digits : strlen(text);
+}
+
+bool draft_set_choice(struct draft *draft, struct draft_answer *answer, const char *choice)
+{
+    static const char *const words[] = {"yes", "no", "abstain"};
+    uint64_t score;
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        if (strcasecmp(choice, words[i]) == 0) {
+            answer->choice = words[i];
+            return true;
+        }
+    }
+    const char *digits = scope_copy(draft->scope, slice_of(choice, whole_number_size(choice)));
+    if (decimal_parse_u64(digits, &score)) {
+        answer->choice = digits;
+        return true;
+    }
+    draft->problem = scope_format(draft->scope,
+                                  "%s=%.40s: an answer is yes, no, abstain or a whole number",
+                                  answer->question, choice);
+    return false;
+}
+
+bool draft_add_answer(struct draft *draft, const char *text)
+{
+    const char *value;
+    struct draft_answer *answer = split(draft, text, "QUESTION=ANSWER", &value);
+    if (answer == NULL) {
+        return false;
+    }
+    if (answer->choice[0] != '\0') {
+        draft->problem = scope_format(draft->scope, "%s is answered twice", answer->question);
+        return false;
+    }
+    return draft_set_choice(draft, answer, value);
+}
+
+void draft_set_why(struct draft *draft, struct draft_answer *answer, const char *why)
+{
+    ASSERT(draft != NULL && answer != NULL && why != NULL);
+    answer->why = scope_copy(draft->scope, slice_of_text(why));
+}
+
+bool draft_add_why(struct draft *draft, const char *text)
+{
+    const char *value;
+    struct draft_answer *answer = split(draft, text, "QUESTION=TEXT", &value);
+    if (answer != NULL) {
+        draft_set_why(draft, answer, value);
+    }
+    return answer != NULL;
+}
+
+bool draft_add_veto(struct draft *draft, const char *text)
+{
+    struct draft_answer *answer = draft_answer(draft, slice_of_text(text));
+    if (answer != NULL) {
+        answer->veto = true;
+    }
+    return answer != NULL;
+}
+
+bool draft_set_review(struct draft *draft, struct draft_answer *answer, const char *review)
+{
+    if (strcmp(review, "approve") != 0 && strcmp(review, "object") != 0) {
+        draft->problem = scope_format(draft->scope, "%s=%.40s: a review is approve or object",
+                                      answer->question, review);
+        return false;
+    }
+    answer->review = scope_copy(draft->scope, slice_of_text(review));
+    return true;
+}
+
+bool draft_add_review(struct draft *draft, const char *text)
+{
+    const char *value;
+    struct draft_answer *answer = split(draft, text, "QUESTION=approve or QUESTION=object", &value);
+    return answer != NULL && draft_set_review(draft, answer, value);
+}
+
+/* --- Options --- */
+
+bool draft_set_options(struct draft_answer *answer, struct answer question, const json_t *shown,
+                       const char *text, const char **problem)
+{
+    ASSERT(answer != NULL);
+    json_t *options = option_answer_parse(question, shown, text, problem);
+    if (options != NULL) {
+        answer->options = options;
+        answer->choice = option_answer_text(answer_borrow(question.scope, options));
+    }
+    return options != NULL;
+}
+
+bool draft_set_vetoes(struct draft_answer *answer, struct answer question, const json_t *shown,
+                      const char *text, const char **problem)
+{
+    ASSERT(answer != NULL);
+    json_t *vetoes = option_vetoes_parse(question, shown, text, problem);
+    answer_foreach (vetoed, answer_borrow(question.scope, vetoes), "") {
+        if (answer_is(question, "method", "approval") &&
+            answer_contains(answer_borrow(question.scope, answer->options), "",
+                            answer_text(vetoed, ""))) {
+            *problem = answer_format(vetoed, "you approve {}, so you cannot veto it");
+            return false;
+        }
+    }
+    answer->vetoes = vetoes == NULL ? answer->vetoes : vetoes;
+    answer->veto = vetoes != NULL;
+    return answer->veto;
+}
+
+bool draft_set_reviews(struct draft_answer *answer, struct answer question, const json_t *shown,
+                       const char *text, const char **problem)
+{
+    ASSERT(answer != NULL);
+    json_t *reviews = option_reviews_parse(question, shown, text, problem);
+    if (reviews != NULL) {
+        answer->reviews = reviews;
+        answer->review = option_answer_text(answer_borrow(question.scope, reviews));
+    }
+    return reviews != NULL;
+}
+
+/* --- Writing --- */
+
+static void write_json(struct buffer *buffer, const json_t *value)
+{
+    const char *what;
+    bool written = convert_to_msgpack(buffer, value, &what);
+    ASSERT(written); /* cannot fail: these JSON values hold only texts and whole numbers */
+}
+
+static enum conclave_code fill_answer(void *context, size_t index, struct ballot_body_answer *out)
+{
+    const struct draft *const *draft = context;
+    const struct draft_answer *answer = &(*draft)->answers[index];
+    uint64_t score;
+    out->question = answer->question;
+    out->why = answer->why;
+    if (answer->options != NULL) {
+        write_json(&out->choice, answer->options);
+    } else if (decimal_parse_u64(answer->choice, &score)) {
+        codec_write_u64(&out->choice, score);
+    } else if (answer->choice[0] != '\0') {
+        codec_write_text(&out->choice, answer->choice);
+    }
+    if (answer->vetoes != NULL) {
+        write_json(&out->veto, answer->vetoes);
+    } else if (answer->veto) {
+        codec_write_bool(&out->veto, true);
+    }
+    if (answer->reviews != NULL) {
+        write_json(&out->review, answer->reviews);
+    } else if (answer->review[0] != '\0') {
+        codec_write_text(&out->review, answer->review);
+    }
+    return (*draft)->scope->failed ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+}
+
+void draft_write(const struct draft *draft, uint64_t claimed_ms, struct body *body)
+{
+    ASSERT(draft != NULL && body != NULL);
+    const struct ballot_body_by by = {draft->by.model, draft->by.version, draft->by.prompt,
+                                      draft->by.question};
+    const struct ballot_body ballot = {.poll = draft->poll,
+                                       .answer_count = draft->answer_count,
+                                       .fill_answer = fill_answer,
+                                       .context = &draft,
+                                       .claimed_ms = &claimed_ms,
+                                       .by = by.model[0] == '\0' ? NULL : &by};
+    body->count += ballot_body_write_fields(&ballot, &body->pairs);
+}

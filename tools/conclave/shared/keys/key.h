@@ -1,0 +1,44 @@
+/* Makes key files for `key`, `init` and `import`. */
+#ifndef CONCLAVE_KEY_H
+#define CONCLAVE_KEY_H
+
+#include "shared/session/session.h"
+
+/* Creates the missing parent directories of `path` with mode 0700. Returns false with errno set on
+ * failure. */
+bool key_make_parents(const char *path);
+
+/* Makes a key for the member `id` and saves it at `path`, locked if `passphrase` is not NULL.
+ * Returns 0, or the exit status. */
+int key_create(struct cli *cli, const char *path, const char *id, struct auth_key *key,
+               const struct passphrase *passphrase) MUST_USE;
+
+/* Makes and saves a key, like key_create. Asks for a passphrase if the user gave --passphrase. */
+int key_create_asking(struct cli *cli, const char *path, const char *id, struct auth_key *key)
+    MUST_USE;
+
+/* Reads a public key from "ed25519:...", 64 hexadecimal digits, or the path of a key file. Errors
+ * refer to the option --public-key. Returns 0, or the exit status. */
+int key_read_public(struct cli *cli, const char *text, uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;
+
+/* Likewise, but errors refer to `option`. */
+int key_read_public_as(struct cli *cli, const char *option, const char *text,
+                       uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;
+
+/* Returns a public key as "ed25519:...". */
+const char *key_public_text(struct scope *scope, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
+
+/* Like key_public_text, for the field `key` of an answer. Returns "" if the field is not a key. */
+const char *key_answer_text(struct answer owner);
+
+/* Returns whether the field `key` of an answer is this public key. */
+bool key_answer_is(struct answer owner, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
+
+/* The option --passphrase for commands that use key_create_asking. */
+#define KEY_PASSPHRASE_OPTION                                                                      \
+    {                                                                                              \
+        .name = "passphrase",                                                                      \
+        .help = "Protect the new key file with a passphrase, from the terminal or --passphrase-fd" \
+    }
+
+#endif

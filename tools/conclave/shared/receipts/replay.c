@@ -1,0 +1,194 @@
+/* See replay.h. */
+#include "shared/receipts/replay.h"
+
+#include <inttypes.h>
+
+#include "common/base/memory.h"
+#include "common/kv/kv_scratch.h"
+#include "proof/audit/value.h"
+#include "proof/tlog/tree.h"
+
+#define MAPPED_BYTES (32u * 1024u * 1024u)
+
+enum conclave_code replay_open(struct replay *replay, const char *directory)
+{
+    ASSERT(replay != NULL && directory != NULL);
+    *replay = (struct replay){
+        .slices = memory_allocate((LIMIT_OPEN_POLLS + LIMIT_BATCH_NOTICES) * sizeof(struct slice)),
+        .commands = memory_allocate(LIMIT_BATCH_COMMANDS * sizeof(struct audit_command))};
+    resident_limit_open(&replay->limit, MAPPED_BYTES);
+    if (replay->slices == NULL || replay->commands == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    TRY(kv_scratch_open(directory, &replay->limit, &replay->store));
+    const struct audit_options options = {.store = replay->store, .proof_only = true};
+    return audit_open_with(&options, &replay->audit);
+}
+
+void replay_close(struct replay *replay)
+{
+    audit_close(replay->audit);
+    kv_close(replay->store);
+    resident_limit_close(&replay->limit);
+    memory_free(replay->slices);
+    memory_free(replay->commands);
+    *replay = (struct replay){.audit = NULL};
+}
+
+/* --- Entries --- */
+
+static const struct slice *read_slices(const msgpack_object *list, struct slice *slices)
+{
+    for (uint32_t i = 0; i < value_count(list); i++) {
+        slices[i] = value_bytes(value_item(list, i));
+    }
+    return slices;
+}
+
+static enum conclave_code read_commands(const msgpack_object *list, struct audit_command *commands)
+{
+    for (uint32_t i = 0; i < value_count(list); i++) {
+        const msgpack_object *item = value_item(list, i);
+        struct slice code = value_bytes(value_get(item, "code"));
+        commands[i].bytes = value_bytes(value_get(item, "command"));
+        commands[i].code = conclave_code_from_name((const char *)code.data, code.size);
+        if (value_get(item, "withheld") != NULL) {
+            return CONCLAVE_UNAUTHORISED;
+        }
+        if (commands[i].code == CONCLAVE_CODE_COUNT) {
+            return CONCLAVE_NOT_PROVEN;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code read_entry(struct replay *replay, const msgpack_object *item,
+                                     struct audit_entry *entry)
+{
+    const msgpack_object *closes = value_get(item, "closes");
+    const msgpack_object *commands = value_get(item, "commands");
+    const msgpack_object *internal = value_get(item, "notices");
+    if (value_count(closes) > LIMIT_OPEN_POLLS || value_count(commands) > LIMIT_BATCH_COMMANDS ||
+        value_count(internal) > LIMIT_BATCH_NOTICES) {
+        return CONCLAVE_NOT_PROVEN;
+    }
+    *entry = (struct audit_entry){
+        .index = value_u64(value_get(item, "index"), 0),
+        .batch = value_is(value_get(item, "type"), "batch"),
+        .time_ms = value_u64(value_get(item, "time"), 0),
+        .closes = read_slices(closes, replay->slices),
+        .close_count = value_count(closes),
+        .commands = replay->commands,
+        .command_count = value_count(commands),
+        .with_internal_commands = internal != NULL,
+        .internal_commands = read_slices(internal, replay->slices + LIMIT_OPEN_POLLS),
+        .internal_count = value_count(internal)};
+    return read_commands(commands, replay->commands);
+}
+
+enum conclave_code replay_apply(struct replay *replay, const msgpack_object *entries,
+                                uint64_t leaves, struct codec_error *error)
+{
+    ASSERT(replay != NULL && replay->audit != NULL && error != NULL);
+    for (uint32_t i = 0; i < value_count(entries) && replay->leaves < leaves; i++) {
+        struct audit_entry entry;
+        struct audit_summary summary;
+        enum conclave_code code = read_entry(replay, value_item(entries, i), &entry);
+        if (code == CONCLAVE_OK) {
+            replay->covered = false;
+            code = audit_entry(replay->audit, &entry);
+        }
+        if (code != CONCLAVE_OK) {
+            const struct audit_fault *fault = audit_fault(replay->audit);
+            codec_error_set(error, "entry %" PRIu64 ": %.160s", replay->index + 1,
+                            fault->found ? fault->text : conclave_code_text(code));
+            return code;
+        }
+        audit_totals(replay->audit, &summary);
+        replay->index = summary.last_index;
+        replay->leaves = summary.leaves;
+    }
+    return CONCLAVE_OK;
+}
+
+/* --- Checkpoints --- */
+
+bool replay_read_note(struct slice note, struct replay_head *head)
+{
+    struct checkpoint checkpoint;
+    struct note *decoded = memory_allocate(sizeof *decoded);
+    bool is_note = decoded != NULL && note_decode(decoded, note) == CONCLAVE_OK &&
+                   checkpoint_decode(&checkpoint, decoded->text) == CONCLAVE_OK;
+    if (is_note) {
+        *head = (struct replay_head){checkpoint.size, checkpoint.root};
+    }
+    memory_free(decoded);
+    return is_note;
+}
+
+static bool is_final(const struct audit_signers *signers, struct slice note)
+{
+    struct checkpoint_verdict verdict;
+    struct codec_error error;
+    return signers->nodes.count > 0 &&
+           audit_checkpoint(note, &signers->nodes, &verdict, &error) == CONCLAVE_OK;
+}
+
+bool replay_is_final(const struct replay *replay, const uint8_t cluster[AUTH_CLUSTER_ID_BYTES],
+                     struct slice note)
+{
+    const struct audit_signers *signers = audit_present_signers(replay->audit);
+    return memcmp(signers->nodes.cluster_id, cluster, AUTH_CLUSTER_ID_BYTES) == 0 &&
+           is_final(signers, note);
+}
+
+/* Returns whether the note is final for `signers`, after the links that continue from them. */
+static bool is_final_after(struct audit_signers *signers, const msgpack_object *links,
+                           struct slice note)
+{
+    for (uint32_t i = 0; i < value_count(links) && signers->nodes.count > 0; i++) {
+        struct codec_error error;
+        struct audit_signers next = *signers;
+        if (audit_signers_follow(&next, value_bytes(value_item(links, i)), &error) == CONCLAVE_OK) {
+            *signers = next;
+        }
+    }
+    return is_final(signers, note);
+}
+
+bool replay_is_signed(const struct replay *replay, const msgpack_object *answer)
+{
+    struct slice note = value_bytes(value_get(answer, "note"));
+    const msgpack_object *links = value_get(answer, "links");
+    struct audit_signers present = *audit_present_signers(replay->audit);
+    struct audit_signers founders;
+    audit_founders(replay->audit, &founders);
+    return is_final(&present, note) || is_final_after(&present, links, note) ||
+           is_final_after(&founders, links, note);
+}
+
+enum replay_match replay_compare(const struct replay *replay, const struct replay_head *head)
+{
+    struct kv_transaction *transaction;
+    struct merkle_hash root;
+    if (head->leaves == 0) {
+        return REPLAY_SAME;
+    }
+    if (head->leaves > replay->leaves ||
+        kv_begin(replay->store, false, &transaction) != CONCLAVE_OK) {
+        return REPLAY_UNKNOWN;
+    }
+    const struct merkle_reader reader = tree_reader(transaction);
+    enum conclave_code code = merkle_root_at(&reader, head->leaves, &root);
+    kv_abort(transaction);
+    return code != CONCLAVE_OK                     ? REPLAY_UNKNOWN
+           : merkle_hash_equal(&root, &head->root) ? REPLAY_SAME
+                                                   : REPLAY_DIFFERENT;
+}
+
+void replay_head(const struct replay *replay, struct replay_head *head)
+{
+    struct audit_summary summary;
+    audit_summary(replay->audit, &summary);
+    *head = (struct replay_head){summary.leaves, summary.root};
+}

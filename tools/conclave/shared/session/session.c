@@ -1,0 +1,496 @@
+/* See session.h. */
+#include "shared/session/session.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "common/base/decimal.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
+#include "client/answer/format.h"
+#include "client/library/address.h"
+#include "shell/files/map_file.h"
+#include "shared/session/own_clock.h"
+#include "shared/session/target.h"
+#include "shell/files/saved_text.h"
+#include "shell/terminal/text.h"
+#include "common/json/convert.h"
+#include "shared/receipts/receipts.h"
+#include "common/schema/schema.h"
+
+#define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
+#define U64_DIGITS    20u
+
+static bool is_key_ready(const struct cli *cli)
+{
+    struct stat status;
+    struct key_file file = {.locked = false};
+    /* A pipe can be read only once. */
+    bool is_ready = stat(cli->key_path, &status) == 0 && S_ISREG(status.st_mode) &&
+                    key_file_read(cli->key_path, &file) == CONCLAVE_OK && !file.locked;
+    key_file_wipe(&file);
+    return is_ready;
+}
+
+static bool identify_as_reader(struct cli *cli, struct conclave_identity *identity)
+{
+    if (cli->reader_path == NULL || key_file_read(cli->reader_path, &cli->reader) != CONCLAVE_OK) {
+        return false;
+    }
+    *identity = (struct conclave_identity){cli->reader.member_id, cli->reader.key.secret_key};
+    return true;
+}
+
+/* Identifies the user to a node with the key file, or else with the host's reader key. Errors in
+ * the key file are reported here, and cli_failure does not repeat them. */
+static bool identify(void *context, struct conclave_identity *identity)
+{
+    struct cli *cli = context;
+    if (!cli->key_loaded &&
+        (cli->may_be_anonymous ? !is_key_ready(cli) : access(cli->key_path, F_OK) != 0)) {
+        return identify_as_reader(cli, identity);
+    }
+    cli->identify_status = session_load_key(cli);
+    *identity = (struct conclave_identity){cli->author, cli->key.secret_key};
+    return cli->identify_status == 0;
+}
+
+int session_open_client(struct cli *cli, const char *const *endpoints, size_t count,
+                        uint64_t timeout_ms, struct conclave_client **client)
+{
+    ASSERT(cli != NULL && client != NULL);
+    struct conclave_failure failure = {.code = CONCLAVE_OK};
+    const struct conclave_options options = {.endpoints = endpoints,
+                                             .endpoint_count = count,
+                                             .timeout_ms = timeout_ms,
+                                             .ca_file = cli->ca,
+                                             .certificate_file = cli->certificate,
+                                             .certificate_key_file = cli->certificate_key,
+                                             .identify = identify,
+                                             .identify_context = cli,
+                                             .failure = &failure};
+    enum conclave_code code = conclave_open(&options, client);
+    if (client_endpoint_is_url(failure.endpoint)) {
+        return cli_error(cli, code, "", "the endpoint %s: %s", failure.endpoint, failure.message);
+    }
+    if (code == CONCLAVE_USAGE && failure.endpoint[0] != '\0') {
+        return cli_error(cli, code, "an endpoint is HOST:PORT, such as 127.0.0.1:7201, or a URL",
+                         "the endpoint %s is not an address", failure.endpoint);
+    }
+    if (code != CONCLAVE_OK) {
+        return cli_error(cli, code, NULL, "%s", failure.message);
+    }
+    target_pin(cli, *client);
+    code = receipts_guard(cli, *client);
+    if (code != CONCLAVE_OK) {
+        conclave_close(*client);
+        *client = NULL;
+        return cli_error(cli, code, "", "the directory of receipts: %s", conclave_code_text(code));
+    }
+    return 0;
+}
+
+int session_connect(struct cli *cli)
+{
+    ASSERT(cli != NULL);
+    if (cli->client != NULL) {
+        return 0;
+    }
+    return session_open_client(cli, cli->endpoints, cli->endpoint_count, cli->timeout_ms,
+                               &cli->client);
+}
+
+int session_cluster_id(struct cli *cli, uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES])
+{
+    TRY(session_connect(cli));
+    return conclave_cluster_id(cli->client, cluster) != CONCLAVE_OK ? cli_failure(cli, NULL) : 0;
+}
+
+int session_connect_to(struct cli *cli, const char *endpoint)
+{
+    ASSERT(cli != NULL && endpoint != NULL);
+    struct conclave_client *client;
+    TRY(session_open_client(cli, &endpoint, 1, cli->timeout_ms, &client));
+    conclave_close(cli->client);
+    cli->client = client;
+    return 0;
+}
+
+int session_load_key(struct cli *cli)
+{
+    ASSERT(cli != NULL);
+    if (cli->key_loaded) {
+        return 0;
+    }
+    struct key_file file = {.locked = false};
+    int status = session_open_key(cli, cli->key_path, &file);
+    if (status == 0) {
+        memcpy(cli->author, file.member_id, sizeof cli->author);
+        cli->key = file.key;
+        cli->key_loaded = true;
+    }
+    key_file_wipe(&file);
+    return status;
+}
+
+int session_read_key(struct cli *cli, const char *path, struct key_file *file)
+{
+    ASSERT(cli != NULL && path != NULL && file != NULL);
+    enum conclave_code code = key_file_read(path, file);
+    switch (code) {
+    case CONCLAVE_OK:
+        return 0;
+    case CONCLAVE_NOT_FOUND:
+        return cli_error(cli, code,
+                         "sign in with `conclave login`, make a key with `conclave key new ID`, or "
+                         "name your key file with --key "
+                         "FILE or CONCLAVE_KEY",
+                         "there is no key file %s", path);
+    case CONCLAVE_UNAUTHORISED: {
+        const char *hint =
+            scope_format(&cli->scope, "make it readable for you only: chmod 600 %s", path);
+        return cli_error(cli, code, hint, "other users can read the key file %s", path);
+    }
+    case CONCLAVE_BAD_REQUEST:
+        return cli_error(cli, CONCLAVE_CONFIG,
+                         "if an editor changed it or saved it as UTF-16, use your copy; `conclave "
+                         "key new` makes a new key",
+                         "%s is not a key file, which is a text of less than %u bytes", path,
+                         KEY_FILE_TEXT_BYTES);
+    default:
+        return cli_error(cli, code, NULL, "the key file %s: %s", path,
+                         errno != 0 ? strerror(errno) : conclave_code_text(code));
+    }
+}
+
+int session_unlock_key(struct cli *cli, const char *path, struct key_file *file,
+                       struct passphrase *passphrase)
+{
+    ASSERT(cli != NULL && file != NULL && file->locked && passphrase != NULL);
+    TRY(passphrase_get(cli, path, passphrase));
+    enum conclave_code code = key_file_unlock(file, passphrase_slice(passphrase));
+    if (code == CONCLAVE_BAD_PASSPHRASE) {
+        return cli_error(cli, code, "", "the passphrase does not open the key file %s", path);
+    } else if (code != CONCLAVE_OK) {
+        return cli_error(cli, code, "", "the key file %s cannot be opened: %s", path,
+                         conclave_code_text(code));
+    }
+    return 0;
+}
+
+int session_open_key(struct cli *cli, const char *path, struct key_file *file)
+{
+    TRY(session_read_key(cli, path, file));
+    int status = 0;
+    if (file->locked) {
+        struct passphrase passphrase = {.size = 0};
+        status = session_unlock_key(cli, path, file, &passphrase);
+        passphrase_wipe(&passphrase);
+    }
+    return status;
+}
+
+static int finish_body(struct cli *cli, struct body *body, struct buffer *packed)
+{
+    enum conclave_code code = body_finish(body, packed);
+    if (code == CONCLAVE_USAGE) {
+        map_file_point_at_real(cli);
+        return cli_error(cli, code, "", "the JSON has %s", body->problem);
+    }
+    if (code != CONCLAVE_OK) {
+        return cli_error(cli, code, NULL, "%s", conclave_code_text(code));
+    }
+    return 0;
+}
+
+static enum conclave_code send_query(void *context, const char *method, struct slice params,
+                                     struct slice *answer)
+{
+    struct cli *cli = context;
+    if (cli->client == NULL && (cli->status = session_connect(cli)) != 0) {
+        return CONCLAVE_CONFIG;
+    }
+    struct conclave_bytes bytes = {.size = 0};
+    enum conclave_code code = conclave_query(cli->client, method, params.data, params.size, &bytes);
+    *answer = slice_of(bytes.data, bytes.size);
+    return code;
+}
+
+static void report_failure(void *context, enum conclave_code code, const char *problem)
+{
+    struct cli *cli = context;
+    if (problem != NULL) {
+        bool has_hint = code != CONCLAVE_USAGE && code != CONCLAVE_INTERNAL;
+        cli->status = cli_error(cli, code, has_hint ? NULL : "", "%s", problem);
+    } else if (cli->client != NULL) { /* otherwise session_connect has reported why */
+        cli->status = cli_failure(cli, NULL);
+    }
+}
+
+/* Does not report a write error, because cli_main does so when the command ends. */
+static bool flush_output(void *context)
+{
+    struct cli *cli = context;
+    if (cli->output.file == NULL || output_flush(&cli->output)) {
+        return true;
+    }
+    cli->status = conclave_code_exit_status(CONCLAVE_IO);
+    return false;
+}
+
+struct source *cli_source(struct cli *cli)
+{
+    ASSERT(cli != NULL);
+    cli->cluster = (struct source){.context = cli,
+                                   .send = send_query,
+                                   .report = report_failure,
+                                   .wants_page = flush_output,
+                                   .scope = &cli->scope,
+                                   .is_stale = cli->stale,
+                                   .code = cli->cluster.code};
+    return &cli->cluster;
+}
+
+int cli_query_failure(struct cli *cli, enum conclave_code code)
+{
+    ASSERT(cli != NULL && cli->client != NULL && code != CONCLAVE_OK);
+    return conclave_last_failure(cli->client)->code == code
+               ? cli_failure(cli, NULL)
+               : cli_error(cli, code, NULL, "%s", conclave_code_text(code));
+}
+
+bool cli_printed(struct cli *cli, const char *schema, struct answer answer)
+{
+    if (answer.json != NULL && cli->output.json) {
+        output_json(&cli->output, schema, json_incref(answer.json));
+        cli->status = 0;
+    }
+    return answer.json == NULL || cli->output.json;
+}
+
+int session_number(struct cli *cli, const char *option, uint64_t least, uint64_t most,
+                   uint64_t otherwise, uint64_t *value)
+{
+    ASSERT(cli != NULL && option != NULL && value != NULL);
+    const char *text = args_text(&cli->args, option);
+    *value = otherwise;
+    if (text == NULL) {
+        return 0;
+    }
+    if (decimal_parse_u64(text, value) && *value >= least && *value <= most) {
+        return 0;
+    }
+    bool can_be_too_large = most < UINT64_MAX - 1 || strlen(text) >= U64_DIGITS;
+    if (!can_be_too_large) {
+        return cli_usage(cli, "--%s %s: not a whole number from %llu up", option, text,
+                         (unsigned long long)least);
+    }
+    return cli_usage(cli, "--%s %s: not a whole number from %llu to %llu", option, text,
+                     (unsigned long long)least, (unsigned long long)most);
+}
+
+/* Returns what to do if the cluster does not know a kind of command, or NULL. */
+static const char *version_hint(struct cli *cli, const char *kind)
+{
+    const struct schema_command *schema = schema_find_command(slice_of_text(kind));
+    return schema == NULL
+               ? NULL
+               : scope_format(
+                     &cli->scope,
+                     "%s needs state machine version %u: a chair can upgrade the cluster with "
+                     "conclave cluster upgrade",
+                     kind, schema->since);
+}
+
+/* Returns a hint for a field that the cluster does not know, or NULL. If the reply has a `reason`,
+ * the cluster runs state machine version 4 or later and knows all fields that this program writes.
+ * The unknown field must then come from the user's file. */
+static const char *field_hint(struct cli *cli, const char *kind, struct answer reply)
+{
+    if (answer_at(reply, "reason").json != NULL) {
+        return scope_format(&cli->scope, "docs/reference/PROTOCOL.md has the fields of %s", kind);
+    }
+    const struct schema_command *schema = schema_find_command(slice_of_text(kind));
+    const char *message = conclave_last_failure(cli->client)->message;
+    for (const struct schema_field *field = schema == NULL ? NULL : schema->fields();
+         field != NULL && field->name != NULL; field++) {
+        if (strcmp(message, scope_format(&cli->scope, "unknown field \"%s\"", field->name)) == 0) {
+            return scope_format(&cli->scope,
+                                "%s needs a later state machine version: a chair, or a holder of "
+                                "the power nodes, can upgrade the "
+                                "cluster with conclave cluster upgrade",
+                                field->name);
+        }
+    }
+    return NULL;
+}
+
+/* Reports why a command was not accepted, and the cause if it is the author's clock or an old state
+ * machine version. */
+static int refuse(struct cli *cli, enum conclave_code code, int64_t offset_ms, const char *kind,
+                  struct answer reply)
+{
+    const char *hint =
+        code == CONCLAVE_EXPIRED        ? own_clock_hint(&cli->scope, offset_ms)
+        : code == CONCLAVE_UNKNOWN_KIND ? version_hint(cli, kind)
+        : code == CONCLAVE_BAD_REQUEST  ? field_hint(cli, kind, reply)
+        : answer_is(reply, "reason", "secret_close_early")
+            ? "wait for its deadline: an early count could show how the first members voted. "
+              "`conclave poll roll POLL --missing` lists the others"
+        : code == CONCLAVE_UNKNOWN_POLICY && strcmp(kind, "poll.open") == 0
+            ? "name one with --policy ID: `conclave policy list` shows all policies"
+        : code == CONCLAVE_UNKNOWN_PROPOSAL && strcmp(kind, "task.add") == 0
+            ? "`conclave proposal list --all` shows all proposals. Name a decision as "
+              "POLL/QUESTION"
+            : NULL;
+    if (code == cli->expected) {
+        return conclave_code_exit_status(code);
+    }
+    if (hint == NULL) {
+        own_clock_say(cli, offset_ms, strcmp(kind, "poll.open") == 0);
+    }
+    return cli_failure_hinted(cli, hint, reply.json);
+}
+
+struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice body)
+{
+    uint8_t nonce[CONCLAVE_NONCE_BYTES];
+    struct conclave_bytes packed;
+    enum conclave_code code = conclave_submit(cli->client, cli->author, cli->key.secret_key, kind,
+                                              body.data, body.size, nonce, &packed);
+    cli->request[0] = '\0';
+    if (conclave_last_command(cli->client).size > 0) {
+        (void)snprintf(cli->request, sizeof cli->request, "%s:%s", cli->author,
+                       scope_hex(&cli->scope, slice_of(nonce, sizeof nonce)));
+    }
+    struct answer reply = answer_borrow(&cli->scope, NULL);
+    if (packed.size > 0) {
+        reply = answer_own(&cli->scope, convert_packed_to_json(slice_of(packed.data, packed.size)));
+        (void)json_object_set_new(reply.json, "request", json_string(cli->request));
+        (void)json_object_set_new(reply.json, "kind", json_string(kind));
+    }
+    int64_t offset_ms = own_clock_offset(cli, reply);
+    own_clock_add(reply.json, offset_ms);
+    if (code != CONCLAVE_OK) {
+        cli->status = refuse(cli, code, offset_ms, kind, reply);
+        return answer_borrow(&cli->scope, NULL);
+    }
+    own_clock_say(cli, offset_ms, strcmp(kind, "poll.open") == 0);
+    if (reply.json == NULL) {
+        cli->status =
+            cli_error(cli, CONCLAVE_NO_MEMORY, "",
+                      "the command was accepted, but there is no memory to show its reply");
+    }
+    return reply;
+}
+
+struct answer cli_submit(struct cli *cli, const char *kind, const struct param *fields)
+{
+    ASSERT(cli != NULL && kind != NULL);
+    struct body body;
+    struct buffer packed;
+    struct answer reply = answer_borrow(&cli->scope, NULL);
+    body_init(&body);
+    buffer_init(&packed, LIMIT_FRAME_BYTES);
+    params_write(fields, &body);
+    /* If the scope ran out of memory, a text in the body may be "" by mistake. Do not sign it. */
+    int status = cli->scope.failed ? cli_no_memory(cli) : finish_body(cli, &body, &packed);
+    status = status == 0 ? session_load_key(cli) : status;
+    cli->status = status == 0 ? session_connect(cli) : status;
+    if (cli->status == 0) {
+        reply = cli_submit_packed(cli, kind, buffer_slice(&packed));
+    }
+    buffer_close(&packed);
+    body_close(&body);
+    return reply;
+}
+
+/* The last colon separates id and nonce, because ids may have colons. */
+int session_parse_request(struct cli *cli, const char *text, struct body *params)
+{
+    ASSERT(cli != NULL && text != NULL && params != NULL);
+    const char *colon = strrchr(text, ':');
+    uint8_t nonce[CONCLAVE_NONCE_BYTES];
+    size_t size = colon == NULL ? 0 : (size_t)(colon - text);
+    if (!envelope_id_valid(slice_of(text, size)) ||
+        !convert_hex_parse(colon + 1, nonce, sizeof nonce)) {
+        return cli_usage(
+            cli, "%s is not a request id: AUTHOR:NONCE, with a nonce of 32 hexadecimal digits",
+            text);
+    }
+    body_text(params, "author", scope_copy(&cli->scope, slice_of(text, size)));
+    body_bytes(params, "nonce", slice_of(nonce, sizeof nonce));
+    return 0;
+}
+
+int cli_done(struct cli *cli, struct answer reply, const char *line)
+{
+    const struct output *output = &cli->output;
+    if (cli_printed(cli, "reply", reply)) {
+        return cli->status;
+    }
+    if (!output->quiet) {
+        bool is_wide = output->width == 0 || output->width >= REQUEST_WIDTH;
+        (void)fputs(line, output->file);
+        output_print(output, OUTPUT_DIM, "%s\n",
+                     answer_format(reply, is_wide ? "  (log {index}, request {request})"
+                                                  : "  (log {index})"));
+    }
+    return 0;
+}
+
+int session_check_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents,
+                       session_file_check *check, void *context)
+{
+    ASSERT(cli != NULL && path != NULL && contents != NULL);
+    bool standard = strcmp(path, "-") == 0;
+    FILE *file = standard ? stdin : fopen(path, "rbe");
+    if (file == NULL) {
+        return cli_error(cli, errno == ENOENT ? CONCLAVE_NOT_FOUND : CONCLAVE_IO, "",
+                         "%s cannot be read: %s", path, strerror(errno));
+    }
+    struct bounded_file input;
+    bounded_file_begin(&input, file, limit, contents);
+    bool passed = check == NULL || check(&input, context);
+    enum conclave_code code = passed ? bounded_file_finish(&input) : input.status;
+    const char *why = strerror(errno);
+    bounded_file_close(&input);
+    if (!standard) {
+        (void)fclose(file);
+    }
+    char size[BOUNDED_FILE_SIZE_BYTES];
+    switch (code) {
+    case CONCLAVE_OK:
+        return 0;
+    case CONCLAVE_TOO_LARGE:
+        return cli_error(cli, code, "", "%s has more than %zu bytes: the limit is %s", path, limit,
+                         bounded_file_size_text(limit, size));
+    case CONCLAVE_IO:
+        return cli_error(cli, code, "", "%s cannot be read: %s", path, why);
+    default:
+        return cli_error(cli, code, NULL, "%s", conclave_code_text(code));
+    }
+}
+
+int session_read_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
+{
+    return session_check_file(cli, path, limit, contents, NULL, NULL);
+}
+
+int session_text_problem(struct cli *cli, const char *name,
+                         const struct saved_text_problem *problem)
+{
+    return problem->line == 0 ? cli_error(cli, CONCLAVE_USAGE, "", "%s: %s", name, problem->text)
+                              : cli_error(cli, CONCLAVE_USAGE, "", "%s:%d: %s", name, problem->line,
+                                          problem->text);
+}
+
+int session_decode_text(struct cli *cli, const char *name, struct buffer *contents)
+{
+    ASSERT(cli != NULL && name != NULL && contents != NULL);
+    struct saved_text_problem problem;
+    return saved_text_decode(contents, &problem) ? 0 : session_text_problem(cli, name, &problem);
+}

@@ -1,0 +1,105 @@
+/* Requests and commands to the cluster, with answers as JSON.
+ *
+ * Functions that fail have already printed the reason. They return the exit status of the
+ * command. */
+#ifndef CONCLAVE_SESSION_H
+#define CONCLAVE_SESSION_H
+
+#include "common/auth/key_file.h"
+#include "common/base/bounded_file.h"
+#include "client/answer/body.h"
+#include "shell/frame/cli.h"
+#include "shared/keys/passphrase.h"
+
+/* Opens a client of these endpoints, with the TLS options of the command line. Returns 0 or the
+ * exit status. */
+int session_open_client(struct cli *cli, const char *const *endpoints, size_t count,
+                        uint64_t timeout_ms, struct conclave_client **client) MUST_USE;
+
+/* Opens the client of the command, without connecting yet. Returns 0 or the exit status. */
+int session_connect(struct cli *cli) MUST_USE;
+
+/* Connects, and asks for the cluster's id. Returns 0 or the exit status. */
+int session_cluster_id(struct cli *cli, uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES]) MUST_USE;
+
+/* Replaces the client by one that uses only this endpoint. Returns 0 or the exit status. */
+int session_connect_to(struct cli *cli, const char *endpoint) MUST_USE;
+
+/* Loads the user's key unless it is already loaded. Returns 0 or the exit status. */
+int session_load_key(struct cli *cli) MUST_USE;
+
+/* Reads a key file, which the caller wipes. Returns 0 or the exit status. */
+int session_read_key(struct cli *cli, const char *path, struct key_file *file) MUST_USE;
+
+/* Asks for the passphrase of a locked key file and unlocks it. The caller may use the passphrase
+ * again, and wipes it. */
+int session_unlock_key(struct cli *cli, const char *path, struct key_file *file,
+                       struct passphrase *passphrase) MUST_USE;
+
+/* Reads a key file, and unlocks it if it is locked. */
+int session_open_key(struct cli *cli, const char *path, struct key_file *file) MUST_USE;
+
+/* Returns the source of the command's queries. It connects when it is first used, applies --stale,
+ * prints failures, and stores their exit status in cli->status. It flushes the output before each
+ * page of a list, and ends the list if the output cannot be written. */
+struct source *cli_source(struct cli *cli);
+
+/* Sends a query, as source_ask does. The answer belongs to cli->scope:
+ *
+ *     struct answer poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", id)));
+ *     if (cli_printed(cli, "poll", poll)) {
+ *         return cli->status;
+ *     }
+ */
+#define cli_ask(cli_, ...) source_ask(cli_source(cli_), __VA_ARGS__)
+
+/* Reports the failure of a query with `is_quiet`. Unlike cli_failure, also handles failures that
+ * the client does not know of, such as an invalid answer. Returns the exit status. */
+int cli_query_failure(struct cli *cli, enum conclave_code code);
+
+/* Signs and submits a command. Returns the reply with the added key `request`. If the command was
+ * not accepted, prints why, sets cli->status, and returns a missing answer. */
+struct answer cli_submit(struct cli *cli, const char *kind, const struct param *fields) MUST_USE;
+
+/* Likewise for a packed body. The key must be loaded, and the client open. */
+struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice body) MUST_USE;
+
+/* Returns true if nothing is left to print: after a failure, and with --json, for which it prints
+ * the answer as the object `schema`. cli->status is then the exit status. */
+bool cli_printed(struct cli *cli, const char *schema, struct answer answer) MUST_USE;
+
+/* Prints the result of cli_submit: with --json the reply (conclave.reply.v1), else `line`, the
+ * command's log index and, if the terminal is wide enough, the request's id. Prints nothing with
+ * --quiet, or after a failure. The caller escapes the line. Returns the exit status. */
+int cli_done(struct cli *cli, struct answer reply, const char *line) MUST_USE;
+
+/* Writes a request's id, "author:nonce", as the params `author` and `nonce`. Returns 0 or the exit
+ * status. */
+int session_parse_request(struct cli *cli, const char *text, struct body *params) MUST_USE;
+
+/* Prints a problem of the text file `name`, with its line. Returns the exit status. */
+struct saved_text_problem;
+int session_text_problem(struct cli *cli, const char *name,
+                         const struct saved_text_problem *problem);
+
+/* Converts the contents of the text file `name` with saved_text_decode. Returns 0, or the exit
+ * status after an error message with the file's name and the line. */
+int session_decode_text(struct cli *cli, const char *name, struct buffer *contents) MUST_USE;
+
+/* Reads a file of at most `limit` bytes, or standard input for "-". Returns 0 or the exit
+ * status. */
+int session_read_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
+    MUST_USE;
+
+/* Like session_read_file, but first lets `check` read pieces of the file, with little memory. If
+ * `check` returns false, stops and leaves `contents` incomplete. The caller then reports why. */
+typedef bool session_file_check(struct bounded_file *input, void *context);
+int session_check_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents,
+                       session_file_check *check, void *context) MUST_USE;
+
+/* Reads the number in an option and checks its limits. Uses `otherwise` if the option was not
+ * given. Returns 0 or the exit status. */
+int session_number(struct cli *cli, const char *option, uint64_t least, uint64_t most,
+                   uint64_t otherwise, uint64_t *value) MUST_USE;
+
+#endif

@@ -1,0 +1,257 @@
+/* See target.h. */
+#include "shared/session/target.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "client/answer/builder.h"
+#include "client/library/address.h"
+#include "client/library/pin.h"
+#include "shared/contexts/describe.h"
+#include "shell/frame/endpoint_kind.h"
+#include "shared/hosts/assembly.h"
+#include "shell/terminal/shell_word.h"
+
+#define DEFAULT_ENDPOINTS "127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203"
+
+static const char *not_empty(const char *text)
+{
+    return text == NULL || text[0] == '\0' ? NULL : text;
+}
+
+const char *target_variable(const struct cli *cli, const char *name)
+{
+    return args_given(&cli->args, "context") ? NULL : not_empty(getenv(name));
+}
+
+const char *target_setting(const struct cli *cli, const char *option, const char *variable)
+{
+    const char *given = args_text(&cli->args, option);
+    return given == NULL ? target_variable(cli, variable) : not_empty(given);
+}
+
+bool target_names_context(const struct cli *cli)
+{
+    return cli->context != NULL && target_setting(cli, "context", "CONCLAVE_CONTEXT") != NULL;
+}
+
+bool target_names_endpoints(const struct cli *cli)
+{
+    return target_setting(cli, "endpoint", "CONCLAVE_ENDPOINTS") != NULL ||
+           target_names_context(cli);
+}
+
+/* --- Endpoints --- */
+
+const char *target_endpoints(const struct cli *cli, struct scope *scope)
+{
+    struct builder list = builder_begin(scope);
+    for (size_t i = 0; i < cli->endpoint_count; i++) {
+        builder_add_item(&list, ",", cli->endpoints[i]);
+    }
+    return list.text;
+}
+
+int cli_set_endpoints(struct cli *cli, const char *text)
+{
+    conclave_close(cli->client);
+    cli->client = NULL;
+    cli->endpoint_count = 0;
+    while (*text != '\0') {
+        size_t size = strcspn(text, ",");
+        if (size > 0) {
+            if (cli->endpoint_count == LIMIT_ENDPOINTS) {
+                return cli_usage(cli, "more than %u endpoints", LIMIT_ENDPOINTS);
+            }
+            cli->endpoints[cli->endpoint_count++] =
+                scope_copy(&cli->settings, slice_of(text, size));
+        }
+        text += size + (text[size] == ',');
+    }
+    return cli->settings.failed ? cli_no_memory(cli) : 0;
+}
+
+/* Returns the endpoints of --endpoint or CONCLAVE_ENDPOINTS with commas, or NULL. */
+static const char *named_endpoints(struct cli *cli)
+{
+    struct builder list = builder_begin(&cli->scope);
+    for (size_t i = 0; i < args_count(&cli->args, "endpoint"); i++) {
+        builder_add_item(&list, ",", args_nth(&cli->args, "endpoint", i));
+    }
+    return args_given(&cli->args, "endpoint") ? list.text
+                                              : target_variable(cli, "CONCLAVE_ENDPOINTS");
+}
+
+static int read_endpoints(struct cli *cli)
+{
+    const char *named = named_endpoints(cli);
+    TRY(cli_set_endpoints(cli, named != NULL          ? named
+                               : cli->context != NULL ? cli->context->endpoints
+                                                      : DEFAULT_ENDPOINTS));
+    return cli->endpoint_count == 0 ? cli_usage(cli, "--endpoint has no address") : 0;
+}
+
+/* --- The context --- */
+
+static bool is_group(const struct cli *cli, const char *const *names)
+{
+    for (; cli->group != NULL && *names != NULL; names++) {
+        if (strcmp(cli->group->name, *names) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Finds the name of the command's context, and leaves it NULL if there is none. */
+static int choose_context(struct cli *cli, const char **name)
+{
+    /* These commands must work, and can repair it, if a context is damaged. */
+    static const char *const independent[] = {"login",   "context",    "help",
+                                              "version", "completion", NULL};
+    /* These make a new cluster, which must not get the key of another assembly. */
+    static const char *const founding[] = {"host", "init", "certs", NULL};
+    const char *option = args_text(&cli->args, "context");
+    if (is_group(cli, founding) && option != NULL) {
+        return cli_usage(cli, "conclave %s takes no --context", cli->group->name);
+    }
+    if (is_group(cli, independent) || is_group(cli, founding) ||
+        (option == NULL && args_given(&cli->args, "endpoint"))) {
+        return 0;
+    }
+    *name = option != NULL ? option : target_variable(cli, "CONCLAVE_CONTEXT");
+    /* A link can be for any assembly, so `join` uses a context only if the user names it. */
+    bool is_join = is_group(cli, (const char *const[]){"join", NULL});
+    return *name != NULL || is_join || named_endpoints(cli) != NULL
+               ? 0
+               : contexts_read_current(cli, name);
+}
+
+static int read_context(struct cli *cli)
+{
+    const char *name = NULL;
+    TRY(choose_context(cli, &name));
+    if (name == NULL) {
+        return 0;
+    }
+    struct saved_context *context = scope_allocate(&cli->settings, 1, sizeof *context);
+    if (context == NULL) {
+        return cli_no_memory(cli);
+    }
+    int status = contexts_open(cli, name, context);
+    const char *named = named_endpoints(cli);
+    if (status == 0 && named != NULL && !contexts_has_endpoints(context, named)) {
+        bool are_options = args_given(&cli->args, "context");
+        return cli_error(cli, CONCLAVE_USAGE,
+                         are_options
+                             ? "leave one out. Without --context, name your key with --key FILE"
+                             : "unset one of them, or use --context NAME, which overrules both",
+                         "%s names the context %s at %s, but %s has another address",
+                         are_options ? "--context" : "CONCLAVE_CONTEXT", name, context->address,
+                         are_options ? "--endpoint" : "CONCLAVE_ENDPOINTS");
+    }
+    cli->context = status == 0 ? context : NULL;
+    return status;
+}
+
+void target_pin(const struct cli *cli, struct conclave_client *client)
+{
+    if (cli->context != NULL) {
+        client_pin_cluster(client, cli->context->cluster);
+    }
+}
+
+const char *target_state_suffix(struct cli *cli)
+{
+    const struct saved_context *context = cli->context;
+    if (context == NULL) {
+        return "";
+    }
+    struct scope *scope = &cli->scope;
+    const char *cluster = scope_hex(scope, slice_of(context->cluster, sizeof context->cluster));
+    const char *member = describe_member(scope, &(struct saved_context){.key = cli->key_path});
+    return scope_format(scope, "-%s", scope_join(scope, "-", cluster, member));
+}
+
+const char *target_hint(const struct cli *cli, struct scope *scope, enum conclave_code code)
+{
+    const struct saved_context *context = cli->context;
+    if (context == NULL) {
+        return NULL;
+    }
+    const char *login = scope_format(scope, "conclave login %s --name %s",
+                                     shell_word(scope, context->address), context->name);
+    const uint8_t *other = cli->client == NULL ? NULL : client_other_cluster(cli->client);
+    if (code == CONCLAVE_WRONG_CLUSTER && other != NULL) {
+        return contexts_hint_for_other_cluster(scope, context, other);
+    }
+    if (code == CONCLAVE_UNREACHABLE) {
+        return scope_format(scope,
+                            "check that the assembly runs. If it has moved, run `conclave login "
+                            "NEW-ADDRESS --name %s`",
+                            context->name);
+    }
+    if (code == CONCLAVE_UNAUTHORISED && cli->client != NULL &&
+        client_endpoint_is_url(context->endpoints) &&
+        strstr(conclave_last_failure(cli->client)->message, "certificate") != NULL) {
+        return scope_format(scope, "if the gateway has a new certificate, run `%s`", login);
+    }
+    bool has_no_key = code == CONCLAVE_PROOF_NEEDED && access(cli->key_path, F_OK) != 0;
+    return has_no_key ? scope_format(scope, "sign in with `%s`", login) : NULL;
+}
+
+/* --- Files --- */
+
+int target_read_key_path(struct cli *cli)
+{
+    TRY(read_context(cli));
+    const char *path = target_setting(cli, "key", "CONCLAVE_KEY");
+    if (path == NULL) {
+        path = cli->context != NULL ? cli->context->key : contexts_path(&cli->scope, "key");
+    }
+    int written = snprintf(cli->key_path, sizeof cli->key_path, "%s", path);
+    return written < 0 || (size_t)written >= sizeof cli->key_path
+               ? cli_usage(cli, "the key file's path is too long")
+               : 0;
+}
+
+static int read_tls(struct cli *cli)
+{
+    cli->ca = target_setting(cli, "ca", "CONCLAVE_CA");
+    cli->certificate = target_setting(cli, "cert", "CONCLAVE_CERT");
+    cli->certificate_key = target_setting(cli, "cert-key", "CONCLAVE_CERT_KEY");
+    if ((cli->certificate == NULL) != (cli->certificate_key == NULL)) {
+        return cli_usage(cli, "--cert and --cert-key go together");
+    }
+    if (cli->context != NULL) {
+        contexts_complete_tls(cli, cli->context);
+    }
+    return 0;
+}
+
+static int check_certificate(struct cli *cli)
+{
+    /* A gateway may have a public CA. `login` may get the CA from a link or from a context. */
+    if (cli->certificate != NULL && cli->ca == NULL && !endpoint_kind_has_gateway(cli) &&
+        strcmp(cli->group->name, "login") != 0) {
+        return cli_usage(cli,
+                         "--cert needs --ca, because only encrypted connections use a certificate");
+    }
+    return 0;
+}
+
+int target_read(struct cli *cli)
+{
+    /* These commands choose their assembly themselves. */
+    static const char *const choosing[] = {"host", "login", NULL};
+    TRY(target_read_key_path(cli));
+    TRY(read_tls(cli));
+    TRY(read_endpoints(cli));
+    TRY(check_certificate(cli));
+    if (cli->context != NULL || is_group(cli, choosing)) {
+        return 0;
+    }
+    return assembly_set_defaults(cli, target_names_endpoints(cli),
+                                 target_setting(cli, "key", "CONCLAVE_KEY") != NULL);
+}
