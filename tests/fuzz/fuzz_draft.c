@@ -4,6 +4,7 @@
  *
  * fuzz: -max_len=500
  */
+#include "tools/conclave/commands/voting/ballot_json.h"
 #include "tools/conclave/shared/ballots/ballot_draft.h"
 
 #include <stdlib.h>

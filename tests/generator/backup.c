@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <unistd.h>
 
+#include "tools/conclave/commands/commands.h"
 #include "common/auth/key_file.h"
 #include "proof/backup/backup_write.h"
 #include "common/codec/writer.h"

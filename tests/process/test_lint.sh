@@ -52,7 +52,11 @@ put src/common/base/text.c \
 put tools/conclave/main.c '#include "table.h"' '#include "common/base/slice.h"'
 put tools/conclave/table.h
 put src/common/net/loop.c '#include <sys/eventfd.h>' 'static int fd = eventfd(0, 0);'
-put tools/conclave/host/units.c 'static char *path = "/proc"; /* eventfd() */'
+put tools/conclave/shell/frame/cli.h
+put tools/conclave/services/mcp/agent.h '#include "shell/frame/cli.h"'
+put tools/conclave/commands/commands.h '#include "services/mcp/agent.h"'
+put tools/conclave/import/minutes/minutes.h
+put tools/conclave/commands/host/units.c 'static char *path = "/proc"; /* eventfd() */'
 put tests/unit/test_slice.c '#include "support/helper.h"' '#include "tests/support/helper.h"'
 put tests/support/helper.h 'void helper_without_a_user(void);'
 put src/common/base/used.h 'int used(void);' '#define FORM(name) FORM_##name' '#define FORM_PASTED 1' 'void public_function(void);'
@@ -71,6 +75,10 @@ put src/governance/store.c '#include "common/kv/kv_lmdb.h"'
 put src/common/base/upward.c '' '  #  include "governance/machine.h"'
 put include/conclave/client.h '#include "common/base/slice.h"'
 put tools/conclave/deep.c '#include "common/kv/kv_lmdb.h"'
+put tools/conclave/shell/frame/upward.c '#include "services/mcp/agent.h"'
+put tools/conclave/commands/voting/upward.c '#include "commands/commands.h"'
+put tools/conclave/import/upward.c '#include "minutes/minutes.h"'
+put tools/conclave/shared/unplaced/a.c
 put src/node/rpc/loop.c '#include <uv.h>'
 put src/governance/database.c '#include <lmdb.h>'
 put src/common/net/core.c '#include <raft.h>'
@@ -104,6 +112,10 @@ expect 'only one header of a layer allowed' '^src/governance/store\.c:2: .*commo
 expect 'base upward, odd spacing' '^src/common/base/upward\.c:3: .*governance/machine\.h.*no other folder of src/'
 expect 'public header on private' '^include/conclave/client\.h:2: .*common/base/slice\.h'
 expect 'command line on a lower layer' '^tools/conclave/deep\.c:2: .*common/kv/kv_lmdb\.h'
+expect 'a later layer of the command line' '^tools/conclave/shell/frame/upward\.c:2: tools/conclave/shell/frame may not include .*mcp/agent\.h'
+expect 'a group on the table of commands' '^tools/conclave/commands/voting/upward\.c:2: .*comes later'
+expect 'a later folder by a relative path' '^tools/conclave/import/upward\.c:2: .*comes later'
+expect 'a folder without a place' '^tools/conclave/shared/unplaced/a\.c:1: .*no place in the order'
 expect 'uv.h in api' '^src/node/rpc/loop\.c:2: <uv\.h> may appear only in src/common/net src/node/daemon'
 expect 'lmdb.h in governance' '^src/governance/database\.c:2: <lmdb\.h> may appear only in src/common/kv src/node/log'
 expect 'raft.h in net' '^src/common/net/core\.c:2: <raft\.h> may appear only in src/node/consensus'
@@ -134,7 +146,7 @@ expect 'another promise' '^src/common/base/later\.c:3: the word FIX''ME'
 expect 'file length' '^src/common/base/long\.c:701: the file has 701 lines'
 expect 'no opening comment' '^src/common/base/silent\.c:1: .*does not open with a comment'
 expect 'registry in a lock file' '^tests/client/package-lock\.json:1: an address of a package registry'
-expect 'count of faults: none but these' 'tools/dev/lint: 35 faults'
+expect 'count of faults: none but these' 'tools/dev/lint: 39 faults'
 checks=$((checks + 1))
 if [[ $status -ne 1 ]]; then
     printf 'FAIL: exit status %d for a tree with faults, expected 1\n' "$status"

@@ -2,7 +2,7 @@
 #include <stdio.h>
 
 #include "common/auth/process.h"
-#include "shell/frame/cli.h"
+#include "commands/commands.h"
 #include "common/tls/tls.h"
 
 int main(int argc, char **argv)

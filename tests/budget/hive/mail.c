@@ -12,6 +12,7 @@
 
 #include "budget/hive/hive.h"
 #include "client/fetch/smtp.h"
+#include "tools/conclave/commands/commands.h"
 #include "tools/conclave/shell/files/kept_file.h"
 #include "tools/conclave/services/mailer/request.h"
 #include "tools/conclave/services/mailer/server.h"

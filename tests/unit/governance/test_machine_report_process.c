@@ -431,7 +431,7 @@ static void memory_may_end(void **state)
     json_decref(tape);
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, assembly_open, close_all)
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, assembly_found, close_all)
 
 int main(void)
 {

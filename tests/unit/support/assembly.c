@@ -25,7 +25,7 @@ void assembly_open_in(const char *directory)
                machine_key("new"));
 }
 
-int assembly_open(void **state)
+int assembly_found(void **state)
 {
     (void)state;
     assembly_open_in(NULL);

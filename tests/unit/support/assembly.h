@@ -27,9 +27,9 @@ extern struct machine_fixture assembly;
 void assembly_open_in(const char *directory);
 
 /* For cmocka: a test with a new cluster. */
-int assembly_open(void **state);
+int assembly_found(void **state);
 int assembly_close(void **state);
-#define ASSEMBLY_TEST(name_) cmocka_unit_test_setup_teardown(name_, assembly_open, assembly_close)
+#define ASSEMBLY_TEST(name_) cmocka_unit_test_setup_teardown(name_, assembly_found, assembly_close)
 
 /* The same with an auditor, which checks the whole log. This cluster has no applicant. */
 int assembly_open_audited(void **state);

@@ -1,64 +1,43 @@
-/* The groups of commands. Each group has its own file. A new group is declared here and listed in
- * commands.c. */
+/* The table of all commands (commands.c), and what reads it: the program's start (dispatch.c), the
+ * help and the completions. */
 #ifndef CONCLAVE_COMMANDS_H
 #define CONCLAVE_COMMANDS_H
 
 #include "shell/frame/cli.h"
 
-extern const struct command_group cli_group_login;
-extern const struct command_group cli_group_context;
-extern const struct command_group cli_group_invite;
-extern const struct command_group cli_group_join;
-extern const struct command_group cli_group_link;
-extern const struct command_group cli_group_recovery;
-extern const struct command_group cli_group_key;
-extern const struct command_group cli_group_host;
-extern const struct command_group cli_group_init;
-extern const struct command_group cli_group_certs;
-extern const struct command_group cli_group_cluster;
-extern const struct command_group cli_group_meeting;
-extern const struct command_group cli_group_member;
-extern const struct command_group cli_group_group;
-extern const struct command_group cli_group_notice;
-extern const struct command_group cli_group_text;
-extern const struct command_group cli_group_policy;
-extern const struct command_group cli_group_constitution;
-extern const struct command_group cli_group_proposal;
-extern const struct command_group cli_group_comment;
-extern const struct command_group cli_group_calendar;
-extern const struct command_group cli_group_task;
-extern const struct command_group cli_group_track;
-extern const struct command_group cli_group_poll;
-extern const struct command_group cli_group_vote;
-extern const struct command_group cli_group_delegate;
-extern const struct command_group cli_group_tally;
-extern const struct command_group cli_group_search;
-extern const struct command_group cli_group_todo;
-extern const struct command_group cli_group_notify;
-extern const struct command_group cli_group_decision;
-extern const struct command_group cli_group_ballot;
-extern const struct command_group cli_group_mcp;
-extern const struct command_group cli_group_agent;
-extern const struct command_group cli_group_report;
-extern const struct command_group cli_group_insight;
-extern const struct command_group cli_group_request;
-extern const struct command_group cli_group_log;
-extern const struct command_group cli_group_watch;
-extern const struct command_group cli_group_status;
-extern const struct command_group cli_group_top;
-extern const struct command_group cli_group_import;
-extern const struct command_group cli_group_export;
-extern const struct command_group cli_group_backup;
-extern const struct command_group cli_group_restore;
-extern const struct command_group cli_group_receipt;
-extern const struct command_group cli_group_verify;
-extern const struct command_group cli_group_audit;
-extern const struct command_group cli_group_witness;
-extern const struct command_group cli_group_trustee;
-extern const struct command_group cli_group_completion;
-extern const struct command_group cli_group_help;
-extern const struct command_group cli_group_version;
+/* Returns the groups with all their commands, in the order of the help. Ends with NULL. */
+const struct command_group *const *cli_groups(void);
 
-#define COMMANDS_COUNT(table) (sizeof(table) / sizeof((table)[0]))
+/* Returns the section of the help to which a group of cli_groups belongs, such as "voting". */
+const char *cli_section(const struct command_group *group);
+
+/* The options that every command takes. */
+extern const struct args_option cli_global_options[];
+
+/* Runs the program with main's arguments. Returns the exit status. */
+int cli_main(int argc, char **argv);
+
+/* Prints the overview of all commands (help.c). */
+void cli_help_overview(const struct output *output);
+void cli_help_group(const struct output *output, const struct command_group *group);
+void cli_help_command(const struct output *output, const struct command_group *group,
+                      const struct command *command);
+
+/* Prints the help of a command, of a group if `command` is NULL, or of the program if both are
+ * NULL. With --json, prints conclave.help.v1. */
+void cli_help(const struct output *output, const struct command_group *group,
+              const struct command *command);
+
+/* completion.c: prints the completion of bash, zsh or fish. Returns false for another shell, or if
+ * memory runs out. */
+bool completion_print(const struct output *output, const char *shell);
+
+/* Report an unknown group, or an unknown command in cli->group, and suggest a similar name. */
+int cli_unknown_group(struct cli *cli, const char *word);
+int cli_unknown_command(struct cli *cli, const char *word);
+
+/* Return the group, or the group's command, with this name, or NULL. */
+const struct command_group *cli_find_group(const char *name);
+const struct command *cli_find_command(const struct command_group *group, const char *verb);
 
 #endif

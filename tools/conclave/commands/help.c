@@ -1,6 +1,7 @@
 /* Pages of help, made from the table of commands. */
 #include <string.h>
 
+#include "commands/commands.h"
 #include "shell/frame/cli.h"
 #include "shell/terminal/text.h"
 #include "common/base/version.h"

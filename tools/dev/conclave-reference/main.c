@@ -11,7 +11,7 @@
 
 #include "common/base/buffer.h"
 #include "common/base/whole_file.h"
-#include "shell/frame/cli.h"
+#include "commands/commands.h"
 #include "reference.h"
 
 #define PATH_BYTES 4096u

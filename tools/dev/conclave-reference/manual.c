@@ -4,7 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "shell/frame/cli.h"
+#include "commands/commands.h"
 #include "common/schema/schema.h"
 
 #define LINE_COLUMNS 80u

@@ -13,6 +13,7 @@
 
 #include <cmocka.h>
 
+#include "tools/conclave/commands/commands.h"
 #include "common/json/convert.h"
 #include "support/scratch.h"
 #include "support/tier.h"

@@ -5,7 +5,7 @@
 
 #include "common/codec/envelope.h"
 #include "proof/backup/backup_source.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "shell/files/out_file.h"
 #include "shell/terminal/progress.h"
 #include "shared/receipts/tlog_ask.h"

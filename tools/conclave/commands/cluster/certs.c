@@ -10,7 +10,7 @@
 #include "common/base/decimal.h"
 #include "commands/cluster/certs_list.h"
 #include "commands/cluster/certs_make.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 
 /* --- Options --- */
 

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #include "shared/keys/key.h"
+#include "shell/files/directory.h"
 
 /* Both paths are "" if memory runs out, so that no certificate is written without its key. */
 static struct issue_files files_of(struct scope *scope, const char *directory, const char *name)
@@ -47,7 +48,7 @@ int certs_make_directory(struct cli *cli, const char *directory)
     if (strlen(directory) >= CERTS_DIRECTORY_BYTES) {
         return cli_usage(cli, "%s: the path is too long", directory);
     }
-    if (!key_make_parents(scope_format(&cli->scope, "%s/", directory))) {
+    if (!directory_make_parents(scope_format(&cli->scope, "%s/", directory))) {
         return cli_error(cli, CONCLAVE_IO, "", "%s cannot be created: %s", directory,
                          strerror(errno));
     }

@@ -11,7 +11,6 @@
 #include "commands/cluster/cluster_time.h"
 #include "commands/cluster/cluster_tokens.h"
 #include "commands/cluster/cluster_upgrade.h"
-#include "commands/commands.h"
 #include "client/answer/format.h"
 #include "client/words/group.h"
 #include "shared/session/session.h"
@@ -168,7 +167,7 @@ static int run_archive(struct cli *cli)
         return cli_usage(cli,
                          "--before INDEX is needed: `conclave log` shows the indexes of entries");
     }
-    TRY(session_number(cli, "before", 2, UINT64_MAX, 0, &before));
+    TRY(cli_number(cli, "before", 2, UINT64_MAX, 0, &before));
     TRY(check_rules(cli, "archiving", STATE_VERSION_3));
     struct answer reply =
         cli_submit(cli, "cluster.archive", PARAMS(param_number("before", before)));

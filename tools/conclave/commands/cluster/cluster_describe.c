@@ -24,7 +24,7 @@ int cluster_run_describe(struct cli *cli)
         return cli_no_memory(cli);
     }
     if (path != NULL) {
-        TRY(session_read_file(cli, path, LIMIT_LOGO_BYTES, logo));
+        TRY(input_file_read(cli, path, LIMIT_LOGO_BYTES, logo));
     }
     if (path != NULL && logo->size == 0) {
         return cli_usage(cli, "--logo %s: the file is empty", path);

@@ -3,7 +3,7 @@
 #define CONCLAVE_CLUSTER_SIGNERS_H
 
 #include "shell/arguments/args.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 
 extern const struct args_option cluster_signers_options[];
 int cluster_run_signers(struct cli *cli);

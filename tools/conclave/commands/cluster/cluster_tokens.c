@@ -24,7 +24,7 @@ int cluster_token_read_terms(struct cli *cli, uint64_t nodes, struct token_terms
         return cli_usage(cli, "--for %s: not a duration such as 1h or 30d, of at most 3650d",
                          duration);
     }
-    return session_number(cli, "nodes", 1, LIMIT_NODE_TOKEN_NODES, nodes, &terms->nodes);
+    return cli_number(cli, "nodes", 1, LIMIT_NODE_TOKEN_NODES, nodes, &terms->nodes);
 }
 
 static int submit(struct cli *cli, const struct token_terms *terms, struct token *token,

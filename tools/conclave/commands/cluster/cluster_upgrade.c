@@ -134,7 +134,7 @@ struct answer cluster_upgrade_submit(struct cli *cli, uint64_t *to)
 int cluster_run_upgrade(struct cli *cli)
 {
     uint64_t to;
-    TRY(session_number(cli, "to", STATE_VERSION_2, UINT32_MAX, 0, &to));
+    TRY(cli_number(cli, "to", STATE_VERSION_2, UINT32_MAX, 0, &to));
     struct answer reply = cluster_upgrade_submit(cli, &to);
     return cli_done(
         cli, reply,

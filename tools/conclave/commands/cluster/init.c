@@ -20,11 +20,13 @@
 #include "commands/cluster/init.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "commands/commands.h"
+#include "shared/session/session.h"
+#include "shell/files/directory.h"
+#include "shell/frame/cli.h"
 #include "shared/session/node_address.h"
 #include "common/json/convert.h"
 #include "shared/keys/key.h"
-#include "services/trustee/enrolment.h"
+#include "commands/cluster/init_trustees.h"
 
 #define NOT_AFTER_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS
 
@@ -397,7 +399,7 @@ int init_make_directory(struct cli *cli, struct init *init)
     if (strlen(init->out) + 64 > CLI_PATH_BYTES || strpbrk(init->out, "\r\n;") != NULL) {
         return cli_usage(cli, "--out: the path is too long, or has a line feed or ; in it");
     }
-    char *absolute = key_make_parents(scope_format(&cli->scope, "%s/", init->out))
+    char *absolute = directory_make_parents(scope_format(&cli->scope, "%s/", init->out))
                          ? realpath(init->out, NULL)
                          : NULL;
     if (absolute == NULL) {
@@ -438,7 +440,8 @@ static int make_certificates(struct cli *cli, const struct init *init)
 /* A restored cluster keeps the trustees of its backup. */
 static size_t count_trustees(const struct init *init)
 {
-    return init->former == NULL && STATE_VERSION_MAX >= STATE_VERSION_5 ? enrolment_count(init) : 0;
+    return init->former == NULL && STATE_VERSION_MAX >= STATE_VERSION_5 ? init_trustees_count(init)
+                                                                        : 0;
 }
 
 static void print_trustees(struct cli *cli, const struct init *init)
@@ -449,7 +452,7 @@ static void print_trustees(struct cli *cli, const struct init *init)
     }
     for (size_t i = 0; i < count_trustees(init); i++) {
         output_print(&cli->output, OUTPUT_PLAIN, "  conclave trustee run %s/%s\n", init->directory,
-                     enrolment_id(&cli->scope, init, i));
+                     init_trustees_id(&cli->scope, init, i));
     }
 }
 
@@ -541,7 +544,7 @@ int init_write(struct cli *cli, const struct init *init)
         TRY(write_configuration(cli, init, i));
     }
     if (count_trustees(init) > 0) {
-        TRY(enrolment_write(cli, init));
+        TRY(init_trustees_write(cli, init));
     }
     return init_write_genesis(cli, init);
 }

@@ -20,7 +20,6 @@
 #include "common/base/plural.h"
 #include "commands/cluster/backup.h"
 #include "commands/cluster/init.h"
-#include "commands/commands.h"
 #include "shell/terminal/progress.h"
 #include "shared/session/session.h"
 #include "shared/keys/key.h"

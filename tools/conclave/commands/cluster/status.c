@@ -8,7 +8,6 @@
 #include "client/words/group.h"
 #include "common/base/state_version.h"
 #include "commands/cluster/cluster_upgrade.h"
-#include "commands/commands.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"
 #include "client/view/cluster_json.h"

@@ -4,7 +4,6 @@
 #include <poll.h>
 
 #include "client/library/connection.h"
-#include "commands/commands.h"
 #include "client/answer/format.h"
 #include "shared/session/session.h"
 

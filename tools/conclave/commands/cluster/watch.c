@@ -6,7 +6,6 @@
 
 #include "common/base/clock.h"
 #include "common/base/decimal.h"
-#include "commands/commands.h"
 #include "client/answer/format.h"
 #include "shared/session/session.h"
 #include "common/json/convert.h"
@@ -225,7 +224,7 @@ static int run_watch(struct cli *cli)
     const char *duration = args_text(&cli->args, "for");
     const char *from = args_text(&cli->args, "from");
     uint64_t ms;
-    TRY(session_number(cli, "count", 1, UINT64_MAX, UINT64_MAX, &watching.events_left));
+    TRY(cli_number(cli, "count", 1, UINT64_MAX, UINT64_MAX, &watching.events_left));
     if (from != NULL && !parse_place(&cli->scope, from, &watching.from)) {
         return cli_usage(cli, "--from %s: not a log index such as 12, or a place such as 12:3",
                          from);

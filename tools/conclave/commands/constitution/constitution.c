@@ -2,7 +2,6 @@
 #include "commands/constitution/adopt.h"
 #include "shared/constitutions/show.h"
 #include "commands/constitution/template.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 
 #define YES_OPTION                                                          \

@@ -5,7 +5,6 @@
 
 #include "common/base/whole_file.h"
 #include "shared/contexts/describe.h"
-#include "commands/commands.h"
 #include "shared/session/target.h"
 #include "shell/terminal/shell_word.h"
 

@@ -9,7 +9,7 @@
 #include "shell/arguments/until.h"
 #include "common/codec/envelope.h"
 #include "shell/files/directory.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "commands/people/enrol.h"
 #include "shared/keys/key.h"
 #include "commands/people/key_device.h"
@@ -29,7 +29,7 @@ static int ask_about_key(struct cli *cli, struct login *login, const char *path,
                          const char **member)
 {
     struct key_file file = {.locked = false};
-    int status = session_open_key(cli, path, &file);
+    int status = key_open(cli, path, &file);
     if (status == 0) {
         *member = scope_copy(&cli->settings, slice_of_text(file.member_id));
         login->device = file.key;

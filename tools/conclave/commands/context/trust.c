@@ -113,7 +113,7 @@ static int collect(struct cli *cli, const struct survey *survey)
         if (known == NULL) {
             return cli_no_memory(cli);
         }
-        status = session_read_file(cli, cli->ca, BOUNDED_FILE_SETTINGS_BYTES, known);
+        status = input_file_read(cli, cli->ca, BOUNDED_FILE_SETTINGS_BYTES, known);
         builder_format(&all, "%s\n", scope_copy(&cli->scope, buffer_slice(known)));
     }
     for (size_t i = 0; i < cli->endpoint_count && status == 0; i++) {

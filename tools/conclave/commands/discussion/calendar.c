@@ -5,12 +5,10 @@
 
 #include "client/calendar/calendar.h"
 #include "client/words/page.h"
-#include "commands/commands.h"
 #include "shared/session/target.h"
 #include "client/answer/format.h"
 #include "shell/files/out_file.h"
 #include "shared/session/session.h"
-#include "commands/voting/todo.h"
 
 #define CALENDAR_BYTES (256u * 1024u * 1024u)
 #define REMIND_MAX_MS  (UINT64_C(365) * 86400000u)
@@ -37,7 +35,7 @@ static int choose_member(struct cli *cli, const char **member)
                          "name your key file with --key FILE or CONCLAVE_KEY, or use --all",
                          "whose calendar? There is no key file %s", cli->key_path);
     }
-    return todo_own_id(cli, member);
+    return session_own_id(cli, member);
 }
 
 static int parse_reminder(struct cli *cli, uint64_t *remind_ms)

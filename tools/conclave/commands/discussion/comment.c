@@ -5,7 +5,6 @@
 
 #include "common/base/decimal.h"
 #include "shared/discussion/mention_warnings.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
 #include "shared/session/own_clock.h"
@@ -62,7 +61,7 @@ static int run_add(struct cli *cli)
     uint64_t reply_to;
     int status = discussion_find(cli, &cli->scope, args_word(&cli->args, 0), &subject);
     if (status != 0 ||
-        (status = session_number(cli, "reply-to", 1, UINT64_MAX - 1, 0, &reply_to)) != 0) {
+        (status = cli_number(cli, "reply-to", 1, UINT64_MAX - 1, 0, &reply_to)) != 0) {
         return status;
     }
     return submit(cli, subject.on, reply_to,
@@ -113,7 +112,7 @@ static int write_filters(struct cli *cli, const char *on, struct body *params)
     const char *since = args_text(&cli->args, "since");
     uint64_t since_ms = 0;
     uint64_t last;
-    TRY(session_number(cli, "last", 1, UINT64_MAX - 1, 0, &last));
+    TRY(cli_number(cli, "last", 1, UINT64_MAX - 1, 0, &last));
     if (since != NULL) {
         TRY(past_read_option_at(cli, "since", own_clock_cluster_ms(cli), true, &since_ms));
     }

@@ -82,8 +82,8 @@ int comment_text_read(struct cli *cli, const char *before, const char *about, co
     if (word != NULL) {
         buffer_append(contents, word, strlen(word));
     } else if (file != NULL) {
-        status = session_read_file(cli, file, LIMIT_COMMENT_BYTES, contents);
-        status = status == 0 ? session_decode_text(cli, file, contents) : status;
+        status = input_file_read(cli, file, LIMIT_COMMENT_BYTES, contents);
+        status = status == 0 ? input_file_decode(cli, file, contents) : status;
         saved_text_use_line_feeds(contents);
     } else {
         TRY(edit(cli, before, about, contents));

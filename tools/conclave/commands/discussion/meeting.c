@@ -11,7 +11,6 @@
 #include "commands/discussion/meeting_sitting.h"
 #include "commands/discussion/meeting_topics.h"
 #include "commands/discussion/thread.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"

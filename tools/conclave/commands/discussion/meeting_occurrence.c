@@ -50,7 +50,7 @@ static void print_table(const struct output *output, struct answer occurrences)
 int meeting_occurrences_run(struct cli *cli)
 {
     uint64_t limit;
-    TRY(session_number(cli, "limit", 1, LIMIT_PAGE_ITEMS, SHOWN_DEFAULT, &limit));
+    TRY(cli_number(cli, "limit", 1, LIMIT_PAGE_ITEMS, SHOWN_DEFAULT, &limit));
     struct answer page = cli_ask(cli, "meeting.occurrences",
                                  PARAMS(param_text("id", args_word(&cli->args, 0)),
                                         param_text("after", args_text(&cli->args, "after")),

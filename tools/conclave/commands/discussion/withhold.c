@@ -12,7 +12,6 @@
 #include "common/json/convert.h"
 #include "common/schema/texts.h"
 #include "common/schema/withholding.h"
-#include "commands/commands.h"
 #include "shared/session/member_id.h"
 #include "shared/session/session.h"
 #include "commands/proof/original.h"
@@ -172,7 +171,7 @@ static int read_words(struct cli *cli, struct slice *words)
         if (read == NULL) {
             return cli_no_memory(cli);
         }
-        TRY(session_read_file(cli, "-", WORDS_BYTES, read));
+        TRY(input_file_read(cli, "-", WORDS_BYTES, read));
         *words = buffer_slice(read);
         while (words->size > 0 && strchr("\r\n", words->data[words->size - 1]) != NULL) {
             words->size--;
@@ -193,7 +192,7 @@ static int find(struct cli *cli, struct finding *finding)
     if (finding->digests == NULL || finding->items == NULL) {
         return cli_no_memory(cli);
     }
-    TRY(session_number(cli, "entry", 1, UINT64_MAX, 0, &entry));
+    TRY(cli_number(cli, "entry", 1, UINT64_MAX, 0, &entry));
     TRY(read_words(cli, &finding->words));
     TRY(member_id_resolve(cli, &finding->of));
     return search_log(finding, entry);

@@ -306,7 +306,7 @@ static int install(struct cli *cli, struct admission *admission)
 static int admit(struct cli *cli, struct admission *admission)
 {
     struct host *host = admission->host;
-    TRY(session_number(cli, "replace", 1, UINT32_MAX, 0, &admission->replaces));
+    TRY(cli_number(cli, "replace", 1, UINT32_MAX, 0, &admission->replaces));
     TRY(greet(cli, host, admission->deadline_ms));
     TRY(host_create(cli, host));
     TRY(host_save(cli, host));

@@ -18,6 +18,7 @@
 #include "common/base/state_version.h"
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
+#include "shared/session/session.h"
 #include "shell/frame/warnings.h"
 #include "commands/host/daemon.h"
 #include "commands/host/host_commands.h"

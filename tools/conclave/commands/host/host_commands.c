@@ -2,7 +2,7 @@
 #include "commands/host/host_commands.h"
 
 #include "commands/cluster/cluster_upgrade.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "commands/host/system.h"
 
 #define DIR_OPTION                                                                                 \

@@ -12,6 +12,7 @@
 #include "commands/host/reach.h"
 #include "shared/hosts/settings.h"
 #include "shared/keys/key.h"
+#include "shared/session/session.h"
 
 #define GENERATED \
     "Written by `conclave host`, which overwrites changes. Its options set the values."
@@ -223,7 +224,7 @@ static int copy(struct cli *cli, struct host *host, const char *from, const char
     if (text == NULL) {
         return cli_no_memory(cli);
     }
-    TRY(session_read_file(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text));
+    TRY(input_file_read(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text));
     return host_write(cli, host, to, buffer_slice(text), mode);
 }
 

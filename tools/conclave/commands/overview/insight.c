@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "commands/commands.h"
 #include "shared/session/member_id.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/past.h"

@@ -8,13 +8,11 @@
 
 #include <string.h>
 
-#include "commands/commands.h"
 #include "shared/session/session.h"
 #include "shared/session/target.h"
 #include "services/mailer/mailer.h"
 #include "services/notify/service.h"
 #include "services/notify/undelivered.h"
-#include "commands/voting/todo.h"
 
 /* The options that configure notifications for the user's own member, indexed by enum
  * recipient_key. */
@@ -100,7 +98,7 @@ static int read_options(struct cli *cli, struct recipient *recipient)
         return 0;
     }
     const char *member = "";
-    int status = todo_own_id(cli, &member);
+    int status = session_own_id(cli, &member);
     (void)snprintf(recipient->member, sizeof recipient->member, "%s", member);
     return status;
 }

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "commands/commands.h"
 #include "shell/files/out_file.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/past.h"

@@ -1,5 +1,4 @@
 /* conclave search: finds words in titles and texts. */
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/session.h"
 

@@ -3,7 +3,6 @@
 #include "client/report/compose.h"
 #include "client/words/election.h"
 #include "client/words/group.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
 #include "commands/people/member_words.h"

@@ -5,7 +5,7 @@
 
 #include "shell/arguments/until.h"
 #include "common/codec/writer.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "shell/frame/warnings.h"
 #include "commands/people/invite_list.h"
 #include "commands/people/invite_mail.h"

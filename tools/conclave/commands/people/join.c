@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "common/base/whole_file.h"
-#include "commands/commands.h"
 #include "shared/session/target.h"
 #include "commands/people/enrol.h"
 #include "commands/people/joining.h"
 #include "shared/keys/key.h"
+#include "shell/files/directory.h"
 
 /* Returns true if the command goes to the address in the link. A link for the web pages gives way
  * to any endpoints that the user has set, and one for programs only to an option or a context. */
@@ -32,7 +32,7 @@ static int follow_link(struct cli *cli, const struct link *link)
     auth_sha256(link->ca, digest);
     cli->ca = scope_format(&cli->settings, "%s-ca-%s.pem", cli->key_path,
                            scope_hex(&cli->scope, slice_of(digest, 8)));
-    return key_make_parents(cli->ca) &&
+    return directory_make_parents(cli->ca) &&
                    whole_file_write(cli->ca, link->ca, 0644, WHOLE_FILE_REPLACE)
                ? 0
                : cli_error(cli, CONCLAVE_IO, "", "%s cannot be written: %s", cli->ca,

@@ -25,7 +25,7 @@ int key_device_open(struct cli *cli, const char *member, struct auth_key *key)
         return key_create_asking(cli, cli->key_path, member, key);
     }
     struct key_file file = {.locked = false};
-    int status = session_open_key(cli, cli->key_path, &file);
+    int status = key_open(cli, cli->key_path, &file);
     if (status == 0 && strcmp(file.member_id, member) != 0) {
         status = cli_usage(cli, "%s is a key of %s, not of %s: name another file with --key FILE",
                            cli->key_path, file.member_id, member);

@@ -53,7 +53,7 @@ int link_form_read(struct cli *cli, struct link_form *form)
     if (cli->ca != NULL) {
         struct buffer file;
         buffer_init(&file, CA_BYTES + 1);
-        status = session_read_file(cli, cli->ca, CA_BYTES, &file);
+        status = input_file_read(cli, cli->ca, CA_BYTES, &file);
         if (status == 0 && file.size > 0 &&
             memmem(file.data, file.size, "PRIVATE KEY", 11) != NULL) {
             status = cli_usage(cli, "%s has a private key, which a link must not carry", cli->ca);

@@ -6,7 +6,6 @@
 #include "client/words/group.h"
 #include "common/base/state_version.h"
 #include "common/json/convert.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
 #include "shared/session/session.h"
@@ -131,7 +130,7 @@ static int begin_change(struct cli *cli, struct change *change)
     if (change->body == NULL || change->warnings == NULL) {
         return cli_no_memory(cli);
     }
-    int status = session_number(cli, "weight", 1, LIMIT_WEIGHT, 0, &weight);
+    int status = cli_number(cli, "weight", 1, LIMIT_WEIGHT, 0, &weight);
     if (status != 0 || (status = check_one_form(cli)) != 0 ||
         (status = write_groups(cli, "group", "", answer_borrow(&cli->scope, NULL), change)) != 0) {
         return status;

@@ -25,9 +25,9 @@ struct rotation {
 
 static int read_old(struct cli *cli, struct rotation *rotation)
 {
-    TRY(session_read_key(cli, cli->key_path, &rotation->old_file));
+    TRY(key_read(cli, cli->key_path, &rotation->old_file));
     if (rotation->old_file.locked) {
-        TRY(session_unlock_key(cli, cli->key_path, &rotation->old_file, &rotation->passphrase));
+        TRY(key_unlock(cli, cli->key_path, &rotation->old_file, &rotation->passphrase));
     }
     memcpy(cli->author, rotation->old_file.member_id, sizeof cli->author);
     cli->key = rotation->old_file.key;
@@ -39,7 +39,7 @@ static int read_old(struct cli *cli, struct rotation *rotation)
 static int read_new(struct cli *cli, struct rotation *rotation)
 {
     struct key_file *file = &rotation->new_file;
-    TRY(session_read_key(cli, rotation->new_path, file));
+    TRY(key_read(cli, rotation->new_path, file));
     if (file->locked && rotation->passphrase.size > 0 &&
         key_file_unlock(file, passphrase_slice(&rotation->passphrase)) != CONCLAVE_OK) {
         file->locked = true; /* the new file has another passphrase */
@@ -47,7 +47,7 @@ static int read_new(struct cli *cli, struct rotation *rotation)
     int status = 0;
     if (file->locked) {
         struct passphrase passphrase = {.size = 0};
-        status = session_unlock_key(cli, rotation->new_path, file, &passphrase);
+        status = key_unlock(cli, rotation->new_path, file, &passphrase);
         passphrase_wipe(&passphrase);
     }
     if (status == 0 && strcmp(file->member_id, cli->author) != 0) {

@@ -3,9 +3,8 @@
 
 #include "client/words/notice.h"
 #include "common/base/decimal.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
-#include "commands/voting/todo.h"
+#include "shared/session/session.h"
 
 static const char *words_cell(struct answer notice, void *context)
 {
@@ -25,7 +24,7 @@ static int run_list(struct cli *cli)
     const char *member = NULL;
     bool is_unread = args_given(&cli->args, "unread");
     if (is_unread) {
-        TRY(todo_own_id(cli, &member));
+        TRY(session_own_id(cli, &member));
     }
     const struct listing listing = {.method = "notice.list",
                                     .cursor = "id",

@@ -5,7 +5,6 @@
 #include "shell/arguments/until.h"
 #include "common/base/decimal.h"
 #include "common/json/convert.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "commands/people/link.h"
 
@@ -32,7 +31,7 @@ static int run_open(struct cli *cli)
     struct auth_key key;
     uint64_t most = 0;
     uint64_t until_ms = 0;
-    TRY(session_number(cli, "most", 1, LIMIT_LINK_ASKS, DEFAULT_MAX, &most));
+    TRY(cli_number(cli, "most", 1, LIMIT_LINK_ASKS, DEFAULT_MAX, &most));
     TRY(link_form_read(cli, &form));
     TRY(read_until(cli, &until_ms));
     const char *link = link_text(&cli->scope, &form, link_new(&cli->scope, &key));

@@ -8,7 +8,6 @@
 #include "common/auth/derived_key.h"
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
 #include "commands/people/enrol.h"

@@ -15,7 +15,7 @@
 
 #include "common/auth/genesis.h"
 #include "common/base/clock.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "shell/files/kept_file.h"
 #include "common/json/convert.h"
 #include "proof/audit/value.h"

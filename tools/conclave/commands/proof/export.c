@@ -15,7 +15,7 @@
 #include <string.h>
 
 #include "common/base/plural.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "commands/proof/belenios/export_poll.h"
 #include "commands/proof/export_decisions.h"
 
@@ -130,8 +130,8 @@ static int run_export(struct cli *cli)
         return cli_usage(cli, "--format %s: not json or msgpack", format);
     }
     bool msgpack = format != NULL && strcmp(format, "msgpack") == 0;
-    TRY(session_number(cli, "from", 1, UINT64_MAX, 1, &from));
-    TRY(session_number(cli, "to", 1, UINT64_MAX, UINT64_MAX, &to));
+    TRY(cli_number(cli, "from", 1, UINT64_MAX, 1, &from));
+    TRY(cli_number(cli, "to", 1, UINT64_MAX, UINT64_MAX, &to));
     if (from > to) {
         return cli_usage(cli, "--from %" PRIu64 " comes after --to %" PRIu64, from, to);
     }

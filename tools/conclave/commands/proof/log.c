@@ -4,7 +4,6 @@
 
 #include "common/auth/set_aside.h"
 #include "common/schema/texts.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
 #include "shared/session/session.h"
@@ -295,9 +294,9 @@ static int run_log(struct cli *cli)
                     !(cli->output.json && is_filtered(&view));
     view.is_short = from_end && !cli->output.json && !args_given(args, "limit");
     uint64_t from;
-    TRY(session_number(cli, "limit", 1, UINT64_MAX, from_end ? LISTING_SHORT_ITEMS : UINT64_MAX,
-                       &view.limit));
-    TRY(session_number(cli, "from", 1, UINT64_MAX, 1, &from));
+    TRY(cli_number(cli, "limit", 1, UINT64_MAX, from_end ? LISTING_SHORT_ITEMS : UINT64_MAX,
+                   &view.limit));
+    TRY(cli_number(cli, "from", 1, UINT64_MAX, 1, &from));
     TRY(log_range_find(cli, &view.range));
     TRY(member_id_resolve(cli, &view.author));
     json_stream_open(&view.stream, &cli->output, "log");

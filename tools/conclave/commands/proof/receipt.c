@@ -5,7 +5,7 @@
 #include "common/base/clock.h"
 #include "common/base/plural.h"
 #include "common/codec/envelope.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "shell/files/kept_file.h"
 #include "shared/session/member_id.h"
 #include "shared/receipts/receipt_file.h"
@@ -25,8 +25,7 @@ static int parse_ballot(struct cli *cli, struct body *params)
         return status;
     }
     struct key_file file = {.locked = false};
-    int status =
-        session_read_key(cli, cli->key_path, &file); /* a locked file shows its member, too */
+    int status = key_read(cli, cli->key_path, &file); /* a locked file shows its member, too */
     if (status == 0) {
         body_text(params, "member", file.member_id);
     }
@@ -38,8 +37,8 @@ static int parse_place(struct cli *cli, struct body *params)
 {
     uint64_t index;
     uint64_t position;
-    TRY(session_number(cli, "index", 1, UINT64_MAX, 0, &index));
-    TRY(session_number(cli, "position", 0, UINT32_MAX, 0, &position));
+    TRY(cli_number(cli, "index", 1, UINT64_MAX, 0, &index));
+    TRY(cli_number(cli, "position", 0, UINT32_MAX, 0, &position));
     body_u64(params, "index", index);
     body_u64(params, "position", position);
     return 0;
@@ -96,7 +95,7 @@ static int print_file(struct cli *cli, const char *path, bool pinned)
     struct buffer text;
     struct codec_error error = {.text = "out of memory"};
     buffer_init(&text, RECEIPT_BYTES_MAX);
-    int status = session_read_file(cli, path, RECEIPT_BYTES_MAX, &text);
+    int status = input_file_read(cli, path, RECEIPT_BYTES_MAX, &text);
     if (status == 0) {
         enum conclave_code code =
             audit_receipt_open_with(&proven, buffer_slice(&text), NULL, cli->chair_key, &error);

@@ -1,7 +1,6 @@
 /* conclave request: shows the outcome of a command. */
 #include <string.h>
 
-#include "commands/commands.h"
 #include "shell/frame/message_times.h"
 #include "shared/session/session.h"
 

@@ -1,7 +1,7 @@
 /* conclave verify: verifies receipts and exports without a server. */
 #include <string.h>
 
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "shared/receipts/tlog_ask.h"
 #include "commands/proof/verify_export.h"
 #include "commands/proof/verify_receipt.h"

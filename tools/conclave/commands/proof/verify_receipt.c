@@ -31,7 +31,7 @@ static int verify_one(struct cli *cli, const char *path, const uint8_t *cluster_
     struct audit_receipt proven;
     struct codec_error error = {.text = "out of memory"};
     buffer_init(&text, RECEIPT_BYTES_MAX);
-    int status = session_read_file(cli, path, RECEIPT_BYTES_MAX, &text);
+    int status = input_file_read(cli, path, RECEIPT_BYTES_MAX, &text);
     if (status != 0) {
         buffer_close(&text);
         return status;

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "common/base/clock.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "client/answer/format.h"
 #include "commands/proof/witness_state.h"
 
@@ -209,7 +209,7 @@ static int parse_options(struct witnessing *witnessing)
         status = parse_duration(cli, "for", 1, &for_ms);
     }
     if (status == 0) {
-        status = session_number(cli, "count", 1, UINT64_MAX, UINT64_MAX, &witnessing->left);
+        status = cli_number(cli, "count", 1, UINT64_MAX, UINT64_MAX, &witnessing->left);
     }
     witnessing->until_ms = for_ms == UINT64_MAX ? UINT64_MAX : now_ms() + for_ms;
     return status;

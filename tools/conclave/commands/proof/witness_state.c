@@ -115,7 +115,7 @@ static int load_key(struct cli *cli, struct witness_state *state)
     }
     struct key_file file = {.locked = false};
     if (status == 0) {
-        status = session_open_key(cli, given == NULL ? path : given, &file);
+        status = key_open(cli, given == NULL ? path : given, &file);
     }
     if (status == 0 && name != NULL && strcmp(name, file.member_id) != 0) {
         status =

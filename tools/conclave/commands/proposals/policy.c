@@ -3,7 +3,6 @@
 
 #include "client/words/formula.h"
 #include "client/words/rule.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shell/files/map_file.h"
 #include "shared/session/session.h"

@@ -4,7 +4,6 @@
 
 #include "client/words/step.h"
 #include "client/words/election.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/session.h"
 #include "shared/discussion/discussion.h"
@@ -53,7 +52,7 @@ static int run_revise(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
     struct submission submission = {.id = id, .edited = wants_editor(cli) ? id : NULL};
-    TRY(session_number(cli, "main-revision", 1, LIMIT_REVISIONS, 0, &submission.main_revision));
+    TRY(cli_number(cli, "main-revision", 1, LIMIT_REVISIONS, 0, &submission.main_revision));
     return submission_send(cli, &submission);
 }
 
@@ -160,7 +159,7 @@ static void print_step(struct cli *cli, struct answer proposal)
 static int run_show(struct cli *cli)
 {
     uint64_t revision;
-    TRY(session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision));
+    TRY(cli_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision));
     struct answer answer =
         cli_ask(cli, "proposal.get",
                 PARAMS(param_text("id", args_word(&cli->args, 0)),

@@ -153,8 +153,8 @@ static int attach(struct cli *cli, const char *kind, const char *to, struct subm
     struct answer taken = answer_borrow(&cli->scope, NULL);
     uint64_t newest = answer_u64(proposal, "revision");
     status = proposal.json == NULL ? cli->status : find_taken(cli, proposal, kind, to, &taken);
-    if (status != 0 || (status = session_number(cli, "revision", 1, newest, newest,
-                                                &submission.main_revision)) != 0) {
+    if (status != 0 ||
+        (status = cli_number(cli, "revision", 1, newest, newest, &submission.main_revision)) != 0) {
         return status;
     }
     submission.track = answer_text(taken, "track");

@@ -230,7 +230,7 @@ static void add_draft(struct drafts *drafts, const struct proposal_about *about,
 static int read_text(struct drafts *drafts, const char *path, struct buffer *contents)
 {
     struct saved_text_problem problem;
-    TRY(session_read_file(drafts->cli, path, FILE_BYTES_MAX, contents));
+    TRY(input_file_read(drafts->cli, path, FILE_BYTES_MAX, contents));
     if (!saved_text_decode(contents, &problem)) {
         problems_add(&drafts->problems, (unsigned)problem.line, "%s", problem.text);
         buffer_clear(contents);

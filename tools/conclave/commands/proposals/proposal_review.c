@@ -89,7 +89,7 @@ static int review(struct cli *cli, bool approves)
     const char *id = args_word(&cli->args, 0);
     uint64_t revision;
     bool is_bound = false;
-    TRY(session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision));
+    TRY(cli_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision));
     TRY(confirm(cli, id, approves, &revision, &is_bound));
     struct answer reply = cli_submit(
         cli, "proposal.review",

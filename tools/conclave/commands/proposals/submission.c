@@ -33,8 +33,8 @@ static int read_body(struct cli *cli, struct buffer *text, bool *given)
     if (body != NULL) {
         buffer_append(text, body, strlen(body));
     } else if (file != NULL) {
-        TRY(session_read_file(cli, file, LIMIT_PROPOSAL_BODY_BYTES, text));
-        return is_plain_text(text) ? 0 : session_decode_text(cli, file, text);
+        TRY(input_file_read(cli, file, LIMIT_PROPOSAL_BODY_BYTES, text));
+        return is_plain_text(text) ? 0 : input_file_decode(cli, file, text);
     }
     return 0;
 }

@@ -6,7 +6,6 @@
 #include "common/base/clock.h"
 #include "common/base/decimal.h"
 #include "shared/discussion/discussion.h"
-#include "commands/commands.h"
 #include "shared/session/member_id.h"
 #include "shell/terminal/prompt.h"
 #include "shared/session/own_clock.h"

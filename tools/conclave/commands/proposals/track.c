@@ -7,7 +7,6 @@
 #include "client/words/time.h"
 #include "client/words/track.h"
 #include "shared/constitutions/plan_print.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shell/files/map_file.h"
 #include "shared/session/session.h"

@@ -41,7 +41,7 @@ int version_list_run(struct cli *cli, const struct version_list *list)
 struct answer version_ask(struct cli *cli, const char *method)
 {
     uint64_t version;
-    cli->status = session_number(cli, "version-number", 1, UINT32_MAX, 0, &version);
+    cli->status = cli_number(cli, "version-number", 1, UINT32_MAX, 0, &version);
     if (cli->status != 0) {
         return answer_borrow(&cli->scope, NULL);
     }

@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "client/words/words.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
 #include "shared/session/session.h"

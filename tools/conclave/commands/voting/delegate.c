@@ -3,7 +3,6 @@
 #include <strings.h>
 
 #include "common/base/clock.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
 #include "shared/session/own_clock.h"

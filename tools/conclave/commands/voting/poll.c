@@ -3,7 +3,6 @@
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "client/words/time.h"
-#include "commands/commands.h"
 #include "shared/session/listing.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"

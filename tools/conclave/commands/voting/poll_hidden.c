@@ -59,7 +59,7 @@ int poll_hidden_read(struct cli *cli, json_t *poll)
     }
     TRY(read_duration(cli, poll, "second", "second", &second_ms));
     TRY(read_duration(cli, poll, "open-within", "open_within", &within_ms));
-    TRY(session_number(cli, "least", LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, 0, &least));
+    TRY(cli_number(cli, "least", LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, 0, &least));
     if (is_sealed || is_secret || (second_ms > 0 && written == NULL)) {
         (void)json_object_set_new(poll, "hidden", json_string(mode));
     }

@@ -139,7 +139,7 @@ static int read_delegation(struct cli *cli, json_t *poll)
 {
     const char *category = args_text(&cli->args, "category");
     uint64_t steps;
-    TRY(session_number(cli, "delegation-steps", 1, LIMIT_DELEGATION_STEPS, 1, &steps));
+    TRY(cli_number(cli, "delegation-steps", 1, LIMIT_DELEGATION_STEPS, 1, &steps));
     if (category != NULL && json_object_set_new(poll, "category", json_string(category)) != 0) {
         return cli_usage(cli, "--category %s: it is not valid UTF-8", category);
     }

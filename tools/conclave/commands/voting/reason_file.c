@@ -104,8 +104,8 @@ int reason_read(struct cli *cli, const char *path, struct buffer *text)
     bool standard = strcmp(path, "-") == 0;
     const char *name = standard ? "standard input" : path;
     bool typed = standard && cli->output.terminal && isatty(STDIN_FILENO) == 1;
-    TRY(typed ? read_typed(cli, text) : session_read_file(cli, path, LIMIT_FRAME_BYTES, text));
-    TRY(session_decode_text(cli, name, text));
+    TRY(typed ? read_typed(cli, text) : input_file_read(cli, path, LIMIT_FRAME_BYTES, text));
+    TRY(input_file_decode(cli, name, text));
     while (text->size > 0 && strchr(" \t\r\n", text->data[text->size - 1]) != NULL) {
         text->size--;
     }

@@ -4,7 +4,6 @@
 
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
-#include "commands/commands.h"
 #include "shared/session/session.h"
 #include "shared/counts/count.h"
 #include "commands/voting/poll_hidden.h"

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include "client/words/todo.h"
-#include "commands/commands.h"
 #include "shared/session/member_id.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/session.h"
@@ -17,29 +16,6 @@
 #include "shared/todo/todo_item.h"
 
 #define TELL_MS 1000u /* how long todo_tell may take */
-
-int todo_own_id(struct cli *cli, const char **id)
-{
-    ASSERT(cli != NULL && id != NULL);
-    struct key_file file = {.locked = false};
-    if (cli->key_loaded) {
-        *id = cli->author;
-        return 0;
-    }
-    if (access(cli->key_path, F_OK) != 0) {
-        return cli_error(cli, CONCLAVE_NOT_FOUND,
-                         "sign in with `conclave login`, or name a member (`conclave todo ID`), or "
-                         "your key file with --key FILE or "
-                         "CONCLAVE_KEY",
-                         "whose list? There is no key file %s", cli->key_path);
-    }
-    int status = session_read_key(cli, cli->key_path, &file);
-    if (status == 0) {
-        *id = scope_copy(&cli->scope, slice_of_text(file.member_id));
-    }
-    key_file_wipe(&file);
-    return status;
-}
 
 struct answer todo_ask(struct cli *cli, struct scope *scope, const char *member,
                        enum conclave_code *code)
@@ -121,7 +97,7 @@ static int run_todo(struct cli *cli)
     const char *member = args_word(&cli->args, 0);
     bool prompts;
     enum conclave_code code;
-    TRY(member == NULL ? todo_own_id(cli, &own_id) : member_id_resolve(cli, &member));
+    TRY(member == NULL ? session_own_id(cli, &own_id) : member_id_resolve(cli, &member));
     TRY(session_connect(cli));
     bool own = member == NULL || (find_own(cli, &own_id, &prompts) && strcmp(member, own_id) == 0);
     member = member == NULL ? own_id : member;

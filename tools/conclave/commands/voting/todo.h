@@ -4,9 +4,6 @@
 
 #include "shell/frame/cli.h"
 
-/* Finds the member whose key is used, without a passphrase. Returns 0 or the exit status. */
-int todo_own_id(struct cli *cli, const char **id) MUST_USE;
-
 /* Asks for the list of a member, without printing anything. cli->client must be open. If the query
  * fails, the answer is missing and `code` has the reason. */
 struct answer todo_ask(struct cli *cli, struct scope *scope, const char *member,

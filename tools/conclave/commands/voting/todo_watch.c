@@ -321,7 +321,7 @@ int todo_watch(struct cli *cli, uint64_t changes_left, uint64_t until_ms)
     if (args_given(&cli->args, "from")) {
         return cli_usage(cli, "--mine starts with your whole to-do list: leave out --from");
     }
-    int status = todo_own_id(cli, &following.member);
+    int status = session_own_id(cli, &following.member);
     if (status == 0) {
         status = session_connect(cli);
     }

@@ -13,7 +13,7 @@ static int hash_prompt(struct cli *cli, const char *path, uint8_t prompt[SHA256_
 {
     struct buffer text;
     buffer_init(&text, PROMPT_BYTES);
-    int status = session_read_file(cli, path, PROMPT_BYTES, &text);
+    int status = input_file_read(cli, path, PROMPT_BYTES, &text);
     if (status == 0 && text.size == 0) {
         status = cli_usage(cli, "--prompt %s: the file is empty", path);
     }

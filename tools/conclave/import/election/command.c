@@ -68,8 +68,8 @@ static int parse_rules(struct cli *cli, struct recount_rules *rules)
     uint64_t gaps = RECOUNT_GAPS_ANY;
     TRY(parse_method(cli, rules));
     bool stv = rules->rule.method == TALLY_STV;
-    TRY(session_number(cli, "seats", 1, CONTEST_OPTIONS_MAX, 0, &seats));
-    TRY(session_number(cli, "gaps", 0, ELECTION_RANKS_MAX, RECOUNT_GAPS_ANY, &gaps));
+    TRY(cli_number(cli, "seats", 1, CONTEST_OPTIONS_MAX, 0, &seats));
+    TRY(cli_number(cli, "gaps", 0, ELECTION_RANKS_MAX, RECOUNT_GAPS_ANY, &gaps));
     int chosen = choose(cli, "overvotes", overvotes, stv ? RECOUNT_STOP : RECOUNT_EQUAL);
     if (chosen < 0) {
         return conclave_code_exit_status(CONCLAVE_USAGE);

@@ -75,7 +75,7 @@ int csv_options_parse(struct csv_options *options, struct cli *cli,
     uint64_t line = CSV_NO_HEADER;
     int status = header != NULL && strcmp(header, "none") == 0
                      ? 0
-                     : session_number(cli, "header", 1, CSV_NO_HEADER - 1, 0, &line);
+                     : cli_number(cli, "header", 1, CSV_NO_HEADER - 1, 0, &line);
     options->args = &cli->args;
     options->header_line = (uint32_t)line;
     options->count = args_text(&cli->args, "count");

@@ -166,5 +166,5 @@ int election_open(struct cli *cli, struct election *election, const char *path,
 {
     election->problems.file = path;
     buffer_init(contents, FILE_LIMITS_BYTES);
-    return session_check_file(cli, path, FILE_LIMITS_BYTES, contents, check_file, election);
+    return input_file_check(cli, path, FILE_LIMITS_BYTES, contents, check_file, election);
 }

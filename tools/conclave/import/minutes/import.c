@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "client/answer/format.h"
 #include "shared/session/member_id.h"
 #include "shared/session/own_clock.h"

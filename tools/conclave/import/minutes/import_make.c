@@ -8,6 +8,7 @@
 #include "common/codec/utf8.h"
 #include "shared/keys/key.h"
 #include "import/minutes/import.h"
+#include "shell/files/directory.h"
 
 /* --- Members --- */
 
@@ -17,7 +18,7 @@ int import_load_key(struct import *import, const char *member, bool make, struct
     char id[LIMIT_ID_BYTES + 1];
     enum conclave_code code = auth_key_load(path, id, key);
     if (code == CONCLAVE_NOT_FOUND && make) {
-        if (!key_make_parents(path)) {
+        if (!directory_make_parents(path)) {
             return cli_error(import->cli, CONCLAVE_IO, NULL, "%s: %s", path, strerror(errno));
         }
         return key_create(import->cli, path, member, key, NULL);

@@ -6,7 +6,6 @@
 #include "shell/arguments/until.h"
 #include "common/base/decimal.h"
 #include "shell/files/directory.h"
-#include "commands/commands.h"
 #include "shared/session/session.h"
 #include "services/agent/server.h"
 #include "services/agent/wake.h"
@@ -67,8 +66,8 @@ static int read_limits(struct cli *cli, struct wake_settings *settings)
     TRY(read_budget(cli, settings));
     TRY(read_duration(cli, "time-limit", "15m", &settings->time_limit_ms));
     TRY(read_duration(cli, "retry-after", "2m", &rules->retry_ms));
-    TRY(session_number(cli, "attempts", 1, ATTEMPTS_MAX, 3, &rules->attempts));
-    return session_number(cli, "rate", 1, AGENT_SIGNS_MAX, 1, &rate);
+    TRY(cli_number(cli, "attempts", 1, ATTEMPTS_MAX, 3, &rules->attempts));
+    return cli_number(cli, "rate", 1, AGENT_SIGNS_MAX, 1, &rate);
 }
 
 /* Checks the command now, so that a wrong name does not use up the attempts of the first poll. */
@@ -93,7 +92,7 @@ static int read_member(struct cli *cli, struct wake_settings *settings)
 {
     struct key_file file = {.locked = false};
     struct stat info;
-    int status = session_read_key(cli, cli->key_path, &file);
+    int status = key_read(cli, cli->key_path, &file);
     if (status == 0 && (file.locked || stat(cli->key_path, &info) != 0 || !S_ISREG(info.st_mode))) {
         status = cli_error(cli, CONCLAVE_CONFIG, "give the agent a key file without a passphrase",
                            "the key %s %s, so an unattended agent cannot use it", cli->key_path,

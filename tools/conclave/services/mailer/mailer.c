@@ -218,8 +218,8 @@ static int read_options(struct mailer *mailer)
         return cli_usage(cli, "--zone: this machine does not know the time zone; write it as "
                               "Europe/Berlin");
     }
-    return session_number(cli, "invitations", 1, LIMIT_MEMBERS, STRANGERS_PER_DAY,
-                          &mailer->strangers_per_day);
+    return cli_number(cli, "invitations", 1, LIMIT_MEMBERS, STRANGERS_PER_DAY,
+                      &mailer->strangers_per_day);
 }
 
 static int open_parts(struct running *running)

@@ -267,7 +267,7 @@ static int read_login(struct cli *cli, const char *path, const char **login)
     if (text == NULL) {
         return cli_no_memory(cli);
     }
-    TRY(session_read_file(cli, path, LOGIN_BYTES, text));
+    TRY(input_file_read(cli, path, LOGIN_BYTES, text));
     if (stat(path, &info) == 0 && (info.st_mode & S_IRWXO) != 0) {
         return cli_error(cli, CONCLAVE_CONFIG, "",
                          "other users have access to the password: chmod 600 %s", path);

@@ -180,7 +180,7 @@ const char *agent_member(struct agent *agent, struct mcp_result *result)
 {
     struct cli *cli = agent->cli;
     struct key_file file = {.locked = false};
-    int status = cli->author[0] == '\0' ? session_read_key(cli, cli->key_path, &file) : 0;
+    int status = cli->author[0] == '\0' ? key_read(cli, cli->key_path, &file) : 0;
     if (cli->author[0] == '\0' && status == 0) {
         memcpy(cli->author, file.member_id, sizeof cli->author);
     }

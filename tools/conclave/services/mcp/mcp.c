@@ -11,7 +11,6 @@
 #include "services/mcp/todo_wait.h"
 #include "common/base/memory.h"
 #include "common/base/version.h"
-#include "commands/commands.h"
 #include "client/answer/format.h"
 #include "shared/session/member_id.h"
 #include "shared/session/own_clock.h"
@@ -175,7 +174,7 @@ static void check_key_file(struct cli *cli)
     struct stat status;
     struct key_file file = {.locked = false};
     if (stat(cli->key_path, &status) != 0 || S_ISREG(status.st_mode)) {
-        (void)!session_read_key(cli, cli->key_path, &file);
+        (void)!key_read(cli, cli->key_path, &file);
         key_file_wipe(&file);
     }
 }
@@ -189,7 +188,7 @@ static int run_mcp(struct cli *cli)
     struct mcp_tool tools[TOOLS_MAX];
     uint64_t rate;
     TRY(woken_apply(cli));
-    int status = session_number(cli, "rate", 1, AGENT_SIGNS_MAX, AGENT_SIGNS_DEFAULT, &rate);
+    int status = cli_number(cli, "rate", 1, AGENT_SIGNS_MAX, AGENT_SIGNS_DEFAULT, &rate);
     status = status == 0 ? parse_confirm(cli, &agent) : status;
     status = status == 0 ? check_version(cli, agent.model_version) : status;
     cli->asks_nobody = true;

@@ -7,18 +7,7 @@
 #ifndef CONCLAVE_TRUSTEE_ENROLMENT_H
 #define CONCLAVE_TRUSTEE_ENROLMENT_H
 
-#include "commands/cluster/init.h"
 #include "services/trustee/home.h"
-
-/* Returns the number of trustees of a new cluster: one for each node, and at least three. */
-size_t enrolment_count(const struct init *init);
-
-/* Returns the id of trustee `i`, from 0, which is also the name of its directory. It has the number
- * of node `i`. */
-const char *enrolment_id(struct scope *scope, const struct init *init, size_t i);
-
-/* Makes the directories, and signs the commands with cli->key. Returns 0, or the exit status. */
-int enrolment_write(struct cli *cli, const struct init *init) MUST_USE;
 
 /* Submits the commands to one node, and removes the file once they are decided. Returns false if
  * that must be tried again, at another node. */

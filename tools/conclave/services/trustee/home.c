@@ -59,7 +59,7 @@ static int read_secret(struct cli *cli, const char *directory, struct key_file *
         return cli_error(cli, CONCLAVE_CONFIG, "make one with `conclave trustee new ID DIR`",
                          "there is no trustee in %s: it has no file `secret`", directory);
     }
-    return session_open_key(cli, path, file);
+    return key_open(cli, path, file);
 }
 
 int home_make(struct cli *cli, const char *directory, const char *id,
@@ -71,7 +71,7 @@ int home_make(struct cli *cli, const char *directory, const char *id,
     bool is_new = access(path, F_OK) != 0;
     int status = cli->scope.failed ? cli_no_memory(cli)
                  : is_new          ? key_create(cli, path, id, &file.key, NULL)
-                                   : session_read_key(cli, path, &file);
+                                   : key_read(cli, path, &file);
     if (status == 0 && !is_new && strcmp(file.member_id, id) != 0) {
         status = cli_error(cli, CONCLAVE_USAGE, "use a separate directory for each trustee",
                            "%s already has the trustee %s", directory, file.member_id);
@@ -93,7 +93,7 @@ static int copy_ca(struct cli *cli, const char *from, const char *to)
     if (text == NULL) {
         return cli_no_memory(cli);
     }
-    TRY(session_read_file(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text));
+    TRY(input_file_read(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text));
     return write_file(cli, to, buffer_slice(text));
 }
 

@@ -2,7 +2,7 @@
 #include <unistd.h>
 
 #include "shell/frame/endpoint_kind.h"
-#include "commands/commands.h"
+#include "shell/frame/cli.h"
 #include "shared/keys/key.h"
 #include "shared/receipts/tlog_ask.h"
 #include "services/trustee/service.h"

@@ -5,6 +5,8 @@
 #include <strings.h>
 
 #include "client/library/ballot_body.h"
+#include "common/base/memory.h"
+#include "shell/terminal/text.h"
 #include "common/base/decimal.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
@@ -233,4 +235,80 @@ void draft_write(const struct draft *draft, uint64_t claimed_ms, struct body *bo
                                        .claimed_ms = &claimed_ms,
                                        .by = by.model[0] == '\0' ? NULL : &by};
     body->count += ballot_body_write_fields(&ballot, &body->pairs);
+}
+
+/* --- Writing JSON --- */
+
+/* Returns a text as a JSON string. If the text is not valid UTF-8, the invalid bytes become visible
+ * escapes. */
+static json_t *text_json(const char *text)
+{
+    json_t *json = json_string(text);
+    if (json == NULL) {
+        char *escaped = text_safe_copy(slice_of_text(text), TEXT_LINES);
+        json = escaped == NULL ? NULL : json_string(escaped);
+        memory_free(escaped);
+    }
+    return json;
+}
+
+static json_t *answer_json(const struct draft_answer *answer)
+{
+    uint64_t score;
+    bool scored = decimal_parse_u64(answer->choice, &score) && score <= INT64_MAX;
+    json_t *item = json_pack("{s:s}", "q", answer->question);
+    int failed = item == NULL;
+    if (answer->options != NULL) {
+        failed |= json_object_set(item, "a", answer->options);
+    } else if (answer->choice[0] != '\0') {
+        failed |= json_object_set_new(
+            item, "a", scored ? json_integer((json_int_t)score) : json_string(answer->choice));
+    }
+    if (answer->why != NULL) {
+        failed |= json_object_set_new(item, "why", text_json(answer->why));
+    }
+    if (answer->veto) {
+        failed |= json_object_set_new(
+            item, "veto", answer->vetoes != NULL ? json_incref(answer->vetoes) : json_true());
+    }
+    if (answer->reviews != NULL) {
+        failed |= json_object_set(item, "review", answer->reviews);
+    } else if (answer->review[0] != '\0') {
+        failed |= json_object_set_new(item, "review", json_string(answer->review));
+    }
+    if (failed) {
+        json_decref(item);
+        return NULL;
+    }
+    return item;
+}
+
+/* Returns `by` as JSON, or NULL if memory runs out. */
+static json_t *by_json(struct scope *scope, const struct draft_by *by)
+{
+    json_t *json = json_pack("{s:s, s:s, s:s}", "model", by->model, "prompt",
+                             scope_hex(scope, slice_of(by->prompt, sizeof by->prompt)), "question",
+                             scope_hex(scope, slice_of(by->question, sizeof by->question)));
+    if (by->version[0] != '\0') {
+        (void)json_object_set_new(json, "version", json_string(by->version));
+    }
+    return json;
+}
+
+json_t *draft_json(const struct draft *draft)
+{
+    ASSERT(draft != NULL);
+    json_t *ballot =
+        scope_json(draft->scope, json_pack("{s:s, s:[]}", "poll", draft->poll, "answers"));
+    for (size_t i = 0; i < draft->answer_count; i++) {
+        if (json_array_append_new(json_object_get(ballot, "answers"),
+                                  answer_json(&draft->answers[i])) != 0) {
+            return NULL;
+        }
+    }
+    if (draft->by.model[0] != '\0' &&
+        json_object_set_new(ballot, "by", by_json(draft->scope, &draft->by)) != 0) {
+        return NULL;
+    }
+    return ballot;
 }

@@ -80,14 +80,8 @@ bool draft_set_vetoes(struct draft_answer *answer, struct answer question, const
 bool draft_set_reviews(struct draft_answer *answer, struct answer question, const json_t *shown,
                        const char *text, const char **problem) MUST_USE;
 
-/* Reads a ballot {"answers": [{q, a?, why?, veto?, review?}], "by"?}, in the form of ballot.cast or
- * of `conclave ballot show --json` (ballot_json.c). Hashes are hexadecimal. `veto` may be the
- * justification itself instead of true. Returns false with `problem` set if any value is invalid;
- * no value is skipped. */
-bool draft_read_json(struct draft *draft, const json_t *ballot) MUST_USE;
-
-/* Returns the ballot and its poll as JSON in the same format. Returns NULL if memory runs out or a
- * text is not UTF-8. */
+/* Returns the ballot and its poll as JSON, in the form of ballot.cast. Returns NULL if memory runs
+ * out or a text is not UTF-8. */
 json_t *draft_json(const struct draft *draft) MUST_USE;
 
 /* Stores a copy of the rationale. */

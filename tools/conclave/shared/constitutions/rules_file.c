@@ -393,8 +393,8 @@ bool rules_file_parse(struct rules_file *draft, struct scope *scope, struct prob
 
 int rules_file_read(struct cli *cli, struct rules_file *draft)
 {
-    int status = session_read_file(cli, draft->path, RULES_FILE_TEXT_BYTES, &draft->text);
-    status = status == 0 ? session_decode_text(cli, draft->path, &draft->text) : status;
+    int status = input_file_read(cli, draft->path, RULES_FILE_TEXT_BYTES, &draft->text);
+    status = status == 0 ? input_file_decode(cli, draft->path, &draft->text) : status;
     struct problems problems = {.file = draft->path};
     if (status == 0 && !rules_file_parse(draft, &cli->scope, &problems)) {
         status = problems_report(cli, &problems, "nothing was changed");

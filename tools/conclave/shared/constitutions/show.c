@@ -78,7 +78,7 @@ static void explain(const struct output *output, struct answer file)
 int show_run(struct cli *cli)
 {
     uint64_t number;
-    TRY(session_number(cli, "version-number", 1, UINT32_MAX, 0, &number));
+    TRY(cli_number(cli, "version-number", 1, UINT32_MAX, 0, &number));
     struct answer version = cli_ask(cli, "constitution.get",
                                     PARAMS(param_if(number > 0, param_number("version", number))),
                                     .may_be_missing = number == 0);

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "commands/host/reach.h"
+#include "shared/hosts/endpoints.h"
 #include "shared/hosts/settings.h"
 
 #define NAME_BYTES_MAX 32u

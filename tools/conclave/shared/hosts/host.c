@@ -8,6 +8,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "common/base/bounded_file.h"
 #include "common/base/whole_file.h"
 #include "common/json/convert.h"
 #include "shell/files/kept_file.h"
@@ -112,7 +113,7 @@ int host_key(struct cli *cli, struct host *host, const char *path, const char *o
         return key_create(cli, path, owner, key, NULL);
     }
     struct key_file file = {.locked = false};
-    int status = session_open_key(cli, path, &file);
+    int status = key_open(cli, path, &file);
     *key = file.key;
     key_file_wipe(&file);
     return status;

@@ -9,7 +9,6 @@
 #include "client/words/page.h"
 #include "common/net/endpoint.h"
 #include "common/net/own_address.h"
-#include "shared/session/session.h"
 
 #define PORT_MAX 65535u
 
@@ -195,7 +194,7 @@ static int check_setting(struct cli *cli, enum host_setting setting, const char 
         return check_address(cli, value);
     case HOST_PEER:
     case HOST_CLIENT:
-        status = session_number(cli, option, 1, PORT_MAX, 0, &port);
+        status = cli_number(cli, option, 1, PORT_MAX, 0, &port);
         *value = scope_number(&cli->scope, port);
         return status;
     case HOST_HTTP_ADDRESS:

@@ -1,12 +1,19 @@
-/* Makes key files for `key`, `init` and `import`. */
+/* Reads and makes key files, and converts public keys from and to text. */
 #ifndef CONCLAVE_KEY_H
 #define CONCLAVE_KEY_H
 
-#include "shared/session/session.h"
+#include "shared/keys/passphrase.h"
 
-/* Creates the missing parent directories of `path` with mode 0700. Returns false with errno set on
- * failure. */
-bool key_make_parents(const char *path);
+/* Reads a key file, which the caller wipes. Returns 0 or the exit status. */
+int key_read(struct cli *cli, const char *path, struct key_file *file) MUST_USE;
+
+/* Asks for the passphrase of a locked key file and unlocks it. The caller may use the passphrase
+ * again, and wipes it. */
+int key_unlock(struct cli *cli, const char *path, struct key_file *file,
+               struct passphrase *passphrase) MUST_USE;
+
+/* Reads a key file, and unlocks it if it is locked. */
+int key_open(struct cli *cli, const char *path, struct key_file *file) MUST_USE;
 
 /* Makes a key for the member `id` and saves it at `path`, locked if `passphrase` is not NULL.
  * Returns 0, or the exit status. */

@@ -17,8 +17,7 @@
 #include "common/json/convert.h"
 #include "shared/receipts/receipt_file.h"
 #include "shared/receipts/receipt_print.h"
-
-#define TOO_LONG "the path is too long"
+#include "shared/session/receipts_guard.h"
 
 #define AGAIN_MS          100
 #define PENDING_BYTES_MAX (2u * LIMIT_COMMAND_BYTES)
@@ -27,26 +26,6 @@
 #define NEVER_AFTER_MS 60000u
 
 /* --- Directories --- */
-
-/* Returns the root directory of receipts (ROOT in receipts.h). Fails as receipts_directory does. */
-static const char *find_root(struct scope *scope, const char **why)
-{
-    const char *given = getenv("CONCLAVE_RECEIPTS");
-    char root[CLI_PATH_BYTES];
-    *why = "";
-    if (given != NULL && (strcmp(given, "off") == 0 || strcmp(given, "no") == 0)) {
-        return NULL;
-    }
-    *why = TOO_LONG;
-    if (given != NULL && given[0] != '\0') {
-        return strlen(given) < CLI_PATH_BYTES ? given : NULL;
-    }
-    enum conclave_code code = kept_path("receipts", root, sizeof root);
-    if (code == CONCLAVE_NOT_FOUND) {
-        *why = "HOME and CONCLAVE_RECEIPTS are not set";
-    }
-    return code == CONCLAVE_OK ? scope_copy(scope, slice_of_text(root)) : NULL;
-}
 
 /* Returns `directory`/`name`, or NULL with the reason in `why`. */
 static const char *join(struct scope *scope, const char *directory, const char *name,
@@ -64,36 +43,14 @@ const char *receipts_directory(struct scope *scope, const uint8_t cluster_id[AUT
                                const char **why)
 {
     ASSERT(cluster_id != NULL && why != NULL);
-    const char *root = find_root(scope, why);
+    const char *root = receipts_root(scope, why);
     if (root == NULL) {
         return NULL;
     }
     const char *path =
         join(scope, root, scope_hex(scope, slice_of(cluster_id, AUTH_CLUSTER_ID_BYTES)), why);
-    *why = path != NULL ? "" : scope->failed ? *why : TOO_LONG;
+    *why = path != NULL ? "" : scope->failed ? *why : RECEIPTS_TOO_LONG;
     return path;
-}
-
-static void warn(void *context, const char *message)
-{
-    const struct cli *cli = context;
-    if (!cli->output.json) { /* programs parse standard error as one object */
-        fprintf(cli->output.error, "conclave: %s\n", message);
-    }
-}
-
-enum conclave_code receipts_guard(struct cli *cli, struct conclave_client *client)
-{
-    ASSERT(cli != NULL && client != NULL);
-    struct scope scope = {0}; /* not cli->scope, because several threads may call this function */
-    const char *why;
-    const struct history_options options = {
-        .root = find_root(&scope, &why), .chair_key = cli->chair_key, .warn = warn, .context = cli};
-    enum conclave_code code = scope.failed           ? CONCLAVE_NO_MEMORY
-                              : options.root == NULL ? CONCLAVE_OK
-                                                     : history_guard_own(&options, client);
-    scope_clear(&scope);
-    return code;
 }
 
 const char *receipts_name(struct scope *scope, const struct audit_receipt *proven)
@@ -479,7 +436,7 @@ void receipts_after_command(struct cli *cli)
 {
     ASSERT(cli != NULL);
     const char *why;
-    const char *root = cli->client == NULL ? NULL : find_root(&cli->scope, &why);
+    const char *root = cli->client == NULL ? NULL : receipts_root(&cli->scope, &why);
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     if (root == NULL) {
         return;

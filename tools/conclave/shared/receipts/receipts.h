@@ -29,10 +29,6 @@
 const char *receipts_directory(struct scope *scope, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                                const char **why) MUST_USE;
 
-/* Makes the client's commands fail with FORK if the cluster contradicts this machine's receipts or
- * its remembered checkpoint. Does nothing if there is no ROOT. Fails as history_open does. */
-enum conclave_code receipts_guard(struct cli *cli, struct conclave_client *client) MUST_USE;
-
 /* Returns the name of a receipt's file. */
 const char *receipts_name(struct scope *scope, const struct audit_receipt *proven) MUST_USE;
 

@@ -184,14 +184,14 @@ static void print_pages(struct printer *printer, struct pager *pager, const stru
 int listing_read_options(struct cli *cli, struct pager *pager)
 {
     const char *after = args_text(&cli->args, "after");
-    TRY(session_number(cli, "limit", 1, UINT64_MAX, PAGER_ALL, &pager->wanted));
+    TRY(cli_number(cli, "limit", 1, UINT64_MAX, PAGER_ALL, &pager->wanted));
     if (after == NULL || after[0] == '\0') {
         return 0;
     }
     pager->after = after;
     uint64_t number;
     return pager_is_numbered(pager->query.method)
-               ? session_number(cli, "after", 1, UINT64_MAX - 1, 0, &number)
+               ? cli_number(cli, "after", 1, UINT64_MAX - 1, 0, &number)
                : 0;
 }
 

@@ -7,7 +7,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "common/base/decimal.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "client/answer/format.h"
@@ -15,14 +14,12 @@
 #include "shell/files/map_file.h"
 #include "shared/session/own_clock.h"
 #include "shared/session/target.h"
-#include "shell/files/saved_text.h"
 #include "shell/terminal/text.h"
 #include "common/json/convert.h"
-#include "shared/receipts/receipts.h"
+#include "shared/session/receipts_guard.h"
 #include "common/schema/schema.h"
 
 #define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
-#define U64_DIGITS    20u
 
 static bool is_key_ready(const struct cli *cli)
 {
@@ -126,70 +123,13 @@ int session_load_key(struct cli *cli)
         return 0;
     }
     struct key_file file = {.locked = false};
-    int status = session_open_key(cli, cli->key_path, &file);
+    int status = key_open(cli, cli->key_path, &file);
     if (status == 0) {
         memcpy(cli->author, file.member_id, sizeof cli->author);
         cli->key = file.key;
         cli->key_loaded = true;
     }
     key_file_wipe(&file);
-    return status;
-}
-
-int session_read_key(struct cli *cli, const char *path, struct key_file *file)
-{
-    ASSERT(cli != NULL && path != NULL && file != NULL);
-    enum conclave_code code = key_file_read(path, file);
-    switch (code) {
-    case CONCLAVE_OK:
-        return 0;
-    case CONCLAVE_NOT_FOUND:
-        return cli_error(cli, code,
-                         "sign in with `conclave login`, make a key with `conclave key new ID`, or "
-                         "name your key file with --key "
-                         "FILE or CONCLAVE_KEY",
-                         "there is no key file %s", path);
-    case CONCLAVE_UNAUTHORISED: {
-        const char *hint =
-            scope_format(&cli->scope, "make it readable for you only: chmod 600 %s", path);
-        return cli_error(cli, code, hint, "other users can read the key file %s", path);
-    }
-    case CONCLAVE_BAD_REQUEST:
-        return cli_error(cli, CONCLAVE_CONFIG,
-                         "if an editor changed it or saved it as UTF-16, use your copy; `conclave "
-                         "key new` makes a new key",
-                         "%s is not a key file, which is a text of less than %u bytes", path,
-                         KEY_FILE_TEXT_BYTES);
-    default:
-        return cli_error(cli, code, NULL, "the key file %s: %s", path,
-                         errno != 0 ? strerror(errno) : conclave_code_text(code));
-    }
-}
-
-int session_unlock_key(struct cli *cli, const char *path, struct key_file *file,
-                       struct passphrase *passphrase)
-{
-    ASSERT(cli != NULL && file != NULL && file->locked && passphrase != NULL);
-    TRY(passphrase_get(cli, path, passphrase));
-    enum conclave_code code = key_file_unlock(file, passphrase_slice(passphrase));
-    if (code == CONCLAVE_BAD_PASSPHRASE) {
-        return cli_error(cli, code, "", "the passphrase does not open the key file %s", path);
-    } else if (code != CONCLAVE_OK) {
-        return cli_error(cli, code, "", "the key file %s cannot be opened: %s", path,
-                         conclave_code_text(code));
-    }
-    return 0;
-}
-
-int session_open_key(struct cli *cli, const char *path, struct key_file *file)
-{
-    TRY(session_read_key(cli, path, file));
-    int status = 0;
-    if (file->locked) {
-        struct passphrase passphrase = {.size = 0};
-        status = session_unlock_key(cli, path, file, &passphrase);
-        passphrase_wipe(&passphrase);
-    }
     return status;
 }
 
@@ -269,27 +209,6 @@ bool cli_printed(struct cli *cli, const char *schema, struct answer answer)
         cli->status = 0;
     }
     return answer.json == NULL || cli->output.json;
-}
-
-int session_number(struct cli *cli, const char *option, uint64_t least, uint64_t most,
-                   uint64_t otherwise, uint64_t *value)
-{
-    ASSERT(cli != NULL && option != NULL && value != NULL);
-    const char *text = args_text(&cli->args, option);
-    *value = otherwise;
-    if (text == NULL) {
-        return 0;
-    }
-    if (decimal_parse_u64(text, value) && *value >= least && *value <= most) {
-        return 0;
-    }
-    bool can_be_too_large = most < UINT64_MAX - 1 || strlen(text) >= U64_DIGITS;
-    if (!can_be_too_large) {
-        return cli_usage(cli, "--%s %s: not a whole number from %llu up", option, text,
-                         (unsigned long long)least);
-    }
-    return cli_usage(cli, "--%s %s: not a whole number from %llu to %llu", option, text,
-                     (unsigned long long)least, (unsigned long long)most);
 }
 
 /* Returns what to do if the cluster does not know a kind of command, or NULL. */
@@ -442,55 +361,25 @@ int cli_done(struct cli *cli, struct answer reply, const char *line)
     return 0;
 }
 
-int session_check_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents,
-                       session_file_check *check, void *context)
+int session_own_id(struct cli *cli, const char **id)
 {
-    ASSERT(cli != NULL && path != NULL && contents != NULL);
-    bool standard = strcmp(path, "-") == 0;
-    FILE *file = standard ? stdin : fopen(path, "rbe");
-    if (file == NULL) {
-        return cli_error(cli, errno == ENOENT ? CONCLAVE_NOT_FOUND : CONCLAVE_IO, "",
-                         "%s cannot be read: %s", path, strerror(errno));
-    }
-    struct bounded_file input;
-    bounded_file_begin(&input, file, limit, contents);
-    bool passed = check == NULL || check(&input, context);
-    enum conclave_code code = passed ? bounded_file_finish(&input) : input.status;
-    const char *why = strerror(errno);
-    bounded_file_close(&input);
-    if (!standard) {
-        (void)fclose(file);
-    }
-    char size[BOUNDED_FILE_SIZE_BYTES];
-    switch (code) {
-    case CONCLAVE_OK:
+    ASSERT(cli != NULL && id != NULL);
+    struct key_file file = {.locked = false};
+    if (cli->key_loaded) {
+        *id = cli->author;
         return 0;
-    case CONCLAVE_TOO_LARGE:
-        return cli_error(cli, code, "", "%s has more than %zu bytes: the limit is %s", path, limit,
-                         bounded_file_size_text(limit, size));
-    case CONCLAVE_IO:
-        return cli_error(cli, code, "", "%s cannot be read: %s", path, why);
-    default:
-        return cli_error(cli, code, NULL, "%s", conclave_code_text(code));
     }
-}
-
-int session_read_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
-{
-    return session_check_file(cli, path, limit, contents, NULL, NULL);
-}
-
-int session_text_problem(struct cli *cli, const char *name,
-                         const struct saved_text_problem *problem)
-{
-    return problem->line == 0 ? cli_error(cli, CONCLAVE_USAGE, "", "%s: %s", name, problem->text)
-                              : cli_error(cli, CONCLAVE_USAGE, "", "%s:%d: %s", name, problem->line,
-                                          problem->text);
-}
-
-int session_decode_text(struct cli *cli, const char *name, struct buffer *contents)
-{
-    ASSERT(cli != NULL && name != NULL && contents != NULL);
-    struct saved_text_problem problem;
-    return saved_text_decode(contents, &problem) ? 0 : session_text_problem(cli, name, &problem);
+    if (access(cli->key_path, F_OK) != 0) {
+        return cli_error(cli, CONCLAVE_NOT_FOUND,
+                         "sign in with `conclave login`, or name a member (`conclave todo ID`), or "
+                         "your key file with --key FILE or "
+                         "CONCLAVE_KEY",
+                         "whose list? There is no key file %s", cli->key_path);
+    }
+    int status = key_read(cli, cli->key_path, &file);
+    if (status == 0) {
+        *id = scope_copy(&cli->scope, slice_of_text(file.member_id));
+    }
+    key_file_wipe(&file);
+    return status;
 }

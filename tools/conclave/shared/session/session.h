@@ -5,11 +5,9 @@
 #ifndef CONCLAVE_SESSION_H
 #define CONCLAVE_SESSION_H
 
-#include "common/auth/key_file.h"
-#include "common/base/bounded_file.h"
 #include "client/answer/body.h"
-#include "shell/frame/cli.h"
-#include "shared/keys/passphrase.h"
+#include "shared/keys/key.h"
+#include "shell/files/input_file.h"
 
 /* Opens a client of these endpoints, with the TLS options of the command line. Returns 0 or the
  * exit status. */
@@ -28,16 +26,8 @@ int session_connect_to(struct cli *cli, const char *endpoint) MUST_USE;
 /* Loads the user's key unless it is already loaded. Returns 0 or the exit status. */
 int session_load_key(struct cli *cli) MUST_USE;
 
-/* Reads a key file, which the caller wipes. Returns 0 or the exit status. */
-int session_read_key(struct cli *cli, const char *path, struct key_file *file) MUST_USE;
-
-/* Asks for the passphrase of a locked key file and unlocks it. The caller may use the passphrase
- * again, and wipes it. */
-int session_unlock_key(struct cli *cli, const char *path, struct key_file *file,
-                       struct passphrase *passphrase) MUST_USE;
-
-/* Reads a key file, and unlocks it if it is locked. */
-int session_open_key(struct cli *cli, const char *path, struct key_file *file) MUST_USE;
+/* Finds the member whose key is used, without a passphrase. Returns 0 or the exit status. */
+int session_own_id(struct cli *cli, const char **id) MUST_USE;
 
 /* Returns the source of the command's queries. It connects when it is first used, applies --stale,
  * prints failures, and stores their exit status in cli->status. It flushes the output before each
@@ -76,30 +66,5 @@ int cli_done(struct cli *cli, struct answer reply, const char *line) MUST_USE;
 /* Writes a request's id, "author:nonce", as the params `author` and `nonce`. Returns 0 or the exit
  * status. */
 int session_parse_request(struct cli *cli, const char *text, struct body *params) MUST_USE;
-
-/* Prints a problem of the text file `name`, with its line. Returns the exit status. */
-struct saved_text_problem;
-int session_text_problem(struct cli *cli, const char *name,
-                         const struct saved_text_problem *problem);
-
-/* Converts the contents of the text file `name` with saved_text_decode. Returns 0, or the exit
- * status after an error message with the file's name and the line. */
-int session_decode_text(struct cli *cli, const char *name, struct buffer *contents) MUST_USE;
-
-/* Reads a file of at most `limit` bytes, or standard input for "-". Returns 0 or the exit
- * status. */
-int session_read_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
-    MUST_USE;
-
-/* Like session_read_file, but first lets `check` read pieces of the file, with little memory. If
- * `check` returns false, stops and leaves `contents` incomplete. The caller then reports why. */
-typedef bool session_file_check(struct bounded_file *input, void *context);
-int session_check_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents,
-                       session_file_check *check, void *context) MUST_USE;
-
-/* Reads the number in an option and checks its limits. Uses `otherwise` if the option was not
- * given. Returns 0 or the exit status. */
-int session_number(struct cli *cli, const char *option, uint64_t least, uint64_t most,
-                   uint64_t otherwise, uint64_t *value) MUST_USE;
 
 #endif

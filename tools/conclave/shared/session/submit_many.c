@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "shared/session/target.h"
-#include "shared/receipts/receipts.h"
+#include "shared/session/receipts_guard.h"
 
 #define PROGRESS_EVERY 500u
 

@@ -53,25 +53,6 @@ const char *target_endpoints(const struct cli *cli, struct scope *scope)
     return list.text;
 }
 
-int cli_set_endpoints(struct cli *cli, const char *text)
-{
-    conclave_close(cli->client);
-    cli->client = NULL;
-    cli->endpoint_count = 0;
-    while (*text != '\0') {
-        size_t size = strcspn(text, ",");
-        if (size > 0) {
-            if (cli->endpoint_count == LIMIT_ENDPOINTS) {
-                return cli_usage(cli, "more than %u endpoints", LIMIT_ENDPOINTS);
-            }
-            cli->endpoints[cli->endpoint_count++] =
-                scope_copy(&cli->settings, slice_of(text, size));
-        }
-        text += size + (text[size] == ',');
-    }
-    return cli->settings.failed ? cli_no_memory(cli) : 0;
-}
-
 /* Returns the endpoints of --endpoint or CONCLAVE_ENDPOINTS with commas, or NULL. */
 static const char *named_endpoints(struct cli *cli)
 {

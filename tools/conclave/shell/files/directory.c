@@ -6,7 +6,10 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
+
+#define PATH_BYTES 4096u
 
 static int by_bytes(const struct dirent **a, const struct dirent **b)
 {
@@ -50,4 +53,24 @@ const char *directory_absolute_path(struct scope *scope, const char *path)
     return path[0] == '/' || getcwd(directory, sizeof directory) == NULL
                ? scope_copy(scope, slice_of_text(path))
                : scope_format(scope, "%s/%s", directory, path);
+}
+
+bool directory_make_parents(const char *path)
+{
+    ASSERT(path != NULL);
+    if (strlen(path) >= PATH_BYTES) {
+        errno = ENAMETOOLONG;
+        return false;
+    }
+    struct scope scope = {0};
+    int cause = 0;
+    for (size_t i = 0; cause == 0 && path[i] != '\0'; i++) {
+        if (i > 0 && path[i] == '/' && mkdir(scope_copy(&scope, slice_of(path, i)), 0700) != 0 &&
+            errno != EEXIST) {
+            cause = scope.failed ? ENOMEM : errno;
+        }
+        scope_clear(&scope);
+    }
+    errno = cause;
+    return cause == 0;
 }

@@ -18,4 +18,8 @@ bool directory_read(struct scope *scope, const char *path, bool (*is_wanted)(con
  * links, whose targets change when a program or a certificate is renewed. */
 const char *directory_absolute_path(struct scope *scope, const char *path);
 
+/* Creates the missing parent directories of `path` with mode 0700. Returns false with errno set on
+ * failure. */
+bool directory_make_parents(const char *path);
+
 #endif

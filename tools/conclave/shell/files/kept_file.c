@@ -10,7 +10,6 @@
 #include "common/base/bounded_file.h"
 #include "common/base/whole_file.h"
 #include "shell/files/directory.h"
-#include "shared/keys/key.h"
 
 static enum conclave_code code_of_errno(int cause)
 {
@@ -39,7 +38,7 @@ enum conclave_code kept_path(const char *name, char *path, size_t size)
 enum conclave_code kept_directory_make(const char *path)
 {
     ASSERT(path != NULL && path[0] != '\0');
-    if (!key_make_parents(path) || (mkdir(path, 0700) != 0 && errno != EEXIST)) {
+    if (!directory_make_parents(path) || (mkdir(path, 0700) != 0 && errno != EEXIST)) {
         return code_of_errno(errno);
     }
     return CONCLAVE_OK;

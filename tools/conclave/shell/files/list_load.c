@@ -6,7 +6,7 @@
  * Mistakes of syntax and encoding are left to list_read, which explains them. */
 #include "shell/files/list.h"
 #include "shell/files/saved_text.h"
-#include "shared/session/session.h"
+#include "shell/files/input_file.h"
 #include "shell/files/yaml_events.h"
 
 #define PIECE_BYTES 16384u
@@ -158,7 +158,7 @@ int list_load(struct cli *cli, const char *path, struct buffer *contents, const 
 {
     ASSERT(cli != NULL && path != NULL && contents != NULL && nothing_done != NULL);
     struct outline outline = {.problems = {.file = path}};
-    int status = session_check_file(cli, path, LIST_FILE_BYTES, contents, check, &outline);
+    int status = input_file_check(cli, path, LIST_FILE_BYTES, contents, check, &outline);
     if (status == 0) {
         status = problems_report(cli, &outline.problems, nothing_done);
     }

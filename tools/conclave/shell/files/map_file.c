@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "shell/files/saved_text.h"
-#include "shared/session/session.h"
+#include "shell/files/input_file.h"
 
 static const struct tree_limits limits = {
     .bounds = {.value_bytes = MAP_FILE_BYTES, .items = SIZE_MAX, .values = MAP_FILE_VALUES},
@@ -145,13 +145,22 @@ static int read_contents(struct cli *cli, struct map_file *file, struct buffer *
         file->value = saved_text_json_within(contents, &limits.bounds, &problem);
     }
     if (file->value == NULL) {
-        return syntax == TREE_JSON ? session_text_problem(cli, file->path, &problem)
+        return syntax == TREE_JSON ? input_file_problem(cli, file->path, &problem)
                                    : read_yaml(cli, file, buffer_slice(contents), text_keys);
     }
     tree_read_json(&file->tree, buffer_slice(contents));
     return json_is_object(file->value)
                ? 0
                : cli_error(cli, CONCLAVE_USAGE, "", "%s: not a JSON object", file->path);
+}
+
+static const char *locate(const struct map_file *file, struct scope *scope, enum conclave_code code,
+                          const char *message, const json_t *reply)
+{
+    unsigned line = map_file_line(file, code, message, reply);
+    return line == 0
+               ? message
+               : scope_format(scope, "%s:%u: %s", scope_safe(scope, file->path), line, message);
 }
 
 int map_file_open(struct cli *cli, struct map_file *file, const char *path,
@@ -162,9 +171,9 @@ int map_file_open(struct cli *cli, struct map_file *file, const char *path,
     *file = (struct map_file){.path = path};
     tree_init(&file->tree);
     buffer_init(&contents, MAP_FILE_BYTES + 1);
-    int status = session_read_file(cli, path, MAP_FILE_BYTES, &contents);
+    int status = input_file_read(cli, path, MAP_FILE_BYTES, &contents);
     if (status == 0) {
-        status = session_decode_text(cli, path, &contents);
+        status = input_file_decode(cli, path, &contents);
     }
     if (status == 0) {
         status = read_contents(cli, file, &contents, text_keys);
@@ -173,6 +182,7 @@ int map_file_open(struct cli *cli, struct map_file *file, const char *path,
         status = cli_error(cli, CONCLAVE_NO_MEMORY, "", "out of memory");
     }
     cli->source = status == 0 ? file : NULL;
+    cli->locate = locate;
     buffer_close(&contents);
     return status;
 }

@@ -1,48 +1,16 @@
-/* Finds the command, parses its options, and reports errors with hints. */
+/* Reports errors with hints, and sets up the state of a run. See cli.h. */
 #include "shell/frame/cli.h"
 
-#include <sodium.h>
 #include <stdarg.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "client/words/catalogue.h"
-#include "client/answer/format.h"
-#include "shell/files/map_file.h"
 #include "shell/frame/message_times.h"
-#include "shared/session/target.h"
-#include "shell/arguments/nearest.h"
 #include "shell/frame/endpoint_kind.h"
-#include "common/json/convert.h"
-#include "shared/receipts/receipts.h"
+#include "common/base/decimal.h"
 
-#define DEFAULT_TIMEOUT_MS    10000u
-#define FIRST_PAGE_TIMEOUT_MS 3000u
-#define TABLES_MAX            256u
-#define MESSAGE_BYTES         2048u /* longer messages are cut, because they can quote any input */
-
-const struct command_group *cli_find_group(const char *name)
-{
-    ASSERT(name != NULL);
-    for (const struct command_group *const *group = cli_groups(); *group != NULL; group++) {
-        if (strcmp((*group)->name, name) == 0) {
-            return *group;
-        }
-    }
-    return NULL;
-}
-
-const struct command *cli_find_command(const struct command_group *group, const char *verb)
-{
-    ASSERT(group != NULL && verb != NULL);
-    for (size_t i = 0; i < group->command_count; i++) {
-        if (group->commands[i].verb != NULL && strcmp(group->commands[i].verb, verb) == 0) {
-            return &group->commands[i];
-        }
-    }
-    return NULL;
-}
+#define U64_DIGITS    20u
+#define MESSAGE_BYTES 2048u /* longer messages are cut, because they can quote any input */
 
 /* Returns a hint for a key that the cluster does not accept. An interrupted change of keys may have
  * left the valid key beside this file (member_key.c). */
@@ -85,7 +53,7 @@ static const char *hint_for_value(struct answer reply)
 static const char *hint_for(const struct cli *cli, struct scope *scope, enum conclave_code code,
                             const json_t *reply)
 {
-    const char *hint = target_hint(cli, scope, code);
+    const char *hint = cli->hint == NULL ? NULL : cli->hint(cli, scope, code);
     if (hint != NULL) {
         return hint;
     }
@@ -221,10 +189,8 @@ static int report(struct cli *cli, enum conclave_code code, const char *message,
 {
     ASSERT(code != CONCLAVE_OK && message != NULL);
     struct scope scope = {0};
-    unsigned line = cli->source == NULL ? 0 : map_file_line(cli->source, code, message, reply);
-    if (line > 0) {
-        message =
-            scope_format(&scope, "%s:%u: %s", scope_safe(&scope, cli->source->path), line, message);
+    if (cli->source != NULL) {
+        message = cli->locate(cli->source, &scope, code, message, reply);
     }
     hint = hint == NULL ? hint_for(cli, &scope, code, reply) : hint;
     cli->status = conclave_code_exit_status(code);
@@ -290,254 +256,48 @@ int cli_usage(struct cli *cli, const char *format, ...)
                   scope_format(&cli->scope, "see `%s --help`", command), NULL);
 }
 
-/* Collects the options of all commands, to tell command names from arguments of options. */
-static size_t gather_tables(const struct args_option *tables[TABLES_MAX])
-{
-    size_t count = 0;
-    tables[count++] = cli_global_options;
-    for (const struct command_group *const *group = cli_groups(); *group != NULL; group++) {
-        for (size_t j = 0; j < (*group)->command_count; j++) {
-            if ((*group)->commands[j].options != NULL) {
-                ASSERT(count < TABLES_MAX);
-                tables[count++] = (*group)->commands[j].options;
-            }
-        }
-    }
-    return count;
-}
-
-int cli_unknown_group(struct cli *cli, const char *word)
-{
-    const char *names[TABLES_MAX];
-    size_t count = 0;
-    for (const struct command_group *const *group = cli_groups(); *group != NULL; group++) {
-        ASSERT(count < TABLES_MAX);
-        names[count++] = (*group)->name;
-    }
-    const char *near = nearest_word(word, names, count);
-    const char *hint = near == NULL
-                           ? "`conclave help` lists the commands"
-                           : scope_format(&cli->scope, "did you mean `conclave %s`?", near);
-    return cli_error(cli, CONCLAVE_USAGE, hint, "there is no command \"%s\"", word);
-}
-
-int cli_unknown_command(struct cli *cli, const char *word)
-{
-    const char *names[TABLES_MAX];
-    size_t count = 0;
-    for (size_t i = 0; i < cli->group->command_count && count < TABLES_MAX; i++) {
-        if (cli->group->commands[i].verb != NULL) {
-            names[count++] = cli->group->commands[i].verb;
-        }
-    }
-    const char *near = nearest_word(word, names, count);
-    const char *group = cli->group->name;
-    const char *hint =
-        near == NULL ? scope_format(&cli->scope, "`conclave help %s` lists its commands", group)
-                     : scope_format(&cli->scope, "did you mean `conclave %s %s`?", group, near);
-    return cli_error(cli, CONCLAVE_USAGE, hint, "there is no command %s %s", cli->group->name,
-                     word);
-}
-
-/* Finds the command's names in argv. Returns 0 or the exit status. With --help, `command` stays
- * NULL if there is no command or only a group's name. */
-static int find_command(struct cli *cli, int argc, char **argv, size_t places[2])
-{
-    const struct args_option *tables[TABLES_MAX];
-    size_t table_count = gather_tables(tables);
-    char *const *words = argv + 1;
-    size_t count = (size_t)argc - 1;
-    places[0] = args_find_word(words, count, 0, tables, table_count);
-    places[1] = SIZE_MAX;
-    if (places[0] == SIZE_MAX) {
-        return 0;
-    }
-    cli->group = cli_find_group(words[places[0]]);
-    if (cli->group == NULL) {
-        return cli_unknown_group(cli, words[places[0]]);
-    }
-    if (cli->group->commands[0].verb == NULL) {
-        cli->command = &cli->group->commands[0];
-        return 0;
-    }
-    places[1] = args_find_word(words, count, 1, tables, table_count);
-    if (places[1] == SIZE_MAX) {
-        return 0;
-    }
-    cli->command = cli_find_command(cli->group, words[places[1]]);
-    return cli->command == NULL ? cli_unknown_command(cli, words[places[1]]) : 0;
-}
-
-/* Parses all arguments except the command's names. */
-static int parse_options(struct cli *cli, int argc, char **argv, const size_t places[2])
-{
-    const struct args_option *tables[2] = {cli_global_options,
-                                           cli->command == NULL ? NULL : cli->command->options};
-    char **rest = scope_allocate(&cli->settings, (size_t)argc + 1, sizeof *rest);
-    if (rest == NULL) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, "", "out of memory");
-    }
-    size_t count = 0;
-    for (size_t i = 0; i + 1 < (size_t)argc; i++) {
-        if (i != places[0] && i != places[1]) {
-            rest[count++] = argv[i + 1];
-        }
-    }
-    int status = 0;
-    if (!args_parse(&cli->args, rest, count, tables, 2)) {
-        status = cli->args.hint[0] != '\0'
-                     ? cli_error(cli, CONCLAVE_USAGE, cli->args.hint, "%s", cli->args.problem)
-                     : cli_usage(cli, "%s", cli->args.problem);
-    }
-    return status;
-}
-
-/* Reads the chair's public key from CONCLAVE_CHAIR_KEY, for commands that verify signatures of
- * nodes: receipts, audits, witnesses and backups. */
-static int read_chair_key(struct cli *cli)
-{
-    const char *text = getenv("CONCLAVE_CHAIR_KEY");
-    if (text == NULL || text[0] == '\0') {
-        return 0;
-    }
-    if (auth_public_key_parse(text, cli->chair_key_bytes) != CONCLAVE_OK &&
-        !convert_hex_parse(text, cli->chair_key_bytes, sizeof cli->chair_key_bytes)) {
-        return cli_usage(
-            cli, "CONCLAVE_CHAIR_KEY %s: not a public key as printed by `conclave key show`", text);
-    }
-    cli->chair_key = cli->chair_key_bytes;
-    return 0;
-}
-
-static int read_globals(struct cli *cli, uint64_t timeout_ms)
-{
-    cli->stale = args_given(&cli->args, "stale");
-    cli->output.quiet = args_given(&cli->args, "quiet");
-    if (args_given(&cli->args, "no-color")) {
-        cli->output.color = false;
-        cli->output.error_color = false;
-    }
-    const char *timeout = args_text(&cli->args, "timeout");
-    cli->timeout_ms = timeout_ms;
-    if (timeout != NULL &&
-        (!format_parse_duration(timeout, &cli->timeout_ms) || cli->timeout_ms == 0)) {
-        return cli_usage(cli, "--timeout %s: not a duration such as 500ms, 10s or 2m", timeout);
-    }
-    TRY(read_chair_key(cli));
-    return target_read(cli);
-}
-
-/* Runs cli->command. `timeout_ms` is the default for --timeout. */
-static int run_command(struct cli *cli, uint64_t timeout_ms)
-{
-    const struct command *command = cli->command;
-    if (cli->args.word_count < command->words_min) {
-        return cli_usage(cli, "conclave %s%s%s needs %s", cli->group->name,
-                         command->verb == NULL ? "" : " ",
-                         command->verb == NULL ? "" : command->verb,
-                         command->usage == NULL ? "more words" : command->usage);
-    }
-    if (cli->args.word_count > command->words_max) {
-        return cli_usage(cli, "%s is one word too many", args_word(&cli->args, command->words_max));
-    }
-    TRY(read_globals(cli, timeout_ms));
-    int status = command->run(cli);
-    if (status == 0 && cli->scope.failed) {
-        status = cli_no_memory(cli);
-    }
-    if (status == 0) {
-        receipts_after_command(cli);
-    }
-    if (fflush(cli->output.file) != 0 || ferror(cli->output.file)) {
-        return cli_error(cli, CONCLAVE_IO, "", "the output could not be written");
-    }
-    return status;
-}
-
-/* Answers `conclave` without a command: on a terminal with the user's to-do list, if there is a key
- * file. Programs and new users get a usage error. */
-static int run_nothing(struct cli *cli)
-{
-    bool is_person = cli->output.terminal && isatty(STDIN_FILENO) == 1 && !cli->output.json;
-    if (is_person) {
-        TRY(target_read_key_path(cli));
-    }
-    if (!is_person || access(cli->key_path, F_OK) != 0) {
-        return cli_usage(cli, "no command is given");
-    }
-    cli->group = cli_find_group("todo");
-    cli->command = &cli->group->commands[0];
-    int status = run_command(cli, FIRST_PAGE_TIMEOUT_MS);
-    output_print(&cli->output, OUTPUT_DIM, "`conclave help` lists all commands\n");
-    return status;
-}
-
-static int dispatch(struct cli *cli, int argc, char **argv)
-{
-    size_t places[2];
-    TRY(find_command(cli, argc, argv, places));
-    TRY(parse_options(cli, argc, argv, places));
-    bool help = args_given(&cli->args, "help");
-    if (args_given(&cli->args, "version")) {
-        cli->group = cli_find_group("version");
-        cli->command = &cli->group->commands[0];
-        return run_command(cli, DEFAULT_TIMEOUT_MS);
-    }
-    if (cli->group == NULL) {
-        if (!help) {
-            return run_nothing(cli);
-        }
-        cli_help(&cli->output, NULL, NULL);
-        return 0;
-    }
-    if (cli->command == NULL) {
-        if (!help) {
-            return cli_usage(cli, "%s needs a command after it", cli->group->name);
-        }
-        cli_help(&cli->output, cli->group, NULL);
-        return 0;
-    }
-    if (help) {
-        cli_help(&cli->output, cli->group, cli->command);
-        return 0;
-    }
-    return run_command(cli, DEFAULT_TIMEOUT_MS);
-}
-
 void cli_release(struct cli *cli)
 {
     scope_clear(&cli->scope);
     scope_clear(&cli->settings);
 }
 
-int cli_main(int argc, char **argv)
+int cli_set_endpoints(struct cli *cli, const char *text)
 {
-    struct cli cli = {.program = argv[0]};
-    /* Lock the key in memory if the system allows it, so that it is never swapped out. */
-    (void)sodium_mlock(&cli.key, sizeof cli.key);
-    output_start(&cli.output);
-    /* look for --json first, because it also applies to errors in the options */
-    for (int i = 1; i < argc; i++) {
-        cli.output.json = cli.output.json || strcmp(argv[i], "--json") == 0;
+    conclave_close(cli->client);
+    cli->client = NULL;
+    cli->endpoint_count = 0;
+    while (*text != '\0') {
+        size_t size = strcspn(text, ",");
+        if (size > 0) {
+            if (cli->endpoint_count == LIMIT_ENDPOINTS) {
+                return cli_usage(cli, "more than %u endpoints", LIMIT_ENDPOINTS);
+            }
+            cli->endpoints[cli->endpoint_count++] =
+                scope_copy(&cli->settings, slice_of(text, size));
+        }
+        text += size + (text[size] == ',');
     }
-    struct scope translation = {0};
-    const char *problem = catalogue_load(&translation, getenv(CATALOGUE_VARIABLE));
-    int status;
-    if (argc < 1 || auth_init() != CONCLAVE_OK) {
-        status = cli_error(&cli, CONCLAVE_INTERNAL, "", "libsodium does not start");
-    } else if (problem != NULL) {
-        status = cli_error(&cli, CONCLAVE_CONFIG, "correct the file, or unset " CATALOGUE_VARIABLE,
-                           CATALOGUE_VARIABLE ": %s", problem);
-    } else {
-        status = dispatch(&cli, argc, argv);
+    return cli->settings.failed ? cli_no_memory(cli) : 0;
+}
+
+int cli_number(struct cli *cli, const char *option, uint64_t least, uint64_t most,
+               uint64_t otherwise, uint64_t *value)
+{
+    ASSERT(cli != NULL && option != NULL && value != NULL);
+    const char *text = args_text(&cli->args, option);
+    *value = otherwise;
+    if (text == NULL) {
+        return 0;
     }
-    conclave_close(cli.client);
-    (void)sodium_munlock(&cli.key, sizeof cli.key); /* wipes the key */
-    key_file_wipe(&cli.reader);
-    cli_release(&cli);
-    scope_clear(&translation);
-    json_decref(cli.output.warnings);
-    args_close(&cli.args);
-    (void)fflush(cli.output.error);
-    return status;
+    if (decimal_parse_u64(text, value) && *value >= least && *value <= most) {
+        return 0;
+    }
+    bool can_be_too_large = most < UINT64_MAX - 1 || strlen(text) >= U64_DIGITS;
+    if (!can_be_too_large) {
+        return cli_usage(cli, "--%s %s: not a whole number from %llu up", option, text,
+                         (unsigned long long)least);
+    }
+    return cli_usage(cli, "--%s %s: not a whole number from %llu to %llu", option, text,
+                     (unsigned long long)least, (unsigned long long)most);
 }

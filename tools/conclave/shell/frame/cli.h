@@ -1,8 +1,7 @@
-/* The framework of the command line: the table of commands, the state of one run, and error
+/* The frame of the command line: the description of a command, the state of one run, and error
  * messages.
  *
- * main -> cli_main -> finds the command in the table (commands.c) -> parses the options -> run(). A
- * command's run() returns the exit status: 0, or the result of cli_error or a similar function.
+ * A command's run() returns the exit status: 0, or the result of cli_error or a similar function.
  * Commands print only through cli->output, and access the cluster only through session.h. */
 #ifndef CONCLAVE_CLI_H
 #define CONCLAVE_CLI_H
@@ -41,16 +40,8 @@ struct command_group {
     size_t command_count;
 };
 
-#define CLI_WORDS_ANY 100000u
-
-/* commands.c: the groups with all their commands, in the order of the help. Ends with NULL. */
-const struct command_group *const *cli_groups(void);
-
-/* Returns the section of the help to which a group of cli_groups belongs, such as "voting". */
-const char *cli_section(const struct command_group *group);
-
-/* The options that every command takes. */
-extern const struct args_option cli_global_options[];
+#define CLI_WORDS_ANY         100000u
+#define COMMANDS_COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
 #define CLI_REQUEST_BYTES (LIMIT_ID_BYTES + 1u + CONCLAVE_NONCE_BYTES * 2u + 1u)
 #define CLI_PATH_BYTES    4096u
@@ -102,6 +93,11 @@ struct cli {
     /* The input file from which the command was built, so that errors can name its lines. NULL:
      * none. */
     struct map_file *source;
+    /* Puts the place in `source` before an error's message, if it is known. */
+    const char *(*locate)(const struct map_file *source, struct scope *scope,
+                          enum conclave_code code, const char *message, const json_t *reply);
+    /* Returns a hint that fits the command's context better than the usual one, or NULL. */
+    const char *(*hint)(const struct cli *cli, struct scope *scope, enum conclave_code code);
     char request[CLI_REQUEST_BYTES]; /* the id of the last signed command, "author:nonce", or "" */
 };
 
@@ -112,9 +108,6 @@ void cli_release(struct cli *cli);
 /* Replaces the command's endpoints by a comma-separated list, and closes its client. Returns 0 or
  * the exit status. */
 int cli_set_endpoints(struct cli *cli, const char *text) MUST_USE;
-
-/* Runs the program with main's arguments. Returns the exit status. */
-int cli_main(int argc, char **argv);
 
 /* Prints an error on standard error: `conclave: MESSAGE (CODE)`, and a line `hint: ...`. If `hint`
  * is NULL, prints the usual hint for the code; if it is "", prints none. With --json, prints an
@@ -133,27 +126,9 @@ int cli_no_memory(struct cli *cli);
 /* Prints an error about wrong usage, and refers to the command's help. Returns the exit status. */
 int cli_usage(struct cli *cli, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* Prints the overview of all commands (help.c). */
-void cli_help_overview(const struct output *output);
-void cli_help_group(const struct output *output, const struct command_group *group);
-void cli_help_command(const struct output *output, const struct command_group *group,
-                      const struct command *command);
-
-/* Prints the help of a command, of a group if `command` is NULL, or of the program if both are
- * NULL. With --json, prints conclave.help.v1. */
-void cli_help(const struct output *output, const struct command_group *group,
-              const struct command *command);
-
-/* completion.c: prints the completion of bash, zsh or fish. Returns false for another shell, or if
- * memory runs out. */
-bool completion_print(const struct output *output, const char *shell);
-
-/* Report an unknown group, or an unknown command in cli->group, and suggest a similar name. */
-int cli_unknown_group(struct cli *cli, const char *word);
-int cli_unknown_command(struct cli *cli, const char *word);
-
-/* Return the group, or the group's command, with this name, or NULL. */
-const struct command_group *cli_find_group(const char *name);
-const struct command *cli_find_command(const struct command_group *group, const char *verb);
+/* Reads the number in an option and checks its limits. Uses `otherwise` if the option was not
+ * given. Returns 0 or the exit status. */
+int cli_number(struct cli *cli, const char *option, uint64_t least, uint64_t most,
+               uint64_t otherwise, uint64_t *value) MUST_USE;
 
 #endif

@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tools/conclave/commands/voting/ballot_json.h"
 #include "tools/conclave/shared/ballots/ballot_draft.h"
 #include "tools/conclave/commands/voting/reason_file.h"
 #include "tools/conclave/commands/voting/vote_ask.h"

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "tools/conclave/commands/commands.h"
 #include "tools/conclave/commands/voting/poll_questions.h"
 #include "unit/support/client_calls.h"
 #include "unit/support/machine_json.h"

@@ -13,6 +13,7 @@
 
 #include "client/words/time.h"
 #include "client/words/todo.h"
+#include "tools/conclave/commands/commands.h"
 #include "common/schema/schema.h"
 #include "tools/conclave/commands/voting/todo.h"
 #include "tools/conclave/shared/todo/todo_item.h"

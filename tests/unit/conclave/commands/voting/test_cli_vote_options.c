@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/conclave/commands/voting/ballot_json.h"
 #include "tools/conclave/commands/voting/option_words.h"
 #include "tools/conclave/commands/voting/vote_ask.h"
 

@@ -18,6 +18,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tools/conclave/commands/voting/ballot_json.h"
 #include "common/base/clock.h"
 #include "support/scratch.h"
 #include "tools/conclave/shell/terminal/prompt.h"

@@ -9,6 +9,7 @@
 
 #include <string.h>
 
+#include "tools/conclave/commands/voting/ballot_json.h"
 #include "common/base/memory.h"
 #include "common/json/convert.h"
 #include "client/answer/body.h"

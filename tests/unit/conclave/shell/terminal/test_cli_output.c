@@ -15,6 +15,7 @@
 
 #include "client/words/formula.h"
 #include "client/words/outcome.h"
+#include "tools/conclave/commands/commands.h"
 #include "tools/conclave/shell/frame/cli.h"
 #include "tools/conclave/shell/terminal/output.h"
 #include "tools/conclave/shell/terminal/text.h"
