@@ -74,11 +74,12 @@ static enum conclave_code list_members(const struct audit *audit, const char *af
 {
     struct buffer params;
     buffer_init(&params, LIMIT_FRAME_BYTES);
-    codec_write_map(&params, after[0] == '\0' ? 0 : 1);
+    struct codec_map map = codec_map_begin(&params);
     if (after[0] != '\0') {
         codec_write_text(&params, "after");
         codec_write_text(&params, after);
     }
+    codec_map_end(map);
     enum conclave_code code = params.status;
     if (code == CONCLAVE_OK) {
         code = audit_query(audit, "member.list", buffer_slice(&params), answer);

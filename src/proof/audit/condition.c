@@ -210,7 +210,7 @@ static uint64_t needs_of(const struct audit_condition *condition, uint64_t right
 void audit_condition_write(struct buffer *buffer, const struct audit_condition *condition,
                            const uint64_t sums[2], bool met)
 {
-    codec_write_map(buffer, sums == NULL ? 1 : 5);
+    struct codec_map map = codec_map_begin(buffer);
     codec_write_text(buffer, "text");
     codec_write_string(buffer, condition->text);
     if (sums != NULL) {
@@ -223,4 +223,5 @@ void audit_condition_write(struct buffer *buffer, const struct audit_condition *
         codec_write_text(buffer, "met");
         codec_write_bool(buffer, met);
     }
+    codec_map_end(map);
 }

@@ -66,13 +66,14 @@ static void write_set(const struct writing *writing, const char *key, uint32_t s
 static void write_figures(const struct writing *writing, uint32_t set, uint32_t but,
                           const uint64_t *figures)
 {
-    codec_write_map(writing->buffer, audit_set_count(set) - (but < 32 && audit_set_has(set, but)));
+    struct codec_map map = codec_map_begin(writing->buffer);
     for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
         if (audit_set_has(set, i) && i != but) {
             write_id(writing, i);
             codec_write_u64(writing->buffer, figures[i]);
         }
     }
+    codec_map_end(map);
 }
 
 static uint32_t options_at(const struct writing *writing, uint32_t place)
@@ -102,7 +103,7 @@ static void write_tie(const struct writing *writing, const struct audit_tie *tie
     if (tie->stage > 0) {
         (void)snprintf(where, sizeof where, "stage %u", tie->stage);
     }
-    codec_write_map(buffer, tie->stage > 0 ? 4 : 5);
+    struct codec_map map = codec_map_begin(buffer);
     codec_write_text(buffer, "where");
     codec_write_text(buffer, where);
     write_set(writing, "options", tie->options);
@@ -112,6 +113,7 @@ static void write_tie(const struct writing *writing, const struct audit_tie *tie
     codec_write_text(buffer, "by");
     codec_write_text(buffer, by[tie->by]);
     write_set(writing, tie->out ? "out" : "to", tie->chosen);
+    codec_map_end(map);
 }
 
 static void write_ties(const struct writing *writing)
@@ -125,11 +127,12 @@ static void write_ties(const struct writing *writing)
     codec_write_array(writing->buffer, shared + writing->result->tie_count);
     for (uint32_t place = 1; place <= places; place++) {
         if (audit_set_count(options_at(writing, place)) > 1) {
-            codec_write_map(writing->buffer, 3);
+            struct codec_map map = codec_map_begin(writing->buffer);
             codec_write_text(writing->buffer, "where");
             codec_write_text(writing->buffer, "order");
             write_set(writing, "options", options_at(writing, place));
             write_number(writing->buffer, "place", place);
+            codec_map_end(map);
         }
     }
     for (uint32_t i = 0; i < writing->result->tie_count; i++) {
@@ -144,25 +147,28 @@ static void write_ranked(const struct writing *writing)
     uint32_t options = writing->question->contest.options;
     uint32_t all = options + (writing->question->rule.none ? 1 : 0);
     codec_write_text(buffer, "pairs");
-    codec_write_map(buffer, all);
+    struct codec_map pairs = codec_map_begin(buffer);
     for (uint32_t x = 0; x < all; x++) {
         write_id(writing, x);
-        codec_write_map(buffer, all - 1);
+        struct codec_map row = codec_map_begin(buffer);
         for (uint32_t y = 0; y < all; y++) {
             if (x != y) {
                 write_id(writing, y);
                 codec_write_u64(buffer, result->pairs[x][y]);
             }
         }
+        codec_map_end(row);
     }
+    codec_map_end(pairs);
     codec_write_text(buffer, "paths");
-    codec_write_map(buffer, audit_set_count(result->passes));
+    struct codec_map paths = codec_map_begin(buffer);
     for (uint32_t x = 0; x < options; x++) {
         if (audit_set_has(result->passes, x)) {
             write_id(writing, x);
             write_figures(writing, result->passes, x, result->paths[x]);
         }
     }
+    codec_map_end(paths);
     codec_write_text(buffer, "order");
     codec_write_array(buffer, count_places(writing));
     for (uint32_t place = 1; place <= count_places(writing); place++) {
@@ -178,7 +184,7 @@ static void write_stage(const struct writing *writing, const struct audit_stage 
                    : stage->surplus ? "surplus of "
                                     : "exclusion of ",
                    stage->first ? "" : writing->question->options[stage->option].id);
-    codec_write_map(writing->buffer, 5);
+    struct codec_map map = codec_map_begin(writing->buffer);
     codec_write_text(writing->buffer, "what");
     codec_write_text(writing->buffer, what);
     codec_write_text(writing->buffer, "votes");
@@ -186,6 +192,7 @@ static void write_stage(const struct writing *writing, const struct audit_stage 
     write_number(writing->buffer, "spent", stage->spent);
     write_number(writing->buffer, "lost", stage->lost);
     write_list(writing, "elected", stage->elected, stage->elected_count);
+    codec_map_end(map);
 }
 
 static void write_stv(const struct writing *writing)
@@ -209,11 +216,10 @@ static uint32_t all_options(const struct audit_question *question)
 static void write_result(const struct writing *writing)
 {
     static const char *const keys[] = {"", "sums", "approvals", "", "first"};
-    static const uint32_t pairs[] = {0, 7, 7, 8, 9};
     const struct audit_result *result = writing->result;
     enum audit_method method = writing->question->rule.method;
     const char *outcome = result->figures.outcome;
-    codec_write_map(writing->buffer, pairs[method]);
+    struct codec_map map = codec_map_begin(writing->buffer);
     write_list(writing, "winners", result->leaders,
                strcmp(outcome, "passed") == 0 ? result->leader_count : 0);
     write_list(writing, "sure", result->leaders,
@@ -223,15 +229,16 @@ static void write_result(const struct writing *writing)
     write_set(writing, "passes", result->passes);
     if (method == AUDIT_METHOD_RANKED) {
         write_ranked(writing);
-        return;
-    }
-    codec_write_text(writing->buffer, keys[method]);
-    write_figures(writing, all_options(writing->question), UINT32_MAX, result->votes);
-    if (method == AUDIT_METHOD_STV) {
-        write_stv(writing);
     } else {
-        write_number(writing->buffer, "of", result->of);
+        codec_write_text(writing->buffer, keys[method]);
+        write_figures(writing, all_options(writing->question), UINT32_MAX, result->votes);
+        if (method == AUDIT_METHOD_STV) {
+            write_stv(writing);
+        } else {
+            write_number(writing->buffer, "of", result->of);
+        }
     }
+    codec_map_end(map);
 }
 
 /* --- Delegations --- */
@@ -239,18 +246,18 @@ static void write_result(const struct writing *writing)
 static void write_carried(const struct writing *writing)
 {
     const struct audit_votes *carried = &writing->result->figures.carried;
-    bool options = writing->question->contest.options > 0;
-    codec_write_map(writing->buffer, options ? 6 : 5);
+    struct codec_map map = codec_map_begin(writing->buffer);
     write_pair(writing->buffer, "yes", carried->yes);
     write_pair(writing->buffer, "no", carried->no);
     write_pair(writing->buffer, "abstain", carried->abstain);
     write_pair(writing->buffer, "scored", carried->scored);
     write_number(writing->buffer, "score_sum", carried->score_sum);
-    if (options) {
+    if (writing->question->contest.options > 0) {
         codec_write_text(writing->buffer, "votes");
         write_figures(writing, all_options(writing->question), UINT32_MAX,
                       writing->result->carried);
     }
+    codec_map_end(map);
 }
 
 /* A delegate whose ballot also counted for absent members. */
@@ -309,7 +316,7 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
         }
     }
     uint32_t count = sort_carriers(roll, carriers);
-    codec_write_map(buffer, 5);
+    struct codec_map map = codec_map_begin(buffer);
     write_number(buffer, "steps", poll->delegation_steps);
     codec_write_text(buffer, "quorum");
     codec_write_bool(buffer, roll->carried_in_quorum);
@@ -323,12 +330,14 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
     codec_write_text(buffer, "carriers");
     codec_write_array(buffer, count);
     for (uint32_t i = 0; i < count; i++) {
-        codec_write_map(buffer, 3);
+        struct codec_map carrier = codec_map_begin(buffer);
         codec_write_text(buffer, "member");
         codec_write_text(buffer, people->all[carriers[i].member]->id);
         write_number(buffer, "heads", carriers[i].carried[0]);
         write_number(buffer, "weight", carriers[i].carried[1]);
+        codec_map_end(carrier);
     }
+    codec_map_end(map);
 }
 
 /* --- The decision --- */
@@ -341,29 +350,26 @@ enum conclave_code audit_figures_write(struct buffer *buffer, const struct audit
     const struct writing writing = {
         .buffer = buffer, .question = &poll->questions[question], .result = result};
     bool options = writing.question->contest.options > 0;
-    bool carries = poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED;
-    bool measures = sheet->standings != NULL &&
-                    (options || writing.question->rule.conditions != NULL);
     const struct audit_roll *roll = &sheet->roll;
-    codec_write_map(buffer, (options ? 1u : 0u) + (measures ? 1u : 0u) + (carries ? 2u : 0u));
-    if (measures) {
+    struct codec_map map = codec_map_begin(buffer);
+    if (sheet->standings != NULL && (options || writing.question->rule.conditions != NULL)) {
         audit_measures_write(buffer, sheet, poll, question);
     }
     if (options) {
         codec_write_text(buffer, "result");
         write_result(&writing);
     }
-    if (!carries) {
-        return buffer->status;
+    if (poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED) {
+        codec_write_text(buffer, "carried");
+        write_carried(&writing);
+        struct carrier *carriers = paged_allocate(roll->heap, roll->count + 1, sizeof *carriers);
+        if (carriers == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        codec_write_text(buffer, "delegation");
+        write_delegation(buffer, people, poll, roll, carriers);
+        paged_free(roll->heap, carriers);
     }
-    codec_write_text(buffer, "carried");
-    write_carried(&writing);
-    struct carrier *carriers = paged_allocate(roll->heap, roll->count + 1, sizeof *carriers);
-    if (carriers == NULL) {
-        return CONCLAVE_NO_MEMORY;
-    }
-    codec_write_text(buffer, "delegation");
-    write_delegation(buffer, people, poll, roll, carriers);
-    paged_free(roll->heap, carriers);
+    codec_map_end(map);
     return buffer->status;
 }

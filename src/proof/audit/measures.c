@@ -465,11 +465,12 @@ void audit_measures_write(struct buffer *buffer, const struct audit_sheet *sheet
         return;
     }
     codec_write_text(buffer, "dropped");
-    codec_write_map(buffer, audit_set_count(find_dropped(count)));
+    struct codec_map map = codec_map_begin(buffer);
     for (; count.option < asked->contest.options; count.option++) {
         if (find_unmet(&count, &condition)) {
             codec_write_text(buffer, asked->options[count.option].id);
             write_condition(buffer, &count, &condition);
         }
     }
+    codec_map_end(map);
 }

@@ -36,11 +36,12 @@ static enum conclave_code ask_decision(const struct audit *audit,
 {
     struct buffer params;
     buffer_init(&params, LIMIT_FRAME_BYTES);
-    codec_write_map(&params, 2);
+    struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "poll");
     codec_write_string(&params, published->poll);
     codec_write_text(&params, "question");
     codec_write_string(&params, published->question);
+    codec_map_end(map);
     return audit_ask_with(audit, "decision.get", &params, reply);
 }
 

@@ -161,9 +161,10 @@ static enum conclave_code count_page(const struct audit *audit, struct buffer *p
     buffer_clear(params);
     if (value_true(value_get(&tree.root, "more"))) {
         const msgpack_object *last = value_item(items, value_count(items) - 1);
-        codec_write_map(params, 1);
+        struct codec_map map = codec_map_begin(params);
         codec_write_text(params, "after");
         codec_write_string(params, value_bytes(value_get(last, "id")));
+        codec_map_end(map);
     }
     codec_tree_close(&tree);
     buffer_close(&answer);

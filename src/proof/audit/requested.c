@@ -35,13 +35,14 @@ enum conclave_code audit_ask_after(const struct audit *audit, const char *method
     char text[24];
     (void)snprintf(text, sizeof text, "%llu", (unsigned long long)after);
     buffer_init(&params, 4 * LIMIT_ID_BYTES);
-    codec_write_map(&params, after == 0 ? 1 : 2);
+    struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "id");
     codec_write_string(&params, id);
     if (after != 0) {
         codec_write_text(&params, "after");
         codec_write_text(&params, text);
     }
+    codec_map_end(map);
     return audit_ask_with(audit, method, &params, reply);
 }
 
@@ -103,14 +104,15 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
 static void write_delegation(struct buffer *body, const msgpack_object *delegation)
 {
     codec_write_text(body, "delegation");
-    codec_write_map(body, 2);
+    struct codec_map map = codec_map_begin(body);
     codec_write_text(body, "steps");
     codec_write_u64(body, value_u64(value_get(delegation, "steps"), 0));
     codec_write_text(body, "quorum");
     codec_write_bool(body, value_true(value_get(delegation, "quorum")));
+    codec_map_end(map);
 }
 
-/* Writes how the poll is hidden, as four fields of a poll.open. */
+/* Writes how the poll is hidden, as fields of a poll.open. */
 static void write_hiding(struct buffer *body, const struct audit_hiding *hiding)
 {
     codec_write_text(body, "hidden");
@@ -120,9 +122,10 @@ static void write_hiding(struct buffer *body, const struct audit_hiding *hiding)
     codec_write_text(body, "least");
     codec_write_u64(body, hiding->least);
     codec_write_text(body, "second");
-    codec_write_map(body, 1);
+    struct codec_map second = codec_map_begin(body);
     codec_write_text(body, "for_ms");
     codec_write_u64(body, hiding->second_ms);
+    codec_map_end(second);
 }
 
 /* Writes the fields `winners` and `options`. Only a candidate gets a title, because a rival text
@@ -151,11 +154,10 @@ static void write_body(struct buffer *body, const msgpack_object *poll)
 {
     struct slice category = value_bytes(value_get(poll, "category"));
     const msgpack_object *delegation = value_get(poll, "delegation");
-    bool delegates = value_get(delegation, "steps") != NULL;
     const msgpack_object *question = value_item(value_get(poll, "questions"), 0);
     const msgpack_object *classes = value_get(poll, "electorate");
     const struct audit_hiding hiding = audit_hiding_shown(value_get(poll, "hidden"));
-    codec_write_map(body, 8u + (category.size > 0 ? 1u : 0u) + (delegates ? 1u : 0u));
+    struct codec_map map = codec_map_begin(body);
     write_hiding(body, &hiding);
     codec_write_text(body, "id");
     codec_write_string(body, value_bytes(value_get(poll, "id")));
@@ -163,7 +165,7 @@ static void write_body(struct buffer *body, const msgpack_object *poll)
         codec_write_text(body, "category");
         codec_write_string(body, category);
     }
-    if (delegates) {
+    if (value_get(delegation, "steps") != NULL) {
         write_delegation(body, delegation);
     }
     codec_write_text(body, "open_for_ms");
@@ -175,9 +177,8 @@ static void write_body(struct buffer *body, const msgpack_object *poll)
     }
     codec_write_text(body, "questions");
     codec_write_array(body, 1);
-    bool has_options = value_get(question, "options") != NULL;
-    codec_write_map(body, has_options ? 5 : 3);
-    if (has_options) {
+    struct codec_map question_map = codec_map_begin(body);
+    if (value_get(question, "options") != NULL) {
         write_options(body, question);
     }
     codec_write_text(body, "id");
@@ -186,6 +187,8 @@ static void write_body(struct buffer *body, const msgpack_object *poll)
     codec_write_string(body, value_bytes(value_get(question, "proposal")));
     codec_write_text(body, "policy");
     codec_write_string(body, value_bytes(value_get(question, "policy")));
+    codec_map_end(question_map);
+    codec_map_end(map);
 }
 
 enum conclave_code audit_record_shown(struct audit *audit, const msgpack_object *poll,

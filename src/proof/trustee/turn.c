@@ -28,15 +28,14 @@ struct reply {
 static enum conclave_code ask(const struct trustee_state *state, struct query query,
                               struct reply *reply)
 {
-    bool has_after = query.after != NULL && query.after[0] != '\0';
     struct buffer params;
     *reply = (struct reply){.tree = {.zone = NULL}};
     buffer_init(&reply->bytes, LIMIT_ANSWER_BYTES);
     buffer_init(&params, LIMIT_FRAME_BYTES);
-    codec_write_map(&params, 1u + has_after + (query.limit > 0));
+    struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, query.key);
     codec_write_text(&params, query.id);
-    if (has_after) {
+    if (query.after != NULL && query.after[0] != '\0') {
         codec_write_text(&params, "after");
         codec_write_text(&params, query.after);
     }
@@ -44,6 +43,7 @@ static enum conclave_code ask(const struct trustee_state *state, struct query qu
         codec_write_text(&params, "limit");
         codec_write_u64(&params, query.limit);
     }
+    codec_map_end(map);
     enum conclave_code code = params.status;
     if (code == CONCLAVE_OK) {
         code = state->query(state->context, query.method, buffer_slice(&params), &reply->bytes);
@@ -176,14 +176,15 @@ static bool pin_stage(uint8_t noted[TRUSTEE_HASH_BYTES], const struct attempt *a
     return pin(noted, hash);
 }
 
-/* Begins the body of a command with the poll, and `more` fields that the caller writes. */
-static void begin_command(struct trustee_turn *turn, const char *kind, uint32_t more)
+/* Begins the body of a command with the poll. The caller adds its fields and ends the map. */
+static struct codec_map begin_command(struct trustee_turn *turn, const char *kind)
 {
     turn->outcome = TRUSTEE_SENDS;
     turn->kind = kind;
-    codec_write_map(turn->body, 1 + more);
+    struct codec_map map = codec_map_begin(turn->body);
     codec_write_text(turn->body, "poll");
     codec_write_text(turn->body, turn->task->poll);
+    return map;
 }
 
 static void write_number(struct trustee_turn *turn, const char *key, uint64_t number)
@@ -239,19 +240,20 @@ static enum conclave_code make_stage(struct trustee_turn *turn, const struct att
     }
     enum conclave_code code = pedersen_make(&attempt->ceremony, attempt->seat, stage, seed, words);
     if (code == CONCLAVE_OK) {
-        bool has_salt = stage == PEDERSEN_JOIN && !turn->task->secret;
-        begin_command(turn, stage_kinds[stage], 2u + has_salt + (stage == PEDERSEN_CONFIRM));
+        struct codec_map map = begin_command(turn, stage_kinds[stage]);
         write_number(turn, "attempt", turn->task->attempt);
         write_bytes(turn, "words", words, pedersen_words_size(&attempt->ceremony, stage));
-        if (has_salt) {
+        if (stage == PEDERSEN_JOIN && !turn->task->secret) {
             write_bytes(turn, "salt", random, PEDERSEN_SEED_BYTES);
         } else if (stage == PEDERSEN_CONFIRM) {
             write_bytes(turn, "terms", attempt->terms.data, attempt->terms.size);
         }
+        codec_map_end(map);
     } else if (code == CONCLAVE_NOT_PROVEN) {
-        begin_command(turn, "trustee.complain", 2);
+        struct codec_map map = begin_command(turn, "trustee.complain");
         write_number(turn, "attempt", turn->task->attempt);
         write_bytes(turn, "seed", seed, sizeof seed);
+        codec_map_end(map);
     } else {
         turn->outcome = TRUSTEE_HAS_NO_SEED;
     }
@@ -271,9 +273,10 @@ static enum conclave_code make_share(struct trustee_turn *turn, const struct att
     }
     pedersen_seed(seed, turn->secret, attempt->salt.data);
     if (pedersen_share(&attempt->ceremony, attempt->seat, seed, &share) == CONCLAVE_OK) {
-        begin_command(turn, "trustee.share", 2);
+        struct codec_map map = begin_command(turn, "trustee.share");
         write_number(turn, "round", turn->task->round);
         write_bytes(turn, "share", share.bytes, sizeof share.bytes);
+        codec_map_end(map);
     } else {
         turn->outcome = TRUSTEE_HAS_NO_SEED;
     }
@@ -364,15 +367,17 @@ static enum conclave_code make_step(struct trustee_turn *turn, const struct atte
     enum conclave_code code =
         secret_count_make(turn->counting->count, attempt->seat, &share, &data);
     sodium_memzero(&share, sizeof share);
-    if (code == CONCLAVE_OK && step.kind == SECRET_STEP_MIX) {
-        begin_command(turn, "trustee.mix", 2);
-        write_number(turn, "step", step.number);
-    } else if (code == CONCLAVE_OK) {
-        begin_command(turn, step.kind == SECRET_STEP_PART ? "trustee.part" : "trustee.result", 1);
-    }
     if (code == CONCLAVE_OK) {
+        const char *kind = step.kind == SECRET_STEP_MIX    ? "trustee.mix"
+                           : step.kind == SECRET_STEP_PART ? "trustee.part"
+                                                           : "trustee.result";
+        struct codec_map map = begin_command(turn, kind);
+        if (step.kind == SECRET_STEP_MIX) {
+            write_number(turn, "step", step.number);
+        }
         write_bytes(turn, step.kind == SECRET_STEP_RESULT ? "result" : "words", data.data,
                     data.size);
+        codec_map_end(map);
     }
     buffer_close(&data);
     return code;

@@ -152,15 +152,14 @@ void audit_attached_pack(struct buffer *packed, const struct audit_authorship *p
     const msgpack_object own = audit_attached_carried(proposal);
     const msgpack_object *effect = value_item(value_get(track, "effects"), 0);
     const msgpack_object *fields = value_at(effect, 0);
-    bool amends = audit_attached_kind(track) == AUDIT_ATTACHES_AMENDMENT;
     carried = carried != NULL ? carried : &own;
     codec_write_array(packed, 1 + value_count(carried));
-    codec_write_map(packed, 1);
+    struct codec_map command = codec_map_begin(packed);
     codec_write_string(packed, value_key(effect, 0));
-    codec_write_map(packed, 1 + amends + value_pairs(fields));
+    struct codec_map body = codec_map_begin(packed);
     codec_write_text(packed, "id");
     codec_write_text(packed, attachment->main->id);
-    if (amends) {
+    if (audit_attached_kind(track) == AUDIT_ATTACHES_AMENDMENT) {
         codec_write_text(packed, "revision");
         codec_write_u64(packed, attachment->revision);
     }
@@ -168,6 +167,8 @@ void audit_attached_pack(struct buffer *packed, const struct audit_authorship *p
         codec_write_string(packed, value_key(fields, i));
         audit_pack(packed, value_at(fields, i), variables);
     }
+    codec_map_end(body);
+    codec_map_end(command);
     for (uint32_t i = 0; i < value_count(carried); i++) {
         audit_pack(packed, value_item(carried, i), NULL);
     }

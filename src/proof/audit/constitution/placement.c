@@ -118,13 +118,15 @@ static void pack_fixed(struct buffer *packed, const msgpack_object *track,
     bool admits = value_true(value_get(track, "admits"));
     codec_write_array(packed, value_count(effects) + admits);
     if (admits) {
-        codec_write_map(packed, 1);
+        struct codec_map effect = codec_map_begin(packed);
         codec_write_text(packed, "member.update");
-        codec_write_map(packed, 2);
+        struct codec_map fields = codec_map_begin(packed);
         codec_write_text(packed, "id");
         codec_write_string(packed, variables->author);
         codec_write_text(packed, "status");
         codec_write_text(packed, "active");
+        codec_map_end(fields);
+        codec_map_end(effect);
     }
     for (uint32_t i = 0; i < value_count(effects); i++) {
         audit_pack(packed, value_item(effects, i), variables);

@@ -347,7 +347,7 @@ enum conclave_code audit_review_roll_compare(struct audit *audit,
     TRY(audit_reviews_refresh(audit, &run));
     TRY(measure_all(audit, &run, &demands, &values));
     buffer_init(&written, KV_VALUE_BYTES);
-    codec_write_map(&written, 1);
+    struct codec_map map = codec_map_begin(&written);
     codec_write_text(&written, "conditions");
     codec_write_array(&written, demands.count);
     for (uint32_t i = 0; i < demands.count; i++) {
@@ -355,6 +355,7 @@ enum conclave_code audit_review_roll_compare(struct audit *audit,
         bool met = audit_condition_met(&demands.conditions[i], value_of, &values, sums);
         audit_condition_write(&written, &demands.conditions[i], sums, met);
     }
+    codec_map_end(map);
     enum conclave_code code = written.status;
     code = code == CONCLAVE_OK ? audit_figures_compare_map(buffer_slice(&written), step, &mismatch)
                                : code;

@@ -47,7 +47,7 @@ static enum conclave_code ask_page(const struct comparison *comparison, struct b
 {
     struct buffer params;
     buffer_init(&params, 4 * LIMIT_ID_BYTES);
-    codec_write_map(&params, comparison->last == NULL ? 2 : 3);
+    struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "id");
     codec_write_text(&params, comparison->poll->id);
     codec_write_text(&params, "limit");
@@ -56,6 +56,7 @@ static enum conclave_code ask_page(const struct comparison *comparison, struct b
         codec_write_text(&params, "after");
         codec_write_text(&params, comparison->last->id);
     }
+    codec_map_end(map);
     enum conclave_code code = params.status;
     if (code == CONCLAVE_OK) {
         code = audit_query(comparison->audit, "poll.roll", buffer_slice(&params), answer);

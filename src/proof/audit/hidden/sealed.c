@@ -102,11 +102,12 @@ static enum conclave_code ask_valid(const struct audit *audit, const struct audi
     struct codec_tree tree = {0};
     buffer_init(&params, 4 * LIMIT_ID_BYTES);
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    codec_write_map(&params, 2);
+    struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "poll");
     codec_write_text(&params, poll->id);
     codec_write_text(&params, "member");
     codec_write_text(&params, person->id);
+    codec_map_end(map);
     enum conclave_code code = params.status;
     if (code == CONCLAVE_OK) {
         code = audit_query(audit, "ballot.get", buffer_slice(&params), &answer);
