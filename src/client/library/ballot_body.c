@@ -4,6 +4,7 @@
 #include <conclave/limits.h>
 #include <sodium.h>
 
+#include "common/codec/reader.h"
 #include "common/codec/writer.h"
 
 /* Enough for the options of any valid answer. */
@@ -51,8 +52,7 @@ static void write_answer(struct buffer *out, const struct ballot_body_answer *an
                          bool is_veto_last)
 {
     ASSERT(answer->question != NULL);
-    codec_write_map(out, 1u + (answer->choice.size > 0) + (answer->why != NULL) +
-                             (answer->veto.size > 0) + (answer->review.size > 0));
+    struct codec_map map = codec_map_begin(out);
     write_text(out, "q", answer->question);
     write_packed(out, "a", &answer->choice);
     write_text(out, "why", answer->why);
@@ -63,6 +63,7 @@ static void write_answer(struct buffer *out, const struct ballot_body_answer *an
     if (is_veto_last) {
         write_packed(out, "veto", &answer->veto);
     }
+    codec_map_end(map);
 }
 
 void ballot_body_wipe(struct buffer *buffer)
@@ -113,34 +114,29 @@ static void write_answers(struct buffer *out, const struct ballot_body *ballot)
 
 static void write_imported(struct buffer *out, const struct ballot_body_imported *imported)
 {
-    const char *timestamp = null_if_empty(imported->timestamp);
     ASSERT(imported->file != NULL && imported->sha256 != NULL);
     codec_write_text(out, "imported");
-    codec_write_map(out, 3u + (timestamp != NULL));
+    struct codec_map map = codec_map_begin(out);
     write_text(out, "file", imported->file);
     write_bytes(out, "sha256", slice_of(imported->sha256, SHA256_BYTES));
     write_bytes(out, "bytes", imported->bytes);
-    write_text(out, "timestamp", timestamp);
+    write_text(out, "timestamp", null_if_empty(imported->timestamp));
+    codec_map_end(map);
 }
 
 static void write_by(struct buffer *out, const struct ballot_body_by *by)
 {
-    const char *version = null_if_empty(by->version);
     ASSERT(by->model != NULL && by->prompt != NULL && by->question != NULL);
     codec_write_text(out, "by");
-    codec_write_map(out, 3u + (version != NULL));
+    struct codec_map map = codec_map_begin(out);
     write_text(out, "model", by->model);
-    write_text(out, "version", version);
+    write_text(out, "version", null_if_empty(by->version));
     write_bytes(out, "prompt", slice_of(by->prompt, SHA256_BYTES));
     write_bytes(out, "question", slice_of(by->question, SHA256_BYTES));
+    codec_map_end(map);
 }
 
-static uint32_t count_fields(const struct ballot_body *ballot)
-{
-    return 2u + (ballot->claimed_ms != NULL) + (ballot->imported != NULL) + (ballot->by != NULL);
-}
-
-uint32_t ballot_body_write_fields(const struct ballot_body *ballot, struct buffer *out)
+static void write_fields(const struct ballot_body *ballot, struct buffer *out)
 {
     ASSERT(ballot != NULL && ballot->poll != NULL && out != NULL);
     write_text(out, "poll", ballot->poll);
@@ -155,12 +151,20 @@ uint32_t ballot_body_write_fields(const struct ballot_body *ballot, struct buffe
     if (ballot->by != NULL) {
         write_by(out, ballot->by);
     }
-    return count_fields(ballot);
+}
+
+uint32_t ballot_body_write_fields(const struct ballot_body *ballot, struct buffer *out)
+{
+    size_t start = out->size, values;
+    write_fields(ballot, out);
+    bool is_complete = out->status == CONCLAVE_OK &&
+                       codec_count_values(slice_of(out->data + start, out->size - start), &values);
+    return is_complete ? (uint32_t)(values / 2) : 0;
 }
 
 void ballot_body_write(const struct ballot_body *ballot, struct buffer *out)
 {
-    codec_write_map(out, count_fields(ballot));
-    uint32_t written = ballot_body_write_fields(ballot, out);
-    ASSERT(written == count_fields(ballot));
+    struct codec_map map = codec_map_begin(out);
+    write_fields(ballot, out);
+    codec_map_end(map);
 }

@@ -61,7 +61,7 @@ void ballot_body_write(const struct ballot_body *ballot, struct buffer *out);
 void ballot_body_wipe(struct buffer *buffer);
 
 /* Like ballot_body_write, but without the header of the map, for callers that write the header
- * themselves. Returns the number of fields. */
+ * themselves. Returns the number of fields, or 0 if the buffer has failed. */
 uint32_t ballot_body_write_fields(const struct ballot_body *ballot, struct buffer *out) MUST_USE;
 
 #endif

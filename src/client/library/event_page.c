@@ -15,13 +15,14 @@ void client_page_init(struct client_page *page)
 enum conclave_code client_page_params(struct conclave_place from, struct buffer *params)
 {
     buffer_init(params, LIMIT_QUERY_BYTES);
-    codec_write_map(params, 3);
+    struct codec_map map = codec_map_begin(params);
     codec_write_text(params, "from");
     codec_write_u64(params, from.index);
     codec_write_text(params, "position");
     codec_write_u64(params, from.position);
     codec_write_text(params, "limit");
     codec_write_u64(params, PAGE_EVENTS);
+    codec_map_end(map);
     return params->status;
 }
 

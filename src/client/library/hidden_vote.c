@@ -282,7 +282,7 @@ static enum conclave_code read_number(const struct hidden_vote *vote, uint64_t *
 static void write_body(const struct hidden_vote *vote, uint64_t number, struct slice box,
                        struct buffer *body)
 {
-    codec_write_map(body, 4);
+    struct codec_map map = codec_map_begin(body);
     codec_write_text(body, "poll");
     codec_write_string(body, vote->terms.poll);
     codec_write_text(body, "number");
@@ -291,6 +291,7 @@ static void write_body(const struct hidden_vote *vote, uint64_t number, struct s
     codec_write_bytes(body, slice_of(vote->terms.key.bytes, sizeof vote->terms.key.bytes));
     codec_write_text(body, "hidden");
     codec_write_bytes(body, box);
+    codec_map_end(map);
 }
 
 enum conclave_code hidden_vote_encrypt(const struct hidden_vote *vote, struct slice plain,

@@ -35,11 +35,12 @@ static enum conclave_code write_proof(const struct conclave_client *client,
     if (rv == CONCLAVE_OK) {
         uint8_t signature[AUTH_SIGNATURE_BYTES];
         client_sign_statement(client, buffer_slice(&text), signature);
-        codec_write_map(params, 2);
+        struct codec_map map = codec_map_begin(params);
         codec_write_text(params, "member");
         codec_write_string(params, member);
         codec_write_text(params, "signature");
         codec_write_bytes(params, slice_of(signature, sizeof signature));
+        codec_map_end(map);
         rv = params->status;
     }
     buffer_close(&text);

@@ -73,8 +73,7 @@ static enum conclave_code ask(struct conclave_client *client, size_t endpoint, u
     struct buffer params;
     struct conclave_bytes bytes = {0};
     buffer_init(&params, LIMIT_QUERY_BYTES);
-    codec_write_map(&params,
-                    0u + (query->first != NULL) + (query->second != NULL) + query->is_stale);
+    struct codec_map map = codec_map_begin(&params);
     if (query->first != NULL) {
         codec_write_text(&params, query->first);
         codec_write_text(&params, query->first_value);
@@ -87,6 +86,7 @@ static enum conclave_code ask(struct conclave_client *client, size_t endpoint, u
         codec_write_text(&params, "stale");
         codec_write_bool(&params, true);
     }
+    codec_map_end(map);
     enum conclave_code code = params.status;
     if (code != CONCLAVE_OK) {
         (void)client_fail(client, code, NULL, conclave_code_text(code));

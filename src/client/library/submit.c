@@ -110,9 +110,10 @@ static enum conclave_code submit_until(struct conclave_client *client, struct sl
 {
     struct buffer params;
     buffer_init(&params, LIMIT_FRAME_BYTES);
-    codec_write_map(&params, 1);
+    struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "command");
     codec_write_bytes(&params, command);
+    codec_map_end(map);
     enum conclave_code rv = params.status;
     if (rv != CONCLAVE_OK) {
         rv = client_fail(client, rv, NULL, conclave_code_text(rv));

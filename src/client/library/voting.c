@@ -341,11 +341,12 @@ enum conclave_code conclave_read_tally(struct conclave_client *client, const cha
     struct conclave_bytes answer = {0};
     *tally = (struct conclave_tally){.open = false};
     buffer_init(&params, LIMIT_QUERY_BYTES);
-    codec_write_map(&params, 2);
+    struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "poll");
     codec_write_text(&params, poll);
     codec_write_text(&params, "question");
     codec_write_text(&params, question);
+    codec_map_end(map);
     enum conclave_code code = params.status;
     if (code != CONCLAVE_OK) {
         client_clear_failure(client);
