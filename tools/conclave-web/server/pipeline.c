@@ -170,11 +170,12 @@ static void timed_out(evutil_socket_t none, short what, void *context)
 static void write_request(struct buffer *output, const struct pipeline_ballot *ballot)
 {
     client_rpc_write_head(output, ballot->message_id, "submit");
-    codec_write_map(output, 2);
+    struct codec_map map = codec_map_begin(output);
     codec_write_text(output, "command");
     codec_write_bytes(output, ballot->command);
     codec_write_text(output, "timeout_ms");
     codec_write_u64(output, LIMIT_WEB_PIPELINE_MS);
+    codec_map_end(map);
 }
 
 /* Sets the timer to the deadline of the oldest ballot. Returns false if there is no memory. */

@@ -202,9 +202,10 @@ static void make_packed(struct api_job *job, struct conclave_client *client)
         job->code = CONCLAVE_NO_MEMORY;
         return;
     }
-    codec_write_map(params, 1);
+    struct codec_map map = codec_map_begin(params);
     codec_write_text(params, is_file ? "version" : "limit");
     codec_write_u64(params, is_file ? version : LIMIT_PAGE_ITEMS);
+    codec_map_end(map);
     struct source *source = job_source(job, client);
     struct slice answer;
     enum conclave_code code = source->send(source->context, method, buffer_slice(params), &answer);

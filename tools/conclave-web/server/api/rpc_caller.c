@@ -50,11 +50,12 @@ static void answer_error(const struct rpc_caller *caller, enum conclave_code cod
     codec_write_array(&response, 3);
     codec_write_text(&response, conclave_code_name(code));
     codec_write_text(&response, is_text ? message : conclave_code_text(code));
-    codec_write_map(&response, retry_after_ms > 0 ? 1 : 0);
+    struct codec_map details = codec_map_begin(&response);
     if (retry_after_ms > 0) {
         codec_write_text(&response, "retry_after_ms");
         codec_write_u64(&response, retry_after_ms);
     }
+    codec_map_end(details);
     codec_write_nil(&response);
     finish(caller, &response);
 }
