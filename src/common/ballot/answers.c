@@ -98,12 +98,10 @@ static enum conclave_code check_expert(struct check *check)
 static enum conclave_code check_review(struct check *check)
 {
     struct slice review = check->body->review;
-    if (review.data != NULL) {
-        TRY(check_expert(check));
-    }
     if (review.data == NULL) {
         return CONCLAVE_OK;
     }
+    TRY(check_expert(check));
     if (slice_is_text(review, "approve")) {
         check->answer.review = FORM_APPROVE;
     } else if (slice_is_text(review, "object")) {

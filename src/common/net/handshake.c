@@ -218,24 +218,26 @@ bool handshake_next_node(const char **names, uint64_t *node_id,
     return address[0] != '\0';
 }
 
-/* Parses a message that begins with its version. After OK, the caller closes the tree. Checks the
- * version first, because later versions may have another number of items. */
-static enum conclave_code read_items(struct codec_tree *tree, struct slice bytes, uint32_t expected,
-                                     const msgpack_object **items)
+/* Checks the version first, because later versions may have another number of items. */
+static enum conclave_code get_items(const msgpack_object *message, uint32_t expected,
+                                    const msgpack_object **items)
 {
     uint64_t version;
     uint32_t count;
+    TRY(codec_get_array(message, 1, HANDSHAKE_BYTES_MAX, items, &count));
+    TRY(codec_get_u64(*items, &version));
+    if (version != HANDSHAKE_VERSION) {
+        return CONCLAVE_BAD_VERSION;
+    }
+    return count == expected ? CONCLAVE_OK : CONCLAVE_BAD_REQUEST;
+}
+
+/* Parses a message that begins with its version. After OK, the caller closes the tree. */
+static enum conclave_code read_items(struct codec_tree *tree, struct slice bytes, uint32_t expected,
+                                     const msgpack_object **items)
+{
     TRY(codec_parse(tree, bytes));
-    enum conclave_code code = codec_get_array(&tree->root, 1, HANDSHAKE_BYTES_MAX, items, &count);
-    if (code == CONCLAVE_OK) {
-        code = codec_get_u64(*items, &version);
-    }
-    if (code == CONCLAVE_OK && version != HANDSHAKE_VERSION) {
-        code = CONCLAVE_BAD_VERSION;
-    }
-    if (code == CONCLAVE_OK && count != expected) {
-        code = CONCLAVE_BAD_REQUEST;
-    }
+    enum conclave_code code = get_items(&tree->root, expected, items);
     if (code != CONCLAVE_OK) {
         codec_tree_close(tree);
     }

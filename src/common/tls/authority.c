@@ -105,25 +105,24 @@ static enum conclave_code show_own(struct tls_context *context, const struct tls
     return code;
 }
 
+/* The caller frees `loaded` and `*made`, also after an error. */
+static enum conclave_code make_context(const struct tls_issuer *issuer, struct loaded *loaded,
+                                       struct tls_context **made, struct tls_error *error)
+{
+    TRY(load(issuer, loaded, error));
+    TRY(tls_context_open_empty(made, error));
+    TRY(tls_context_trust(*made, issuer->ca, loaded->certificates, error));
+    TRY(show_own(*made, issuer, loaded, error));
+    return keep_authority(&(*made)->authority, loaded, error);
+}
+
 enum conclave_code tls_context_open_issuer(const struct tls_issuer *issuer,
                                            struct tls_context **context, struct tls_error *error)
 {
     ASSERT(issuer != NULL && issuer->ca != NULL && issuer->ca_key != NULL && issuer->seed != NULL);
     struct tls_context *made = NULL;
     struct loaded loaded = {.ca = NULL};
-    enum conclave_code code = load(issuer, &loaded, error);
-    if (code == CONCLAVE_OK) {
-        code = tls_context_open_empty(&made, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = tls_context_trust(made, issuer->ca, loaded.certificates, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = show_own(made, issuer, &loaded, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = keep_authority(&made->authority, &loaded, error);
-    }
+    enum conclave_code code = make_context(issuer, &loaded, &made, error);
     sk_X509_pop_free(loaded.certificates, X509_free);
     EVP_PKEY_free(loaded.key);
     if (code != CONCLAVE_OK) {

@@ -224,32 +224,35 @@ static bool is_former_ca(STACK_OF(X509) * certificates, X509 *current)
     return false;
 }
 
-static enum conclave_code ca_load(const struct issue_files *files, struct ca *ca,
+/* The caller closes `ca`, also after an error. */
+static enum conclave_code ca_read(const struct issue_files *files, struct ca *ca,
                                   struct tls_error *error)
 {
     bool finished;
+    TRY(issue_finish(files, &finished, error));
+    TRY(certificate_load(files->certificate, &ca->certificates, error));
+    TRY(certificate_load_key(files->key, &ca->key, error));
+    ca->current = certificate_find_by_key(ca->certificates, ca->key);
+    if (ca->current == NULL) {
+        tls_error_set(error, "%s is the key of no certificate in %s", files->key,
+                      files->certificate);
+        return CONCLAVE_CONFIG;
+    }
+    if (is_former_ca(ca->certificates, ca->current)) {
+        tls_error_set(error,
+                      "%s is the key of a former CA, not of the newest one in %s: `conclave "
+                      "certs rotate` was cut off; run it again",
+                      files->key, files->certificate);
+        return CONCLAVE_CONFIG;
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code ca_load(const struct issue_files *files, struct ca *ca,
+                                  struct tls_error *error)
+{
     *ca = (struct ca){.certificates = NULL};
-    enum conclave_code code = issue_finish(files, &finished, error);
-    if (code == CONCLAVE_OK) {
-        code = certificate_load(files->certificate, &ca->certificates, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = certificate_load_key(files->key, &ca->key, error);
-    }
-    if (code == CONCLAVE_OK) {
-        ca->current = certificate_find_by_key(ca->certificates, ca->key);
-        if (ca->current == NULL) {
-            tls_error_set(error, "%s is the key of no certificate in %s", files->key,
-                          files->certificate);
-            code = CONCLAVE_CONFIG;
-        } else if (is_former_ca(ca->certificates, ca->current)) {
-            tls_error_set(error,
-                          "%s is the key of a former CA, not of the newest one in %s: `conclave "
-                          "certs rotate` was cut off; run it again",
-                          files->key, files->certificate);
-            code = CONCLAVE_CONFIG;
-        }
-    }
+    enum conclave_code code = ca_read(files, ca, error);
     if (code != CONCLAVE_OK) {
         ca_close(ca);
     }
