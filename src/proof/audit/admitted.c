@@ -68,9 +68,10 @@ static enum conclave_code check_member(struct audit *audit, const msgpack_object
                           (const char *)found.data, person == NULL ? "unknown" : status_of(person));
 }
 
-/* Reads one page of member.list. `after` is the last id on the page before, or empty. */
+/* Reads one page of member.list. `after` is the last id on the page before, or empty. The caller
+ * closes `reply`, also after an error. */
 static enum conclave_code list_members(const struct audit *audit, const char *after,
-                                       struct buffer *answer)
+                                       struct audit_reply *reply)
 {
     struct buffer params;
     buffer_init(&params, LIMIT_FRAME_BYTES);
@@ -80,12 +81,7 @@ static enum conclave_code list_members(const struct audit *audit, const char *af
         codec_write_text(&params, after);
     }
     codec_map_end(map);
-    enum conclave_code code = params.status;
-    if (code == CONCLAVE_OK) {
-        code = audit_query(audit, "member.list", buffer_slice(&params), answer);
-    }
-    buffer_close(&params);
-    return code;
+    return audit_ask_with(audit, "member.list", &params, reply);
 }
 
 enum conclave_code audit_check_people(struct audit *audit)
@@ -94,21 +90,15 @@ enum conclave_code audit_check_people(struct audit *audit)
     bool more = true;
     enum conclave_code code = CONCLAVE_OK;
     while (code == CONCLAVE_OK && more) {
-        struct buffer answer;
-        struct codec_tree tree = {0};
-        buffer_init(&answer, LIMIT_ANSWER_BYTES);
-        code = list_members(audit, after, &answer);
-        if (code == CONCLAVE_OK) {
-            code = codec_parse(&tree, buffer_slice(&answer));
-        }
-        const msgpack_object *items = code == CONCLAVE_OK ? value_get(&tree.root, "items") : NULL;
-        more = code == CONCLAVE_OK && value_true(value_get(&tree.root, "more"));
+        struct audit_reply reply;
+        code = list_members(audit, after, &reply);
+        const msgpack_object *items = value_get(&reply.tree.root, "items");
+        more = value_true(value_get(&reply.tree.root, "more"));
         for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(items); i++) {
             code = check_member(audit, value_item(items, i));
             (void)value_copy_id(after, value_bytes(value_get(value_item(items, i), "id")));
         }
-        codec_tree_close(&tree);
-        buffer_close(&answer);
+        audit_reply_close(&reply);
     }
     return code;
 }

@@ -354,6 +354,21 @@ static enum conclave_code process_envelope(struct audit_case *command)
     return again || audit->proof_only ? CONCLAVE_OK : audit_opinion_command(command);
 }
 
+static enum conclave_code process_decoded(struct audit_case *command, struct slice bytes)
+{
+    bool restores = command->audit->has_cluster && genesis_founds(command->envelope) &&
+                    slice_is_text(command->envelope->kind, GENESIS_RESTORE_KIND);
+    if (!restores) {
+        if (!command->audit->proof_only) {
+            TRY(audit_opinion_before(command));
+        }
+        TRY(process_envelope(command));
+    } else if (command->code == CONCLAVE_OK) {
+        TRY(process_restore(command, bytes));
+    }
+    return command->audit->proof_only ? audit_replayed_apply(command) : CONCLAVE_OK;
+}
+
 static enum conclave_code process_command(struct audit_case *command, struct slice bytes)
 {
     struct envelope envelope;
@@ -367,17 +382,7 @@ static enum conclave_code process_command(struct audit_case *command, struct sli
                    : CONCLAVE_OK;
     }
     command->envelope = &envelope;
-    bool restores = command->audit->has_cluster && genesis_founds(&envelope) &&
-                    slice_is_text(envelope.kind, GENESIS_RESTORE_KIND);
-    if (restores) {
-        code = command->code == CONCLAVE_OK ? process_restore(command, bytes) : CONCLAVE_OK;
-    } else {
-        code = command->audit->proof_only ? CONCLAVE_OK : audit_opinion_before(command);
-        code = code == CONCLAVE_OK ? process_envelope(command) : code;
-    }
-    if (code == CONCLAVE_OK && command->audit->proof_only) {
-        code = audit_replayed_apply(command);
-    }
+    code = process_decoded(command, bytes);
     command->envelope = NULL;
     envelope_close(&envelope);
     return code;
@@ -498,32 +503,33 @@ enum conclave_code audit_entry_replay(struct audit *audit, const struct audit_en
     return code == CONCLAVE_OK ? replay_batch(audit, entry) : code;
 }
 
+static enum conclave_code process_entry(struct audit *audit, const struct audit_entry *entry)
+{
+    if (!audit->proof_only) {
+        TRY(audit_opinion_begin(audit, entry));
+    }
+    for (uint32_t i = 0; i < entry->internal_count; i++) {
+        if (!parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, i})) {
+            TRY(audit_record_link(audit, entry->internal_commands[i], false));
+            if (!audit->proof_only) {
+                TRY(audit_nodes_internal(audit, entry->internal_commands[i]));
+            }
+        }
+    }
+    TRY(process_commands(audit, entry));
+    return audit->proof_only ? CONCLAVE_OK : audit_opinion_end(audit, entry);
+}
+
 enum conclave_code audit_entry_check(struct audit *audit, const struct audit_entry *entry)
 {
     audit->summary.entry_ms = audit->replay.entry_ms;
     audit->replayed.within_entry = true;
-    enum conclave_code code = audit->proof_only ? CONCLAVE_OK : audit_opinion_begin(audit, entry);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
-        if (!parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, i})) {
-            code = audit_record_link(audit, entry->internal_commands[i], false);
-            if (code == CONCLAVE_OK && !audit->proof_only) {
-                code = audit_nodes_internal(audit, entry->internal_commands[i]);
-            }
-        }
-    }
     /* Check the commands before the tree: their errors are more specific. */
-    if (code == CONCLAVE_OK) {
-        code = process_commands(audit, entry);
-    }
-    if (code == CONCLAVE_OK && !audit->proof_only) {
-        code = audit_opinion_end(audit, entry);
-    }
+    enum conclave_code code = process_entry(audit, entry);
     audit->replayed.within_entry = false;
-    if (code == CONCLAVE_OK) {
-        audit_note_covered(audit, entry->index);
-        code = audit_check_tree(audit, entry->index);
-    }
-    return code;
+    TRY(code);
+    audit_note_covered(audit, entry->index);
+    return audit_check_tree(audit, entry->index);
 }
 
 enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *entry)

@@ -206,6 +206,27 @@ enum conclave_code audit_record_command(struct audit_case *command)
     return audit_tracks_apply(&audit->tracks, envelope);
 }
 
+/* Applies an accepted command in a cluster without a constitution. */
+static enum conclave_code apply_unbound(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    const struct envelope *envelope = command->envelope;
+    TRY(audit_rights_apply(&audit->rights, command->author, audit->times.now_ms, envelope,
+                           &command->error));
+    if (slice_is_text(envelope->kind, "proposal.submit")) {
+        TRY(audit_record_submit(audit, command->author, envelope, &command->error));
+    }
+    TRY(audit_reviews_apply(command));
+    TRY(audit_record_command(command));
+    if (audit->links.rules >= AUDIT_RULES_CORRECTED &&
+        slice_is_text(envelope->kind, "proposal.revise")) {
+        struct slice id = value_bytes(value_get(envelope->body, "id"));
+        TRY(audit_workflow_run_revise(audit, audit_authorship_find(&audit->rights, id),
+                                      command->position));
+    }
+    return audit_workflow_run_command(audit, envelope->kind, command->position);
+}
+
 /* Handles an accepted command that is not a repeated copy. */
 static enum conclave_code handle_accepted(struct audit_case *command)
 {
@@ -216,29 +237,7 @@ static enum conclave_code handle_accepted(struct audit_case *command)
     if (command->audit->constitution.file != NULL) {
         return audit_bound_command(command);
     }
-    enum conclave_code code = audit_rights_apply(&command->audit->rights, command->author,
-                                                 command->audit->times.now_ms, command->envelope,
-                                                 &command->error);
-    if (code == CONCLAVE_OK && slice_is_text(command->envelope->kind, "proposal.submit")) {
-        code = audit_record_submit(command->audit, command->author, command->envelope,
-                                   &command->error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = audit_reviews_apply(command);
-    }
-    if (code == CONCLAVE_OK) {
-        code = audit_record_command(command);
-    }
-    if (code == CONCLAVE_OK && command->audit->links.rules >= AUDIT_RULES_CORRECTED &&
-        slice_is_text(command->envelope->kind, "proposal.revise")) {
-        struct slice id = value_bytes(value_get(command->envelope->body, "id"));
-        code = audit_workflow_run_revise(
-            command->audit, audit_authorship_find(&command->audit->rights, id), command->position);
-    }
-    if (code == CONCLAVE_OK) {
-        code =
-            audit_workflow_run_command(command->audit, command->envelope->kind, command->position);
-    }
+    enum conclave_code code = apply_unbound(command);
     if (audit_is_failure(code) || code == CONCLAVE_OK || command->audit->fault.found) {
         return code;
     }

@@ -269,6 +269,22 @@ static bool vouch(void *context, const struct machine_signature *signature)
     return check->accepted;
 }
 
+/* Reads the codes of the batch's commands, and the timers, version and time that it left. */
+static enum conclave_code read_outcome(struct audit_replay *replay,
+                                       struct kv_transaction *transaction, uint64_t index)
+{
+    enum conclave_code code = machine_codes(transaction, index, replay->codes, LIMIT_BATCH_COMMANDS,
+                                            &replay->command_count);
+    TRY(code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code); /* the batch has no commands */
+    if (replay->follows_timers || replay->events.bound) {
+        code = machine_next_due(transaction, &replay->next_due_ms);
+        replay->next_due_ms = code == CONCLAVE_OK ? replay->next_due_ms : UINT64_MAX;
+        TRY(code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code);
+    }
+    TRY(machine_state_version(transaction, &replay->state_version));
+    return machine_time(transaction, &replay->time_ms);
+}
+
 static enum conclave_code apply(struct audit_replay *replay, struct kv_transaction *transaction,
                                 uint64_t index, struct slice batch)
 {
@@ -298,19 +314,7 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
     kv_digest_value(&digest, replay->digest);
     kv_digest_close(&digest);
     replay->command_count = 0;
-    if (code == CONCLAVE_OK) {
-        code = machine_codes(transaction, index, replay->codes, LIMIT_BATCH_COMMANDS,
-                             &replay->command_count);
-        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* the batch has no commands */
-    }
-    if (code == CONCLAVE_OK && (replay->follows_timers || replay->events.bound)) {
-        code = machine_next_due(transaction, &replay->next_due_ms);
-        replay->next_due_ms = code == CONCLAVE_OK ? replay->next_due_ms : UINT64_MAX;
-        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-    }
-    TRY(code);
-    TRY(machine_state_version(transaction, &replay->state_version));
-    return machine_time(transaction, &replay->time_ms);
+    return code == CONCLAVE_OK ? read_outcome(replay, transaction, index) : code;
 }
 
 enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t index,

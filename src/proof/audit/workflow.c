@@ -141,31 +141,33 @@ static enum conclave_code check_proposal(struct audit *audit,
                                       .was_set_back = audit->times.was_set,
                                       .corrected = audit->links.rules >= AUDIT_RULES_CORRECTED};
     struct slice id = slice_of_text(proposal->id);
-    enum conclave_code code = find_track(audit, id, &track);
-    bool more = code == CONCLAVE_OK && track.count > 0;
+    TRY(find_track(audit, id, &track));
+    bool more = track.count > 0;
     while (more) {
         struct audit_reply reply;
         const char *reason = NULL;
-        code = audit_ask_after(audit, "proposal.steps", id, workflow.steps, &reply);
+        enum conclave_code code =
+            audit_ask_after(audit, "proposal.steps", id, workflow.steps, &reply);
         const msgpack_object *items = value_get(&reply.tree.root, "items");
-        for (uint32_t i = 0; code == CONCLAVE_OK && reason == NULL && i < value_count(items); i++) {
+        for (uint32_t i = 0; reason == NULL && i < value_count(items); i++) {
             reason = audit_workflow_add(&workflow, value_item(items, i));
         }
-        more = code == CONCLAVE_OK && value_true(value_get(&reply.tree.root, "more"));
+        more = value_true(value_get(&reply.tree.root, "more"));
         audit_reply_close(&reply);
+        TRY(code);
         if (reason != NULL) {
             return audit_fault_at(audit, 0, "proposal \"%s\" took step %llu wrongly: %s",
                                   proposal->id, (unsigned long long)workflow.steps + 1, reason);
         }
     }
-    if (code == CONCLAVE_OK && workflow.moves != proposal->moves) {
+    if (workflow.moves != proposal->moves) {
         return audit_fault_at(audit, 0,
                               "proposal \"%s\" was moved %llu times; chairs did it %llu "
                               "times",
                               proposal->id, (unsigned long long)workflow.moves,
                               (unsigned long long)proposal->moves);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_check_workflow(struct audit *audit)

@@ -93,7 +93,7 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
     if (reviews) {
         TRY(audit_option_review(command, proposal));
     }
-    if (!(reviews && audit_attached_is_qualified(proposal))) {
+    if (!reviews || !audit_attached_is_qualified(proposal)) {
         TRY(conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS));
     }
     return is(command, "proposal.transfer") ? check_transfer(command, proposal) : CONCLAVE_OK;
@@ -161,30 +161,34 @@ static enum conclave_code follow_up(struct audit_case *command)
                                                             .command = command->envelope->kind});
 }
 
-enum conclave_code audit_bound_command(struct audit_case *command)
+static enum conclave_code check_and_apply(struct audit_case *command)
 {
     struct audit *audit = command->audit;
-    if (command->enacted == NULL && is(command, "ballot.cast")) {
-        return cast(command);
-    }
     const struct audit_action action = audit_case_action(command);
     audit->rights.relieved = NULL;
     audit->rights.managed = NULL;
-    enum conclave_code code = audit_powers_check(command);
-    if (code == CONCLAVE_OK && command->enacted != NULL) {
-        code = audit_trustees_guard(&action);
+    TRY(audit_powers_check(command));
+    if (command->enacted != NULL) {
+        TRY(audit_trustees_guard(&action));
     }
-    if (code == CONCLAVE_OK && audit_kind_begins(command->envelope->kind, "proposal.")) {
-        code = audit_option_check_command(command);
+    if (audit_kind_begins(command->envelope->kind, "proposal.")) {
+        TRY(audit_option_check_command(command));
     }
     /* A straw poll names no proposal, which audit_votes_open_straw checks. */
-    if (code == CONCLAVE_OK && !is(command, "poll.open")) {
-        code = command->enacted != NULL
-                   ? audit_action_apply(&action)
-                   : audit_rights_apply(&audit->rights, command->author, audit->times.now_ms,
-                                        command->envelope, &command->error);
+    if (!is(command, "poll.open")) {
+        TRY(command->enacted != NULL
+                ? audit_action_apply(&action)
+                : audit_rights_apply(&audit->rights, command->author, audit->times.now_ms,
+                                     command->envelope, &command->error));
     }
-    code = code == CONCLAVE_OK ? record(command) : code;
-    code = code == CONCLAVE_OK ? follow_up(command) : code;
-    return conclude(command, code, AUDIT_INVARIANT_CAUSE);
+    TRY(record(command));
+    return follow_up(command);
+}
+
+enum conclave_code audit_bound_command(struct audit_case *command)
+{
+    if (command->enacted == NULL && is(command, "ballot.cast")) {
+        return cast(command);
+    }
+    return conclude(command, check_and_apply(command), AUDIT_INVARIANT_CAUSE);
 }

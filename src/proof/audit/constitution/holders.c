@@ -168,19 +168,18 @@ static enum conclave_code begin_terms(struct audit *audit, struct audit_group *g
 static enum conclave_code seat_initial(struct audit *audit, struct audit_group *group,
                                        const msgpack_object *initial)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(initial); i++) {
+    for (uint32_t i = 0; i < value_count(initial); i++) {
         const msgpack_object *item = value_item(initial, i);
         struct audit_person *person;
-        code = find_person(audit, value_bytes(value_pairs(item) > 0 ? value_get(item, "id") : item),
-                           &person);
-        code = code == CONCLAVE_OK ? add(audit, group, person) : code;
-        struct audit_seat *seat = code == CONCLAVE_OK ? audit_seat_held(group, person) : NULL;
+        TRY(find_person(audit, value_bytes(value_pairs(item) > 0 ? value_get(item, "id") : item),
+                        &person));
+        TRY(add(audit, group, person));
+        struct audit_seat *seat = audit_seat_held(group, person);
         if (seat != NULL) {
             seat->until_ms = value_u64(value_get(item, "until"), seat->until_ms);
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_holders_adopt(struct audit *audit, const struct audit_file *earlier)
@@ -229,15 +228,33 @@ static enum conclave_code remove_all(struct audit *audit, struct audit_group *gr
     return code;
 }
 
+static enum conclave_code change_holders(struct audit *audit, struct audit_group *group,
+                                         const struct envelope *envelope)
+{
+    const msgpack_object *members = value_get(envelope->body, "members");
+    bool removes = slice_is_text(envelope->kind, "group.remove");
+    bool elects = slice_is_text(envelope->kind, "group.elect") && group->term_ms > 0;
+    if (removes && value_true(value_get(envelope->body, "all"))) {
+        TRY(remove_all(audit, group));
+    }
+    for (uint32_t i = 0; i < value_count(members); i++) {
+        struct audit_person *person;
+        TRY(find_person(audit, value_name(members, i), &person));
+        if (removes) {
+            TRY(remove_holder(audit, group, person));
+        } else if (!elects) {
+            TRY(add_within_cap(audit, group, person));
+        }
+    }
+    return elects ? audit_terms_elect(audit, group, members) : CONCLAVE_OK;
+}
+
 static enum conclave_code apply_to_group(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const struct envelope *envelope = command->envelope;
     struct slice name = value_bytes(value_get(envelope->body, "group"));
-    const msgpack_object *members = value_get(envelope->body, "members");
     struct audit_group *group = audit_groups_find(&audit->constitution.groups, name);
-    bool removes = slice_is_text(envelope->kind, "group.remove");
-    enum conclave_code code = CONCLAVE_OK;
     if (group == NULL) {
         return audit_break(audit, AUDIT_INVARIANT_CAUSE, "there was no group \"%.*s\"",
                            SHOWN(name));
@@ -246,22 +263,7 @@ static enum conclave_code apply_to_group(struct audit_case *command)
         slice_is_text(envelope->kind, "group.return")) {
         return audit_absences_apply(command, group);
     }
-    bool elects = slice_is_text(envelope->kind, "group.elect") && group->term_ms > 0;
-    if (removes && value_true(value_get(envelope->body, "all"))) {
-        code = remove_all(audit, group);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(members); i++) {
-        struct audit_person *person;
-        code = find_person(audit, value_name(members, i), &person);
-        if (code == CONCLAVE_OK && removes) {
-            code = remove_holder(audit, group, person);
-        } else if (code == CONCLAVE_OK && !elects) {
-            code = add_within_cap(audit, group, person);
-        }
-    }
-    if (code == CONCLAVE_OK && elects) {
-        code = audit_terms_elect(audit, group, members);
-    }
+    enum conclave_code code = change_holders(audit, group, envelope);
     audit_seats_settle(&audit->constitution.groups, group);
     return code;
 }

@@ -43,7 +43,8 @@ static enum conclave_code compare_voter(struct comparison *comparison, const msg
     return CONCLAVE_OK;
 }
 
-static enum conclave_code ask_page(const struct comparison *comparison, struct buffer *answer)
+/* The caller closes `reply`, also after an error. */
+static enum conclave_code ask_page(const struct comparison *comparison, struct audit_reply *reply)
 {
     struct buffer params;
     buffer_init(&params, 4 * LIMIT_ID_BYTES);
@@ -57,29 +58,20 @@ static enum conclave_code ask_page(const struct comparison *comparison, struct b
         codec_write_text(&params, comparison->last->id);
     }
     codec_map_end(map);
-    enum conclave_code code = params.status;
-    if (code == CONCLAVE_OK) {
-        code = audit_query(comparison->audit, "poll.roll", buffer_slice(&params), answer);
-    }
-    buffer_close(&params);
-    return code;
+    return audit_ask_with(comparison->audit, "poll.roll", &params, reply);
 }
 
 static enum conclave_code compare_page(struct comparison *comparison)
 {
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = ask_page(comparison, &answer);
-    code = code == CONCLAVE_OK ? codec_parse(&tree, buffer_slice(&answer)) : code;
-    const msgpack_object *items = value_get(&tree.root, "items");
+    struct audit_reply reply;
+    enum conclave_code code = ask_page(comparison, &reply);
+    const msgpack_object *items = value_get(&reply.tree.root, "items");
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(items); i++) {
         paged_enforce_limit(comparison->audit->people.heap);
         code = compare_voter(comparison, value_item(items, i));
     }
-    comparison->more = value_count(items) > 0 && value_true(value_get(&tree.root, "more"));
-    codec_tree_close(&tree);
-    buffer_close(&answer);
+    comparison->more = value_count(items) > 0 && value_true(value_get(&reply.tree.root, "more"));
+    audit_reply_close(&reply);
     return code;
 }
 

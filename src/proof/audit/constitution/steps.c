@@ -388,9 +388,8 @@ static enum conclave_code finish(struct change *change)
 {
     const struct audit_workflow_run *run = change->run;
     const char *obstacle;
-    enum conclave_code code = audit_run_find_obstacle(change->audit, change->proposal, &obstacle);
-    bool can_end = code == CONCLAVE_OK && obstacle == NULL;
-    TRY(code);
+    TRY(audit_run_find_obstacle(change->audit, change->proposal, &obstacle));
+    bool can_end = obstacle == NULL;
     /* An amendment needs no more sponsors than there are. */
     if (!can_end && run->step.sponsors && !audit_review_has_conditions(run) &&
         audit_reviews_object_to_time(change->audit, change->proposal) == NULL &&

@@ -88,9 +88,11 @@ enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *gro
         return CONCLAVE_OK;
     }
     bool succeeds = seat->holder != NULL && seat->holder != person;
-    TRY(succeeds                 ? end_term(audit, group, seat)
-        : seat->holder == person ? expect_notice(audit)
-                                 : CONCLAVE_OK);
+    if (succeeds) {
+        TRY(end_term(audit, group, seat));
+    } else if (seat->holder == person) {
+        TRY(expect_notice(audit));
+    }
     return begin_term(audit, group, seat, person, now_ms, succeeds);
 }
 

@@ -98,25 +98,17 @@ static enum conclave_code ask_valid(const struct audit *audit, const struct audi
                                     const struct audit_person *person, bool *valid)
 {
     struct buffer params;
-    struct buffer answer;
-    struct codec_tree tree = {0};
+    struct audit_reply reply;
     buffer_init(&params, 4 * LIMIT_ID_BYTES);
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
     struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "poll");
     codec_write_text(&params, poll->id);
     codec_write_text(&params, "member");
     codec_write_text(&params, person->id);
     codec_map_end(map);
-    enum conclave_code code = params.status;
-    if (code == CONCLAVE_OK) {
-        code = audit_query(audit, "ballot.get", buffer_slice(&params), &answer);
-    }
-    code = code == CONCLAVE_OK ? codec_parse(&tree, buffer_slice(&answer)) : code;
-    *valid = code == CONCLAVE_OK && value_get(&tree.root, "void_revision") == NULL;
-    codec_tree_close(&tree);
-    buffer_close(&answer);
-    buffer_close(&params);
+    enum conclave_code code = audit_ask_with(audit, "ballot.get", &params, &reply);
+    *valid = code == CONCLAVE_OK && value_get(&reply.tree.root, "void_revision") == NULL;
+    audit_reply_close(&reply);
     return audit_is_failure(code) ? code : CONCLAVE_OK;
 }
 
