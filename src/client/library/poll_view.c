@@ -227,7 +227,7 @@ enum conclave_code poll_view_confirm(struct conclave_client *client, const char 
     }
     bool is_settled = known != NULL && view.mode == POLL_MODE_ORDINARY;
     const struct claim claim = {.poll = poll, .view = view, .key = key};
-    return !is_settled ? ask_others(client, &claim) : CONCLAVE_OK;
+    return is_settled ? CONCLAVE_OK : ask_others(client, &claim);
 }
 
 enum conclave_code poll_view_confirm_number(struct conclave_client *client, const char *poll,
