@@ -142,6 +142,24 @@ static struct event_base *open_base(void)
     return base;
 }
 
+/* The caller closes all parts, also after an error. */
+static enum conclave_code open_parts(struct gateway *gateway, struct web_config *config,
+                                     struct builder *problem)
+{
+    TRY(api_open(gateway));
+    TRY(pages_open(config->http.root, &gateway->pages));
+    TRY(mail_open(gateway, config->mailer));
+    TRY(own_certificate_open(gateway, config, problem));
+    TRY(http_open(gateway->base, &config->http, &gateway->http, problem));
+    TRY(forks_open(gateway, settings_text(&config->settings, WEB_STATE_DIR)));
+    TRY(upstream_open(gateway->base, &config->cluster, gateway->nodes,
+                      forks_history(gateway->forks), &gateway->upstream));
+    TRY(pipeline_open(gateway));
+    TRY(feed_open(gateway->base, &config->cluster, gateway->nodes, publish, stream_resume, gateway,
+                  &gateway->feed));
+    return monitoring_open(gateway, config->metrics_address, &gateway->monitoring, problem);
+}
+
 static enum exit_status run(struct web_config *config)
 {
     struct known_nodes nodes;
@@ -155,36 +173,7 @@ static enum exit_status run(struct web_config *config)
     config->http.is_probe = monitoring_is_check;
     config->http.context = &gateway;
     config->cluster.failure = &failure;
-    enum conclave_code code = api_open(&gateway);
-    if (code == CONCLAVE_OK) {
-        code = pages_open(config->http.root, &gateway.pages);
-    }
-    if (code == CONCLAVE_OK) {
-        code = mail_open(&gateway, config->mailer);
-    }
-    if (code == CONCLAVE_OK) {
-        code = own_certificate_open(&gateway, config, &problem);
-    }
-    if (code == CONCLAVE_OK) {
-        code = http_open(gateway.base, &config->http, &gateway.http, &problem);
-    }
-    if (code == CONCLAVE_OK) {
-        code = forks_open(&gateway, settings_text(&config->settings, WEB_STATE_DIR));
-    }
-    if (code == CONCLAVE_OK) {
-        code = upstream_open(gateway.base, &config->cluster, &nodes, forks_history(gateway.forks),
-                             &gateway.upstream);
-    }
-    if (code == CONCLAVE_OK) {
-        code = pipeline_open(&gateway);
-    }
-    if (code == CONCLAVE_OK) {
-        code = feed_open(gateway.base, &config->cluster, &nodes, publish, stream_resume, &gateway,
-                         &gateway.feed);
-    }
-    if (code == CONCLAVE_OK) {
-        code = monitoring_open(&gateway, config->metrics_address, &gateway.monitoring, &problem);
-    }
+    enum conclave_code code = open_parts(&gateway, config, &problem);
     if (code == CONCLAVE_OK) {
         serve(&gateway, config);
     } else {
