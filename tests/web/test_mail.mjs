@@ -2,9 +2,12 @@
 import assert from 'node:assert/strict';
 import { hkdfSync, randomBytes, sign } from 'node:crypto';
 import fs from 'node:fs';
+import net from 'node:net';
 import path from 'node:path';
 import test from 'node:test';
+import tls from 'node:tls';
 import { keyOf } from '../chaos/lib/rpc.mjs';
+import { makeCertificate } from '../process/support/certificate.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { askMailer, SENDER, signMail, startMail, subscribe } from './support/mail.mjs';
 import { bearer } from './support/token.mjs';
@@ -328,5 +331,24 @@ test('the mailer', async (t) => {
     for (const address of ['ada@example.org', 'bob@example.org', 'eva@example.org', 'mira@example.org']) {
       for (const subject of [/^Ein Dach/, /^Result: Ein Dach/]) assert.equal(idsOf(address, subject).size, 1, `${address} ${subject}`);
     }
+  });
+
+  await t.test('conclave invite trusts the site by --ca, or else as the system does', async () => {
+    const [own, other] = await Promise.all(['localhost', 'other'].map((name) => makeCertificate(cluster.directory, name, 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256')));
+    const front = tls.createServer({ cert: fs.readFileSync(own.certificate), key: fs.readFileSync(own.key) }, (client) => {
+      const gateway = net.connect(Number(new URL(site).port), '127.0.0.1');
+      client.on('error', () => gateway.destroy()).pipe(gateway.on('error', () => client.destroy())).pipe(client);
+    });
+    await new Promise((resolve) => { front.listen(0, '127.0.0.1', resolve); });
+    t.after(() => front.close());
+    const encrypted = `https://localhost:${front.address().port}`;
+    const warningsOf = async (name, words, options) => (await cluster.json(
+      ['invite', '--name', name, '--mail', `${name}@example.org`, '--status', 'applicant', '--site', encrypted, ...words], options)).warnings ?? [];
+
+    assert.deepEqual(await warningsOf('pia', ['--ca', own.certificate], { endpoints: encrypted }), []);
+    await relay.next('pia@example.org', /invites you/);
+    assert.deepEqual(await warningsOf('rui', ['--ca', other.certificate], { endpoints: site, environment: { SSL_CERT_FILE: own.certificate } }), []);
+    await relay.next('rui@example.org', /invites you/);
+    assert.match((await warningsOf('sam', ['--ca', other.certificate], { endpoints: site })).join(), /printed instead of mailed: .*certificate/);
   });
 });

@@ -1,20 +1,17 @@
-/* Sends HTTP requests (libcurl). Calls block. Only http and https URLs are accepted, certificates
- * are verified, and redirects are not followed.
- *
- * As with curl, the environment can name a proxy (http_proxy, https_proxy, all_proxy, no_proxy),
- * and a URL can contain a user and a password. ~/.netrc is not read. */
+/* Sends single HTTP requests with client/library/http.h, and waits for their answers. Only http and
+ * https URLs are accepted. A URL can contain a user and a password, but ~/.netrc is not read. */
 #ifndef FETCH_FETCH_H
 #define FETCH_FETCH_H
 
 #include <conclave/limits.h>
 
 #include "client/answer/scope.h"
-
-#define FETCH_RETRY_AFTER_MS (24ull * 3600u * 1000u)
+#include "client/library/http.h"
 
 struct fetch_request {
     const char *url;
-    const char *const *headers; /* each "Name: value", NULL after the last; NULL: none */
+    const struct client_http_trust *trust; /* NULL: the system's CAs */
+    const char *const *headers;            /* each "Name: value", NULL after the last; NULL: none */
     /* The body of a POST request, sent as application/x-www-form-urlencoded unless `headers` has
      * another Content-Type. If `body.data` is NULL, the request is a GET. */
     struct slice body;
@@ -24,8 +21,10 @@ struct fetch_request {
 
 struct fetch_answer {
     unsigned status;         /* HTTP status, such as 200 */
-    uint64_t retry_after_ms; /* the header Retry-After, at most FETCH_RETRY_AFTER_MS; 0: none */
+    uint64_t retry_after_ms; /* the header Retry-After, but a day at most; 0: none */
     struct buffer body;      /* at most LIMIT_FETCH_BYTES */
+    bool is_untrusted; /* after a failure: a certificate or a proxy kept the request from being sent
+                        */
 };
 
 /* Returns a text in percent-encoding, for a segment of a path. Marks the scope as failed if that is

@@ -196,6 +196,11 @@ void conclave_close(struct conclave_client *client)
     memory_free(client);
 }
 
+const struct client_http_trust *client_gateway_trust(const struct conclave_client *client)
+{
+    return &client->trust;
+}
+
 void conclave_interrupt(struct conclave_client *client)
 {
     ASSERT(client != NULL);

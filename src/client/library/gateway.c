@@ -12,7 +12,9 @@
 /* libcurl reconnects without notice, perhaps to another gateway behind the same URL. So a fork
  * check counts only for this long. */
 #define CHECK_VALID_MS 5000u
-#define FIRST_TRY_MS   3000u /* a gateway may be far away, and behind proxies */
+#define PATH_BYTES     64u
+#define HELD_MAX_MS    600000u /* the longest Retry-After that is obeyed */
+#define FIRST_TRY_MS   3000u   /* a gateway may be far away, and behind proxies */
 
 /* --- Requests --- */
 
@@ -27,8 +29,16 @@ static void start(struct client_route route, struct client_transfer *transfer, c
              token[0] == '\0' ? "none" : "Bearer ", token);
     const char *const headers[] = {authorization, accept,
                                    body.size > 0 ? "Content-Type: " PACKED_TYPE : NULL, NULL};
-    const struct client_http_request request = {&route.endpoint->gateway->server, path, headers,
-                                                body};
+    const struct client_http_server *server = &route.endpoint->gateway->server;
+    char url[CLIENT_HTTP_URL_BYTES + PATH_BYTES];
+    ASSERT(strlen(path) < PATH_BYTES);
+    snprintf(url, sizeof url, "%s%s", server->url, path);
+    const struct client_http_request request = {.url = url,
+                                                .trust = server->trust,
+                                                .headers = headers,
+                                                .body = body.size > 0 ? body : slice_of(NULL, 0),
+                                                .is_plain_gateway = server->is_plain,
+                                                .answer_bytes_max = LIMIT_ANSWER_BYTES};
     client_http_start(&route.connection->session->http, transfer, &request);
 }
 
@@ -155,8 +165,9 @@ enum conclave_code gateway_explain(struct client_route route,
         outcome->code = outcome->sent_any ? CONCLAVE_UNKNOWN_OUTCOME : outcome->code;
     }
     if (transfer->retry_after_ms > 0) {
-        outcome->retry_after_ms = transfer->retry_after_ms;
-        gateway->held_until_ms = client_now_ms() + transfer->retry_after_ms;
+        outcome->retry_after_ms = transfer->retry_after_ms < HELD_MAX_MS ? transfer->retry_after_ms
+                                                                         : HELD_MAX_MS;
+        gateway->held_until_ms = client_now_ms() + outcome->retry_after_ms;
         gateway->held = *outcome;
     }
     return outcome->code;

@@ -15,9 +15,6 @@
 #include "common/base/decimal.h"
 #include "common/base/version.h"
 
-#define PATH_BYTES         64u
-#define RETRY_AFTER_MAX_MS (600u * 1000u)
-
 _Static_assert(CLIENT_WHY_BYTES >= CURL_ERROR_SIZE, "libcurl's error fits");
 
 /* --- URLs --- */
@@ -94,6 +91,7 @@ enum conclave_code client_http_parse(struct client_http_server *server, const ch
 static void fail(struct client_transfer *transfer, enum conclave_code code, const char *why)
 {
     transfer->code = code;
+    transfer->cause = transfer->cause == NULL ? why : transfer->cause;
     snprintf(transfer->why, sizeof transfer->why, "%s", why);
 }
 
@@ -123,7 +121,7 @@ static void fail_by_certificate(struct client_transfer *transfer, const char *re
         cure = "use the host name that is in the certificate";
     } else if (strstr(reason, "expired") != NULL || strstr(reason, "not yet valid") != NULL) {
         cure = "check this machine's clock, or tell the gateway's operator";
-    } else if (transfer->server->trust->ca.size > 0) {
+    } else if (transfer->has_own_ca) {
         cure = "--ca must name the gateway's certificate or its CA; omit it for a public CA";
     }
     transfer->code = CONCLAVE_UNAUTHORISED;
@@ -147,6 +145,9 @@ static void explain(struct client_transfer *transfer, CURLcode code)
     const char *reason = transfer->error[0] == '\0' || strchr(transfer->error, '@') != NULL
                              ? libcurl.curl_easy_strerror(code)
                              : transfer->error;
+    transfer->cause = code == CURLE_OK
+                          ? "the server closed the connection within the header of its answer"
+                          : reason;
     long proxy_status = 0;
     (void)libcurl.curl_easy_getinfo(transfer->handle, CURLINFO_HTTP_CONNECTCODE, &proxy_status);
     if (code == CURLE_OUT_OF_MEMORY || transfer->body.status == CONCLAVE_NO_MEMORY) {
@@ -156,7 +157,7 @@ static void explain(struct client_transfer *transfer, CURLcode code)
     } else if (is_certificate_alert(reason)) {
         fail(transfer, CONCLAVE_UNAUTHORISED, CLIENT_HTTP_WANTS_CERTIFICATE);
     } else if (transfer->sent) {
-        bool may_need_tls = transfer->server->is_plain && transfer->new_connection &&
+        bool may_need_tls = transfer->is_plain_gateway && transfer->new_connection &&
                             transfer->status == 0;
         fail(transfer, CONCLAVE_UNREACHABLE,
              may_need_tls
@@ -201,6 +202,35 @@ static int prepare_socket(void *context, curl_socket_t fd, curlsocktype purpose)
     return fcntl(fd, F_SETFD, FD_CLOEXEC) == 0 ? CURL_SOCKOPT_OK : CURL_SOCKOPT_ERROR;
 }
 
+/* Notes the empty line after the header, because libcurl also accepts an answer that is cut off
+ * before this line. */
+static size_t check_header(char *line, size_t size, size_t count, void *context)
+{
+    struct client_transfer *transfer = context;
+    size_t bytes = size * count;
+    if (bytes >= 5 && memcmp(line, "HTTP/", 5) == 0) {
+        transfer->header_complete = false; /* a new header begins, also after "100 Continue" */
+    } else if (bytes > 0 && (line[0] == '\r' || line[0] == '\n')) {
+        transfer->header_complete = true;
+    }
+    return bytes;
+}
+
+static size_t keep_body(char *data, size_t size, size_t count, void *body)
+{
+    struct buffer *buffer = body;
+    buffer_append(buffer, data, size * count);
+    return buffer->status == CONCLAVE_OK ? size * count : 0; /* 0 ends the transfer */
+}
+
+/* Returns false if there is no memory. */
+static bool add_header(struct client_transfer *transfer, const char *header)
+{
+    struct curl_slist *longer = libcurl.curl_slist_append(transfer->headers, header);
+    transfer->headers = longer != NULL ? longer : transfer->headers;
+    return longer != NULL;
+}
+
 #define SET(option_, value_) \
     code = code == CURLE_OK ? libcurl.curl_easy_setopt(handle, (option_), (value_)) : code
 #define BLOB(buffer_) (&(struct curl_blob){(buffer_).data, (buffer_).size, CURL_BLOB_NOCOPY})
@@ -209,7 +239,7 @@ static CURLcode set_trust(CURL *handle, const struct client_http_trust *trust)
 {
     CURLcode code = CURLE_OK;
     const char *system_file = getenv("SSL_CERT_FILE"); /* as OpenSSL and the program curl do */
-    if (trust->ca.size > 0) {
+    if (trust != NULL && trust->ca.size > 0) {
         SET(CURLOPT_CAINFO_BLOB, BLOB(trust->ca));
         SET(CURLOPT_CAINFO, (char *)NULL);
         /* This fails if the TLS library has no directory of certificates to turn off. */
@@ -217,7 +247,7 @@ static CURLcode set_trust(CURL *handle, const struct client_http_trust *trust)
     } else if (system_file != NULL && system_file[0] != '\0') {
         SET(CURLOPT_CAINFO, system_file);
     }
-    if (trust->certificate.size > 0) {
+    if (trust != NULL && trust->certificate.size > 0) {
         SET(CURLOPT_SSLCERT_BLOB, BLOB(trust->certificate));
         SET(CURLOPT_SSLKEY_BLOB, BLOB(trust->key));
     }
@@ -229,12 +259,11 @@ static CURLcode set_options(struct client_transfer *transfer,
                             const struct client_http_request *request)
 {
     CURL *handle = transfer->handle;
-    char url[CLIENT_HTTP_URL_BYTES + PATH_BYTES];
-    ASSERT(strlen(request->path) < PATH_BYTES);
-    snprintf(url, sizeof url, "%s%s", request->server->url, request->path);
-    CURLcode code = set_trust(handle, request->server->trust);
-    SET(CURLOPT_URL, url);
-    if (request->server->is_plain) {
+    CURLcode code = set_trust(handle, request->trust);
+    SET(CURLOPT_URL, request->url);
+    SET(CURLOPT_PROTOCOLS_STR, "http,https");
+    SET(CURLOPT_TIMEOUT_MS, (long)request->timeout_ms);
+    if (request->is_plain_gateway) {
         SET(CURLOPT_PROXY, ""); /* a proxy would carry tokens off this machine in the clear */
     }
     /* With HTTP/2, a timeout would end only the request, and leave a dead connection in use. */
@@ -249,13 +278,14 @@ static CURLcode set_options(struct client_transfer *transfer,
     SET(CURLOPT_SOCKOPTDATA, transfer);
     SET(CURLOPT_PREREQFUNCTION, before_sending);
     SET(CURLOPT_PREREQDATA, transfer);
-    SET(CURLOPT_HEADERFUNCTION, libcurl_check_header);
-    SET(CURLOPT_HEADERDATA, &transfer->header_complete);
-    SET(CURLOPT_WRITEFUNCTION, libcurl_keep_body);
+    SET(CURLOPT_HEADERFUNCTION, check_header);
+    SET(CURLOPT_HEADERDATA, transfer);
+    SET(CURLOPT_WRITEFUNCTION, keep_body);
     SET(CURLOPT_WRITEDATA, &transfer->body);
-    if (request->body.size > 0) {
+    if (request->body.data != NULL) {
         SET(CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)request->body.size);
         SET(CURLOPT_COPYPOSTFIELDS, (const char *)request->body.data);
+        SET(CURLOPT_CUSTOMREQUEST, request->is_put ? "PUT" : NULL);
     }
     return code;
 }
@@ -276,16 +306,18 @@ void client_http_start(struct client_http *http, struct client_transfer *transfe
                        const struct client_http_request *request)
 {
     ASSERT(transfer == &http->request || transfer == &http->stream);
+    ASSERT(request->timeout_ms <= INT32_MAX); /* libcurl's limit */
     stop(http, transfer);
     buffer_close(&transfer->body);
-    *transfer = (struct client_transfer){.server = request->server};
-    buffer_init(&transfer->body, LIMIT_ANSWER_BYTES);
-    struct curl_slist *headers = NULL;
-    bool added = libcurl_add_header(&headers, "Expect:"); /* saves a round trip for large bodies */
-    for (const char *const *header = request->headers; added && *header != NULL; header++) {
-        added = libcurl_add_header(&headers, *header);
+    *transfer = (struct client_transfer){.has_own_ca = request->trust != NULL &&
+                                                       request->trust->ca.size > 0,
+                                         .is_plain_gateway = request->is_plain_gateway};
+    buffer_init(&transfer->body, request->answer_bytes_max);
+    bool added = add_header(transfer, "Expect:"); /* saves a round trip for large bodies */
+    for (const char *const *header = request->headers; added && header != NULL && *header != NULL;
+         header++) {
+        added = add_header(transfer, *header);
     }
-    transfer->headers = headers;
     transfer->handle = libcurl.curl_easy_init();
     http->multi = http->multi != NULL ? http->multi : libcurl.curl_multi_init();
     CURLcode code = added && transfer->handle != NULL && http->multi != NULL
@@ -312,6 +344,19 @@ static const char *header_value(const struct client_transfer *transfer, const ch
                : "";
 }
 
+static uint64_t retry_after_ms(CURL *handle)
+{
+    /* libcurl converts a date to seconds from now, which are negative if the date has passed. */
+    curl_off_t seconds = 0;
+    if (libcurl.curl_easy_getinfo(handle, CURLINFO_RETRY_AFTER, &seconds) != CURLE_OK ||
+        seconds <= 0) {
+        return 0;
+    }
+    return (uint64_t)seconds < CLIENT_HTTP_RETRY_AFTER_MAX_MS / 1000
+               ? (uint64_t)seconds * 1000
+               : CLIENT_HTTP_RETRY_AFTER_MAX_MS;
+}
+
 /* Reads the header of the answer, once it is complete. */
 static void read_header(struct client_transfer *transfer)
 {
@@ -322,7 +367,7 @@ static void read_header(struct client_transfer *transfer)
         return;
     }
     transfer->status = (unsigned)status;
-    transfer->retry_after_ms = libcurl_retry_after_ms(transfer->handle, RETRY_AFTER_MAX_MS);
+    transfer->retry_after_ms = retry_after_ms(transfer->handle);
     transfer->has_index =
         decimal_parse_u64(header_value(transfer, "Conclave-Index"), &transfer->index);
     const char *type = header_value(transfer, "Content-Type");

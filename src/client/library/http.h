@@ -1,16 +1,19 @@
-/* HTTP requests to one server, with libcurl. Transfers advance only during client_http_wait, so a
- * transfer can outlast a call with a short timeout. Connections stay open for later requests.
+/* The HTTP client, on libcurl. client/fetch/fetch.h is its blocking form. Transfers advance only
+ * during client_http_wait, so a transfer can outlast a call with a short timeout. Connections stay
+ * open for later requests.
  *
  * Certificates are verified, and redirects are not followed. The environment can name a proxy
- * (https_proxy, all_proxy, no_proxy), which plain HTTP never uses. A request is sent at most once,
+ * (http_proxy, https_proxy, all_proxy, no_proxy), and a file of trusted certificates
+ * (SSL_CERT_FILE). A request is sent at most once,
  * so `sent` tells reliably whether the server may have received it. */
 #ifndef CLIENT_HTTP_H
 #define CLIENT_HTTP_H
 
 #include "client/library/connection.h"
 
-#define CLIENT_HTTP_URL_BYTES  2048u
-#define CLIENT_HTTP_TYPE_BYTES 48u
+#define CLIENT_HTTP_URL_BYTES          2048u
+#define CLIENT_HTTP_TYPE_BYTES         48u
+#define CLIENT_HTTP_RETRY_AFTER_MAX_MS (24ull * 3600u * 1000u)
 
 #define CLIENT_HTTP_WANTS_CERTIFICATE                                                             \
     "a proxy before the gateway wants a client certificate, or refuses this one: use --cert and " \
@@ -28,31 +31,37 @@ struct client_http_server {
 };
 
 struct client_http_request {
-    const struct client_http_server *server;
-    const char *path;           /* appended to the server's URL */
-    const char *const *headers; /* each "Name: value", NULL after the last */
-    struct slice body;          /* copied; if it is empty, the request is a GET */
+    const char *url;
+    const struct client_http_trust *trust; /* must outlast the transfer; NULL: the system's CAs */
+    const char *const *headers;            /* each "Name: value", NULL after the last; NULL: none */
+    struct slice body;     /* copied; if `body.data` is NULL, the request is a GET */
+    bool is_put;           /* the body is sent by PUT instead of POST */
+    bool is_plain_gateway; /* the URL is that of a gateway, with http://. No proxy is used */
+    size_t answer_bytes_max;
+    uint64_t timeout_ms; /* for the whole transfer; 0: none */
 };
 
 struct client_transfer {
     bool running;
     bool sent;           /* the server may have received the request */
     bool new_connection; /* the request did not use the connection of an earlier one */
-    /* After the end: OK if the whole answer has arrived. Otherwise `why` has the reason, and this
-     * is UNREACHABLE, NO_MEMORY, or one of the errors that a retry does not cure: UNAUTHORISED (by
-     * a certificate or a proxy) and CONFIG. */
+    /* After the end: OK if the whole answer has arrived. Otherwise `why` has the reason as advice
+     * about a gateway, `cause` has it in the words of libcurl, and this is UNREACHABLE, NO_MEMORY,
+     * or one of the errors that a retry does not cure: UNAUTHORISED (by a certificate or a proxy)
+     * and CONFIG. */
     enum conclave_code code;
     char why[CLIENT_WHY_BYTES];
+    const char *cause;
     /* From the answer's header. `status` is 0 until that has arrived. */
     unsigned status;
     char type[CLIENT_HTTP_TYPE_BYTES]; /* in lower case, without parameters */
-    uint64_t retry_after_ms;
+    uint64_t retry_after_ms;           /* Retry-After, but a day at most; 0: none */
     bool has_index;
     uint64_t index;     /* Conclave-Index */
     struct buffer body; /* the bytes so far; the caller may remove them */
 
     /* Private to http.c. */
-    const struct client_http_server *server;
+    bool has_own_ca, is_plain_gateway;
     void *handle, *headers;
     bool header_complete;
     char error[CLIENT_WHY_BYTES];
@@ -63,6 +72,10 @@ struct client_http {
     void *multi;
     struct client_transfer request, stream; /* they can run at the same time */
 };
+
+/* Returns the TLS files of a client (client.c). They are empty if no endpoint is a gateway. */
+struct conclave_client;
+const struct client_http_trust *client_gateway_trust(const struct conclave_client *client);
 
 /* Checks a gateway's URL, and sets `server` except for `trust`. Errors are USAGE, CONFIG (libcurl
  * is missing) and NO_MEMORY, with a sentence in `problem`. */

@@ -40,46 +40,6 @@ const char *libcurl_start(void)
     ASSERT(rv == 0);
     return problem[0] == '\0' ? NULL : problem;
 }
-
-bool libcurl_add_header(struct curl_slist **list, const char *header)
-{
-    struct curl_slist *longer = libcurl.curl_slist_append(*list, header);
-    if (longer == NULL) {
-        return false;
-    }
-    *list = longer;
-    return true;
-}
-
-uint64_t libcurl_retry_after_ms(CURL *handle, uint64_t most_ms)
-{
-    /* libcurl converts a date to seconds from now, which are negative if the date has passed. */
-    curl_off_t seconds = 0;
-    if (libcurl.curl_easy_getinfo(handle, CURLINFO_RETRY_AFTER, &seconds) != CURLE_OK ||
-        seconds <= 0) {
-        return 0;
-    }
-    return (uint64_t)seconds < most_ms / 1000 ? (uint64_t)seconds * 1000 : most_ms;
-}
-
-size_t libcurl_check_header(char *line, size_t size, size_t count, void *header_complete)
-{
-    bool *complete = header_complete;
-    size_t bytes = size * count;
-    if (bytes >= 5 && memcmp(line, "HTTP/", 5) == 0) {
-        *complete = false; /* a status line begins a new header, also after "100 Continue" */
-    } else if (bytes > 0 && (line[0] == '\r' || line[0] == '\n')) {
-        *complete = true;
-    }
-    return bytes;
-}
-
-size_t libcurl_keep_body(char *data, size_t size, size_t count, void *body)
-{
-    struct buffer *buffer = body;
-    buffer_append(buffer, data, size * count);
-    return buffer->status == CONCLAVE_OK ? size * count : 0; /* 0 ends the transfer */
-}
 #else
 const char *libcurl_start(void)
 {

@@ -59,19 +59,6 @@ struct libcurl {
 };
 
 extern struct libcurl libcurl;
-
-/* Appends a header line to a list. Returns false if there is no memory. */
-bool libcurl_add_header(struct curl_slist **list, const char *header) MUST_USE;
-
-/* Returns the time in the header Retry-After, at most `most_ms`, or 0 if there is none. */
-uint64_t libcurl_retry_after_ms(CURL *handle, uint64_t most_ms);
-
-/* A CURLOPT_HEADERFUNCTION whose context is a bool. Sets it when the empty line after the header
- * arrives, because libcurl also accepts an answer that is cut off before this line. */
-size_t libcurl_check_header(char *line, size_t size, size_t count, void *header_complete);
-
-/* A CURLOPT_WRITEFUNCTION whose context is a buffer. Ends the transfer if the buffer is full. */
-size_t libcurl_keep_body(char *data, size_t size, size_t count, void *body);
 #endif
 
 /* Loads libcurl at the first call, from any thread. Returns NULL, or the problem. */

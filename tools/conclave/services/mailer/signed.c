@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "client/fetch/fetch.h"
+#include "common/base/bounded_file.h"
 #include "common/codec/envelope.h"
 #include "shared/session/own_clock.h"
+#include "shell/files/kept_file.h"
 
 #define HEAD        "conclave mail v1\n"
 #define LIFETIME_MS (5u * UINT64_C(60000))
@@ -100,6 +102,26 @@ static const char *sign(struct cli *cli, const char *action, struct slice body)
                                           VARIANT));
 }
 
+/* Sends a request with the certificates of --ca, --cert and --cert-key. --ca may be meant only for
+ * the nodes or for another address, so the site may also have a certificate of a public CA. */
+static const char *fetch_from_site(struct cli *cli, struct fetch_request request,
+                                   struct fetch_answer *fetched)
+{
+    struct client_http_trust trust = *client_gateway_trust(cli->client);
+    struct buffer *ca = scope_buffer(&cli->scope, BOUNDED_FILE_SETTINGS_BYTES);
+    if (trust.ca.size == 0 && cli->ca != NULL && ca != NULL &&
+        kept_file_read(cli->ca, ca) == CONCLAVE_OK) {
+        trust.ca = *ca;
+    }
+    request.trust = &trust;
+    const char *problem = fetch(&cli->scope, &request, fetched);
+    if (!fetched->is_untrusted || trust.ca.size == 0) {
+        return problem;
+    }
+    trust.ca.size = 0;
+    return fetch(&cli->scope, &request, fetched);
+}
+
 const char *signed_send(struct cli *cli, const char *site, const char *action, const json_t *body,
                         struct answer *reply)
 {
@@ -119,7 +141,7 @@ const char *signed_send(struct cli *cli, const char *site, const char *action, c
         .body = slice_of_text(text),
         .timeout_ms = TIMEOUT_MS};
     struct fetch_answer fetched;
-    const char *problem = fetch(scope, &request, &fetched);
+    const char *problem = fetch_from_site(cli, request, &fetched);
     if (problem != NULL) {
         return scope_format(scope, "%s: %s", site, problem);
     }

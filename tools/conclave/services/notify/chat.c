@@ -284,9 +284,9 @@ const char *chat_read_refusal(struct scope *scope, struct slice body, uint64_t *
     /* Matrix gives milliseconds, and Discord seconds with a fraction. */
     double asked_ms = json_number_value(json_object_get(json, "retry_after_ms")) +
                       json_number_value(json_object_get(json, "retry_after")) * 1000;
-    *wait_ms = asked_ms <= 0                             ? 0
-               : asked_ms < (double)FETCH_RETRY_AFTER_MS ? (uint64_t)asked_ms
-                                                         : FETCH_RETRY_AFTER_MS;
+    *wait_ms = asked_ms <= 0                                       ? 0
+               : asked_ms < (double)CLIENT_HTTP_RETRY_AFTER_MAX_MS ? (uint64_t)asked_ms
+                                                                   : CLIENT_HTTP_RETRY_AFTER_MAX_MS;
     /* Slack's body is only the code. Matrix has it in `errcode`, and Teams in `error.code`. */
     const char *code = json == NULL
                            ? text
