@@ -43,7 +43,7 @@ static const char help_text[] =
     "  --policy ID          the questions' policy (default simple-majority, or ranked with "
     "--options)\n"
     "  --seats N            winners of each question with options (default 1)\n"
-    "  --hidden MODE        instead, measure one poll: sealed, secret or no (bench/hidden.mjs)\n"
+    "  --hidden MODE        instead, measure one poll: sealed, secret or no (bench/run hidden)\n"
     "  --polls N            polls open at once, one ballot after the other (default 1)\n"
     "  --voters N           members that vote, one after the other (default 10000)\n"
     "  --requests N         requests to make ready (default: enough for the time)\n"

@@ -1,4 +1,4 @@
-/* Tells bench/budget/run which instructions belong to which operation.
+/* Tells `bench/run budget` which instructions belong to which operation.
  *
  * callgrind instruments the program from the first count_begin on. It counts within the functions
  * on_leader, on_follower and on_gateway, and while count_client is on. It writes a profile at the

@@ -1,4 +1,4 @@
-/* The operations on nodes whose instructions bench/budget/run counts:
+/* The operations on nodes whose instructions `bench/run budget` counts:
  *
  *     conclave-budget EMPTY_DIRECTORY [--bound]
  *

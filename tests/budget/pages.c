@@ -1,4 +1,4 @@
-/* The operations of the web gateway whose instructions bench/budget/run counts:
+/* The operations of the web gateway whose instructions `bench/run budget` counts:
  *
  *     conclave-budget-web
  *

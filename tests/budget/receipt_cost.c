@@ -1,5 +1,5 @@
-/* The load for bench/record, which measures how long a node needs for a receipt if the transparency
- * log has many leaves.
+/* The load for `bench/run record`, which measures how long a node needs for a receipt if the
+ * transparency log has many leaves.
  *
  * The cluster has one node, with its state in LMDB. Before the node starts, src/proof/tlog/tree.h
  * grows the tree in the state to the wanted number of leaves, with the wanted number of commands in

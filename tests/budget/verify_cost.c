@@ -1,4 +1,4 @@
-/* The helper of bench/verify:
+/* The helper of `bench/run verify`:
  *
  *     conclave-verify-cost ceiling SECONDS
  *         prints how many signatures of ballots libsodium checks a second on all processors

@@ -1,5 +1,5 @@
 // Tests that the pages of a large association stay small, and that people can still find, count and choose members there. All members, or all
-// ballots, are more than a page may load. bench/pages.mjs --members measures every page.
+// ballots, are more than a page may load. `bench/run pages --members` measures every page.
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { times } from '../process/support/prose.mjs';

@@ -12,7 +12,7 @@ import { fillHidden } from './support/hidden.mjs';
 import { allAddresses, arrive, faultsOf, FIRST_PAGE_BYTES, settled } from './support/looks.mjs';
 import { inspect, launch, open, press, shows, signIn } from './support/browser.mjs';
 
-const FIRST_PAGE_MS = 30_000; // tests share the processors: bench/pages.mjs measures the time
+const FIRST_PAGE_MS = 30_000; // tests share the processors: `bench/run pages` measures the time
 const TABS = process.env.CONCLAVE_SCREENSHOTS ? 1 : 3; // browsers paint only the tab in front
 /** The values for ":id" in the addresses of pages, by the part of the path before it. */
 const EXAMPLES = { polls: ['lunch'], proposals: ['H-002'], decisions: ['H-001-vote', 'H-001'], members: ['bob'], meetings: ['weekly'], tasks: ['1'],

@@ -2,7 +2,7 @@
  *
  * The program opens all streams, and then reads for some seconds. Each event contains the time at
  * which the leader stamped it. On one machine, its age at arrival is therefore the delay.
- * bench/live/run starts a cluster and a gateway for this program. */
+ * `bench/run live` starts a cluster and a gateway for this program. */
 #include <arpa/inet.h>
 #include <errno.h>
 #include <inttypes.h>
@@ -51,7 +51,7 @@ struct bench {
 
 static void fail(const char *what)
 {
-    (void)fprintf(stderr, "bench/live: %s: %s\n", what, strerror(errno));
+    (void)fprintf(stderr, "conclave-bench-live: %s: %s\n", what, strerror(errno));
     exit(1);
 }
 
@@ -140,7 +140,7 @@ static void read_all(struct bench *bench, struct reader *reader)
         data[got] = '\0';
         if (reader->state == ASKED) {
             if (strncmp(data, "HTTP/1.1 200", 12) != 0) {
-                (void)fprintf(stderr, "bench/live: the gateway answered: %.300s\n", data);
+                (void)fprintf(stderr, "conclave-bench-live: the gateway answered: %.300s\n", data);
                 exit(1);
             }
             reader->state = READING;
@@ -219,7 +219,8 @@ int main(int argc, char **argv)
         }
         turn(&bench, 100);
         if (bench.closed > 0 || clock_monotonic_ms(&clock_system) > deadline_ms) {
-            (void)fprintf(stderr, "bench/live: only %zu streams could be opened\n", bench.opened);
+            (void)fprintf(stderr, "conclave-bench-live: only %zu streams could be opened\n",
+                          bench.opened);
             return 1;
         }
     }

@@ -66,8 +66,8 @@ struct applying {
 /* Set while this thread runs the state machine, for replica_applying. */
 static _Thread_local const struct applying *volatile running;
 
-/* False only in conclaved-without-record, a build that bench/record uses to measure the cost of the
- * transparency log. */
+/* False only in conclaved-without-record, a build that `bench/run record` uses to measure the cost
+ * of the transparency log. */
 #ifdef CONCLAVE_WITHOUT_RECORD
 #define KEEPS_TLOG false
 #else

@@ -1,4 +1,4 @@
-/* A cluster (nodes.h) with some times the data of a hive, like that of bench/queries_data.mjs, and
+/* A cluster (nodes.h) with some times the data of a hive, like that of `bench/run queries`, and
  * the areas whose operations are counted in it. */
 #ifndef TESTS_BUDGET_HIVE_H
 #define TESTS_BUDGET_HIVE_H

@@ -1,4 +1,5 @@
-/* Counts the operations of mail, hidden polls, invitations and constitutions for bench/budget/run:
+/* The operations of mail, hidden polls, invitations and constitutions, whose instructions
+ * `bench/run budget` counts:
  *
  *     conclave-budget-hive EMPTY_DIRECTORY SIZE [AREA]
  *
