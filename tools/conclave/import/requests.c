@@ -41,11 +41,12 @@ struct answer import_poll_open(struct cli *cli, const char *id, const char *titl
     codec_write_array(&origin.pairs, 1);
     codec_write_text(&origin.pairs, voters);
     body_key(&origin, "imported");
-    codec_write_map(&origin.pairs, 2);
+    struct codec_map map = codec_map_begin(&origin.pairs);
     codec_write_text(&origin.pairs, "source");
     codec_write_text(&origin.pairs, source);
     codec_write_text(&origin.pairs, "sha256");
     codec_write_bytes(&origin.pairs, slice_of(sha256, AUTH_SHA256_BYTES));
+    codec_map_end(map);
     /* The import closes the poll itself. The deadline is as late as possible, so that an
      * interrupted import can be run again before the poll closes with only some of its ballots. */
     struct answer reply = cli_submit(

@@ -166,16 +166,17 @@ static int load_chair_key(struct cli *cli, const struct init *init, bool *made)
 static void write_former(struct buffer *buffer, const struct genesis_former *former)
 {
     codec_write_text(buffer, "former");
-    codec_write_map(buffer, former->recovered ? 7 : 6);
+    struct codec_map map = codec_map_begin(buffer);
     if (former->recovered) {
         codec_write_text(buffer, "recovery");
-        codec_write_map(buffer, 3);
+        struct codec_map recovery = codec_map_begin(buffer);
         codec_write_text(buffer, "node");
         codec_write_u64(buffer, former->recovered_node);
         codec_write_text(buffer, "decided");
         codec_write_u64(buffer, former->decided_index);
         codec_write_text(buffer, "signed");
         codec_write_u64(buffer, former->signed_leaves);
+        codec_map_end(recovery);
     }
     codec_write_text(buffer, "clusters");
     codec_write_array(buffer, former->count);
@@ -192,20 +193,20 @@ static void write_former(struct buffer *buffer, const struct genesis_former *for
     codec_write_bytes(buffer, slice_of(former->root, sizeof former->root));
     codec_write_text(buffer, "backup");
     codec_write_bytes(buffer, slice_of(former->backup, sizeof former->backup));
+    codec_map_end(map);
 }
 
 static void write_body(struct buffer *buffer, const struct cli *cli, const struct init *init)
 {
     const char *chair_name = init->chair_name;
     const char *reads = init->reads;
-    /* A restored cluster keeps the state machine version of its backup. A new one has the
-     * latest. */
-    bool has_version = init->former == NULL && STATE_VERSION_MAX > STATE_VERSION_2;
-    codec_write_map(buffer, 4u + (reads != NULL) + (init->former != NULL) + has_version);
+    struct codec_map map = codec_map_begin(buffer);
     if (init->former != NULL) {
         write_former(buffer, init->former);
     }
-    if (has_version) {
+    /* A restored cluster keeps the state machine version of its backup. A new one has the
+     * latest. */
+    if (init->former == NULL && STATE_VERSION_MAX > STATE_VERSION_2) {
         codec_write_text(buffer, "rules");
         codec_write_u64(buffer, STATE_VERSION_MAX);
     }
@@ -225,7 +226,7 @@ static void write_body(struct buffer *buffer, const struct cli *cli, const struc
         codec_write_bytes(buffer, slice_of(init->nodes[i].public_key, AUTH_PUBLIC_KEY_BYTES));
     }
     codec_write_text(buffer, "chair");
-    codec_write_map(buffer, chair_name == NULL ? 2 : 3);
+    struct codec_map chair = codec_map_begin(buffer);
     codec_write_text(buffer, "id");
     codec_write_text(buffer, init->chair);
     codec_write_text(buffer, "key");
@@ -234,8 +235,10 @@ static void write_body(struct buffer *buffer, const struct cli *cli, const struc
         codec_write_text(buffer, "name");
         codec_write_text(buffer, chair_name);
     }
+    codec_map_end(chair);
     codec_write_text(buffer, "created");
     codec_write_u64(buffer, init->created_ms);
+    codec_map_end(map);
 }
 
 /* Makes the key with which a node signs checkpoints, in node<N>.key. Uses an existing file. */

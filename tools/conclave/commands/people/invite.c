@@ -51,13 +51,14 @@ static void write_person(struct buffer *pairs, struct answer person)
         0) {
         scope_fail(person.scope);
     }
-    codec_write_map(pairs, count + 1);
+    struct codec_map map = codec_map_begin(pairs);
     for (uint32_t i = 0; i < count; i++) {
         codec_write_text(pairs, fields[i]);
         codec_write_text(pairs, answer_text(person, fields[i]));
     }
     codec_write_text(pairs, "link");
     codec_write_bytes(pairs, slice_of(key.public_key, sizeof key.public_key));
+    codec_map_end(map);
     auth_key_wipe(&key);
 }
 

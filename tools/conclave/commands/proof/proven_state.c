@@ -282,9 +282,10 @@ int proven_state_challenge(struct proven_state *state)
     /* The nonce would not do, because the endpoint's `hello` can determine most of it. */
     randombytes_buf(random, sizeof random);
     buffer_init(&body, LIMIT_QUERY_BYTES);
-    codec_write_map(&body, 1);
+    struct codec_map map = codec_map_begin(&body);
     codec_write_text(&body, "decision_check");
     codec_write_bytes(&body, slice_of(random, sizeof random));
+    codec_map_end(map);
     if (body.status != CONCLAVE_OK) {
         buffer_close(&body);
         return cli_no_memory(cli);

@@ -211,13 +211,14 @@ static json_t *ask_decision(const struct audit *audit, const char *poll, const c
 {
     struct buffer params;
     buffer_init(&params, LIMIT_FRAME_BYTES);
-    codec_write_map(&params, 3);
+    struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "poll");
     codec_write_text(&params, poll);
     codec_write_text(&params, "question");
     codec_write_text(&params, question);
     codec_write_text(&params, "wording");
     codec_write_u64(&params, wording);
+    codec_map_end(map);
     return ask(audit, "decision.get", &params, visit);
 }
 

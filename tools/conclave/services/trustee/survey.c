@@ -23,13 +23,14 @@ static void ask_proof(struct survey_question *question)
                           : 0;
     codec_tree_close(&answer);
     buffer_init(&params, LIMIT_FRAME_BYTES);
-    codec_write_map(&params, 3);
+    struct codec_map map = codec_map_begin(&params);
     codec_write_text(&params, "from");
     codec_write_u64(&params, question->leaves);
     codec_write_text(&params, "to");
     codec_write_u64(&params, leaves);
     codec_write_text(&params, "stale");
     codec_write_bool(&params, true);
+    codec_map_end(map);
     if (leaves <= question->leaves || params.status != CONCLAVE_OK ||
         conclave_ask(question->client, 0, "record.proof", params.data, params.size, PROOF_MS,
                      &question->proof) != CONCLAVE_OK) {

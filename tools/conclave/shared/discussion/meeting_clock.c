@@ -273,7 +273,7 @@ uint64_t meeting_clock_from_local(const char *name, uint64_t local_ms)
 
 void meeting_clock_pack_zone(const struct zone *zone, struct buffer *pairs)
 {
-    codec_write_map(pairs, 3);
+    struct codec_map map = codec_map_begin(pairs);
     codec_write_text(pairs, "name");
     codec_write_text(pairs, zone->name);
     codec_write_text(pairs, "offset");
@@ -285,6 +285,7 @@ void meeting_clock_pack_zone(const struct zone *zone, struct buffer *pairs)
         codec_write_u64(pairs, (uint64_t)zone->changes[i].at_s * 1000u);
         codec_write_i64(pairs, zone->changes[i].offset_s);
     }
+    codec_map_end(map);
 }
 
 void meeting_clock_write_zone(const struct meeting_clock *clock, struct body *body)
