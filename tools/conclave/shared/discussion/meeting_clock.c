@@ -198,10 +198,11 @@ static int ask_version(struct cli *cli, struct meeting_clock *clock)
         return cli->status;
     }
     clock->has_zones = answer_u64(cluster, "rules") >= STATE_VERSION_5;
-    return !clock->has_zones && args_given(&cli->args, "zone")
-               ? cli_error(cli, CONCLAVE_BAD_VERSION, "a chair runs `conclave cluster upgrade`",
-                           "--zone needs state machine version %u", STATE_VERSION_5)
-               : 0;
+    if (!clock->has_zones && args_given(&cli->args, "zone")) {
+        return cli_error(cli, CONCLAVE_BAD_VERSION, "a chair runs `conclave cluster upgrade`",
+                         "--zone needs state machine version %u", STATE_VERSION_5);
+    }
+    return 0;
 }
 
 /* Reads --at and the zone's offsets. The process must already be switched to the meeting's zone. */

@@ -178,26 +178,31 @@ int passphrase_get(struct cli *cli, const char *path, struct passphrase *passphr
     return get(cli, fd, "Passphrase of ", path, passphrase);
 }
 
+static int get_new(struct cli *cli, const char *path, struct passphrase *passphrase)
+{
+    int fd;
+    TRY(parse_descriptor(cli, &fd));
+    TRY(get(cli, fd, "New passphrase of ", path, passphrase));
+    if (passphrase->size < PASSPHRASE_BYTES_MIN) {
+        return cli_error(cli, CONCLAVE_BAD_PASSPHRASE, "", "a passphrase has at least %u bytes",
+                         PASSPHRASE_BYTES_MIN);
+    }
+    if (fd >= 0) {
+        return 0;
+    }
+    struct passphrase again;
+    int status = get(cli, fd, "Repeat the new passphrase of ", path, &again);
+    if (status == 0 && !slice_equal(passphrase_slice(passphrase), passphrase_slice(&again))) {
+        status = cli_error(cli, CONCLAVE_BAD_PASSPHRASE, "", "the two passphrases differ");
+    }
+    passphrase_wipe(&again);
+    return status;
+}
+
 int passphrase_choose(struct cli *cli, const char *path, struct passphrase *passphrase)
 {
     ASSERT(cli != NULL && path != NULL && passphrase != NULL);
-    int fd;
-    int status = parse_descriptor(cli, &fd);
-    if (status == 0) {
-        status = get(cli, fd, "New passphrase of ", path, passphrase);
-    }
-    if (status == 0 && passphrase->size < PASSPHRASE_BYTES_MIN) {
-        status = cli_error(cli, CONCLAVE_BAD_PASSPHRASE, "", "a passphrase has at least %u bytes",
-                           PASSPHRASE_BYTES_MIN);
-    }
-    if (status == 0 && fd < 0) {
-        struct passphrase again;
-        status = get(cli, fd, "Repeat the new passphrase of ", path, &again);
-        if (status == 0 && !slice_equal(passphrase_slice(passphrase), passphrase_slice(&again))) {
-            status = cli_error(cli, CONCLAVE_BAD_PASSPHRASE, "", "the two passphrases differ");
-        }
-        passphrase_wipe(&again);
-    }
+    int status = get_new(cli, path, passphrase);
     if (status != 0) {
         passphrase_wipe(passphrase);
     }

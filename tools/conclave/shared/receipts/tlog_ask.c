@@ -102,24 +102,34 @@ static int restored_at(struct cli *cli, uint64_t *index)
     return 0;
 }
 
+/* Reads the genesis of the cluster `id`: the first entry, or that of the last restore. */
+static int find_genesis(struct cli *cli, const uint8_t id[AUTH_CLUSTER_ID_BYTES],
+                        struct audit_signers *signers, struct buffer *command)
+{
+    TRY(read_genesis_at(cli, 1, signers, command));
+    if (memcmp(signers->nodes.cluster_id, id, AUTH_CLUSTER_ID_BYTES) == 0) {
+        return 0;
+    }
+    uint64_t index = 0;
+    TRY(restored_at(cli, &index));
+    if (index > 0) {
+        TRY(read_genesis_at(cli, index, signers, command));
+    }
+    if (memcmp(signers->nodes.cluster_id, id, AUTH_CLUSTER_ID_BYTES) != 0) {
+        return cli_error(cli, CONCLAVE_NOT_PROVEN, "",
+                         "the genesis in the nodes' log does not match the id of this cluster");
+    }
+    return 0;
+}
+
 int tlog_nodes(struct cli *cli, const uint8_t id[AUTH_CLUSTER_ID_BYTES],
                struct audit_signers *signers, struct buffer *genesis)
 {
     ASSERT(cli != NULL && id != NULL && signers != NULL);
     struct buffer command;
     buffer_init(&command, LIMIT_FRAME_BYTES);
-    int status = read_genesis_at(cli, 1, signers, &command);
-    if (status == 0 && memcmp(signers->nodes.cluster_id, id, AUTH_CLUSTER_ID_BYTES) != 0) {
-        uint64_t index = 0;
-        status = restored_at(cli, &index);
-        if (status == 0 && index > 0) {
-            status = read_genesis_at(cli, index, signers, &command);
-        }
-    }
-    if (status == 0 && memcmp(signers->nodes.cluster_id, id, AUTH_CLUSTER_ID_BYTES) != 0) {
-        status = cli_error(cli, CONCLAVE_NOT_PROVEN, "",
-                           "the genesis in the nodes' log does not match the id of this cluster");
-    } else if (status == 0 && genesis != NULL) {
+    int status = find_genesis(cli, id, signers, &command);
+    if (status == 0 && genesis != NULL) {
         buffer_append(genesis, command.data, command.size);
     }
     buffer_close(&command);
