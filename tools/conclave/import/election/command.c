@@ -212,7 +212,7 @@ static int check_options(struct cli *cli, const struct election *election)
     return csv_options_check(election->table, cli);
 }
 
-/* Counts the election, and imports it unless --check is given. */
+/* Counts the election, and imports it unless --check is given. The caller closes the recount. */
 static int count_and_record(struct election_import *import, struct election *election,
                             const struct recount_rules *rules)
 {
@@ -220,25 +220,18 @@ static int count_and_record(struct election_import *import, struct election *ele
     bool good = problems_count(&election->problems) == 0 &&
                 recount_open(&import->recount, election, rules) &&
                 understood_has_votes(election, &import->recount);
-    int status = good
-                     ? check_options(cli, election)
-                     : problems_report(cli, &election->problems, "nothing was counted or imported");
-    if (status == 0) {
-        import->question = answer_own(&cli->scope, recount_count(&import->recount));
-        import->understood = understood_report(&cli->scope, election, &import->recount, &cli->args);
-        if (import->question.json == NULL || import->understood.json == NULL) {
-            status = cli_no_memory(cli);
-        }
+    TRY(good ? check_options(cli, election)
+             : problems_report(cli, &election->problems, "nothing was counted or imported"));
+    import->question = answer_own(&cli->scope, recount_count(&import->recount));
+    import->understood = understood_report(&cli->scope, election, &import->recount, &cli->args);
+    if (import->question.json == NULL || import->understood.json == NULL) {
+        return cli_no_memory(cli);
     }
-    if (status == 0 && !cli->output.json) {
+    if (!cli->output.json) {
         understood_print(&cli->output, import->understood);
     }
-    if (status == 0) {
-        status = args_given(&cli->args, "check") ? print_check(import, election)
-                                                 : election_record(import);
-    }
-    recount_close(&import->recount);
-    return status;
+    return args_given(&cli->args, "check") ? print_check(import, election)
+                                           : election_record(import);
 }
 
 int election_import_run(struct cli *cli)
@@ -253,12 +246,10 @@ int election_import_run(struct cli *cli)
         return cli_no_memory(cli);
     }
     import->cli = cli;
+    TRY(parse_rules(cli, &rules));
     election_init(election);
-    int status = parse_rules(cli, &rules);
     election->method = rules.rule.method;
-    if (status == 0) {
-        status = parse_file_options(cli, election);
-    }
+    int status = parse_file_options(cli, election);
     if (status == 0) {
         election->table = table;
         status = csv_options_parse(table, cli, &rules);
@@ -269,6 +260,7 @@ int election_import_run(struct cli *cli)
     if (status == 0) {
         status = count_and_record(import, election, &rules);
     }
+    recount_close(&import->recount);
     election_close(election);
     for (size_t i = 0; i < count; i++) {
         buffer_close(&contents[i]);

@@ -73,15 +73,14 @@ int csv_options_parse(struct csv_options *options, struct cli *cli,
     ASSERT(options != NULL && cli != NULL && rules != NULL);
     const char *header = args_text(&cli->args, "header");
     uint64_t line = CSV_NO_HEADER;
-    int status = header != NULL && strcmp(header, "none") == 0
-                     ? 0
-                     : cli_number(cli, "header", 1, CSV_NO_HEADER - 1, 0, &line);
+    if (header == NULL || strcmp(header, "none") != 0) {
+        TRY(cli_number(cli, "header", 1, CSV_NO_HEADER - 1, 0, &line));
+    }
     options->args = &cli->args;
     options->header_line = (uint32_t)line;
     options->count = args_text(&cli->args, "count");
     options->none = rules->none;
     options->needs_ranks = rules->rule.method == TALLY_STV && !args_given(&cli->args, "overvotes");
-    TRY(status);
     for (size_t i = 0; i < args_count(&cli->args, "map"); i++) {
         TRY(parse_map_option(options, cli, args_nth(&cli->args, "map", i)));
     }

@@ -283,9 +283,8 @@ int election_record(struct election_import *import)
     TRY(session_load_key(import->cli));
     TRY(check_version(import->cli));
     struct answer poll = import_lookup_id(import->cli, "poll.get", recording.id);
-    int status = poll.json == NULL ? import->cli->status : check_poll(&recording, poll);
+    TRY(poll.json == NULL ? import->cli->status : check_poll(&recording, poll));
     bool closed = answer_is(poll, "state", "closed");
-    TRY(status);
     if (!closed) {
         TRY(record(&recording, poll.json != NULL));
     }

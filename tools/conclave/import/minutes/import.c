@@ -202,30 +202,27 @@ static int resolve_voters(struct import *import)
 static int record(struct import *import)
 {
     struct answer poll = {.json = NULL};
-    int status = session_load_key(import->cli);
-    if (status == 0) {
-        status = session_connect(import->cli);
+    TRY(session_load_key(import->cli));
+    TRY(session_connect(import->cli));
+    TRY(find_rules(import));
+    TRY(resolve_voters(import));
+    TRY(import_find_version(import, &poll));
+    if (poll.json == NULL) {
+        TRY(import_check_members(import));
+        TRY(import_make_members(import));
     }
-    if (status == 0) {
-        status = find_rules(import);
+    TRY(import_make_poll(import, poll));
+    import->recorded = true;
+    return 0;
+}
+
+static int count_and_record(struct import *import)
+{
+    TRY(check_and_count(import));
+    if (import->minutes.unread == 0 && !args_given(&import->cli->args, "dry-run")) {
+        TRY(record(import));
     }
-    if (status == 0) {
-        status = resolve_voters(import);
-    }
-    if (status == 0) {
-        status = import_find_version(import, &poll);
-    }
-    if (status == 0 && poll.json == NULL) {
-        status = import_check_members(import);
-        if (status == 0) {
-            status = import_make_members(import);
-        }
-    }
-    if (status == 0) {
-        status = import_make_poll(import, poll);
-    }
-    import->recorded = status == 0;
-    return status;
+    return import_report(import);
 }
 
 static int run_minutes(struct cli *cli)
@@ -239,13 +236,7 @@ static int run_minutes(struct cli *cli)
     import.members = answer_own(&cli->scope, json_object());
     int status = open_minutes(&import, options, option_count);
     if (status == 0) {
-        status = check_and_count(&import);
-    }
-    if (status == 0 && import.minutes.unread == 0 && !args_given(&cli->args, "dry-run")) {
-        status = record(&import);
-    }
-    if (status == 0) {
-        status = import_report(&import);
+        status = count_and_record(&import);
     }
     minutes_close(&import.minutes);
     return status;

@@ -293,16 +293,13 @@ static int check_roll(struct import *import, uint64_t heads)
 
 static int open_poll(struct import *import)
 {
-    int status = cancel_previous_version(import);
-    for (uint32_t i = 0; i < import->minutes.question_count && status == 0; i++) {
-        status = make_policy(import, &import->minutes.questions[i]);
-        if (status == 0) {
-            status = make_proposal(import, &import->minutes.questions[i]);
-        }
+    TRY(cancel_previous_version(import));
+    for (uint32_t i = 0; i < import->minutes.question_count; i++) {
+        TRY(make_policy(import, &import->minutes.questions[i]));
+        TRY(make_proposal(import, &import->minutes.questions[i]));
     }
     struct cli *cli = import->cli;
     json_t *questions = scope_json(&cli->scope, json_array());
-    TRY(status);
     TRY(add_questions(import, questions));
     const char *title = scope_format(&cli->scope, "Minutes %s, imported", import->name);
     struct answer reply = import_poll_open(cli, import->poll, title, questions,
