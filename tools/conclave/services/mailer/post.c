@@ -287,9 +287,10 @@ int post_open(struct mailer *mailer)
                                    .from = mailer->from,
                                    .ca = args_text(&cli->args, "relay-ca")};
     struct smtp *smtp = NULL;
-    int status = login == NULL ? 0 : read_login(cli, login, &options.login);
-    const char *problem = status == 0 ? smtp_open(&cli->scope, &options, &smtp) : NULL;
-    TRY(status);
+    if (login != NULL) {
+        TRY(read_login(cli, login, &options.login));
+    }
+    const char *problem = smtp_open(&cli->scope, &options, &smtp);
     if (problem != NULL) {
         return cli_usage(cli, "--relay: %s", problem);
     }

@@ -188,11 +188,10 @@ static int run_mcp(struct cli *cli)
     struct mcp_tool tools[TOOLS_MAX];
     uint64_t rate;
     TRY(woken_apply(cli));
-    int status = cli_number(cli, "rate", 1, AGENT_SIGNS_MAX, AGENT_SIGNS_DEFAULT, &rate);
-    status = status == 0 ? parse_confirm(cli, &agent) : status;
-    status = status == 0 ? check_version(cli, agent.model_version) : status;
+    TRY(cli_number(cli, "rate", 1, AGENT_SIGNS_MAX, AGENT_SIGNS_DEFAULT, &rate));
+    TRY(parse_confirm(cli, &agent));
+    TRY(check_version(cli, agent.model_version));
     cli->asks_nobody = true;
-    TRY(status);
     TRY(passphrase_check_option(cli));
     agent.signs_per_minute = (uint32_t)rate;
     size_t count = add_tools(&agent, agent_reading, agent_reading_count, tools, 0);

@@ -292,38 +292,38 @@ static int await_commands(struct delivery *delivery)
     return 0;
 }
 
+/* Serves the next member, if one is due, and then waits for events. */
+static int follow_step(struct service *service)
+{
+    uint64_t now_ms = clock_ms();
+    struct served *member = now_ms >= service->read_next_ms ? schedule_next(&service->schedule)
+                                                            : NULL;
+    if (member != NULL) {
+        int status = serve(service, member);
+        schedule_update(&service->schedule, member);
+        TRY(status);
+        now_ms = clock_ms();
+    }
+    uint64_t wait_ms = service->read_next_ms > now_ms ? service->read_next_ms - now_ms
+                                                      : SCHEDULE_JOIN_MS;
+    if (service->delivery.running > 0 && wait_ms > SCHEDULE_COMMANDS_MS) {
+        wait_ms = SCHEDULE_COMMANDS_MS;
+    }
+    if (service->hooks->work != NULL) {
+        TRY(service->hooks->work(service->hooks->context, wait_ms < WORK_MS ? wait_ms : WORK_MS));
+        wait_ms = 0;
+    }
+    TRY(handle_events(service, wait_ms < WAIT_MAX_MS ? wait_ms : WAIT_MAX_MS));
+    TRY(deliver_collect(&service->delivery));
+    return clock_ms() >= service->place_next_ms ? store_place(service) : 0;
+}
+
 static int follow(struct service *service)
 {
     int status = 0;
     schedule_update_all(&service->schedule);
     while (status == 0 && !stopping) {
-        uint64_t now_ms = clock_ms();
-        struct served *member = now_ms >= service->read_next_ms ? schedule_next(&service->schedule)
-                                                                : NULL;
-        if (member != NULL) {
-            status = serve(service, member);
-            schedule_update(&service->schedule, member);
-            now_ms = clock_ms();
-        }
-        uint64_t wait_ms = service->read_next_ms > now_ms ? service->read_next_ms - now_ms
-                                                          : SCHEDULE_JOIN_MS;
-        if (service->delivery.running > 0 && wait_ms > SCHEDULE_COMMANDS_MS) {
-            wait_ms = SCHEDULE_COMMANDS_MS;
-        }
-        if (status == 0 && service->hooks->work != NULL) {
-            status = service->hooks->work(service->hooks->context,
-                                          wait_ms < WORK_MS ? wait_ms : WORK_MS);
-            wait_ms = 0;
-        }
-        if (status == 0) {
-            status = handle_events(service, wait_ms < WAIT_MAX_MS ? wait_ms : WAIT_MAX_MS);
-        }
-        if (status == 0) {
-            status = deliver_collect(&service->delivery);
-        }
-        if (status == 0 && clock_ms() >= service->place_next_ms) {
-            status = store_place(service);
-        }
+        status = follow_step(service);
     }
     int last = await_commands(&service->delivery);
     TRY(status);
@@ -410,10 +410,7 @@ static int serve_all(struct service *service)
     int last = await_commands(delivery);
     TRY(status);
     TRY(last);
-    if (delivery->failed > 0) {
-        TRY(conclave_code_exit_status(CONCLAVE_UNREACHABLE));
-    }
-    return 0;
+    return delivery->failed > 0 ? conclave_code_exit_status(CONCLAVE_UNREACHABLE) : 0;
 }
 
 /* The first signal ends the program after the attempts under way, which may take a minute. The
@@ -502,6 +499,26 @@ static void close_service(struct service *service)
     concern_forget(&service->concerns);
 }
 
+static int serve_recipients(struct service *service, const struct config *config, bool once)
+{
+    struct delivery *delivery = &service->delivery;
+    for (size_t i = 0; i < config->count; i++) {
+        TRY(append(service, &config->recipients[i]));
+        forget_other_receiver(delivery->members[i]);
+    }
+    TRY(begin(service, once));
+    for (size_t i = 0; i < config->count && !stopping; i++) {
+        if (recipient_is_chat(&config->recipients[i])) {
+            /* Its own place may be before that of the service. */
+            mark(service, delivery->members[i]);
+        } else {
+            TRY(resolve_id(delivery, delivery->members[i], &config->recipients[i]));
+        }
+    }
+    qsort(delivery->members, delivery->count, sizeof(struct served *), compare_members);
+    return once ? serve_all(service) : follow(service);
+}
+
 int service_run(struct cli *cli, const struct state *state, const struct config *config, bool once)
 {
     ASSERT(cli != NULL && cli->client != NULL && config->count > 0);
@@ -509,30 +526,8 @@ int service_run(struct cli *cli, const struct state *state, const struct config 
     struct service service = {.delivery = {.cli = cli, .state = state},
                               .hooks = &no_hooks,
                               .schedule = {.delivery = &service.delivery}};
-    struct delivery *delivery = &service.delivery;
-    int status = 0;
     handle_signals();
-    for (size_t i = 0; i < config->count && status == 0; i++) {
-        status = append(&service, &config->recipients[i]);
-        if (status == 0) {
-            forget_other_receiver(delivery->members[i]);
-        }
-    }
-    if (status == 0) {
-        status = begin(&service, once);
-    }
-    for (size_t i = 0; i < config->count && status == 0 && !stopping; i++) {
-        if (recipient_is_chat(&config->recipients[i])) {
-            /* Its own place may be before that of the service. */
-            mark(&service, delivery->members[i]);
-        } else {
-            status = resolve_id(delivery, delivery->members[i], &config->recipients[i]);
-        }
-    }
-    if (status == 0) {
-        qsort(delivery->members, delivery->count, sizeof(struct served *), compare_members);
-        status = once ? serve_all(&service) : follow(&service);
-    }
+    int status = serve_recipients(&service, config, once);
     close_service(&service);
     return status;
 }

@@ -27,23 +27,28 @@ static int point(struct cli *cli, const char *directory, const uint8_t *cluster)
     return home_point(cli, directory, &target);
 }
 
-static int run_point(struct cli *cli)
+static int point_and_report(struct cli *cli, const struct home *home)
 {
     uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
+    TRY(endpoint_kind_require_nodes(cli, HOME_NEEDS_NODES));
+    TRY(tlog_cluster(cli, cluster));
+    TRY(point(cli, home->directory, cluster));
+    const char *hex = scope_hex(&cli->scope, slice_of(cluster, sizeof cluster));
+    if (cli->output.json) {
+        output_json(&cli->output, "trustee",
+                    json_pack("{s:s, s:s}", "id", home->id, "cluster", hex));
+    } else if (!cli->output.quiet) {
+        output_print(&cli->output, OUTPUT_PLAIN, "%s now serves the cluster %s\n", home->id, hex);
+    }
+    return 0;
+}
+
+static int run_point(struct cli *cli)
+{
     struct home home;
     int status = home_open(cli, args_word(&cli->args, 0), &home);
-    status = status == 0 ? endpoint_kind_require_nodes(cli, HOME_NEEDS_NODES) : status;
-    status = status == 0 ? tlog_cluster(cli, cluster) : status;
-    status = status == 0 ? point(cli, home.directory, cluster) : status;
     if (status == 0) {
-        const char *hex = scope_hex(&cli->scope, slice_of(cluster, sizeof cluster));
-        if (cli->output.json) {
-            output_json(&cli->output, "trustee",
-                        json_pack("{s:s, s:s}", "id", home.id, "cluster", hex));
-        } else if (!cli->output.quiet) {
-            output_print(&cli->output, OUTPUT_PLAIN, "%s now serves the cluster %s\n", home.id,
-                         hex);
-        }
+        status = point_and_report(cli, &home);
     }
     home_close(&home);
     return status;
