@@ -134,16 +134,14 @@ static int write_head(struct save *save)
     if (cluster.json == NULL) {
         return save->cli->status;
     }
-    int status = 0;
     save->export.to = answer_u64(cluster, "index");
     save->time_ms = answer_u64(cluster, "time");
     if (!convert_hex_parse(answer_text(cluster, "cluster"), save->cluster_id,
                            sizeof save->cluster_id) ||
         save->export.to == 0) {
-        status = cli_error(save->cli, CONCLAVE_INTERNAL, "", "the node's answer is not understood");
+        return cli_error(save->cli, CONCLAVE_INTERNAL, "", "the node's answer is not understood");
     }
     json_t *head = scope_json(cluster.scope, make_head(save, cluster));
-    TRY(status);
     if (save->incremental) {
         TRY(backup_next_check(save->cli, &save->next, cluster));
         TRY(backup_next_link(save->cli, &save->next, head));
@@ -283,6 +281,16 @@ static int choose_file(struct save *save)
     return 0;
 }
 
+static int write_and_commit(struct save *save)
+{
+    struct cli *cli = save->cli;
+    TRY(choose_node(save));
+    TRY(write_all(save));
+    TRY(out_stream_commit(cli, &save->out,
+                          args_given(&cli->args, "force") ? WHOLE_FILE_REPLACE : WHOLE_FILE_NEW));
+    return save->incremental ? backup_next_finish(cli, &save->next) : 0;
+}
+
 static int write_file(struct save *save)
 {
     struct cli *cli = save->cli;
@@ -294,17 +302,7 @@ static int write_file(struct save *save)
     backup_hash_begin(&save->hash);
     save->out.hash = &save->hash;
     if (status == 0) {
-        status = choose_node(save);
-    }
-    if (status == 0) {
-        status = write_all(save);
-    }
-    if (status == 0) {
-        status = out_stream_commit(
-            cli, &save->out, args_given(&cli->args, "force") ? WHOLE_FILE_REPLACE : WHOLE_FILE_NEW);
-    }
-    if (status == 0 && save->incremental) {
-        status = backup_next_finish(cli, &save->next);
+        status = write_and_commit(save);
     }
     export_close(&save->export);
     out_stream_close(&save->out);

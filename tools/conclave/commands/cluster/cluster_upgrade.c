@@ -98,33 +98,37 @@ static int check_operators(struct cli *cli)
     return cli->status;
 }
 
-struct answer cluster_upgrade_submit(struct cli *cli, uint64_t *to)
+/* Chooses the version if `to` is 0, and goes to the leader. */
+static int prepare_upgrade(struct cli *cli, struct cluster_view *view, uint64_t *to)
 {
     struct cluster_rules rules;
-    struct cluster_view view = {.leader = SIZE_MAX,
-                                .deadline_ms = client_now_ms() + cli->timeout_ms};
-    int status = cluster_view_find(cli, &view);
-    if (status == 0 && view.named) {
-        status = cluster_view_ask(cli, &view, true);
+    TRY(cluster_view_find(cli, view));
+    if (view->named) {
+        TRY(cluster_view_ask(cli, view, true));
     }
-    cluster_rules_find(&view, &rules);
-    if (status == 0 && *to == 0) {
+    cluster_rules_find(view, &rules);
+    if (*to == 0) {
         *to = rules.most;
         if (*to <= rules.in_force) {
-            status = cli_error(
+            return cli_error(
                 cli, CONCLAVE_NOT_SUPPORTED, "",
                 "the cluster runs state machine version %" PRIu64
                 ", and no node supports a later one: first install a newer conclaved on every node",
                 rules.in_force);
         }
     }
-    if (status == 0 && rules.in_force < STATE_VERSION_5 && *to >= STATE_VERSION_5 &&
+    if (rules.in_force < STATE_VERSION_5 && *to >= STATE_VERSION_5 &&
         !args_given(&cli->args, "keep-operators")) {
-        status = check_operators(cli);
+        TRY(check_operators(cli));
     }
-    if (status == 0) {
-        status = go_to_leader(cli, &view, *to);
-    }
+    return go_to_leader(cli, view, *to);
+}
+
+struct answer cluster_upgrade_submit(struct cli *cli, uint64_t *to)
+{
+    struct cluster_view view = {.leader = SIZE_MAX,
+                                .deadline_ms = client_now_ms() + cli->timeout_ms};
+    int status = prepare_upgrade(cli, &view, to);
     cluster_view_close(&view);
     cli->status = status;
     return status == 0 ? cli_submit(cli, "cluster.upgrade", PARAMS(param_number("rules", *to)))

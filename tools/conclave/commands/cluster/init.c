@@ -561,27 +561,23 @@ void init_print(struct cli *cli, const struct init *init, bool made)
     }
 }
 
+static int make_cluster(struct cli *cli, struct init *init)
+{
+    bool made = false;
+    TRY(parse_options(cli, init));
+    TRY(init_make_directory(cli, init));
+    TRY(load_chair_key(cli, init, &made));
+    TRY(init_sign(cli, init));
+    TRY(init_write(cli, init));
+    init_print(cli, init, made);
+    return 0;
+}
+
 static int run_init(struct cli *cli)
 {
     struct init init = {0};
     buffer_init(&init.command, LIMIT_FRAME_BYTES);
-    bool made = false;
-    int status = parse_options(cli, &init);
-    if (status == 0) {
-        status = init_make_directory(cli, &init);
-    }
-    if (status == 0) {
-        status = load_chair_key(cli, &init, &made);
-    }
-    if (status == 0) {
-        status = init_sign(cli, &init);
-    }
-    if (status == 0) {
-        status = init_write(cli, &init);
-    }
-    if (status == 0) {
-        init_print(cli, &init, made);
-    }
+    int status = make_cluster(cli, &init);
     buffer_close(&init.command);
     return status;
 }

@@ -76,24 +76,22 @@ int init_trustees_write(struct cli *cli, const struct init *init)
     const char *endpoints[LIMIT_NODES];
     struct builder lines = builder_begin(&cli->scope);
     json_t *ids = scope_json(&cli->scope, json_array());
-    int status = 0;
     for (size_t i = 0; i < init->node_count; i++) {
         endpoints[i] = init->nodes[i].client;
     }
-    for (size_t i = 0; status == 0 && i < init_trustees_count(init); i++) {
+    for (size_t i = 0; i < init_trustees_count(init); i++) {
         uint8_t key[AUTH_PUBLIC_KEY_BYTES];
         const char *id = init_trustees_id(&cli->scope, init, i);
-        status = json_array_append_new(ids, json_string(id)) != 0
-                     ? cli_no_memory(cli)
-                     : home_make(cli, directory_of(cli, init, i), id, key);
-        if (status == 0) {
-            add_command(cli, init, "trustee.add",
-                        PARAMS(param_text("id", id), param_bytes("key", slice_of(key, sizeof key))),
-                        &lines);
+        if (json_array_append_new(ids, json_string(id)) != 0) {
+            return cli_no_memory(cli);
         }
+        TRY(home_make(cli, directory_of(cli, init, i), id, key));
+        add_command(cli, init, "trustee.add",
+                    PARAMS(param_text("id", id), param_bytes("key", slice_of(key, sizeof key))),
+                    &lines);
     }
     add_command(cli, init, "cluster.set", PARAMS(param_json("trustees", ids)), &lines);
-    for (size_t i = 0; status == 0 && i < init_trustees_count(init); i++) {
+    for (size_t i = 0; i < init_trustees_count(init); i++) {
         const char *directory = directory_of(cli, init, i);
         const char *path = scope_format(&cli->scope, "%s/enrolment", directory);
         const struct home_target target = {
@@ -102,12 +100,11 @@ int init_trustees_write(struct cli *cli, const struct init *init)
             .endpoint_count = init->node_count,
             .first = i % init->node_count,
             .ca = init->tls ? scope_format(&cli->scope, "%s/ca.pem", init->certs) : NULL};
-        status = home_point(cli, directory, &target); /* fails if memory has run out */
-        enum conclave_code code = status == 0 ? kept_file_write(path, slice_of_text(lines.text))
-                                              : CONCLAVE_OK;
+        TRY(home_point(cli, directory, &target)); /* fails if memory has run out */
+        enum conclave_code code = kept_file_write(path, slice_of_text(lines.text));
         if (code != CONCLAVE_OK) {
-            status = cli_error(cli, code, "", "%s cannot be written", path);
+            return cli_error(cli, code, "", "%s cannot be written", path);
         }
     }
-    return status;
+    return 0;
 }

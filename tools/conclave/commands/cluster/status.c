@@ -65,39 +65,42 @@ static void print_constitution(const struct output *output, const struct cluster
                                       : "could not be read: try `conclave cluster show`");
 }
 
+static int show_status(struct cli *cli, struct cluster_view *view)
+{
+    TRY(cluster_view_find(cli, view));
+    if (view->named) {
+        /* Reuse the command's client if its endpoints are the nodes. This saves a TLS handshake. */
+        view->client = endpoints_are_nodes(cli, view) ? cli->client : NULL;
+        TRY(cluster_view_ask(cli, view, true));
+    }
+    if (!view->named) {
+        cluster_view_judge(view);
+    }
+    struct answer cluster = cluster_view_ask_leader(view, &cli->scope, "cluster.get");
+    if (cli->output.json) {
+        print_json(&cli->output, view, cluster);
+    } else {
+        cluster_view_print(&cli->output, &cli->scope, view);
+        cluster_view_print_tolerance(&cli->output, view);
+        print_constitution(&cli->output, view, cluster);
+        cluster_rules_print(&cli->output, view);
+        print_ballot_checks(&cli->output, view);
+        cluster_view_print_time(&cli->output, &cli->scope, view);
+        cluster_view_print_security(&cli->output, &cli->scope, view);
+        own_clock_say(cli, client_time_offset(&view->time, &clock_system), false);
+    }
+    if (cluster_view_no_quorum(view)) {
+        return conclave_code_exit_status(CONCLAVE_NO_LEADER);
+    }
+    return cluster_view_halted(view).json != NULL ? conclave_code_exit_status(CONCLAVE_HALTED) : 0;
+}
+
 static int run_status(struct cli *cli)
 {
     struct cluster_view view = {.leader = SIZE_MAX,
                                 .deadline_ms = client_now_ms() + cli->timeout_ms};
     cli->may_be_anonymous = true;
-    int status = cluster_view_find(cli, &view);
-    if (status == 0 && view.named) {
-        /* Reuse the command's client if its endpoints are the nodes. This saves a TLS handshake. */
-        view.client = endpoints_are_nodes(cli, &view) ? cli->client : NULL;
-        status = cluster_view_ask(cli, &view, true);
-    }
-    if (status == 0) {
-        if (!view.named) {
-            cluster_view_judge(&view);
-        }
-        struct answer cluster = cluster_view_ask_leader(&view, &cli->scope, "cluster.get");
-        if (cli->output.json) {
-            print_json(&cli->output, &view, cluster);
-        } else {
-            cluster_view_print(&cli->output, &cli->scope, &view);
-            cluster_view_print_tolerance(&cli->output, &view);
-            print_constitution(&cli->output, &view, cluster);
-            cluster_rules_print(&cli->output, &view);
-            print_ballot_checks(&cli->output, &view);
-            cluster_view_print_time(&cli->output, &cli->scope, &view);
-            cluster_view_print_security(&cli->output, &cli->scope, &view);
-            own_clock_say(cli, client_time_offset(&view.time, &clock_system), false);
-        }
-        status = cluster_view_no_quorum(&view) ? conclave_code_exit_status(CONCLAVE_NO_LEADER)
-                 : cluster_view_halted(&view).json != NULL
-                     ? conclave_code_exit_status(CONCLAVE_HALTED)
-                     : 0;
-    }
+    int status = show_status(cli, &view);
     if (view.client == cli->client) {
         view.client = NULL;
     }

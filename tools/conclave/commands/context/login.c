@@ -221,17 +221,22 @@ static int read_options(struct cli *cli, struct login *login)
     return read_way(cli, login);
 }
 
+static int log_in(struct cli *cli, struct login *login)
+{
+    TRY(read_options(cli, login));
+    cli->key_path[0] = '\0'; /* no key may identify the user before it is chosen */
+    TRY(login_read_address(cli, login));
+    TRY(login_reach(cli, login));
+    TRY(sign_in(cli, login));
+    TRY(login_make_current(cli, login));
+    return login_report(cli, login);
+}
+
 static int run(struct cli *cli)
 {
     struct login login = {.hello = {&cli->scope}, .own = {&cli->scope}};
     cli->may_be_anonymous = true;
-    int status = read_options(cli, &login);
-    cli->key_path[0] = '\0'; /* no key may identify the user before it is chosen */
-    status = status == 0 ? login_read_address(cli, &login) : status;
-    status = status == 0 ? login_reach(cli, &login) : status;
-    status = status == 0 ? sign_in(cli, &login) : status;
-    status = status == 0 ? login_make_current(cli, &login) : status;
-    status = status == 0 ? login_report(cli, &login) : status;
+    int status = log_in(cli, &login);
     sodium_memzero(&login, sizeof login);
     return status;
 }

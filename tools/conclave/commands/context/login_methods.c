@@ -214,22 +214,20 @@ int login_pair(struct cli *cli, struct login *login)
     auth_key_derive(&joining->key, "link", slice_of(joining->link.secret, LETTERS_SECRET_BYTES));
     show_code(cli, joining);
     struct answer whose = {&cli->scope, NULL};
-    int status = wait_for_key(cli, &joining->key,
-                              login->wait_ms != 0 ? login->wait_ms : PAIR_WAIT_MS, &whose);
-    if (status == 0 && whose.json == NULL) {
+    TRY(wait_for_key(cli, &joining->key, login->wait_ms != 0 ? login->wait_ms : PAIR_WAIT_MS,
+                     &whose));
+    if (whose.json == NULL) {
         return cli_error(cli, CONCLAVE_UNKNOWN_AUTHOR, "run the command again for a new code",
                          "no browser has added the code in time");
     }
     /* Anybody who has seen the code could have added it to their own account. */
     bool is_me = true;
-    if (status == 0 && login->member == NULL && login_can_ask(cli)) {
+    if (login->member == NULL && login_can_ask(cli)) {
         const char *question = answer_format(whose, "Sign in as {name} ({member})? \\[y/N\\]: ");
-        status = login_confirm(cli, scope_safe(&cli->scope, question), &is_me);
+        TRY(login_confirm(cli, scope_safe(&cli->scope, question), &is_me));
     }
     login->way = LOGIN_SECRET;
-    return status == 0 && !is_me
-               ? cli_error(cli, CONCLAVE_UNAUTHORISED, "", "you are not signed in")
-               : status;
+    return is_me ? 0 : cli_error(cli, CONCLAVE_UNAUTHORISED, "", "you are not signed in");
 }
 
 /* --- The result --- */

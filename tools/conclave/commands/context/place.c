@@ -156,9 +156,8 @@ static int choose_and_write(struct cli *cli, struct login *login)
 {
     struct saved_context *context = &login->context;
     struct contexts all;
-    int status = contexts_read_all(cli, &all);
+    TRY(contexts_read_all(cli, &all));
     const struct saved_context *earlier = login_find_earlier(cli, login, &all);
-    TRY(status);
     if (earlier != NULL) {
         TRY(check_renewal(cli, login, earlier));
     }

@@ -72,7 +72,6 @@ int comment_text_read(struct cli *cli, const char *before, const char *about, co
     const char *word = args_word(&cli->args, 1);
     const char *file = args_text(&cli->args, "file");
     struct buffer *contents = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
-    int status = 0;
     if (word != NULL && file != NULL) {
         return cli_usage(cli, "use either a text or --file, not both");
     }
@@ -82,15 +81,14 @@ int comment_text_read(struct cli *cli, const char *before, const char *about, co
     if (word != NULL) {
         buffer_append(contents, word, strlen(word));
     } else if (file != NULL) {
-        status = input_file_read(cli, file, LIMIT_COMMENT_BYTES, contents);
-        status = status == 0 ? input_file_decode(cli, file, contents) : status;
+        TRY(input_file_read(cli, file, LIMIT_COMMENT_BYTES, contents));
+        TRY(input_file_decode(cli, file, contents));
         saved_text_use_line_feeds(contents);
     } else {
         TRY(edit(cli, before, about, contents));
     }
-    TRY(status);
     trim(contents);
-    status = check(cli, contents);
+    int status = check(cli, contents);
     if (status != 0) {
         comment_text_keep(cli, buffer_slice(contents));
         return status;

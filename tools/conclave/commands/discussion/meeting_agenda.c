@@ -300,16 +300,10 @@ static int set_agenda(struct agenda *agenda, uint64_t left_out)
 static int propose(struct agenda *agenda)
 {
     struct cli *cli = agenda->cli;
-    int status = find_meeting(agenda);
-    if (status == 0) {
-        status = set_period(agenda);
-    }
-    if (status == 0) {
-        print_head(agenda);
-    }
-    bool is_bound = status == 0 &&
-                    answer_has(cli_ask(cli, "cluster.get", .is_quiet = true), "constitution");
-    TRY(status);
+    TRY(find_meeting(agenda));
+    TRY(set_period(agenda));
+    print_head(agenda);
+    bool is_bound = answer_has(cli_ask(cli, "cluster.get", .is_quiet = true), "constitution");
     for (int section = 0; section < (is_bound ? SECTIONS : UNVOTED); section++) {
         TRY(read_section(agenda, (enum section_number)section));
     }

@@ -291,14 +291,13 @@ static int install(struct cli *cli, struct admission *admission)
     const char *ticket = host_path(cli, host->places.node, "ticket");
     read_credentials(cli, admission);
     host->changed = true;
-    int status = host_parts_check(cli, host);
-    status = status == 0 ? write_keys(cli, admission) : status;
-    status = status == 0 ? write_ticket(cli, admission, ticket) : status;
-    status = status == 0 ? host_parts_write(cli, host) : status;
-    status = status == 0 ? host_daemon_prepare(cli, host, "--join", ticket, NULL) : status;
-    status = status == 0 ? host_remove(cli, ticket) : status;
+    TRY(host_parts_check(cli, host));
+    TRY(write_keys(cli, admission));
+    TRY(write_ticket(cli, admission, ticket));
+    TRY(host_parts_write(cli, host));
+    TRY(host_daemon_prepare(cli, host, "--join", ticket, NULL));
+    TRY(host_remove(cli, ticket));
     host->finished = true;
-    TRY(status);
     TRY(host_save(cli, host));
     return host_remove(cli, joining_path(cli, host));
 }

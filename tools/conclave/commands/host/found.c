@@ -155,6 +155,23 @@ static int write_genesis(struct cli *cli, struct host *host, const struct init *
     return host_save(cli, host);
 }
 
+static int sign_genesis(struct cli *cli, struct founding *founding, struct init *init)
+{
+    struct host *host = &founding->host;
+    if (founding->backup == NULL) {
+        const char *key = home_path(cli, host, "founding.key");
+        TRY(remove_leftovers(cli, host));
+        TRY(key_create(cli, key, founding->officer, &cli->key, NULL));
+        return init_sign(cli, init);
+    }
+    /* The former cluster's files stay until the backup is proven. */
+    init->nodes[0].key_path = home_path(cli, host, "restored.key");
+    TRY(restore_sign(cli, founding->backup, init));
+    founding->backup = init->backup;
+    TRY(remove_leftovers(cli, host));
+    return host_move(cli, init->nodes[0].key_path, node_path(cli, host, "node.key"));
+}
+
 static int make_genesis(struct cli *cli, struct founding *founding)
 {
     struct host *host = &founding->host;
@@ -169,22 +186,7 @@ static int make_genesis(struct cli *cli, struct founding *founding)
                                    .key_path = node_path(cli, host, "node.key")}},
                         .node_count = 1};
     buffer_init(&init.command, LIMIT_FRAME_BYTES);
-    int status;
-    if (founding->backup != NULL) {
-        /* The former cluster's files stay until the backup is proven. */
-        init.nodes[0].key_path = home_path(cli, host, "restored.key");
-        status = restore_sign(cli, founding->backup, &init);
-        founding->backup = init.backup;
-        status = status == 0 ? remove_leftovers(cli, host) : status;
-        status = status == 0
-                     ? host_move(cli, init.nodes[0].key_path, node_path(cli, host, "node.key"))
-                     : status;
-    } else {
-        const char *key = home_path(cli, host, "founding.key");
-        status = remove_leftovers(cli, host);
-        status = status == 0 ? key_create(cli, key, founding->officer, &cli->key, NULL) : status;
-        status = status == 0 ? init_sign(cli, &init) : status;
-    }
+    int status = sign_genesis(cli, founding, &init);
     status = status == 0 ? write_genesis(cli, host, &init) : status;
     buffer_close(&init.command);
     return status;
@@ -305,25 +307,29 @@ static int connect_with_key(struct cli *cli, const struct host *host)
     return status;
 }
 
+static int submit_first_commands(struct cli *cli, struct founding *founding, json_t *notes)
+{
+    bool is_new = founding->backup == NULL;
+    TRY(is_new ? describe_assembly(cli, founding) : adopt_backup(cli, &founding->host));
+    TRY(end_tokens(cli));
+    TRY(note_token(cli, founding, notes));
+    return is_new ? note_invitation(cli, &founding->host, notes) : 0;
+}
+
 static int set_up(struct cli *cli, struct founding *founding)
 {
     struct host *host = &founding->host;
-    bool is_new = founding->backup == NULL;
     json_t *notes = scope_json(&cli->scope, json_object());
     pid_t child = 0;
-    int status = is_new ? load_founding_key(cli, host) : session_load_key(cli);
-    status = status == 0 ? connect_with_key(cli, host) : status;
-    status = status == 0 ? host_daemon_start(cli, host, &child) : status;
+    TRY(founding->backup == NULL ? load_founding_key(cli, host) : session_load_key(cli));
+    TRY(connect_with_key(cli, host));
+    int status = host_daemon_start(cli, host, &child);
     if (status == 0) {
-        status = is_new ? describe_assembly(cli, founding) : adopt_backup(cli, host);
+        status = submit_first_commands(cli, founding, notes);
     }
-    status = status == 0 ? end_tokens(cli) : status;
-    status = status == 0 ? note_token(cli, founding, notes) : status;
-    status = status == 0 && is_new ? note_invitation(cli, host, notes) : status;
     host_daemon_stop(child);
-    return status == 0
-               ? host_write_json(cli, host, home_path(cli, host, "founding.json"), notes, 0600)
-               : status;
+    TRY(status);
+    return host_write_json(cli, host, home_path(cli, host, "founding.json"), notes, 0600);
 }
 
 /* An incremental backup belongs to one cluster, so the parts of the former cluster make way. */
@@ -351,23 +357,22 @@ static int found(struct cli *cli, struct founding *founding, bool is_begun)
     host->name = founding->name;
     host->changed = true;
     cli->endpoint_count = 0;
-    int status = host_settings_read(cli, host);
-    status = status == 0 ? host_settings_find_address(cli, host) : status;
-    status = status == 0 ? host_parts_check(cli, host) : status;
-    status = status == 0 ? host_create(cli, host) : status;
-    if (status == 0 && host->node_id != 0) {
-        status = host_call(cli, host, host->layout->stop);
+    TRY(host_settings_read(cli, host));
+    TRY(host_settings_find_address(cli, host));
+    TRY(host_parts_check(cli, host));
+    TRY(host_create(cli, host));
+    if (host->node_id != 0) {
+        TRY(host_call(cli, host, host->layout->stop));
     }
-    status = status == 0 && !is_begun ? make_genesis(cli, founding) : status;
-    status = status == 0 ? host_parts_write(cli, host) : status;
-    if (status == 0) {
-        status = host_daemon_prepare(cli, host, "--bootstrap", genesis, founding->backup);
+    if (!is_begun) {
+        TRY(make_genesis(cli, founding));
     }
-    status = status == 0 ? host_call(cli, host, host->layout->set_owners) : status;
-    status = status == 0 ? set_up(cli, founding) : status;
-    status = status == 0 ? host_parts_write(cli, host) : status;
+    TRY(host_parts_write(cli, host));
+    TRY(host_daemon_prepare(cli, host, "--bootstrap", genesis, founding->backup));
+    TRY(host_call(cli, host, host->layout->set_owners));
+    TRY(set_up(cli, founding));
+    TRY(host_parts_write(cli, host));
     host->finished = true;
-    TRY(status);
     TRY(host_save(cli, host));
     TRY(host_remove(cli, genesis));
     if (founding->backup != NULL) {
@@ -495,10 +500,11 @@ static int invite(struct cli *cli, struct host *host)
             cli, CONCLAVE_KEY_REVOKED, "members make further links themselves: conclave key link",
             "%s has signed in, so this host can make no more links", answer_text(notes, "officer"));
     }
+    TRY(load_founding_key(cli, host));
+    TRY(connect_with_key(cli, host));
     pid_t child = 0;
-    int status = load_founding_key(cli, host);
-    status = status == 0 ? connect_with_key(cli, host) : status;
-    if (status == 0 && code == CONCLAVE_UNREACHABLE && is_alone && host->layout->start == NULL) {
+    int status = 0;
+    if (code == CONCLAVE_UNREACHABLE && is_alone && host->layout->start == NULL) {
         status = host_daemon_start(cli, host, &child);
     }
     status = status == 0 ? note_invitation(cli, host, notes.json) : status;

@@ -313,18 +313,22 @@ static int join(struct cli *cli, const struct host_layout *layout, struct token 
     const char *only = NULL;
     struct host host = {.node_id = 0};
     bool has_token = false;
-    TRY(name != NULL || layout->find == NULL ? host_open(cli, layout, name, &host)
-        : isatty(STDIN_FILENO) == 1          ? layout->find(cli, NULL, &only)
-                                             : 0);
+    if (name != NULL || layout->find == NULL) {
+        TRY(host_open(cli, layout, name, &host));
+    } else if (isatty(STDIN_FILENO) == 1) {
+        TRY(layout->find(cli, NULL, &only));
+    }
     TRY(read_token(cli,
                    host.node_id != 0 ? PATIENCE_BRIEF
                    : only != NULL    ? PATIENCE_NO_PROMPT
                                      : PATIENCE_FULL,
                    token, &has_token));
     if (layout->find != NULL) {
-        TRY(has_token      ? find_name(cli, layout, token, &name)
-            : name == NULL ? layout->find(cli, NULL, &name)
-                           : 0);
+        if (has_token) {
+            TRY(find_name(cli, layout, token, &name));
+        } else if (name == NULL) {
+            TRY(layout->find(cli, NULL, &name));
+        }
         if (name == NULL) {
             return cli_usage(cli, "give a token on standard input, or name an assembly of this "
                                   "machine with --name");

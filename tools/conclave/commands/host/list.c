@@ -108,10 +108,10 @@ int host_run_env(struct cli *cli)
     const char *name = cli->args.word_count > 0 ? args_word(&cli->args, 0)
                                                 : assembly_only_name(cli);
     struct host host;
-    TRY(name == NULL ? cli->status : assembly_open(cli, name, &host));
     if (name == NULL) {
-        return 0;
+        return cli->status;
     }
+    TRY(assembly_open(cli, name, &host));
     json_t *variables = scope_json(
         &cli->scope,
         json_pack("{s:s, s:s, s:s}", "CONCLAVE_ENDPOINTS", assembly_endpoints(cli, &host),

@@ -203,10 +203,10 @@ int host_run_heal(struct cli *cli)
     const char *name = args_word(&cli->args, 0);
     const struct host_layout *system = system_layout(cli);
     struct host host;
-    TRY(system == NULL ? cli->status : assembly_open(cli, name, &host));
     if (system == NULL) {
-        return 0;
+        return cli->status;
     }
+    TRY(assembly_open(cli, name, &host));
     if (!host_lost_node(cli, &host)) {
         return host_drop_founding_key(cli, &host);
     }

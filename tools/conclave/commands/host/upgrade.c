@@ -168,13 +168,14 @@ int host_run_upgrade(struct cli *cli)
     struct upgrade upgrade = {.cli = cli,
                               .restarted = scope_json(&cli->scope, json_array()),
                               .versions = scope_json(&cli->scope, json_array())};
-    int status = units_check_access(cli);
-    status = status == 0 ? remote_check_options(cli) : status;
-    status = status == 0 && args_given(&cli->args, "raise") ? session_load_key(cli) : status;
-    status = status == 0 ? for_each_unit(&upgrade, others, upgrade_service) : status;
-    status = status == 0 ? for_each_unit(&upgrade, nodes, upgrade_node) : status;
+    TRY(units_check_access(cli));
+    TRY(remote_check_options(cli));
+    if (args_given(&cli->args, "raise")) {
+        TRY(session_load_key(cli));
+    }
+    TRY(for_each_unit(&upgrade, others, upgrade_service));
+    TRY(for_each_unit(&upgrade, nodes, upgrade_node));
     bool has_restarted = json_array_size(upgrade.restarted) > 0;
-    TRY(status);
     if (!has_restarted) {
         tell(cli, "this machine", "all services run the installed programs");
     }

@@ -141,19 +141,17 @@ static int run_notify(struct cli *cli)
     struct config config = {.count = 0};
     cli->stale = false; /* a node that lags would hide what is new */
     TRY(check_mode(cli));
-    int status = state_find(cli, &state);
+    TRY(state_find(cli, &state));
     if (!args_given(&cli->args, "state")) {
         state.directory = scope_join(&cli->scope, "", state.directory, target_state_suffix(cli));
     }
-    if (status == 0 && args_given(&cli->args, "serve")) {
+    if (args_given(&cli->args, "serve")) {
         return run_service(cli, &state, NULL);
     }
-    if (status == 0 && args_given(&cli->args, "undelivered")) {
+    if (args_given(&cli->args, "undelivered")) {
         return undelivered_print(cli, &state);
     }
-    if (status == 0) {
-        status = read_recipients(cli, &own, &config);
-    }
+    int status = read_recipients(cli, &own, &config);
     if (status == 0) {
         status = args_given(&cli->args, "resend") ? undelivered_send(cli, &state, &config)
                                                   : run_service(cli, &state, &config);

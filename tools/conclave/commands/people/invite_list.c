@@ -215,6 +215,22 @@ static int read_file(struct reading *reading, const char *path)
     return status;
 }
 
+/* Reads the people from the file, or one person from the options if `path` is NULL. */
+static int read_people(struct reading *reading, const char *path)
+{
+    struct cli *cli = reading->cli;
+    TRY(read_members(reading));
+    if (path != NULL) {
+        TRY(read_file(reading, path));
+    } else {
+        const char *values[FIELDS];
+        read_options(cli, values);
+        add_person(reading, 0, values);
+    }
+    TRY(problems_report(cli, &reading->problems, NOTHING_DONE));
+    return cli->scope.failed ? cli_no_memory(cli) : 0;
+}
+
 struct answer invite_list_read(struct cli *cli, json_t **warnings)
 {
     const char *path = args_word(&cli->args, 0);
@@ -224,16 +240,7 @@ struct answer invite_list_read(struct cli *cli, json_t **warnings)
                               .members = answer_own(&cli->scope, json_object()),
                               .lines = answer_own(&cli->scope, json_object()),
                               .people = answer_own(&cli->scope, json_array())};
-    int status = read_members(&reading);
-    if (status == 0 && path != NULL) {
-        status = read_file(&reading, path);
-    } else if (status == 0) {
-        const char *values[FIELDS];
-        read_options(cli, values);
-        add_person(&reading, 0, values);
-    }
-    status = status == 0 ? problems_report(cli, &reading.problems, NOTHING_DONE) : status;
-    cli->status = status == 0 && cli->scope.failed ? cli_no_memory(cli) : status;
+    cli->status = read_people(&reading, path);
     problems_close(&reading.problems);
     return cli->status == 0 ? reading.people : answer_borrow(&cli->scope, NULL);
 }

@@ -92,26 +92,31 @@ static int dispute(struct cli *cli, const struct joining *joining)
     return cli_done(cli, reply, "all members are told that somebody else has used your invitation");
 }
 
+static int use_link(struct cli *cli, struct joining *joining)
+{
+    const char *line = "";
+    TRY(enrol_read_secret(cli, "the link", &line));
+    const char *fault = link_read(&cli->scope, line, &joining->link);
+    if (fault != NULL) {
+        return cli_usage(cli, "this is not a link to join: %s", fault);
+    }
+    if (follows_link(cli, &joining->link)) {
+        TRY(follow_link(cli, &joining->link));
+    }
+    TRY(joining_begin(cli, joining));
+    return args_given(&cli->args, "dispute") ? dispute(cli, joining) : join(cli, joining);
+}
+
 static int run(struct cli *cli)
 {
     struct joining joining = {.link = {.nodes = ""},
                               .name_option = "name",
                               .name = args_text(&cli->args, "name"),
                               .device = args_text(&cli->args, "device")};
-    const char *line = "";
     if (cli->args.word_count > 0) {
         return cli_usage(cli, "give the link on standard input, because others can see arguments");
     }
-    int status = enrol_read_secret(cli, "the link", &line);
-    const char *fault = status == 0 ? link_read(&cli->scope, line, &joining.link) : NULL;
-    status = fault != NULL ? cli_usage(cli, "this is not a link to join: %s", fault) : status;
-    if (status == 0 && follows_link(cli, &joining.link)) {
-        status = follow_link(cli, &joining.link);
-    }
-    status = status == 0 ? joining_begin(cli, &joining) : status;
-    if (status == 0) {
-        status = args_given(&cli->args, "dispute") ? dispute(cli, &joining) : join(cli, &joining);
-    }
+    int status = use_link(cli, &joining);
     sodium_memzero(&joining, sizeof joining);
     return status;
 }

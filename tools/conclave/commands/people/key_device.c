@@ -73,15 +73,11 @@ int key_device_request(struct cli *cli)
                          LIMIT_NAME_BYTES);
     }
     (void)snprintf(request.name, sizeof request.name, "%s", name == NULL ? "" : name);
+    TRY(session_cluster_id(cli, cluster));
+    TRY(member_id_resolve(cli, &member));
+    (void)snprintf(request.member, sizeof request.member, "%s", member);
     struct auth_key key = {.public_key = {0}};
-    int status = session_cluster_id(cli, cluster);
-    if (status == 0) {
-        status = member_id_resolve(cli, &member);
-    }
-    if (status == 0) {
-        (void)snprintf(request.member, sizeof request.member, "%s", member);
-        status = key_device_open(cli, member, &key);
-    }
+    int status = key_device_open(cli, member, &key);
     if (status == 0 && key_request_sign(&request, &key, cluster) != CONCLAVE_OK) {
         status = cli_no_memory(cli);
     }
@@ -105,11 +101,12 @@ static int check_request(struct cli *cli, const struct key_request *request)
                          request->member, cli->key_path, cli->author);
     }
     TRY(session_cluster_id(cli, cluster));
-    return !key_request_proven(request, cluster)
-               ? cli_error(cli, CONCLAVE_BAD_SIGNATURE,
-                           "make a new request on the new device: conclave key request",
-                           "the request was changed, or made for another cluster")
-               : 0;
+    if (!key_request_proven(request, cluster)) {
+        return cli_error(cli, CONCLAVE_BAD_SIGNATURE,
+                         "make a new request on the new device: conclave key request",
+                         "the request was changed, or made for another cluster");
+    }
+    return 0;
 }
 
 /* Shows the new key, and asks for confirmation at a terminal. Returns 0 if the key is to be

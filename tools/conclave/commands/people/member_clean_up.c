@@ -163,19 +163,21 @@ static int find_comments(struct clean_up *work)
     json_t *visible = scope_json(&cli->scope, json_object());
     struct pager events = pager_open(cli_source(cli), "", "event.list");
     events.start = param_number("since", work->since_ms);
-    int status = 0;
-    for (struct answer event; status == 0 && pager_next_item(&events, &event);) {
-        status = track_comment(work, event, visible);
+    pager_foreach (event, &events) {
+        TRY(track_comment(work, event, visible));
     }
-    status = events.code == CONCLAVE_OK ? status : cli->status;
+    if (events.code != CONCLAVE_OK) {
+        return cli->status;
+    }
     const char *number;
     const json_t *is_visible;
     json_object_foreach(visible, number, is_visible)
     {
-        status = status == 0 && json_is_true(is_visible) ? add_found(work, COMMENTS, number)
-                                                         : status;
+        if (json_is_true(is_visible)) {
+            TRY(add_found(work, COMMENTS, number));
+        }
     }
-    return status;
+    return 0;
 }
 
 static int find_signer(struct clean_up *work)
@@ -188,9 +190,12 @@ static int find_signer(struct clean_up *work)
 static int find(struct clean_up *work)
 {
     struct answer member = ask_brief(work, &work->cli->scope, "member.get", work->member);
-    TRY(member.json == NULL            ? work->cli->status
-        : answer_has(member, "powers") ? find_signer(work)
-                                       : 0);
+    if (member.json == NULL) {
+        return work->cli->status;
+    }
+    if (answer_has(member, "powers")) {
+        TRY(find_signer(work));
+    }
     TRY(find_in_list(work, "proposal.list", "underway", "id", check_proposal));
     TRY(find_in_list(work, "task.list", "unfinished", "place", check_task));
     return find_comments(work);

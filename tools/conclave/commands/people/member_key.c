@@ -146,6 +146,20 @@ static int submit_rotation(struct cli *cli, const struct rotation *rotation, str
     return cli_failure_hinted(cli, hint, NULL);
 }
 
+static int finish_and_report(struct cli *cli, struct rotation *rotation, struct answer reply)
+{
+    TRY(finish(cli, rotation));
+    const char *line = scope_format(&cli->scope, "%s has a new key, in %s", cli->author,
+                                    rotation->replaces ? cli->key_path : rotation->new_path);
+    if (reply.json != NULL) {
+        return cli_done(cli, reply, line);
+    }
+    if (!cli->output.quiet) {
+        output_print(&cli->output, OUTPUT_PLAIN, "%s\n", line);
+    }
+    return 0;
+}
+
 int member_rotate_key(struct cli *cli)
 {
     struct rotation rotation = {.replaces = false};
@@ -155,20 +169,11 @@ int member_rotate_key(struct cli *cli)
         status = submit_rotation(cli, &rotation, &reply);
     }
     if (status == 0) {
-        status = finish(cli, &rotation);
+        status = finish_and_report(cli, &rotation, reply);
     } else if (cli->request[0] != '\0' && rotation.replaces && !cli->output.json) {
         fprintf(cli->output.error,
                 "hint: the new key is kept in %s; run the same command again to try it\n",
                 rotation.new_path);
-    }
-    const char *line = status != 0
-                           ? ""
-                           : scope_format(&cli->scope, "%s has a new key, in %s", cli->author,
-                                          rotation.replaces ? cli->key_path : rotation.new_path);
-    if (status == 0 && reply.json != NULL) {
-        status = cli_done(cli, reply, line);
-    } else if (status == 0 && !cli->output.quiet) {
-        output_print(&cli->output, OUTPUT_PLAIN, "%s\n", line);
     }
     key_file_wipe(&rotation.old_file);
     key_file_wipe(&rotation.new_file);

@@ -197,16 +197,16 @@ static int match_similar(struct admission *admission, struct person *person)
 static int find_members(struct admission *admission)
 {
     struct pager members = pager_open(cli_source(admission->cli), "id", "member.list");
-    struct answer member;
-    int status = 0;
-    while (status == 0 && pager_next_item(&members, &member)) {
-        status = match_member(admission, member);
+    pager_foreach (member, &members) {
+        TRY(match_member(admission, member));
     }
-    status = members.code == CONCLAVE_OK ? status : admission->cli->status;
-    for (size_t i = 0; i < people_count(&admission->people) && status == 0; i++) {
-        status = match_similar(admission, people_at(&admission->people, i));
+    if (members.code != CONCLAVE_OK) {
+        return admission->cli->status;
     }
-    return status;
+    for (size_t i = 0; i < people_count(&admission->people); i++) {
+        TRY(match_similar(admission, people_at(&admission->people, i)));
+    }
+    return 0;
 }
 
 static bool sort_people(struct admission *admission)
@@ -492,24 +492,26 @@ static int read_list(struct admission *admission, const char *path)
     return 0;
 }
 
+/* Reads the list, and finds the people who are not yet members. */
+static int check_list(struct admission *admission, const char *path, const char *keys)
+{
+    TRY(read_list(admission, path));
+    if (!sort_people(admission)) {
+        return cli_no_memory(admission->cli);
+    }
+    if (people_count(&admission->people) > 0) {
+        TRY(session_load_key(admission->cli));
+        TRY(find_members(admission));
+    }
+    find_missing(admission, keys);
+    return admission->cli->scope.failed ? cli_no_memory(admission->cli) : 0;
+}
+
 static int admit(struct admission *admission, const char *path, const char *keys)
 {
-    int status = read_list(admission, path);
-    if (status == 0 && !sort_people(admission)) {
-        status = cli_no_memory(admission->cli);
-    }
-    if (status == 0 && people_count(&admission->people) > 0) {
-        status = session_load_key(admission->cli);
-        status = status == 0 ? find_members(admission) : status;
-    }
-    if (status == 0) {
-        find_missing(admission, keys);
-        status = admission->cli->scope.failed ? cli_no_memory(admission->cli) : 0;
-    }
-    int wrong = problems_report(admission->cli, &admission->problems, "nobody was admitted");
-    if (wrong != 0 || status != 0) {
-        return wrong != 0 ? wrong : status;
-    }
+    int status = check_list(admission, path, keys);
+    TRY(problems_report(admission->cli, &admission->problems, "nobody was admitted"));
+    TRY(status);
     if (args_given(&admission->cli->args, "check")) {
         return show_missing(admission);
     }

@@ -15,6 +15,20 @@
 #include "commands/people/key_device.h"
 #include "commands/people/letters.h"
 
+static int prove_new_key(struct cli *cli, const char *member, struct auth_key *key,
+                         struct key_request *request)
+{
+    TRY(key_device_open(cli, member, key));
+    struct answer known = enrol_whose(cli, key);
+    TRY(cli->status);
+    bool is_valid = answer_is(known, "state", "valid");
+    if (is_valid || answer_is(known, "state", "ended") || answer_is(known, "state", "replaced")) {
+        return cli_usage(cli, "%s has a key that %s: name a new file with --key FILE",
+                         cli->key_path, is_valid ? "works" : "has ended");
+    }
+    return enrol_prove(cli, member, key, request);
+}
+
 static int run_request(struct cli *cli)
 {
     const char *member = args_word(&cli->args, 0);
@@ -23,16 +37,7 @@ static int run_request(struct cli *cli)
     if (!envelope_id_valid(slice_of_text(member))) {
         return cli_usage(cli, "\"%s\" is not a valid id of a member", member);
     }
-    int status = key_device_open(cli, member, &key);
-    struct answer known = status == 0 ? enrol_whose(cli, &key) : answer_borrow(&cli->scope, NULL);
-    status = status == 0 ? cli->status : status;
-    if (status == 0 && (answer_is(known, "state", "valid") || answer_is(known, "state", "ended") ||
-                        answer_is(known, "state", "replaced"))) {
-        status = cli_usage(cli, "%s has a key that %s: name a new file with --key FILE",
-                           cli->key_path,
-                           answer_is(known, "state", "valid") ? "works" : "has ended");
-    }
-    status = status == 0 ? enrol_prove(cli, member, &key, &request) : status;
+    int status = prove_new_key(cli, member, &key, &request);
     auth_key_wipe(&key);
     TRY(status);
     const char *text = key_request_text(&cli->scope, &request);
@@ -127,9 +132,8 @@ static int load_code(struct cli *cli, struct auth_key *key, const char **member)
 {
     uint8_t secret[LETTERS_SECRET_BYTES];
     const char *line = "";
-    int status = enrol_read_secret(cli, "the recovery code", &line);
-    const char *fault = status == 0 ? letters_read_code(line, secret) : NULL;
-    TRY(status);
+    TRY(enrol_read_secret(cli, "the recovery code", &line));
+    const char *fault = letters_read_code(line, secret);
     if (fault != NULL) {
         return cli_usage(cli, "this is not a recovery code: %s", fault);
     }

@@ -138,21 +138,22 @@ static int drop_later_links(const struct export *export, struct answer decision)
     struct answer upheld_by = answer_at(decision, "upheld_by");
     struct answer by = answer_at(decision, "superseded_by");
     bool written = true;
-    int status = !answer_is(by, "", "") ? is_written(export, by, &written)
-                 : !answer_is(decision, "replaced_by", "")
-                     ? is_enactment_written(export, answer_at(decision, "replaced_by"), &written)
-                     : 0;
-    if (status == 0 && !written) {
+    if (!answer_is(by, "", "")) {
+        TRY(is_written(export, by, &written));
+    } else if (!answer_is(decision, "replaced_by", "")) {
+        TRY(is_enactment_written(export, answer_at(decision, "replaced_by"), &written));
+    }
+    if (!written) {
         (void)json_object_set_new(decision.json, "superseded_by", json_null());
         (void)json_object_set_new(decision.json, "replaced_by", json_null());
     }
-    for (size_t i = answer_count(upheld_by, ""); status == 0 && i > 0; i--) {
-        status = is_written(export, answer_item(upheld_by, i - 1), &written);
-        if (status == 0 && !written) {
+    for (size_t i = answer_count(upheld_by, ""); i > 0; i--) {
+        TRY(is_written(export, answer_item(upheld_by, i - 1), &written));
+        if (!written) {
             (void)json_array_remove(upheld_by.json, i - 1);
         }
     }
-    return status;
+    return 0;
 }
 
 /* --- Lines --- */

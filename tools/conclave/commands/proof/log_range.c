@@ -105,21 +105,20 @@ int log_range_find(struct cli *cli, struct log_range *range)
                          args_text(&cli->args, "until"));
     }
     struct answer cluster = cli_ask(cli, "cluster.get");
-    int status = cluster.json == NULL ? cli->status : 0;
+    if (cluster.json == NULL) {
+        return cli->status;
+    }
     uint64_t archived = answer_u64(cluster, "archive_before");
     uint64_t last = answer_u64(cluster, "index");
     range->last = last;
-    uint64_t offset_ms = 0;
-    TRY(status);
     if (range->since_ms > 0) {
         TRY(bisect(cli, range->since_ms, last + 1, archived, &range->first));
     }
-    if (range->until_ms != UINT64_MAX) {
-        status = read_offset(cli, last, &offset_ms);
-        range->end = range->first;
+    if (range->until_ms == UINT64_MAX) {
+        return 0;
     }
-    if (status == 0 && range->until_ms != UINT64_MAX) {
-        status = bisect(cli, range->until_ms + offset_ms + 1, last + 1, archived, &range->end);
-    }
-    return status;
+    uint64_t offset_ms = 0;
+    TRY(read_offset(cli, last, &offset_ms));
+    range->end = range->first;
+    return bisect(cli, range->until_ms + offset_ms + 1, last + 1, archived, &range->end);
 }

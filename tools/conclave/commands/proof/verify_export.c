@@ -116,12 +116,10 @@ int verify_compare(struct verify *verify, uint64_t index, const json_t *shown, j
     }
     bool differs = readable_differs(shown, derived, &difference);
     json_decref(derived);
-    if (differs) {
-        TRY(verify_settle(verify));
-    }
     if (!differs) {
         return 0;
     }
+    TRY(verify_settle(verify));
     const char *where;
     if (index > 0) {
         where = scope_format(&verify->cli->scope, "log %" PRIu64, index);
@@ -399,10 +397,8 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
     ASSERT(cli != NULL && wish != NULL && cli->args.word_count >= wish->first_receipt);
     struct verify_fault first = {.text = ""};
     struct verify_fault second = {.text = ""};
-    int status = choose_library(cli);
-    if (status == 0) {
-        status = read_file(cli, wish, NULL, &first);
-    }
+    TRY(choose_library(cli));
+    int status = read_file(cli, wish, NULL, &first);
     if (first.code == CONCLAVE_OK) {
         return status;
     }

@@ -238,19 +238,15 @@ static int run_witness(struct cli *cli)
     }
     witnessing->cli = cli;
     cli->stale = false; /* disable stale reads, because a node that lags proves nothing */
+    TRY(parse_options(witnessing));
+    TRY(session_connect(cli));
     tlog_checkpoint_init(&witnessing->now);
-    int status = parse_options(witnessing);
+    int status = witness_state_open(cli, args_word(&cli->args, 0), &witnessing->state);
     if (status == 0) {
-        status = session_connect(cli);
+        print_identity(witnessing);
+        status = follow(witnessing);
     }
-    if (status == 0) {
-        status = witness_state_open(cli, args_word(&cli->args, 0), &witnessing->state);
-        if (status == 0) {
-            print_identity(witnessing);
-            status = follow(witnessing);
-        }
-        witness_state_close(&witnessing->state);
-    }
+    witness_state_close(&witnessing->state);
     tlog_checkpoint_close(&witnessing->now);
     return status;
 }

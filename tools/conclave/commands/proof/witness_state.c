@@ -110,13 +110,12 @@ static int load_key(struct cli *cli, struct witness_state *state)
         return cli_usage(cli, "--name %s: 1 to %u letters, digits and . _ - :", name,
                          LIMIT_ID_BYTES);
     }
-    if (status == 0 && given == NULL && access(path, F_OK) != 0) {
-        status = make_key(cli, path);
+    TRY(status);
+    if (given == NULL && access(path, F_OK) != 0) {
+        TRY(make_key(cli, path));
     }
     struct key_file file = {.locked = false};
-    if (status == 0) {
-        status = key_open(cli, given == NULL ? path : given, &file);
-    }
+    status = key_open(cli, given == NULL ? path : given, &file);
     if (status == 0 && name != NULL && strcmp(name, file.member_id) != 0) {
         status =
             cli_usage(cli, "--name %s: this witness already has the name %s", name, file.member_id);
@@ -340,45 +339,38 @@ void witness_write_cosigned(struct buffer *buffer, struct slice note, const stru
     memory_free(decoded);
 }
 
+/* Stores the cosigned note as the last checkpoint, and in cosigned/. */
+static int store_cosigned(struct cli *cli, struct witness_state *state,
+                          const struct tlog_checkpoint *checkpoint, struct slice note,
+                          const char **path)
+{
+    const char *last_path = "";
+    struct codec_error error = {.text = "out of memory"};
+    TRY(join(cli, state, path, "cosigned"));
+    TRY(make_directory(cli, *path));
+    TRY(save_links(cli, state, checkpoint));
+    TRY(join(cli, state, &last_path, "checkpoint"));
+    TRY(write_file(cli, last_path, note));
+    TRY(join(cli, state, path, "cosigned/%020" PRIu64, checkpoint->verdict.checkpoint.size));
+    TRY(write_file(cli, *path, note));
+    enum conclave_code code =
+        tlog_checkpoint_verify(&state->last, note, checkpoint->links, &state->signers, &error);
+    state->has_last = code == CONCLAVE_OK;
+    return code == CONCLAVE_OK ? 0 : cli_error(cli, code, "", "%s", error.text);
+}
+
 int witness_state_cosign(struct cli *cli, struct witness_state *state,
                          const struct tlog_checkpoint *checkpoint, const char **path)
 {
     ASSERT(cli != NULL && state != NULL && checkpoint != NULL && path != NULL);
-    const char *last_path = "";
     scope_clear(&state->paths);
     struct buffer text;
-    struct codec_error error = {.text = "out of memory"};
     buffer_init(&text, NOTE_BYTES_MAX);
     witness_write_cosigned(&text, buffer_slice(&checkpoint->note), &state->name, &state->key,
                            clock_wall_ms(&clock_system) / 1000);
     int status = text.status == CONCLAVE_OK
-                     ? join(cli, state, path, "cosigned")
+                     ? store_cosigned(cli, state, checkpoint, buffer_slice(&text), path)
                      : cli_error(cli, text.status, NULL, "%s", conclave_code_text(text.status));
-    if (status == 0) {
-        status = make_directory(cli, *path);
-    }
-    if (status == 0) {
-        status = save_links(cli, state, checkpoint);
-    }
-    if (status == 0) {
-        status = join(cli, state, &last_path, "checkpoint");
-    }
-    if (status == 0) {
-        status = write_file(cli, last_path, buffer_slice(&text));
-    }
-    if (status == 0) {
-        status =
-            join(cli, state, path, "cosigned/%020" PRIu64, checkpoint->verdict.checkpoint.size);
-    }
-    if (status == 0) {
-        status = write_file(cli, *path, buffer_slice(&text));
-    }
-    if (status == 0) {
-        enum conclave_code code = tlog_checkpoint_verify(
-            &state->last, buffer_slice(&text), checkpoint->links, &state->signers, &error);
-        state->has_last = code == CONCLAVE_OK;
-        status = code == CONCLAVE_OK ? 0 : cli_error(cli, code, "", "%s", error.text);
-    }
     buffer_close(&text);
     return status;
 }
@@ -464,23 +456,17 @@ int witness_state_keep_evidence(struct cli *cli, struct witness_state *state,
                                 const char *sentence, const char **path)
 {
     ASSERT(cli != NULL && state != NULL && state->has_last && now != NULL && sentence != NULL);
+    TRY(join(cli, state, path, "evidence"));
+    TRY(make_directory(cli, *path));
+    TRY(join(cli, state, path, "evidence/%" PRIu64 "-%" PRIu64 "-%s",
+             state->last.verdict.checkpoint.size, now->verdict.checkpoint.size,
+             tlog_root(&cli->scope, &now->verdict.checkpoint.root)));
     struct buffer text;
     buffer_init(&text, 4u * NOTE_BYTES_MAX + 2u * LINKS_BYTES_MAX);
     write_evidence(&cli->scope, &text, state, now, proof, sentence);
-    int status = join(cli, state, path, "evidence");
-    if (status == 0) {
-        status = make_directory(cli, *path);
-    }
-    if (status == 0) {
-        status = join(cli, state, path, "evidence/%" PRIu64 "-%" PRIu64 "-%s",
-                      state->last.verdict.checkpoint.size, now->verdict.checkpoint.size,
-                      tlog_root(&cli->scope, &now->verdict.checkpoint.root));
-    }
-    if (status == 0) {
-        status = text.status == CONCLAVE_OK
+    int status = text.status == CONCLAVE_OK
                      ? write_file(cli, *path, buffer_slice(&text))
                      : cli_error(cli, text.status, NULL, "%s", conclave_code_text(text.status));
-    }
     buffer_close(&text);
     return status;
 }

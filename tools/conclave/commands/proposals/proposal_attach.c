@@ -145,18 +145,14 @@ static const char *default_title(struct answer taken, const struct submission *s
 
 static int attach(struct cli *cli, const char *kind, const char *to, struct submission submission)
 {
-    int status = session_load_key(cli);
+    TRY(session_load_key(cli));
     submission.main = args_word(&cli->args, 0);
     submission.is_new = true;
-    TRY(status);
     struct answer proposal = ask_brief(cli, submission.main, false);
     struct answer taken = answer_borrow(&cli->scope, NULL);
     uint64_t newest = answer_u64(proposal, "revision");
-    status = proposal.json == NULL ? cli->status : find_taken(cli, proposal, kind, to, &taken);
-    if (status != 0 ||
-        (status = cli_number(cli, "revision", 1, newest, newest, &submission.main_revision)) != 0) {
-        return status;
-    }
+    TRY(proposal.json == NULL ? cli->status : find_taken(cli, proposal, kind, to, &taken));
+    TRY(cli_number(cli, "revision", 1, newest, newest, &submission.main_revision));
     submission.track = answer_text(taken, "track");
     submission.id = args_text(&cli->args, "id");
     if (submission.id == NULL) {

@@ -321,13 +321,9 @@ int todo_watch(struct cli *cli, uint64_t changes_left, uint64_t until_ms)
     if (args_given(&cli->args, "from")) {
         return cli_usage(cli, "--mine starts with your whole to-do list: leave out --from");
     }
-    int status = session_own_id(cli, &following.member);
-    if (status == 0) {
-        status = session_connect(cli);
-    }
-    if (status == 0) {
-        status = read_list(cli, &following, true);
-    }
+    TRY(session_own_id(cli, &following.member));
+    TRY(session_connect(cli));
+    int status = read_list(cli, &following, true);
     while (status == 0 && !is_over(cli, &following)) {
         scope_clear(&following.round);
         bool connected = wait_for_event(cli, &following);

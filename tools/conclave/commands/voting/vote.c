@@ -361,19 +361,14 @@ static int check(struct cli *cli, const struct draft *draft, json_t *warnings)
 static int prepare(struct cli *cli, struct map_file *file, struct vote_words *words, bool *asked,
                    int *signal_number)
 {
-    int status = read_file(cli, file, words->draft);
-    if (status == 0) {
-        status = vote_words_read(words);
-    }
-    if (status == 0) {
-        status = vote_by_read(words);
-    }
-    *asked = status == 0 && words->draft->answer_count == 0 && !args_given(&cli->args, "check");
-    if (*asked) {
-        status = ask(cli, words, signal_number);
-        if (status != 0) {
-            ballot_keep(cli, words->draft);
-        }
+    *asked = false;
+    TRY(read_file(cli, file, words->draft));
+    TRY(vote_words_read(words));
+    TRY(vote_by_read(words));
+    *asked = words->draft->answer_count == 0 && !args_given(&cli->args, "check");
+    int status = *asked ? ask(cli, words, signal_number) : 0;
+    if (status != 0) {
+        ballot_keep(cli, words->draft);
     }
     return status;
 }

@@ -287,22 +287,21 @@ int vote_words_read(struct vote_words *words)
         int (*add)(struct vote_words *words, const char *text);
     } parts[] = {{NULL, add_answer}, {"why", add_why}, {"veto", add_veto}, {"review", add_review}};
     const struct args *args = &words->cli->args;
-    int status = 0;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
         const char *option = parts[i].option;
         size_t j = option == NULL ? 1 : 0;
         const char *text = option == NULL ? args_word(args, j) : args_nth(args, option, j);
-        while (status == 0 && text != NULL) {
-            status = parts[i].add(words, text);
+        while (text != NULL) {
+            TRY(parts[i].add(words, text));
             j++;
             text = option == NULL ? args_word(args, j) : args_nth(args, option, j);
         }
     }
-    if (status == 0 && words->draft->answer_count > 0) {
-        status = try_poll(words);
+    if (words->draft->answer_count > 0) {
+        TRY(try_poll(words));
     }
-    for (size_t i = 0; status == 0 && i < words->draft->answer_count; i++) {
-        status = check_options(words, &words->draft->answers[i]);
+    for (size_t i = 0; i < words->draft->answer_count; i++) {
+        TRY(check_options(words, &words->draft->answers[i]));
     }
-    return status;
+    return 0;
 }

@@ -324,6 +324,19 @@ static void print_exported(struct poll_export *export)
     }
 }
 
+static int write_archive(struct poll_export *export, const char *directory)
+{
+    TRY(check_poll(export));
+    TRY(open_count(export));
+    TRY(open_file(export, directory));
+    TRY(write_setup(export));
+    TRY(write_ballots(export));
+    TRY(write_count(export));
+    TRY(out_stream_commit(export->cli, &export->out, WHOLE_FILE_REPLACE));
+    print_exported(export);
+    return 0;
+}
+
 int belenios_export_poll(struct cli *cli, const char *poll, const char *directory)
 {
     struct poll_export *export = scope_allocate(&cli->scope, 1, sizeof *export);
@@ -333,16 +346,7 @@ int belenios_export_poll(struct cli *cli, const char *poll, const char *director
     export->cli = cli;
     export->id = poll;
     export->out.whole.fd = -1;
-    int status = check_poll(export);
-    status = status == 0 ? open_count(export) : status;
-    status = status == 0 ? open_file(export, directory) : status;
-    status = status == 0 ? write_setup(export) : status;
-    status = status == 0 ? write_ballots(export) : status;
-    status = status == 0 ? write_count(export) : status;
-    status = status == 0 ? out_stream_commit(cli, &export->out, WHOLE_FILE_REPLACE) : status;
-    if (status == 0) {
-        print_exported(export);
-    }
+    int status = write_archive(export, directory);
     out_stream_close(&export->out);
     secret_count_close(export->count);
     return status;
