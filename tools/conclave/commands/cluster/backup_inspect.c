@@ -8,7 +8,6 @@
 #include "common/base/temporary_file.h"
 #include "commands/cluster/backup.h"
 #include "commands/cluster/backup_count.h"
-#include "shell/files/repeats.h"
 
 struct inspect {
     struct cli *cli;

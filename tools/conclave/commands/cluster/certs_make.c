@@ -6,7 +6,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "shared/keys/key.h"
 #include "shell/files/directory.h"
 
 /* Both paths are "" if memory runs out, so that no certificate is written without its key. */

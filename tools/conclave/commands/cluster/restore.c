@@ -22,7 +22,6 @@
 #include "commands/cluster/init.h"
 #include "shell/terminal/progress.h"
 #include "shared/session/session.h"
-#include "shared/keys/key.h"
 #include "shared/receipts/tlog_ask.h"
 #include "commands/proof/verify_export.h"
 

@@ -15,7 +15,6 @@
 #include "common/net/endpoint.h"
 #include "shell/frame/endpoint_kind.h"
 #include "shared/session/session.h"
-#include "shared/hosts/settings.h"
 
 #define TIMEOUT_MS   (5u * 60u * 1000u) /* long enough for a first host that is still starting */
 #define HANDSHAKE_MS 5000u

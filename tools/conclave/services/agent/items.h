@@ -1,8 +1,8 @@
 /* Turns a member's to-do list into the items for which an agent runs. They have kinds, times and
  * ids. Members choose ids, but an id has at most 64 bytes and no space. Other texts of members are
  * left out, because they could pass for orders in an agent's task. */
-#ifndef WAKE_ITEMS_H
-#define WAKE_ITEMS_H
+#ifndef CONCLAVE_AGENT_ITEMS_H
+#define CONCLAVE_AGENT_ITEMS_H
 
 #include "shell/frame/cli.h"
 

@@ -8,8 +8,8 @@
  * The budget limits the runs in any period of its length. Other members can cause items at will, so
  * a part of it is reserved: runs for talk alone get half of the budget, and all runs without a vote
  * three quarters. */
-#ifndef WAKE_LEDGER_H
-#define WAKE_LEDGER_H
+#ifndef CONCLAVE_AGENT_LEDGER_H
+#define CONCLAVE_AGENT_LEDGER_H
 
 #include "client/answer/answer.h"
 

@@ -1,8 +1,8 @@
 /* Runs an agent's command so that none of its processes outlives the run: not after the time limit,
  * and not after a crash of this program. Only a process that leaves the command's process group
  * escapes. */
-#ifndef WAKE_RUN_H
-#define WAKE_RUN_H
+#ifndef CONCLAVE_AGENT_RUN_H
+#define CONCLAVE_AGENT_RUN_H
 
 #include "shell/frame/program.h"
 

@@ -1,8 +1,8 @@
 /* Describes how an agent's client starts `conclave mcp` as this member. Clients start servers in
  * another directory, and drop most variables. So the description has absolute paths and options,
  * and names the variables for which there is no option. */
-#ifndef WAKE_SERVER_H
-#define WAKE_SERVER_H
+#ifndef CONCLAVE_AGENT_SERVER_H
+#define CONCLAVE_AGENT_SERVER_H
 
 #include "shell/frame/cli.h"
 

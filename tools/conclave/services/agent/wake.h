@@ -3,8 +3,8 @@
  * services/notify/service.c follows the log and reads the member's to-do list. items.c turns the
  * list into items, ledger.c decides whether to run, and run.c runs the command. server.c describes
  * the MCP server for it. command.c has the options. */
-#ifndef WAKE_WAKE_H
-#define WAKE_WAKE_H
+#ifndef CONCLAVE_AGENT_WAKE_H
+#define CONCLAVE_AGENT_WAKE_H
 
 #include "services/notify/state.h"
 #include "services/agent/items.h"

@@ -22,8 +22,8 @@
  *     it was shown them (agent_effects.h).
  *   - A repeated call takes effect only once (outbox.h).
  *   - If memory runs out, nothing is signed, and the result is an error (agent_finish). */
-#ifndef AGENTS_AGENT_H
-#define AGENTS_AGENT_H
+#ifndef CONCLAVE_MCP_AGENT_H
+#define CONCLAVE_MCP_AGENT_H
 
 #include "common/base/rate.h"
 #include "client/answer/body.h"

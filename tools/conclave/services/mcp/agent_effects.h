@@ -4,8 +4,8 @@
  * review with effects likewise needs `seen`, a hash of these effects. proposal_get returns it. A
  * call without it signs nothing, and returns the effects with their hash. Calls without effects
  * need no hash, so nothing changes for a cluster without a constitution. */
-#ifndef AGENTS_AGENT_EFFECTS_H
-#define AGENTS_AGENT_EFFECTS_H
+#ifndef CONCLAVE_MCP_AGENT_EFFECTS_H
+#define CONCLAVE_MCP_AGENT_EFFECTS_H
 
 #include "services/mcp/agent.h"
 

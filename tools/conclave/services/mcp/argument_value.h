@@ -1,7 +1,7 @@
 /* Converts tool arguments to the type that the JSON Schema requires. AI models often write a wrong
  * one, such as "12" instead of 12. */
-#ifndef AGENTS_ARGUMENT_VALUE_H
-#define AGENTS_ARGUMENT_VALUE_H
+#ifndef CONCLAVE_MCP_ARGUMENT_VALUE_H
+#define CONCLAVE_MCP_ARGUMENT_VALUE_H
 
 #include <jansson.h>
 #include <stdbool.h>

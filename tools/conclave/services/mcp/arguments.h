@@ -1,6 +1,6 @@
 /* Describes the arguments of tools by JSON Schema, and checks the arguments of calls by it. */
-#ifndef AGENTS_ARGUMENTS_H
-#define AGENTS_ARGUMENTS_H
+#ifndef CONCLAVE_MCP_ARGUMENTS_H
+#define CONCLAVE_MCP_ARGUMENTS_H
 
 #include "services/mcp/agent.h"
 

@@ -2,8 +2,8 @@
  *
  * Models write answers in several forms. These all rank the fox before the owl: "fox,owl",
  * ["fox", "owl"] and "[\"fox\", \"owl\"]". */
-#ifndef AGENTS_BALLOT_ARGUMENTS_H
-#define AGENTS_BALLOT_ARGUMENTS_H
+#ifndef CONCLAVE_MCP_BALLOT_ARGUMENTS_H
+#define CONCLAVE_MCP_BALLOT_ARGUMENTS_H
 
 #include "shared/ballots/ballot_draft.h"
 

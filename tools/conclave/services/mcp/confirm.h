@@ -7,8 +7,8 @@
  * hash of all that the form showed, and the log position of the ballot that the new one replaces.
  * If any of this has changed in the meantime, the person is asked again. So a client that sends an
  * old response again cannot overwrite a later ballot. */
-#ifndef AGENTS_CONFIRM_H
-#define AGENTS_CONFIRM_H
+#ifndef CONCLAVE_MCP_CONFIRM_H
+#define CONCLAVE_MCP_CONFIRM_H
 
 #include "services/mcp/agent.h"
 #include "shared/ballots/ballot_draft.h"

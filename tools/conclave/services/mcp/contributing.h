@@ -1,6 +1,6 @@
 /* Shared functions of the tools that write proposals, comments, reviews and tasks. */
-#ifndef AGENTS_CONTRIBUTING_H
-#define AGENTS_CONTRIBUTING_H
+#ifndef CONCLAVE_MCP_CONTRIBUTING_H
+#define CONCLAVE_MCP_CONTRIBUTING_H
 
 #include "services/mcp/outbox.h"
 

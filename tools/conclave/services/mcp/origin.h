@@ -6,8 +6,8 @@
  *   prompt     the SHA-256 of the poll as the agent was shown it (shown_digest). This program does
  *              not know what else the model was given
  *   question   the hash `asked` of the poll */
-#ifndef AGENTS_ORIGIN_H
-#define AGENTS_ORIGIN_H
+#ifndef CONCLAVE_MCP_ORIGIN_H
+#define CONCLAVE_MCP_ORIGIN_H
 
 #include "services/mcp/agent.h"
 #include "shared/ballots/ballot_draft.h"

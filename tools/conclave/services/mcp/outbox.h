@@ -27,8 +27,8 @@
  * If this process crashes after it has sent a command, step 1 of the next call settles it. Files
  * are removed after a week. They contain no secrets, because commands are public, and the
  * ballots of hidden polls are encrypted. */
-#ifndef AGENTS_OUTBOX_H
-#define AGENTS_OUTBOX_H
+#ifndef CONCLAVE_MCP_OUTBOX_H
+#define CONCLAVE_MCP_OUTBOX_H
 
 #include "services/mcp/agent.h"
 

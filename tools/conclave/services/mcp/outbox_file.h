@@ -1,6 +1,6 @@
 /* Reads and writes the files of the outbox. See outbox.h. */
-#ifndef AGENTS_OUTBOX_FILE_H
-#define AGENTS_OUTBOX_FILE_H
+#ifndef CONCLAVE_MCP_OUTBOX_FILE_H
+#define CONCLAVE_MCP_OUTBOX_FILE_H
 
 #include "services/mcp/agent.h"
 

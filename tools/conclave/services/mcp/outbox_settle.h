@@ -1,6 +1,6 @@
 /* Determines the outcome of a command in the outbox whose reply did not arrive. See outbox.h. */
-#ifndef AGENTS_OUTBOX_SETTLE_H
-#define AGENTS_OUTBOX_SETTLE_H
+#ifndef CONCLAVE_MCP_OUTBOX_SETTLE_H
+#define CONCLAVE_MCP_OUTBOX_SETTLE_H
 
 #include "services/mcp/outbox_file.h"
 

@@ -8,8 +8,8 @@
  * The tools build their results from individual fields of the cluster's answer, which they copy by
  * the functions below. All other fields are left out. So results are short, and a text field that a
  * later release adds cannot reach the agent without a label. */
-#ifndef AGENTS_QUOTE_H
-#define AGENTS_QUOTE_H
+#ifndef CONCLAVE_MCP_QUOTE_H
+#define CONCLAVE_MCP_QUOTE_H
 
 #include "client/answer/answer.h"
 

@@ -5,8 +5,8 @@
  *
  * A parameter `index` is the log index of the tool's first answer. It is the `since_index` of the
  * later queries (client/answer/source.h). */
-#ifndef AGENTS_READING_H
-#define AGENTS_READING_H
+#ifndef CONCLAVE_MCP_READING_H
+#define CONCLAVE_MCP_READING_H
 
 #include "services/mcp/agent.h"
 

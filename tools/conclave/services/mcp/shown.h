@@ -7,8 +7,8 @@
  * A poll can have 64 proposals of 64 KiB each, so `poll_get` returns long polls in parts. To get
  * the next part, the agent must pass the hash of the previous one. The hash of the last part is
  * `seen`, so an agent gets it only after it was shown all parts. */
-#ifndef AGENTS_SHOWN_H
-#define AGENTS_SHOWN_H
+#ifndef CONCLAVE_MCP_SHOWN_H
+#define CONCLAVE_MCP_SHOWN_H
 
 #include "services/mcp/agent.h"
 #include "common/base/sha256.h"

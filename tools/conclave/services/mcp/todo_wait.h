@@ -7,8 +7,8 @@
  *
  * If the watch or a later query fails, it is tried again until the time is over. Nothing is missed
  * by this, because the whole list is read after each new connection. */
-#ifndef AGENTS_TODO_WAIT_H
-#define AGENTS_TODO_WAIT_H
+#ifndef CONCLAVE_MCP_TODO_WAIT_H
+#define CONCLAVE_MCP_TODO_WAIT_H
 
 #include "services/mcp/agent.h"
 

@@ -1,8 +1,8 @@
 /* Lets a `conclave mcp` that runs below `conclave agent` serve the woken member, with the agent's
  * limits. So one registration in a client serves attended and unattended use, also in clients that
  * cannot read the file CONCLAVE_MCP_CONFIG themselves. */
-#ifndef WAKE_WOKEN_H
-#define WAKE_WOKEN_H
+#ifndef CONCLAVE_MCP_WOKEN_H
+#define CONCLAVE_MCP_WOKEN_H
 
 #include "shell/frame/cli.h"
 

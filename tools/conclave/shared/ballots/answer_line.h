@@ -1,6 +1,6 @@
 /* Writes the answer of a ballot on one line, for tables and receipts. */
-#ifndef VOTING_ANSWER_LINE_H
-#define VOTING_ANSWER_LINE_H
+#ifndef CONCLAVE_ANSWER_LINE_H
+#define CONCLAVE_ANSWER_LINE_H
 
 #include "client/answer/answer.h"
 

@@ -9,8 +9,8 @@
  * `questions` in the answer of poll.get. The parse functions return JSON that belongs
  * to the question's scope, or NULL with `problem` set: a sentence without the question's id and
  * without a full stop. */
-#ifndef VOTING_OPTION_ANSWER_H
-#define VOTING_OPTION_ANSWER_H
+#ifndef CONCLAVE_OPTION_ANSWER_H
+#define CONCLAVE_OPTION_ANSWER_H
 
 #include "client/answer/answer.h"
 

@@ -1,6 +1,6 @@
 /* Finds the options that a typed answer names, by id, title or number. */
-#ifndef VOTING_OPTION_NAMES_H
-#define VOTING_OPTION_NAMES_H
+#ifndef CONCLAVE_OPTION_NAMES_H
+#define CONCLAVE_OPTION_NAMES_H
 
 #include <conclave/limits.h>
 

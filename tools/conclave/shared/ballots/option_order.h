@@ -1,8 +1,8 @@
 /* The order in which a voter sees the options of a question. People and models favour the first
  * option, so the order differs from voter to voter. It depends only on public ids, so that anybody
  * can work it out afterwards. */
-#ifndef VOTING_OPTION_ORDER_H
-#define VOTING_OPTION_ORDER_H
+#ifndef CONCLAVE_OPTION_ORDER_H
+#define CONCLAVE_OPTION_ORDER_H
 
 #include "client/answer/answer.h"
 

@@ -4,8 +4,8 @@
  *   .hidden.<poll>            the mode and the latest round of a poll in which a member has voted
  *
  * The files have no answers. Without a directory for receipts, nothing is remembered. */
-#ifndef VOTING_TRUSTEES_KNOWN_H
-#define VOTING_TRUSTEES_KNOWN_H
+#ifndef CONCLAVE_TRUSTEES_KNOWN_H
+#define CONCLAVE_TRUSTEES_KNOWN_H
 
 #include "client/library/hidden_vote.h"
 #include "shell/frame/cli.h"

@@ -3,8 +3,8 @@
  * the machine remembers (trustees_known.h), and asks the user when the trustees change.
  *
  * The functions return 0, or the exit status after an error message. */
-#ifndef VOTING_VOTE_HIDDEN_H
-#define VOTING_VOTE_HIDDEN_H
+#ifndef CONCLAVE_VOTE_HIDDEN_H
+#define CONCLAVE_VOTE_HIDDEN_H
 
 #include "shared/ballots/ballot_draft.h"
 #include "shared/hidden/trustees_known.h"

@@ -1,7 +1,7 @@
 /* Tells a member which delegate's ballot counts if the member does not vote, or that the delegate
  * cannot vote (docs/reference/SEMANTICS.md, "Delegation"). */
-#ifndef NOTIFY_DELEGATE_H
-#define NOTIFY_DELEGATE_H
+#ifndef CONCLAVE_DELEGATE_H
+#define CONCLAVE_DELEGATE_H
 
 #include "shell/frame/cli.h"
 

@@ -1,6 +1,6 @@
 /* Tells a member what the unread notices say. The to-do list has only one item for all of them. */
-#ifndef NOTIFY_NOTICES_H
-#define NOTIFY_NOTICES_H
+#ifndef CONCLAVE_NOTICES_H
+#define CONCLAVE_NOTICES_H
 
 #include "shell/frame/cli.h"
 

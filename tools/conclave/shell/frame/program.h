@@ -1,6 +1,6 @@
 /* Runs a program with data on its standard input. */
-#ifndef NOTIFY_PROGRAM_H
-#define NOTIFY_PROGRAM_H
+#ifndef CONCLAVE_PROGRAM_H
+#define CONCLAVE_PROGRAM_H
 
 #include <sys/types.h>
 
