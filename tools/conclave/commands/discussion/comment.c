@@ -35,10 +35,8 @@ static struct answer ask_comment(struct cli *cli, bool with_hidden)
 static int submit(struct cli *cli, const char *on, uint64_t reply_to, const char *about)
 {
     const char *text;
-    int status = member_id_option(cli, "voter");
-    if (status != 0 || (status = comment_text_read(cli, "", about, &text)) != 0) {
-        return status;
-    }
+    TRY(member_id_option(cli, "voter"));
+    TRY(comment_text_read(cli, "", about, &text));
     struct answer reply =
         cli_submit(cli, "comment.add",
                    PARAMS(param_text("on", on), param_text("body", text),
@@ -59,11 +57,8 @@ static int run_add(struct cli *cli)
 {
     struct discussion subject;
     uint64_t reply_to;
-    int status = discussion_find(cli, &cli->scope, args_word(&cli->args, 0), &subject);
-    if (status != 0 ||
-        (status = cli_number(cli, "reply-to", 1, UINT64_MAX - 1, 0, &reply_to)) != 0) {
-        return status;
-    }
+    TRY(discussion_find(cli, &cli->scope, args_word(&cli->args, 0), &subject));
+    TRY(cli_number(cli, "reply-to", 1, UINT64_MAX - 1, 0, &reply_to));
     return submit(cli, subject.on, reply_to,
                   scope_format(&cli->scope, "It is about %s.", subject.on));
 }
@@ -130,11 +125,10 @@ static int list(struct cli *cli, const struct discussion *subject)
 {
     struct json_stream stream;
     struct pager comments = pager_open(cli_source(cli), "comment", "comment.list");
-    int status = comments.code != CONCLAVE_OK ? cli->status : listing_read_options(cli, &comments);
-    if (status != 0 || (status = write_filters(cli, subject->on, comments.params)) != 0) {
-        return status;
-    }
+    TRY(comments.code != CONCLAVE_OK ? cli->status : listing_read_options(cli, &comments));
+    TRY(write_filters(cli, subject->on, comments.params));
     json_stream_open(&stream, &cli->output, "comments");
+    int status = 0;
     for (bool is_first = true; status == 0 && pager_next(&comments); is_first = false) {
         if (cli->output.json) {
             listing_print_json(&stream, comments.page.json, comments.is_last);
@@ -171,10 +165,8 @@ static int list_proposals(struct cli *cli, const char *id)
 static int run_list(struct cli *cli)
 {
     struct discussion subject;
-    int status = discussion_find(cli, &cli->scope, args_word(&cli->args, 0), &subject);
-    if (status != 0 || (status = list(cli, &subject)) != 0) {
-        return status;
-    }
+    TRY(discussion_find(cli, &cli->scope, args_word(&cli->args, 0), &subject));
+    TRY(list(cli, &subject));
     bool is_poll = strncmp(subject.on, "poll/", strlen("poll/")) == 0;
     return is_poll && !cli->output.json ? list_proposals(cli, subject.on + strlen("poll/")) : 0;
 }

@@ -197,11 +197,11 @@ static int submit(struct cli *cli, const char *kind, const char *done, struct an
         return cli_no_memory(cli);
     }
     params_write(fields, body);
-    int status = changes_times(cli) ? write_times(cli, before, body, &at_ms) : 0;
-    if (status != 0 || (status = write_duration(cli, body)) != 0 ||
-        (status = make_agenda(cli, &agenda)) != 0) {
-        return status;
+    if (changes_times(cli)) {
+        TRY(write_times(cli, before, body, &at_ms));
     }
+    TRY(write_duration(cli, body));
+    TRY(make_agenda(cli, &agenda));
     body_text(body, "repeat", args_text(&cli->args, "repeat"));
     body_text(body, "place", args_text(&cli->args, "place"));
     body_json(body, "agenda", agenda.json);

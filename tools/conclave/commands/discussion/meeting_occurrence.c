@@ -135,9 +135,9 @@ static int set(struct cli *cli, const char *wanted, const char *done)
     bool is_moved = args_given(&cli->args, "at");
     char day[DAY_BYTES];
     struct meeting_clock clock = {0};
-    int status = read_day(cli, day);
-    if (status != 0 || (is_moved && (status = meeting_clock_read(cli, 0, &clock)) != 0)) {
-        return status;
+    TRY(read_day(cli, day));
+    if (is_moved) {
+        TRY(meeting_clock_read(cli, 0, &clock));
     }
     struct answer reply = cli_submit(cli, "meeting.set-occurrence",
                                      PARAMS(param_text("id", id), param_text("day", day),

@@ -130,11 +130,9 @@ static int begin_change(struct cli *cli, struct change *change)
     if (change->body == NULL || change->warnings == NULL) {
         return cli_no_memory(cli);
     }
-    int status = cli_number(cli, "weight", 1, LIMIT_WEIGHT, 0, &weight);
-    if (status != 0 || (status = check_one_form(cli)) != 0 ||
-        (status = write_groups(cli, "group", "", answer_borrow(&cli->scope, NULL), change)) != 0) {
-        return status;
-    }
+    TRY(cli_number(cli, "weight", 1, LIMIT_WEIGHT, 0, &weight));
+    TRY(check_one_form(cli));
+    TRY(write_groups(cli, "group", "", answer_borrow(&cli->scope, NULL), change));
     params_write(PARAMS(param_text("name", args_text(&cli->args, "name")),
                         param_text("model", args_text(&cli->args, "model")),
                         param_if(weight > 0, param_number("weight", weight))),
@@ -214,12 +212,10 @@ static int run_admit(struct cli *cli)
             cli, "--public-key is needed: the member makes a key with `conclave key new %s`", id);
     }
     struct change change;
-    int status = key_read_public(cli, key_text, key);
-    if (status != 0 || (status = begin_change(cli, &change)) != 0 ||
-        (status = write_status(cli, change.body)) != 0 ||
-        (status = member_id_check_new(cli, id)) != 0) {
-        return status;
-    }
+    TRY(key_read_public(cli, key_text, key));
+    TRY(begin_change(cli, &change));
+    TRY(write_status(cli, change.body));
+    TRY(member_id_check_new(cli, id));
     body_text(change.body, "id", id);
     body_bytes(change.body, "key", slice_of(key, sizeof key));
     body_text(change.body, "kind", kind_option(cli));
@@ -282,10 +278,8 @@ static int run_update(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
     struct change change;
-    int status = begin_change(cli, &change);
-    if (status != 0 || (status = write_changes(cli, &change)) != 0) {
-        return status;
-    }
+    TRY(begin_change(cli, &change));
+    TRY(write_changes(cli, &change));
     body_text(change.body, "status", args_text(&cli->args, "status"));
     body_text(change.body, "kind", kind_option(cli));
     if (change.body->count == 0) {

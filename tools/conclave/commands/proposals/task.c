@@ -93,18 +93,14 @@ static int run_add(struct cli *cli)
     if (body == NULL) {
         return cli_no_memory(cli);
     }
-    int status = session_load_key(cli);
-    if (status != 0 || (status = discussion_complete(cli, &on)) != 0 ||
-        (status = member_id_resolve(cli, &owner)) != 0) {
-        return status;
-    }
+    TRY(session_load_key(cli));
+    TRY(discussion_complete(cli, &on));
+    TRY(member_id_resolve(cli, &owner));
     body_text(body, "on", on);
-    status = write_title(cli, body);
+    TRY(write_title(cli, body));
     body_text(body, "owner", owner == NULL ? cli->author : owner);
     body_text(body, "note", args_text(&cli->args, "note"));
-    if (status != 0 || (status = write_due(cli, false, body, &due_ms)) != 0) {
-        return status;
-    }
+    TRY(write_due(cli, false, body, &due_ms));
     struct answer reply = cli_submit(cli, "task.add", PARAMS(param_body(body)));
     return finish(cli, reply, answer_format(reply, "added task {result.task}"), due_ms);
 }
@@ -120,10 +116,10 @@ static int run_update(struct cli *cli)
     body_text(body, "status", args_text(&cli->args, "status"));
     body_text(body, "note", args_text(&cli->args, "note"));
     body_text(body, "title", args_text(&cli->args, "title"));
-    int status = parse_number(cli, &number);
-    if (status != 0 || (status = write_due(cli, true, body, &due_ms)) != 0 ||
-        (owner != NULL && (status = member_id_resolve_to_sign(cli, &owner)) != 0)) {
-        return status;
+    TRY(parse_number(cli, &number));
+    TRY(write_due(cli, true, body, &due_ms));
+    if (owner != NULL) {
+        TRY(member_id_resolve_to_sign(cli, &owner));
     }
     body_text(body, "owner", owner);
     if (body->count == 0) {

@@ -105,10 +105,8 @@ static int match_short(struct cli *cli, struct scope *scope, const char *name,
                        struct discussion *found)
 {
     struct discussion poll;
-    int status = look_up(cli, scope, "proposal/", name, found);
-    if (status != 0 || (status = look_up(cli, scope, "poll/", name, &poll)) != 0) {
-        return status;
-    }
+    TRY(look_up(cli, scope, "proposal/", name, found));
+    TRY(look_up(cli, scope, "poll/", name, &poll));
     if (poll.counts.json != NULL && found->counts.json != NULL) {
         return cli_usage(cli, "%s is a proposal and a poll: name %s or %s", name, found->on,
                          poll.on);
@@ -132,12 +130,12 @@ int discussion_complete(struct cli *cli, const char **name)
     if (!envelope_id_valid(slice_of_text(typed))) {
         return 0;
     }
-    int status = session_connect(cli);
-    if (status != 0 || (status = look_up(cli, scope, "proposal/", typed, &found)) != 0 ||
-        found.counts.json != NULL) {
-        return status;
+    TRY(session_connect(cli));
+    TRY(look_up(cli, scope, "proposal/", typed, &found));
+    if (found.counts.json != NULL) {
+        return 0;
     }
-    status = look_up(cli, scope, "meeting/", typed, &found);
+    int status = look_up(cli, scope, "meeting/", typed, &found);
     if (found.counts.json != NULL) {
         *name = found.on;
     }
