@@ -5,8 +5,8 @@
 #include "common/schema/schema.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
-#include "governance/member/trustee.h"
 #include "governance/state/query.h"
+#include "governance/trustee/trustee.h"
 
 /* Returns whether a group.remove names only its author, and a group with the author's label. */
 static bool resigns(const struct envelope *envelope, const struct member *author)

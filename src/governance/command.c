@@ -5,7 +5,7 @@
  * 1. The command can be decoded.
  * 2. It was signed for this cluster.
  * 3. Its author is a member, and from version 5 on a key that the author has or had signed it
- *    (member/member_signature.h). Commands of nodes and tokens need no member, but the key that
+ *    (member_signature.h). Commands of nodes and tokens need no member, but the key that
  *    they name must have signed (member/author.h).
  * 4. It has not expired.
  * 5. The table of replies has no command with this author and nonce. If it has, the same command
@@ -44,19 +44,19 @@
 #include "common/base/mutant.h"
 #include "common/base/sha256.h"
 #include "common/base/state_version.h"
+#include "common/schema/schema.h"
 #include "governance/author_status.h"
 #include "governance/cluster/cluster.h"
-#include "governance/member/author.h"
 #include "governance/cluster/restore.h"
-#include "governance/cluster/set_aside.h"
 #include "governance/group/power.h"
-#include "governance/notice/notice.h"
-#include "governance/state/body.h"
+#include "governance/member/author.h"
 #include "governance/member/member.h"
-#include "governance/member/member_signature.h"
+#include "governance/member_signature.h"
+#include "governance/notice/notice.h"
+#include "governance/set_aside.h"
+#include "governance/state/body.h"
 #include "governance/state/parts.h"
 #include "governance/state/replies.h"
-#include "common/schema/schema.h"
 
 static const struct handler {
     const char *kind;

@@ -15,14 +15,6 @@
 
 #include "governance/state/context.h"
 
-/* A decoded internal command. Each type decodes its own fields. */
-struct internal_command {
-    uint64_t type;
-    struct slice bytes;          /* the whole command, packed */
-    const msgpack_object *items; /* the fields after the type */
-    uint32_t item_count;
-};
-
 /* Applies a packed internal command. `number` is its index among the internal commands of its
  * batch. Returns only failures (store_failed). */
 enum conclave_code internal_apply(struct machine_context *context, uint32_t number,

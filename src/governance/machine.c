@@ -6,21 +6,21 @@
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
-#include "governance/member/author.h"
 #include "governance/cluster/restore.h"
-#include "governance/cluster/set_aside.h"
 #include "governance/command.h"
-#include "governance/context_open.h"
-#include "governance/internal_command.h"
 #include "governance/group/group.h"
+#include "governance/internal_command.h"
+#include "governance/member/author.h"
 #include "governance/member/member_key.h"
-#include "governance/member/trustee.h"
-#include "governance/poll/poll_apply.h"
+#include "governance/set_aside.h"
 #include "governance/state/head.h"
 #include "governance/state/parts.h"
 #include "governance/state/replies.h"
-#include "governance/text/withheld.h"
 #include "governance/state/timer.h"
+#include "governance/text/withheld.h"
+#include "governance/trial/context_open.h"
+#include "governance/trustee/trustee.h"
+#include "governance/voting/poll_close.h"
 
 /* Greater log times are invalid, because sums with them could overflow. */
 #define TIME_MS_MAX (UINT64_MAX / 4)
@@ -133,11 +133,32 @@ enum conclave_code machine_apply(struct kv_transaction *transaction, uint64_t in
 
 enum conclave_code machine_state_version(struct kv_transaction *transaction, uint32_t *version)
 {
-    ASSERT(version != NULL);
+    return head_state_version(transaction, version);
+}
+
+enum conclave_code machine_codes(struct kv_transaction *transaction, uint64_t index,
+                                 enum conclave_code *codes, uint32_t codes_max, uint32_t *count)
+{
+    return batch_codes(transaction, index, codes, codes_max, count);
+}
+
+enum conclave_code machine_archive_before(struct kv_transaction *transaction, uint64_t *before)
+{
+    return cluster_archive_before(transaction, before);
+}
+
+enum conclave_code machine_may_restore(struct kv_transaction *transaction, struct slice id,
+                                       bool *may)
+{
     struct machine_head head;
-    enum conclave_code code = head_load(transaction, &head);
-    *version = head.state_version;
-    return code;
+    struct member author;
+    uint32_t number;
+    bool key_ended;
+    *may = false;
+    TRY(head_load(transaction, &head));
+    TRY(member_find(transaction, id, &number, &key_ended));
+    TRY(member_load(transaction, number, &author));
+    return restore_may_sign(transaction, &head, &author, may);
 }
 
 enum conclave_code machine_cluster(struct kv_transaction *transaction,

@@ -7,7 +7,7 @@
  *    puts it into a batch, and Raft commits the batch as one log entry.
  * 2. Every node calls machine_apply with each batch, in log order.
  * 3. command.c runs the checks that all commands have in common, and calls the handler of the
- *    command's kind, such as poll_apply_open in poll/poll_open.c.
+ *    command's kind, such as poll_apply_open in voting/poll_open.c.
  * 4. The handler first checks everything, and only then writes records. So a refused command
  *    changes nothing but counters and the table of replies.
  * 5. The reply and the events go to struct machine_sink. The reply is also stored, so that a
@@ -33,57 +33,7 @@
 #ifndef GOVERNANCE_MACHINE_H
 #define GOVERNANCE_MACHINE_H
 
-#include <conclave/codes.h>
-#include <conclave/limits.h>
-
-#include "common/auth/roles.h"
-#include "common/base/buffer.h"
-#include "common/codec/envelope.h"
-#include "common/codec/part.h"
-#include "common/kv/kv.h"
-
-/* A decided command. A command that cannot be decoded has no author, nonce, hash or signature. */
-struct machine_decided {
-    uint32_t position;
-    enum conclave_code code;
-    bool repeated; /* a duplicate: `code` and `reply` are those of the first decision */
-    bool forged;   /* refused because no present or former key of its author signed it */
-    struct slice author;
-    struct slice nonce;
-    struct slice envelope_hash; /* SHA-256 of the envelope */
-    struct slice signature;
-    struct slice reply; /* a packed map (docs/reference/PROTOCOL.md, "Reply") */
-};
-
-/* A signature that the state machine is about to check (member/member_signature.h). */
-struct machine_signature {
-    uint32_t position;
-    struct slice envelope_hash; /* SHA-256 of the envelope */
-    struct slice signature;
-    struct slice keys; /* the author's keys in force, 32 bytes each; none if it is revoked */
-    bool in_force;     /* true: one of `keys` must have signed; false: a former key passes too */
-};
-
-/* Receives the effects of a batch other than writes, in the order of the commands. Slices are valid
- * during the call. The functions must not change the state. */
-struct machine_sink {
-    void *context;
-    /* Called first, with the log time of the batch. May be NULL. */
-    void (*begin)(void *context, uint64_t time_ms, const struct batch *batch);
-    /* Called for each command when it is decided. */
-    void (*reply)(void *context, const struct machine_decided *decided);
-    /* Called for each event that subscribers receive: a packed map (docs/reference/PROTOCOL.md,
-     * "Events"). */
-    void (*event)(void *context, struct slice event);
-    /* Returns true if the caller knows that the signature is valid, or will verify it itself. If it
-     * returns false, the state machine verifies the signature. May be NULL. */
-    bool (*vouch)(void *context, const struct machine_signature *signature);
-    /* Receives the parts that are set aside and, after a failure, the part that has failed. Must
-     * begin as zeros. May be NULL. */
-    struct parts *parts;
-    /* The latest state machine version that the node may use. 0 means STATE_VERSION_MAX. */
-    uint32_t state_version_max;
-};
+#include "governance/state/machine_types.h"
 
 /* Applies the batch of the log entry at `index`, in this order:
  *
@@ -123,21 +73,7 @@ enum conclave_code machine_cluster(struct kv_transaction *transaction,
 enum conclave_code machine_may_restore(struct kv_transaction *transaction, struct slice id,
                                        bool *may) MUST_USE;
 
-/* The data about an author with which nodes check commands before they enter the log.
- * machine_author returns UNKNOWN_AUTHOR if there is no such member. If `roles` has ROLE_REVOKED,
- * the keys in force are those that the revocation ended. */
-#define MACHINE_OLD_KEYS 8u
-struct machine_author {
-    uint8_t public_key[32]; /* the oldest key in force */
-    uint32_t number;        /* the member number; stays the same when keys change */
-    role_set roles;         /* from the member's status and own roles */
-    uint64_t key_index;     /* log index from which the author's newest key is or was valid */
-    uint8_t more_keys[LIMIT_KEYS_IN_FORCE - 1][32]; /* the other keys in force */
-    unsigned more_key_count;
-    /* Replaced, removed or revoked keys; the latest first. */
-    uint8_t old_keys[MACHINE_OLD_KEYS][32];
-    unsigned old_key_count;
-};
+/* Returns UNKNOWN_AUTHOR if there is no such member. */
 enum conclave_code machine_author(struct kv_transaction *transaction, struct slice author,
                                   struct machine_author *out) MUST_USE;
 
@@ -146,7 +82,7 @@ enum conclave_code machine_author(struct kv_transaction *transaction, struct sli
 enum conclave_code machine_session_author(struct kv_transaction *transaction, struct slice author,
                                           struct machine_author *out) MUST_USE;
 
-/* Sets `key` to the key that the command names as its signer (member/member_signature.h), or to
+/* Sets `key` to the key that the command names as its signer (member_signature.h), or to
  * NULL if the author's device keys sign it. */
 enum conclave_code machine_named_key(struct kv_transaction *transaction,
                                      const struct envelope *envelope, const uint8_t **key) MUST_USE;
@@ -246,7 +182,6 @@ enum conclave_code machine_time(struct kv_transaction *transaction, uint64_t *ti
 
 /* Log time and what depends on it. `time_ms` is the latest timestamp of a batch, `stamp_ms`, less
  * `offset_ms`. The offset is 0 unless a chair has set log time back (cluster.time). */
-#define MACHINE_EPOCH_BYTES 6u
 struct machine_times {
     uint64_t time_ms, stamp_ms, offset_ms;
     /* A command that expires by this time must have a nonce that ends with `epoch`, to prove that
@@ -275,16 +210,6 @@ enum conclave_code machine_timers_due(struct kv_transaction *transaction, uint64
 /* Reads the earliest time at which machine_due finds a poll or machine_timers_due a timer.
  * NOT_FOUND if no poll is open and no timer is set. */
 enum conclave_code machine_next_due(struct kv_transaction *transaction, uint64_t *due_ms) MUST_USE;
-
-/* Reads commands from the log for queries, because rationales and bodies are stored only there.
- * Appends the command's bytes, [envelope, signature], to `command`. */
-struct machine_log {
-    void *context;
-    enum conclave_code (*read_command)(void *context, uint64_t index, uint32_t position,
-                                       struct buffer *command);
-    uint64_t now_ms;        /* the log time that an entry written now would get; 0: unknown */
-    bool withholds_nothing; /* the caller knows it from machine_times, which saves a look-up */
-};
 
 /* Answers a query (docs/reference/PROTOCOL.md, "Methods") by appending one packed map to `answer`.
  *

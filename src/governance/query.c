@@ -1,6 +1,7 @@
 /* Calls the function that answers a query. */
-#include "governance/state/query.h"
 #include "common/schema/schema.h"
+#include "governance/machine.h"
+#include "governance/state/query.h"
 #include "governance/text/withheld.h"
 
 static const struct {

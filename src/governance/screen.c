@@ -10,18 +10,18 @@
 
 #include "common/base/sha256.h"
 #include "common/base/state_version.h"
+#include "common/schema/schema.h"
 #include "governance/author_status.h"
 #include "governance/cluster/cluster.h"
-#include "governance/member/author.h"
 #include "governance/command.h"
+#include "governance/member/author.h"
 #include "governance/member/member.h"
-#include "governance/member/member_signature.h"
+#include "governance/member_signature.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/roll.h"
 #include "governance/state/head.h"
 #include "governance/state/replies.h"
-#include "governance/state/trial.h"
-#include "common/schema/schema.h"
+#include "governance/trial/trial.h"
 
 /* Refuses a ballot unless its author is on the roll of an open poll. */
 static enum conclave_code check_roll(struct machine_context *context, const struct command *command)

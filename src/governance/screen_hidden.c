@@ -2,9 +2,10 @@
  * secret poll. See machine_screen_hidden. Nothing is written. */
 #include "common/base/mutant.h"
 #include "common/codec/object.h"
-#include "governance/hidden/ceremony.h"
+#include "governance/machine.h"
 #include "governance/poll/poll.h"
 #include "governance/screen.h"
+#include "governance/trustee/ceremony.h"
 
 struct screen {
     struct kv_transaction *transaction;

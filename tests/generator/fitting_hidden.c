@@ -5,7 +5,7 @@
 
 #include "common/auth/node_trustee.h"
 #include "generator/fitting.h"
-#include "governance/member/trustee.h"
+#include "governance/trustee/trustee.h"
 #include "governance/policy/hiding.h"
 
 #define FIRST_TRUSTEES 4u

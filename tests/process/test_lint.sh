@@ -39,6 +39,8 @@ put src/common/kv/kv.h '#include "common/base/slice.h"'
 put src/common/kv/kv_lmdb.h '#include "common/kv/kv.h"'
 put src/common/kv/kv_lmdb.c '#include <lmdb.h>' '#include "common/kv/kv_lmdb.h"'
 put src/governance/machine.h '#include "common/kv/kv.h"' '#include "governance/machine.h"'
+put src/governance/poll/poll.h
+put src/governance/workflow/review/review.c '#include "governance/poll/poll.h"'
 put src/common/net/net_tcp.c '#include <uv.h>' '#include "common/base/slice.h"'
 put src/node/consensus/raft/driver.c '#include <raft.h>' '#include "governance/machine.h"'
 put src/node/daemon/main.c '#include <uv.h>' '#include "common/kv/kv_lmdb.h"' '#include "node/consensus/raft/driver.h"'
@@ -72,6 +74,9 @@ fi
 # One fault of each kind.
 put src/governance/tally/count.c '#include "common/kv/kv.h"'
 put src/governance/store.c '#include "common/kv/kv_lmdb.h"'
+put src/governance/member/upward.c '#include "governance/poll/poll.h"'
+put src/governance/poll/to_top.c '#include "governance/machine.h"'
+put src/governance/unplaced/topic.c
 put src/common/base/upward.c '' '  #  include "governance/machine.h"'
 put include/conclave/client.h '#include "common/base/slice.h"'
 put tools/conclave/deep.c '#include "common/kv/kv_lmdb.h"'
@@ -109,6 +114,9 @@ printf '{ "resolved": "https://registry.example/x.tgz" }\n' >"$tree/tests/client
 run
 expect 'layer to a layer not in its row' '^src/governance/tally/count\.c:2: .*common/kv/kv\.h.*it may include common/base'
 expect 'only one header of a layer allowed' '^src/governance/store\.c:2: .*common/kv/kv_lmdb\.h'
+expect 'a later folder of an order' '^src/governance/member/upward\.c:2: .*governance/poll/poll\.h, which comes later in ORDERS'
+expect 'files without a folder come last' '^src/governance/poll/to_top\.c:2: .*governance/machine\.h, which comes later in ORDERS'
+expect 'folder without a place in an order' '^src/governance/unplaced/topic\.c:1: .*no place in the order of src/governance'
 expect 'base upward, odd spacing' '^src/common/base/upward\.c:3: .*governance/machine\.h.*no other folder of src/'
 expect 'public header on private' '^include/conclave/client\.h:2: .*common/base/slice\.h'
 expect 'command line on a lower layer' '^tools/conclave/deep\.c:2: .*common/kv/kv_lmdb\.h'
@@ -146,7 +154,7 @@ expect 'another promise' '^src/common/base/later\.c:3: the word FIX''ME'
 expect 'file length' '^src/common/base/long\.c:701: the file has 701 lines'
 expect 'no opening comment' '^src/common/base/silent\.c:1: .*does not open with a comment'
 expect 'registry in a lock file' '^tests/client/package-lock\.json:1: an address of a package registry'
-expect 'count of faults: none but these' 'tools/dev/lint: 39 faults'
+expect 'count of faults: none but these' 'tools/dev/lint: 42 faults'
 checks=$((checks + 1))
 if [[ $status -ne 1 ]]; then
     printf 'FAIL: exit status %d for a tree with faults, expected 1\n' "$status"

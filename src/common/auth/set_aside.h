@@ -5,7 +5,7 @@
  *
  *   [6, command: bin, [[node id, signature: bin 64], ...]]
  *
- * This file has the format. governance/cluster/set_aside.h decides whether a warrant is valid.
+ * This file has the format. governance/set_aside.h decides whether a warrant is valid.
  */
 #ifndef AUTH_SET_ASIDE_H
 #define AUTH_SET_ASIDE_H

@@ -7,15 +7,16 @@
  *    when one voter is left
  * 4  votes and proposals:
  *    - only a question on the same matter that passes supersedes a decision; imported minutes
- *      correct imported ones with any outcome (governance/poll/supersede.h)
- *    - a proposal can replace others (governance/poll/replace.h)
+ *      correct imported ones with any outcome (governance/decision/supersede.h)
+ *    - a proposal can replace others (governance/decision/replace.h)
  *    - settings that can never work are refused (governance/policy/policy_feasibility.h)
  *    - proposals move through the steps of a track (governance/track/track.h), with deadlines
  *      on log time (governance/state/timer.h)
  *    - comments (governance/discussion/comment.h) and tasks (governance/task/task.h)
  *    - meetings (governance/meeting/meeting.h)
  *    - applicants and historic members (governance/member/member.h)
- *    - member.update adds and removes single classes and roles (governance/member/member_apply.c)
+ *    - member.update adds and removes single classes and roles
+ *      (governance/membership/member_apply.c)
  *    nodes and time:
  *    - the signers of checkpoints follow the voters (governance/cluster/signers.h)
  *    - a cluster may have had 1,024 nodes instead of 64; a voter that lost its log can be replaced;
@@ -24,19 +25,19 @@
  *    stored records:
  *    - polls share a roll; the roll of imported minutes has members of any status
  *      (governance/poll/roll_share.h)
- *    - the record of a poll names the chair who ended it early (governance/poll/decision.h)
+ *    - the record of a poll names the chair who ended it early (governance/poll/poll.h)
  *    - an index sorts lists by what is open and newest (governance/state/recent.h)
  *    - refusals are stored as data, without a sentence (common/codec/refusals/)
  *    - the events of each entry are stored (governance/state/event_record.h)
  * 5  constitutions (docs/reference/CONSTITUTION.md):
- *    - a file of rules replaces the chairs (governance/constitution/constitution.h) with groups,
+ *    - a file of rules replaces the chairs (governance/state/constitution.h) with groups,
  *      terms and powers (governance/group/group.h)
  *    - proposals have effects (governance/effect/), and members get notices (governance/notice/)
  *    - conditions decide votes and reviews (governance/tally/condition.h)
- *    - steps have routes, so a track has any number of votes (governance/track/workflow_route.c)
- *    - amendments, motions and options are attached to proposals (governance/track/attached/)
- *    - the cluster holds elections (governance/track/election/election.h)
- *    - affiliations, caps and inactive holders (governance/group/cap.h, absence.h)
+ *    - steps have routes, so a track has any number of votes (governance/workflow/workflow_route.c)
+ *    - amendments, motions and options are attached to proposals (governance/workflow/attached/)
+ *    - the cluster holds elections (governance/workflow/election/election.h)
+ *    - affiliations, caps and inactive holders (governance/roster/cap.h, group/absence.h)
  *    - steps can wait for a meeting, and members attend it (governance/meeting/sitting.h)
  *    members and texts:
  *    - invitations and spare keys (governance/member/invitation.h), open links
@@ -44,20 +45,20 @@
  *    - texts can be withheld (governance/text/withholding.h)
  *    protection against a single bad command, node or member:
  *    - the number 2^64-1 is refused in all bodies (governance/state/body.h)
- *    - every node checks signatures (governance/member/member_signature.h)
+ *    - every node checks signatures (governance/member_signature.h)
  *    - each author has a share of open polls, tasks and to-do lists (governance/state/share.h)
  *    - no command takes effect twice after log time is set back (governance/state/epoch.h)
  *    polls:
  *    - sealed and secret polls (governance/hidden/hidden.h)
  *    - descriptions and statements (governance/poll/poll_note.h); later deadlines, and candidates
- *      who withdraw (governance/poll/poll_change.c)
+ *      who withdraw (governance/workflow/command/poll_change.c)
  *    nodes:
  *    - nodes join with tokens (governance/cluster/node_token.h), name their own successors, and
  *      announce their addresses and keys (governance/cluster/node_join.c)
- *    - nodes and the readers on their hosts get sessions (governance/cluster/node_sessions.c)
+ *    - nodes and the readers on their hosts get sessions (governance/node_sessions.c)
  *    - the trustees can follow the nodes (governance/cluster/node_trustees.h)
  *    - a member with the role `operator` has the power `nodes` without a constitution
- *    - a sign-in link can end the key that made it (governance/member/member_key_apply.c)
+ *    - a sign-in link can end the key that made it (governance/membership/member_key_apply.c)
  *    - the cluster knows the address of its site (governance/cluster/site.h)
  *    names and times:
  *    - names and kinds of members can be corrected, and the group has a logo

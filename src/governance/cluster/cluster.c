@@ -1,22 +1,22 @@
 /* See cluster.h. */
-#include "governance/state/set_pack.h"
 #include "governance/cluster/cluster.h"
+
+#include "governance/roster/member_change.h"
+#include "governance/state/set_pack.h"
 
 #include <sodium.h>
 
 #include "common/base/state_version.h"
+#include "governance/decision/in_force.h"
+#include "governance/decision/poll_recent.h"
 #include "governance/member/member.h"
 #include "governance/member/member_table.h"
 #include "governance/policy/policy_store.h"
-#include "governance/poll/in_force.h"
-#include "governance/poll/poll_recent.h"
 #include "governance/poll/roll_open.h"
 #include "governance/proposal/proposal.h"
+#include "governance/run/review_sweep.h"
 #include "governance/state/events.h"
-#include "governance/track/review/review_sweep.h"
 #include "governance/track/track_store.h"
-
-#define CLUSTER_VERSION 2u
 
 struct genesis_body {
     struct slice name;
@@ -50,41 +50,6 @@ enum conclave_code cluster_parse_reads(struct machine_context *context, struct s
         return refuse(context, REFUSAL_READS_UNKNOWN, .value = text);
     }
     return CONCLAVE_OK;
-}
-
-enum conclave_code cluster_load(struct kv_transaction *transaction, struct cluster_record *cluster)
-{
-    struct key key;
-    key_begin(&key, KEY_CLUSTER);
-    struct slice value;
-    TRY(store_get(transaction, &key, &value));
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    decode_bytes(&decoder, cluster->id, ENVELOPE_CLUSTER_BYTES);
-    cluster->name = decode_slice(&decoder);
-    cluster->chair = decode_slice(&decoder);
-    cluster->nodes = decode_slice(&decoder);
-    cluster->created_ms = decode_u64(&decoder);
-    cluster->reads = decode_u8(&decoder);
-    bool whole =
-        decoder_done(&decoder) && version == CLUSTER_VERSION &&
-        (cluster->reads == CLUSTER_READS_PUBLIC || cluster->reads == CLUSTER_READS_MEMBERS);
-    return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
-}
-
-enum conclave_code cluster_save(struct machine_context *context,
-                                const struct cluster_record *cluster)
-{
-    struct buffer *record = record_begin(context, CLUSTER_VERSION);
-    encode_bytes(record, cluster->id, ENVELOPE_CLUSTER_BYTES);
-    encode_slice(record, cluster->name);
-    encode_slice(record, cluster->chair);
-    encode_slice(record, cluster->nodes);
-    encode_u64(record, cluster->created_ms);
-    encode_u8(record, (uint8_t)cluster->reads);
-    struct key key;
-    key_begin(&key, KEY_CLUSTER);
-    return store_put(context->transaction, &key, record);
 }
 
 /* Checks the nodes in `array`, and packs each as [id, peer address, client address, key]. */

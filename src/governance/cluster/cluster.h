@@ -1,22 +1,8 @@
-/* The record of the cluster, and the commands that change it. */
+/* The commands that found the cluster and change its settings. */
 #ifndef GOVERNANCE_CLUSTER_H
 #define GOVERNANCE_CLUSTER_H
 
-#include "governance/state/context.h"
-
-enum cluster_reads {
-    CLUSTER_READS_PUBLIC = 1,
-    CLUSTER_READS_MEMBERS = 2
-};
-
-struct cluster_record {
-    uint8_t id[ENVELOPE_CLUSTER_BYTES];
-    struct slice name;
-    struct slice chair; /* the member who founded or restored the cluster */
-    struct slice nodes; /* packed array of [id, peer address, client address, key] */
-    uint64_t created_ms;
-    enum cluster_reads reads;
-};
+#include "governance/state/cluster_record.h"
 
 /* Returns "public" or "members". */
 const char *cluster_reads_name(enum cluster_reads reads);
@@ -27,15 +13,6 @@ const char *cluster_ballot_checks_name(const struct machine_head *head);
 /* Parses "public" or "members". Refuses any other text with BAD_VALUE. */
 enum conclave_code cluster_parse_reads(struct machine_context *context, struct slice text,
                                        enum cluster_reads *reads) MUST_USE;
-
-/* Loads the record of the cluster. Returns NOT_FOUND before genesis. The slices point into the
- * store. */
-enum conclave_code cluster_load(struct kv_transaction *transaction, struct cluster_record *cluster)
-    MUST_USE;
-
-/* Writes the record of the cluster. The slices of `cluster` must not point into the store. */
-enum conclave_code cluster_save(struct machine_context *context,
-                                const struct cluster_record *cluster) MUST_USE;
 
 /* Applies genesis, which creates the cluster, its first chair (member 1) and the presets. Sets
  * `command->author` to 1. */
@@ -54,6 +31,10 @@ enum conclave_code cluster_report_settings(struct machine_context *context) MUST
 
 /* Changes who may read. */
 enum conclave_code cluster_set_reads(struct machine_context *context, enum cluster_reads reads)
+    MUST_USE;
+
+/* Reads the index before which log entries may be archived, or 0. */
+enum conclave_code cluster_archive_before(struct kv_transaction *transaction, uint64_t *before)
     MUST_USE;
 
 #endif

@@ -1,13 +1,12 @@
 /* cluster.archive allows old entries of the log to be archived. */
+#include "common/schema/cluster.h"
 #include "governance/cluster/cluster.h"
-#include "governance/machine.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "common/schema/cluster.h"
 
 #define ARCHIVE_VERSION 1u
 
-enum conclave_code machine_archive_before(struct kv_transaction *transaction, uint64_t *before)
+enum conclave_code cluster_archive_before(struct kv_transaction *transaction, uint64_t *before)
 {
     struct key key;
     struct slice value;
@@ -38,7 +37,7 @@ enum conclave_code cluster_apply_archive(struct machine_context *context,
     struct cluster_archive_body body = {0};
     uint64_t former;
     TRY(body_decode(context, command, &body));
-    TRY(machine_archive_before(context->transaction, &former));
+    TRY(cluster_archive_before(context->transaction, &former));
     if (body.before > context->index) {
         return refuse(context, REFUSAL_ARCHIVE_AHEAD, .got = body.before, .entry = context->index);
     }

@@ -1,12 +1,12 @@
 /* cluster.set changes the settings of the cluster as a whole. */
 #include "common/base/state_version.h"
+#include "common/schema/cluster.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/node_trustees.h"
 #include "governance/cluster/replacement.h"
 #include "governance/member/invitation.h"
 #include "governance/state/events.h"
 #include "governance/state/query.h"
-#include "common/schema/cluster.h"
 
 #define NOT_GIVEN UINT64_MAX
 

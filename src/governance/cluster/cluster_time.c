@@ -10,11 +10,9 @@
  * that the command may be older than the epoch, its nonce must end with the epoch. state/epoch.h
  * deals with older commands whose authors predicted the epoch.
  */
-#include "common/base/mutant.h"
 #include "governance/cluster/cluster.h"
 #include "governance/state/epoch.h"
 #include "governance/state/events.h"
-#include "governance/state/head.h"
 
 bool cluster_time_has_epoch(const struct machine_head *head, struct slice nonce)
 {

@@ -2,7 +2,6 @@
 #include "governance/cluster/node.h"
 
 #include "common/base/state_version.h"
-#include "governance/cluster/cluster.h"
 #include "governance/cluster/node_trustees.h"
 #include "governance/cluster/restore.h"
 #include "governance/cluster/signers.h"

@@ -7,9 +7,9 @@
  * has fetched the log (signers.h). So a node that never starts blocks nothing.
  */
 #include "common/schema/node.h"
-#include "governance/member/author.h"
 #include "governance/cluster/node_token.h"
-#include "governance/member/member_key.h"
+#include "governance/member/author.h"
+#include "governance/membership/member_key_apply.h"
 #include "governance/state/body.h"
 #include "governance/state/daily.h"
 #include "governance/state/query.h"
@@ -36,7 +36,7 @@ static enum conclave_code begin(struct machine_context *context, const struct co
     return node_list_load(context->transaction, list);
 }
 
-/* Returns a command by which daily.h counts for a node in place of a member. */
+/* Returns a command by which state/daily.h counts for a node in place of a member. */
 static struct command charged_to(const struct command *command, uint64_t node_id)
 {
     return (struct command){.envelope = command->envelope, .author = (uint32_t)node_id};

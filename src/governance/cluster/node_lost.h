@@ -9,7 +9,6 @@
 
 #include "common/base/buffer.h"
 #include "governance/cluster/node.h"
-#include "governance/internal_command.h"
 
 #define NODE_LOST_INTERNAL_TYPE 1u
 

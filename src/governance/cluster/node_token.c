@@ -6,7 +6,6 @@
 #include "governance/notice/notice.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "governance/state/head.h"
 #include "governance/state/query.h"
 
 #define NODE_TOKEN_VERSION 1u

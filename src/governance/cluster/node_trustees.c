@@ -3,6 +3,7 @@
 
 #include "common/auth/node_trustee.h"
 #include "governance/cluster/node.h"
+#include "governance/roster/member_change.h"
 #include "governance/state/share.h"
 
 #define FIRST_CHAIR 1u /* the member number of the chair in genesis */

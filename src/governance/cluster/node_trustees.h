@@ -7,7 +7,7 @@
 #ifndef GOVERNANCE_NODE_TRUSTEES_H
 #define GOVERNANCE_NODE_TRUSTEES_H
 
-#include "governance/member/trustee.h"
+#include "governance/trustee/trustee.h"
 
 /* Call this after a node has changed. Adds its trustee if that is new, and follows the nodes. Never
  * refuses, because an announcement may also have a new address. So a node has no trustee if its id

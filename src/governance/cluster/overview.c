@@ -2,9 +2,9 @@
 #include "governance/cluster/overview.h"
 
 #include "governance/cluster/replacement.h"
-#include "governance/member/trustee.h"
 #include "governance/poll/poll.h"
 #include "governance/state/head.h"
+#include "governance/trustee/trustee.h"
 
 /* Returns whether more than half of the poll's time has passed, and less than half of its roll has
  * voted. */

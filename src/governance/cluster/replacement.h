@@ -9,7 +9,7 @@
 #ifndef GOVERNANCE_REPLACEMENT_H
 #define GOVERNANCE_REPLACEMENT_H
 
-#include "governance/internal_command.h"
+#include "governance/state/context.h"
 
 #define REPLACEMENT_INTERNAL_TYPE 2u /* [2, voter id, standby id] */
 

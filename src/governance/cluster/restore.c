@@ -1,68 +1,16 @@
 /* See restore.h. */
 #include "governance/cluster/restore.h"
 
-#include "governance/cluster/cluster.h"
 #include "governance/cluster/node.h"
 #include "governance/cluster/node_token.h"
 #include "governance/cluster/signers.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/hidden/hidden.h"
-#include "governance/machine.h"
 #include "governance/member/member_key.h"
 #include "governance/notice/notice.h"
 #include "governance/state/events.h"
-#include "governance/state/head.h"
-#include "governance/track/manager.h"
-
-#define RESTORE_VERSION   1u
-#define RECOVERED_VERSION 2u /* record version that adds the three numbers of a recovery */
-
-enum conclave_code restore_load(struct kv_transaction *transaction, struct restore_record *record)
-{
-    struct key key;
-    struct slice value;
-    key_begin(&key, KEY_RESTORE);
-    TRY(store_get(transaction, &key, &value));
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    record->index = decode_u64(&decoder);
-    record->count = decode_u32(&decoder);
-    record->recovered = version == RECOVERED_VERSION;
-    if ((version != RESTORE_VERSION && !record->recovered) || record->count < 1 ||
-        record->count > GENESIS_FORMER_MAX) {
-        return CONCLAVE_CORRUPT;
-    }
-    for (uint32_t i = 0; i < record->count; i++) {
-        decode_bytes(&decoder, record->clusters[i], ENVELOPE_CLUSTER_BYTES);
-    }
-    if (record->recovered) {
-        record->recovered_node = decode_u64(&decoder);
-        record->decided_index = decode_u64(&decoder);
-        record->signed_leaves = decode_u64(&decoder);
-    }
-    return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
-}
-
-static enum conclave_code save_record(struct machine_context *context,
-                                      const struct genesis_former *former)
-{
-    struct key key;
-    struct buffer *record =
-        record_begin(context, former->recovered ? RECOVERED_VERSION : RESTORE_VERSION);
-    encode_u64(record, context->index);
-    encode_u32(record, former->count);
-    for (uint32_t i = 0; i < former->count; i++) {
-        encode_bytes(record, former->clusters[i], ENVELOPE_CLUSTER_BYTES);
-    }
-    if (former->recovered) {
-        encode_u64(record, former->recovered_node);
-        encode_u64(record, former->decided_index);
-        encode_u64(record, former->signed_leaves);
-    }
-    key_begin(&key, KEY_RESTORE);
-    return store_put(context->transaction, &key, record);
-}
+#include "governance/workflow/workflow.h"
 
 /* Refuses a cluster.restore that was made for another cluster or another end of the log than this
  * state has. */
@@ -86,11 +34,9 @@ static enum conclave_code check_former(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* A restore needs the power `nodes`, which chairs have without a constitution. If no holder has
- * joined, any active member may sign, because a cluster that is lost cannot vote. */
-static enum conclave_code may_restore(struct kv_transaction *transaction,
-                                      const struct machine_head *head, const struct member *author,
-                                      bool *may)
+enum conclave_code restore_may_sign(struct kv_transaction *transaction,
+                                    const struct machine_head *head, const struct member *author,
+                                    bool *may)
 {
     const struct slice all = slice_of("", 0);
     struct labels groups;
@@ -107,24 +53,10 @@ static enum conclave_code may_restore(struct kv_transaction *transaction,
     return code;
 }
 
-enum conclave_code machine_may_restore(struct kv_transaction *transaction, struct slice id,
-                                       bool *may)
-{
-    struct machine_head head;
-    struct member author;
-    uint32_t number;
-    bool key_ended;
-    *may = false;
-    TRY(head_load(transaction, &head));
-    TRY(member_find(transaction, id, &number, &key_ended));
-    TRY(member_load(transaction, number, &author));
-    return may_restore(transaction, &head, &author, may);
-}
-
 static enum conclave_code check_power(struct machine_context *context, const struct member *author)
 {
     bool may = false;
-    TRY(may_restore(context->transaction, &context->head, author, &may));
+    TRY(restore_may_sign(context->transaction, &context->head, author, &may));
     if (may) {
         return CONCLAVE_OK;
     }
@@ -220,7 +152,7 @@ enum conclave_code restore_apply(struct machine_context *context, struct command
     TRY(check_chair(context, &genesis, command));
     TRY(forget_nodes(context));
     TRY(write_cluster(context, &genesis));
-    TRY(save_record(context, &genesis.former));
+    TRY(restore_save(context, &genesis.former));
     memcpy(context->cluster_id, genesis.cluster_id, ENVELOPE_CLUSTER_BYTES);
     TRY(event_cluster_repaired(context, command));
     TRY(notice_add(context, &(struct notice){.kind = NOTICE_RESTORE, .by = genesis.chair}));

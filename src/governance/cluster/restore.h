@@ -3,23 +3,14 @@
 #ifndef GOVERNANCE_RESTORE_H
 #define GOVERNANCE_RESTORE_H
 
-#include "common/auth/genesis.h"
-#include "governance/state/context.h"
+#include "governance/member/member.h"
+#include "governance/state/cluster_record.h"
 
-/* The origin of a restored cluster. */
-struct restore_record {
-    uint64_t index; /* log index of the latest cluster.restore */
-    uint32_t count;
-    uint8_t clusters[GENESIS_FORMER_MAX][ENVELOPE_CLUSTER_BYTES]; /* earlier ids, oldest first */
-    /* The backup's last entries came from a single node, and a majority may never have had them.
-     * The next three fields are then set (common/auth/genesis.h). */
-    bool recovered;
-    uint64_t recovered_node, decided_index, signed_leaves;
-};
-
-/* Returns NOT_FOUND if the cluster began with a genesis, or CORRUPT. */
-enum conclave_code restore_load(struct kv_transaction *transaction, struct restore_record *record)
-    MUST_USE;
+/* A restore needs the power `nodes`, which chairs have without a constitution. If no holder has
+ * joined, any active member may sign, because a cluster that is lost cannot vote. */
+enum conclave_code restore_may_sign(struct kv_transaction *transaction,
+                                    const struct machine_head *head, const struct member *author,
+                                    bool *may) MUST_USE;
 
 /* Applies cluster.restore. `bytes` is the whole command, [envelope, signature].
  *

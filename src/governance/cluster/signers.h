@@ -15,7 +15,6 @@
 
 #include "common/auth/signers.h"
 #include "governance/cluster/node.h"
-#include "governance/internal_command.h"
 
 #define SIGNERS_KEY_INTERNAL_TYPE 3u /* [3, node id, key: bin 32, proof: bin 64] */
 

@@ -9,8 +9,8 @@
 #include "common/schema/constitution.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/node_trustees.h"
-#include "governance/constitution/file_links.h"
 #include "governance/constitution/file_conditions.h"
+#include "governance/constitution/file_links.h"
 #include "governance/constitution/file_track.h"
 #include "governance/group/election_plan.h"
 #include "governance/group/group.h"
@@ -18,13 +18,14 @@
 #include "governance/meeting/meeting_adopt.h"
 #include "governance/member/invitation.h"
 #include "governance/notice/notice.h"
-#include "governance/policy/policy_store.h"
 #include "governance/policy/policy_feasibility.h"
+#include "governance/policy/policy_store.h"
+#include "governance/roster/group_adopt.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "governance/state/trial.h"
-#include "governance/track/manager.h"
 #include "governance/track/track_store.h"
+#include "governance/trial/trial.h"
+#include "governance/workflow/workflow.h"
 
 /* --- Policies --- */
 

@@ -2,7 +2,7 @@
  * do not vote themselves (docs/reference/SEMANTICS.md, "Delegation").
  *
  * A delegation has a scope: all polls, those of a category, or one poll. A member has at most one
- * for each scope. The votes are carried when a poll closes (poll/closing.h).
+ * for each scope. The votes are carried when a poll closes (closing/closing.h).
  */
 #ifndef GOVERNANCE_DELEGATION_H
 #define GOVERNANCE_DELEGATION_H

@@ -1,12 +1,12 @@
 /* The commands delegation.set and delegation.end. */
 #include "common/base/mutant.h"
+#include "common/schema/delegation.h"
 #include "governance/delegation/delegation.h"
 #include "governance/member/member.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/roll.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "common/schema/delegation.h"
 
 /* --- Scopes --- */
 

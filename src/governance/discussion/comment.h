@@ -1,4 +1,4 @@
-/* The records of comments and threads. Only files in this folder include this header.
+/* The records of comments and threads.
  *
  * A comment's number is unique in the cluster, and later comments have greater numbers. The state
  * has no texts, only their places in the log. */

@@ -2,10 +2,10 @@
 #include "governance/discussion/waiting.h"
 
 #include "common/base/state_version.h"
+#include "governance/decision/decision.h"
 #include "governance/discussion/mentioned.h"
 #include "governance/meeting/meeting.h"
 #include "governance/member/member.h"
-#include "governance/poll/decision.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/share.h"
 

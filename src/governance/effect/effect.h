@@ -10,8 +10,8 @@
 #ifndef GOVERNANCE_EFFECT_H
 #define GOVERNANCE_EFFECT_H
 
-#include "governance/member/member.h"
 #include "governance/effect/effect_store.h"
+#include "governance/member/member.h"
 #include "governance/track/track.h"
 
 /* Refuses a malformed `zone` of a meeting. */

@@ -11,7 +11,8 @@ enum effect_flag {
     EFFECT_SHOWS_TEXT = 1u << 3, /* queries read a text from the command (query_command) */
     EFFECT_ON_MEMBER = 1u << 4,  /* its field `id` is a member */
     EFFECT_OWN_NOTICE = 1u << 5, /* its handler adds the notice */
-    EFFECT_ATTACHES = 1u << 6 /* not a command, so it has no handler (track/attached/attached.h) */
+    EFFECT_ATTACHES =
+        1u << 6 /* not a command, so it has no handler (workflow/attached/attached.h) */
 };
 
 struct effect_kind {

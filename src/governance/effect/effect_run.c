@@ -8,7 +8,7 @@
 #include "governance/group/group.h"
 #include "governance/notice/notice.h"
 #include "governance/state/timer.h"
-#include "governance/state/trial.h"
+#include "governance/trial/trial.h"
 
 struct series {
     const struct enactment *enactment;

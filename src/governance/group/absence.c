@@ -1,6 +1,8 @@
 /* See absence.h. */
 #include "governance/group/absence.h"
 
+#include "common/base/mutant.h"
+
 #define ABSENCE_VERSION 1u
 
 #define ABSENCE(FIELD)   \
@@ -101,4 +103,12 @@ enum conclave_code absences_write_inactive(struct kv_transaction *transaction, u
     code = code == CONCLAVE_NOT_FOUND ? names.status : code;
     buffer_close(&names);
     return code;
+}
+
+bool absence_is_too_long(const struct group *group, const struct absence *absence)
+{
+    uint64_t least_ms = MUTANT(quick_votes_make_inactive) ? 0 : LIMIT_ABSENCE_LEAST_MS;
+    return !absence->inactive && group->inactive_after > 0 &&
+           absence->missed >= group->inactive_after &&
+           absence->until_ms >= absence->since_ms + least_ms;
 }

@@ -5,7 +5,6 @@
 
 #include "common/base/mutant.h"
 #include "governance/group/group.h"
-#include "governance/group/group_term.h"
 #include "governance/state/timer.h"
 
 #define PLAN_VERSION 1u

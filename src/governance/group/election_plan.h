@@ -1,5 +1,5 @@
 /* Schedules the elections of each group that a track `elects`. A group has one timer for its next
- * election, which is set again whenever its seats change. track/election/election.h runs the
+ * election, which is set again whenever its seats change. workflow/election/election.h runs the
  * elections, and `struct stake` (seats.h) says which seats an election fills. */
 #ifndef GOVERNANCE_ELECTION_PLAN_H
 #define GOVERNANCE_ELECTION_PLAN_H

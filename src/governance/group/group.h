@@ -4,8 +4,8 @@
  * In a list of groups, `members` stands for all active members, and `applicants` for all
  * applicants. An empty list includes nobody.
  *
- * seats.h has seats and terms, election_plan.h the times of elections, cap.h the limit for one
- * affiliation, and absence.h the inactive holders. */
+ * seats.h has seats and terms, election_plan.h the times of elections, and absence.h the inactive
+ * holders. governance/roster changes groups and their holders. */
 #ifndef GOVERNANCE_GROUP_H
 #define GOVERNANCE_GROUP_H
 
@@ -14,12 +14,6 @@
 #define GROUP_MEMBERS    "members"
 #define GROUP_APPLICANTS "applicants"
 #define GROUP_AUTHOR     "author" /* only in `managers` */
-
-/* Makes the groups of a file the groups in force: creates, changes and removes groups. `groups` is
- * the file's map, or NULL. head.constitution is already the new version. May refuse after it has
- * written (state/trial.h), and then sets `refused` to the name of the group. */
-enum conclave_code groups_adopt(struct machine_context *context, const msgpack_object *groups,
-                                struct slice *refused) MUST_USE;
 
 /* Returns whether no group can have this name, such as `members`. */
 bool group_name_reserved(struct slice name);
@@ -95,18 +89,5 @@ enum conclave_code groups_lapsed(struct kv_transaction *transaction, const struc
 enum conclave_code groups_write_held(struct kv_transaction *transaction,
                                      const struct member *member, uint64_t now_ms,
                                      struct buffer *answer) MUST_USE;
-
-/* Keeps the groups in step with a member who is about to be written: updates the counters, and
- * takes a member whose status allows no groups out of them, which changes the labels of `after`.
- * `before` is NULL for a new member. Does nothing without a constitution. */
-enum conclave_code groups_follow(struct machine_context *context, const struct member *before,
-                                 struct member *after) MUST_USE;
-
-/* Adds one member to a group, or removes one, by the rules of group.add and group.remove. The
- * caller has checked the power. No argument may point into the store. */
-enum conclave_code group_add_member(struct machine_context *context, struct slice name,
-                                    struct slice id) MUST_USE;
-enum conclave_code group_remove_member(struct machine_context *context, struct slice name,
-                                       struct slice id, bool resigns) MUST_USE;
 
 #endif

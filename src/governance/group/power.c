@@ -4,8 +4,8 @@
 #include <stdio.h>
 
 #include "common/base/mutant.h"
-#include "common/schema/schema.h"
 #include "governance/group/group.h"
+#include "governance/state/head.h"
 
 #define POWER_VERSION    1u
 #define POWER_NAME_BYTES (sizeof "meetings:" + LIMIT_LABEL_BYTES)
@@ -222,7 +222,7 @@ enum conclave_code power_holds(struct kv_transaction *transaction, const struct 
     uint32_t state_version = 0;
     enum conclave_code code = groups_in_force(transaction, &bound);
     if (code == CONCLAVE_OK && !bound && power == POWER_NODES) {
-        code = machine_state_version(transaction, &state_version);
+        code = head_state_version(transaction, &state_version);
     }
     *holds = !bound && holds_by_role(member, power, state_version);
     TRY(code);

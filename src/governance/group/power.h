@@ -21,7 +21,7 @@ enum power {
 bool power_parse(struct slice name, enum power *power, struct slice *group);
 
 /* Makes the powers of a file those in force, after groups_adopt. `powers` is the file's map, or
- * NULL. May refuse after it has written (state/trial.h), and then sets `refused` to the power. */
+ * NULL. May refuse after it has written (trial/trial.h), and then sets `refused` to the power. */
 enum conclave_code powers_adopt(struct machine_context *context, const msgpack_object *powers,
                                 struct slice *refused) MUST_USE;
 

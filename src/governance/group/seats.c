@@ -227,3 +227,14 @@ void seat_begin_term(const struct group *group, struct seat *seat, uint32_t hold
                           .until_ms = from_ms + group->term_ms,
                           .term_ms = group->term_ms};
 }
+
+uint32_t seats_count_at_stake(const struct group *group, const struct seats *seats,
+                              const struct stake *stake)
+{
+    uint32_t closed = 0;
+    for (uint32_t i = 0; i < seats->count; i++) {
+        closed += !seat_at_stake(&seats->items[i], stake);
+    }
+    uint32_t all = seats->count < group->seats ? seats->count : group->seats;
+    return closed < all ? all - closed : 0;
+}

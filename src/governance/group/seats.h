@@ -32,6 +32,11 @@ struct stake {
 
 bool seat_at_stake(const struct seat *seat, const struct stake *stake);
 
+/* Counts the seats that an election can fill. After an amendment has lowered `seats`, these are
+ * fewer than the seats at stake. */
+uint32_t seats_count_at_stake(const struct group *group, const struct seats *seats,
+                              const struct stake *stake);
+
 /* Loads the seats. There are none if the group has never had terms. */
 enum conclave_code seats_load(struct kv_transaction *transaction, const struct group *group,
                               struct seats *seats) MUST_USE;

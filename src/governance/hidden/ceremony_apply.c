@@ -4,10 +4,10 @@
  * Refusing it would only cost another attempt. */
 #include "common/base/mutant.h"
 #include "common/schema/hidden.h"
-#include "governance/hidden/ceremony.h"
 #include "governance/hidden/hidden.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
+#include "governance/trustee/ceremony.h"
 
 /* A command for which the attempt waits. */
 struct turn {

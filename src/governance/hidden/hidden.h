@@ -2,7 +2,7 @@
  *
  * Such a poll keeps the state `open` until it is decided, and goes through phases meanwhile:
  *
- *   preparing  The trustees make a key (ceremony.h), which ends with hidden_key_ready.
+ *   preparing  The trustees make a key (trustee/ceremony.h), which ends with hidden_key_ready.
  *   open       Members cast ballots. The ciphertext goes into the box (box.h), and the member gets
  *              an ordinary ballot without answers, so that turnout is counted as in any poll.
  *   opening    Sealed: the trustees publish their shares, and timers then replace or remove each
@@ -19,7 +19,7 @@
 #define GOVERNANCE_HIDDEN_H
 
 #include "common/schema/ballot.h"
-#include "governance/poll/decision.h"
+#include "governance/closing/decision_close.h"
 #include "governance/poll/roll_draft.h"
 
 struct ceremony;
@@ -57,9 +57,6 @@ enum conclave_code hidden_close(struct machine_context *context, struct poll *po
 enum conclave_code hidden_decide(struct machine_context *context, struct poll *poll,
                                  const struct decision_end *count, struct buffer *decisions)
     MUST_USE;
-
-/* Releases the trustees of a poll that ends. */
-enum conclave_code hidden_end(struct machine_context *context, struct poll *poll) MUST_USE;
 
 /* Ends the secret polls of a restored backup, and lets the sealed ones go on. */
 enum conclave_code hidden_restored(struct machine_context *context) MUST_USE;

@@ -2,14 +2,15 @@
 #include "common/base/mutant.h"
 #include "common/hidden/secret_election.h"
 #include "common/schema/hidden.h"
+#include "governance/closing/closing_lines.h"
+#include "governance/closing/decision_close.h"
+#include "governance/closing/first_count.h"
 #include "governance/hidden/box.h"
-#include "governance/hidden/ceremony.h"
 #include "governance/hidden/hidden.h"
 #include "governance/hidden/unseal.h"
-#include "governance/poll/closing_lines.h"
-#include "governance/poll/first_count.h"
 #include "governance/poll/poll_conditions.h"
 #include "governance/state/events.h"
+#include "governance/trustee/ceremony.h"
 
 static bool is_secret(const struct poll *poll)
 {
@@ -239,16 +240,6 @@ enum conclave_code hidden_check_close(struct machine_context *context, const str
                ? refuse(context, REFUSAL_SECRET_CLOSE_EARLY, .poll = poll->id,
                         .got = poll->cast_heads, .total = poll->roll_heads)
                : CONCLAVE_OK;
-}
-
-enum conclave_code hidden_end(struct machine_context *context, struct poll *poll)
-{
-    poll->hidden.phase = PHASE_ENDED;
-    if (poll->hidden.closed_at_ms == 0) {
-        poll->hidden.closed_at_ms = context->head.time_ms;
-    }
-    TRY(ceremony_stop(context, poll->number));
-    return trustees_release(context, &poll->hidden.trustees);
 }
 
 /* --- Restoring --- */

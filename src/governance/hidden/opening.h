@@ -2,8 +2,8 @@
 #ifndef GOVERNANCE_OPENING_H
 #define GOVERNANCE_OPENING_H
 
-#include "governance/hidden/ceremony.h"
 #include "governance/poll/poll.h"
+#include "governance/trustee/ceremony.h"
 
 struct opening {
     const struct command *command;

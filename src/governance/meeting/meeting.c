@@ -4,6 +4,7 @@
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/meeting/meeting_queue.h"
+#include "governance/state/query.h"
 #include "governance/state/recent.h"
 
 /* Versions of the stored records. The _LOCAL ones are written only for meetings that have a time
@@ -245,6 +246,16 @@ static enum conclave_code move_missed(struct kv_transaction *transaction, const 
     }
     missed_key(&key, meeting);
     return meeting->missed_ms != 0 ? store_put_empty(transaction, &key) : CONCLAVE_OK;
+}
+
+enum conclave_code meeting_load_named(const struct query *query, struct slice id,
+                                      struct meeting *meeting)
+{
+    enum conclave_code code = envelope_id_valid(id) ? meeting_load(query->transaction, id, meeting)
+                                                    : CONCLAVE_NOT_FOUND;
+    return code == CONCLAVE_NOT_FOUND
+               ? query_refuse(query, code, "there is no meeting \"%.*s\"", TEXT_ARGUMENTS(id))
+               : code;
 }
 
 enum conclave_code meeting_save(struct machine_context *context, const struct meeting *was,

@@ -12,13 +12,10 @@
  * meeting_adopt.c      the meetings of a constitution
  * meeting_rights.c     who may change a meeting under a constitution
  * occurrence_apply.c   the command about one occurrence
- * query_meeting.c      the queries
- * todo_meetings.c      the meetings in a member's to-do list
  * meeting_notice.c     how long before an occurrence its time was set
  * meeting_queue.c      the proposals that wait for a meeting
  * sitting.c            the record of one occurrence
  * attendance.c         meeting.attend, and who is present in a vote
- * query_sitting.c      the queries about one occurrence
  */
 #ifndef GOVERNANCE_MEETING_H
 #define GOVERNANCE_MEETING_H

@@ -6,7 +6,7 @@
 
 /* Makes the meetings of a file those in force, after its groups: calls, changes and cancels
  * meetings. `author` adopts the file. `meetings` is the file's map, or NULL. May refuse after it
- * has written (state/trial.h), and then sets `refused` to the id of the meeting. */
+ * has written (trial/trial.h), and then sets `refused` to the id of the meeting. */
 enum conclave_code meetings_adopt(struct machine_context *context, struct slice author,
                                   const msgpack_object *meetings, struct slice *refused) MUST_USE;
 

@@ -3,8 +3,8 @@
 #ifndef GOVERNANCE_MEETING_CHANGE_H
 #define GOVERNANCE_MEETING_CHANGE_H
 
-#include "governance/meeting/meeting.h"
 #include "common/schema/meeting.h"
+#include "governance/meeting/meeting.h"
 
 /* The buffers into which the slices of a new or changed meeting point. */
 struct meeting_draft {

@@ -3,7 +3,7 @@
  * The queue is sorted by the group that must meet, and then by the notice that the step needs. So
  * the proposals that a meeting can take up are the first ones of its group, and the others are
  * never read. One timer serves the whole queue. While the queue has proposals, the timer runs
- * whenever a meeting begins, ends or changes (governance/track/workflow_meeting.c).
+ * whenever a meeting begins, ends or changes (governance/workflow/workflow_meeting.c).
  *
  * The key space MEETING_QUEUE has two kinds of keys:
  *

@@ -1,9 +1,9 @@
 /* The list of applicants: members who may submit proposals and comment, but not vote. They become
- * active members when their application passes its vote (track/application.c), or when a chair
+ * active members when their application passes its vote (workflow/application.c), or when a chair
  * changes their status.
  *
  * With this list, a chair's to-do list finds the applicants without a scan of all members
- * (track/todo_applicants.c). */
+ * (query/todo/todo_applicants.c). */
 #ifndef GOVERNANCE_APPLICANT_H
 #define GOVERNANCE_APPLICANT_H
 

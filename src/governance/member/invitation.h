@@ -68,10 +68,4 @@ enum conclave_code invitation_save(struct machine_context *context,
 enum conclave_code invitation_end(struct machine_context *context, uint32_t member,
                                   enum member_key_end how) MUST_USE;
 
-/* Requires `membership`, or else `register` if `*registers` is set because the command concerns
- * only applicants. Clears `*registers` if the author has `membership`. */
-enum conclave_code invitation_require_power(struct machine_context *context,
-                                            const struct command *command, bool *registers)
-    MUST_USE;
-
 #endif

@@ -1,4 +1,5 @@
-/* Members, and the commands that admit and change them. */
+/* The records of members. roster/member_change.h admits and changes them, and governance/membership
+ * has the commands. */
 #ifndef GOVERNANCE_MEMBER_H
 #define GOVERNANCE_MEMBER_H
 
@@ -20,7 +21,7 @@ enum member_status {
     MEMBER_APPLICANT = 5, /* applies for membership (applicant.h) */
     MEMBER_HISTORIC = 6,  /* author of imported ballots, who can vote only in imported polls */
     /* From STATE_VERSION_5 on: */
-    MEMBER_TRUSTEE = 7 /* see trustee.h; this status never changes */
+    MEMBER_TRUSTEE = 7 /* see trustee/trustee.h; this status never changes */
 };
 
 /* A member, as stored. The slices point into the record. */
@@ -124,17 +125,7 @@ enum conclave_code member_save_key(struct machine_context *context, uint32_t num
 enum conclave_code member_check_chairs(struct machine_context *context, const struct member *before,
                                        const struct member *after) MUST_USE;
 
-/* Writes the changes of a member, records them in the groups and on the rolls of open polls, and
- * sends the event. A change of the status may take labels from `after` (groups_follow). */
-enum conclave_code member_replace(struct machine_context *context, const struct member *before,
-                                  struct member *after) MUST_USE;
-
 /* Decodes a member's record. Returns CORRUPT if it is invalid. */
 enum conclave_code member_decode(struct slice record, struct member *member) MUST_USE;
-
-/* Admits a member. Sets its number, class set, index and time, writes its records and sends the
- * event. The caller has checked that its id and key are free. Refuses more than LIMIT_MEMBERS with
- * LIMIT_REACHED. A trustee gets no event and no entry for its key. */
-enum conclave_code member_insert(struct machine_context *context, struct member *member) MUST_USE;
 
 #endif

@@ -90,33 +90,4 @@ enum conclave_code member_key_facts(struct kv_transaction *transaction,
 enum conclave_code member_check_key_free(struct machine_context *context,
                                          const uint8_t key[MEMBER_KEY_BYTES]) MUST_USE;
 
-/* --- Changes, for the handlers of commands (member_key_apply.c) --- */
-
-/* Refuses a new key of the member `id` whose proof is wrong. */
-enum conclave_code member_key_check_holder(struct machine_context *context, struct slice id,
-                                           struct slice key, struct slice proof) MUST_USE;
-
-/* Refuses a new key of the member `id` that is not free, or whose proof is wrong. */
-enum conclave_code member_key_check_proof(struct machine_context *context, struct slice id,
-                                          struct slice key, struct slice proof) MUST_USE;
-
-/* Does the same for the author of the command, and also checks the limits of keys ever and of keys
- * a day. The caller counts the key with member_key_count. */
-enum conclave_code member_key_check_new(struct machine_context *context,
-                                        const struct command *command, const struct member *author,
-                                        struct slice key, struct slice proof) MUST_USE;
-enum conclave_code member_key_count(struct machine_context *context, const struct command *command)
-    MUST_USE;
-
-/* Adds a device key that the caller has checked, and sends its event. If LIMIT_KEYS_IN_FORCE are in
- * force, the oldest ends. An invited member thereby joins. No argument may point into the store. */
-enum conclave_code member_device_add(struct machine_context *context, uint32_t member,
-                                     struct slice key, struct slice name) MUST_USE;
-
-/* Ends a device key or a spare key of the member, and sends its event. Refuses a key that is not in
- * force, and the last device key. */
-enum conclave_code member_key_remove(struct machine_context *context, uint32_t member,
-                                     struct slice key, enum member_key_end how, struct slice reason)
-    MUST_USE;
-
 #endif

@@ -1,8 +1,7 @@
 /* Stores notices, and has the command notice.acknowledge. See notice.h and notice_record.h. */
-#include "common/schema/notice.h"
-
 #include "common/codec/object.h"
 #include "common/codec/utf8.h"
+#include "common/schema/notice.h"
 #include "governance/notice/notice_record.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"

@@ -6,7 +6,6 @@
  *
  * open_link.c        the records
  * open_link_apply.c  link.open, link.close, member.ask and member.answer
- * query_open_link.c  link.list, ask.list and the to-do item
  */
 #ifndef GOVERNANCE_OPEN_LINK_H
 #define GOVERNANCE_OPEN_LINK_H

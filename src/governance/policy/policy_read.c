@@ -71,3 +71,27 @@ enum conclave_code policy_read_label(struct machine_context *context, const char
     return refuse(context, REFUSAL_POLICY_LABEL, .field = slice_of_text(field), .label = label,
                   .limit = LIMIT_LABEL_BYTES);
 }
+
+struct delegation_body {
+    uint64_t steps;
+    bool quorum;
+};
+
+enum conclave_code policy_read_delegation(struct machine_context *context,
+                                          const msgpack_object *map, uint32_t *steps, bool *quorum)
+{
+    static const struct codec_field fields[] = {
+        {"steps", CODEC_U64, false, offsetof(struct delegation_body, steps), 0, 0},
+        {"quorum", CODEC_BOOL, false, offsetof(struct delegation_body, quorum), 0, 0},
+    };
+    struct delegation_body body = {.steps = 1};
+    enum conclave_code code = codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true,
+                                               &body, &context->error);
+    if (code == CONCLAVE_OK && (body.steps < 1 || body.steps > LIMIT_DELEGATION_STEPS)) {
+        return refuse(context, REFUSAL_DELEGATION_STEPS, .got = body.steps,
+                      .limit = LIMIT_DELEGATION_STEPS);
+    }
+    *steps = (uint32_t)body.steps;
+    *quorum = body.quorum;
+    return code;
+}

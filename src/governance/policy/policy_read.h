@@ -1,5 +1,5 @@
-/* Reads single values from policy maps, and refuses wrong ones. `field` is the key's name in
- * messages. */
+/* Reads single values from policies and other maps with the rules of a vote, and refuses wrong
+ * ones. `field` is the key's name in messages. */
 #ifndef GOVERNANCE_POLICY_READ_H
 #define GOVERNANCE_POLICY_READ_H
 
@@ -41,5 +41,10 @@ enum conclave_code policy_read_named_fraction(struct machine_context *context, c
 /* Refuses a name that cannot be a label, such as a class. */
 enum conclave_code policy_read_label(struct machine_context *context, const char *field,
                                      struct slice label) MUST_USE;
+
+/* Reads a map {steps?, quorum?}, which says how delegated votes count. */
+enum conclave_code policy_read_delegation(struct machine_context *context,
+                                          const msgpack_object *map, uint32_t *steps, bool *quorum)
+    MUST_USE;
 
 #endif

@@ -1,4 +1,4 @@
-/* The records of ballots. ballot_apply.c has the command. */
+/* The records of ballots. voting/ballot_apply.c has the command. */
 #include "governance/poll/ballot.h"
 
 /* Record version 2 can hold answers to questions with options. */

@@ -71,7 +71,7 @@ struct poll_question {
     bool fixed_order;  /* clients show the options in the listed order */
     uint32_t contest;  /* index into poll.sums: the number of earlier questions with options */
     struct policy policy;
-    contest_set withdrawn; /* options that cannot win any more (poll_change.c) */
+    contest_set withdrawn; /* options that cannot win any more (workflow/command/poll_change.c) */
     uint8_t veto_label;    /* index into poll.veto_classes, or POLL_NO_LABEL */
     uint8_t expert_label;  /* index into poll.domains, or POLL_NO_LABEL */
 };
@@ -357,7 +357,7 @@ enum conclave_code poll_remove_due(struct kv_transaction *transaction, const str
 enum conclave_code poll_move_due(struct kv_transaction *transaction, struct poll *poll,
                                  uint64_t due_ms) MUST_USE;
 
-/* The due time of an open poll whose closing a chair has set aside (cluster/set_aside.h). Such a
+/* The due time of an open poll whose closing a chair has set aside (set_aside.h). Such a
  * poll stays open until a chair ends it. Its stored record can still have the old due time, so
  * poll_hold also reads its key in the index DUE. */
 #define POLL_DUE_NEVER UINT64_MAX
@@ -366,5 +366,9 @@ static inline bool poll_waits(const struct poll *poll)
 {
     return poll->due_ms == POLL_DUE_NEVER;
 }
+
+/* Runs instead of a closing that was set aside, and ensures that the poll is never due again. Does
+ * not load or save the poll, because the fault may be there. Returns only failures. */
+enum conclave_code poll_let_wait(struct machine_context *context, struct slice id) MUST_USE;
 
 #endif

@@ -1,5 +1,4 @@
-/* The stored parts of questions with several options, and of delegations in polls. Only files in
- * this folder include this header. */
+/* The stored parts of questions with several options, and of delegations in polls. */
 #ifndef GOVERNANCE_POLL_CONTEST_H
 #define GOVERNANCE_POLL_CONTEST_H
 

@@ -4,8 +4,8 @@
 #define GOVERNANCE_POLL_HIDDEN_H
 
 #include "common/hidden/sealed_box.h"
-#include "governance/member/trustee.h"
 #include "governance/policy/hiding.h"
+#include "governance/trustee/trustee.h"
 
 #define HIDDEN_ROUNDS     2u
 #define HIDDEN_WORD_BYTES 32u                        /* a point or a scalar */

@@ -3,7 +3,6 @@
 #include "common/base/seeded.h"
 #include "governance/poll/meter_store.h"
 #include "governance/poll/poll.h"
-#include "governance/poll/poll_apply.h"
 #include "governance/poll/poll_conditions.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_record.h"

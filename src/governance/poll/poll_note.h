@@ -48,21 +48,4 @@ enum conclave_code poll_statement_count(struct kv_transaction *transaction, uint
 enum conclave_code poll_notes_open(struct machine_context *context, const struct poll *poll,
                                    const msgpack_object *body) MUST_USE;
 
-/* --- Answers. A pair is left out if the poll has no such note. --- */
-
-/* Packs the pairs `description`, `extensions` and `extend_until` of a poll, and counts them. */
-enum conclave_code poll_notes_write(const struct query *query, const struct poll *poll,
-                                    struct buffer *pairs, uint32_t *count) MUST_USE;
-
-/* Writes the pair `options` of a question. */
-enum conclave_code poll_options_write(const struct query *query, const struct poll *poll,
-                                      const struct poll_question *question, struct buffer *buffer)
-    MUST_USE;
-
-/* Writes the pair `statement` with the last of `count` statements, if there is one. With
- * `with_earlier`, also writes the pair `earlier_statements` then. */
-enum conclave_code poll_statements_write(const struct query *query, uint32_t poll,
-                                         uint32_t question, uint32_t count, bool with_earlier,
-                                         struct buffer *buffer) MUST_USE;
-
 #endif

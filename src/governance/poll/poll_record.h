@@ -1,4 +1,4 @@
-/* The record PROGRESS. Only files in this folder include this header. */
+/* The record PROGRESS. */
 #ifndef GOVERNANCE_POLL_RECORD_H
 #define GOVERNANCE_POLL_RECORD_H
 

@@ -1,12 +1,10 @@
 /* See roll_draft.h. */
 #include "governance/poll/roll_draft.h"
 
-#include "common/base/memory.h"
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/group/group.h"
 #include "governance/member/member_table.h"
-#include "governance/poll/roll.h"
 #include "governance/poll/roll_groups.h"
 #include "governance/poll/roll_open.h"
 #include "governance/poll/roll_share.h"

@@ -1,11 +1,9 @@
-/* The records and stages of proposals. proposal_apply.c has the commands. */
+/* The records and stages of proposals. workflow/command/ has the commands. */
 #include "governance/proposal/proposal.h"
 
-#include "common/base/state_version.h"
 #include "governance/proposal/proposal_record.h"
 #include "governance/state/events.h"
 #include "governance/state/recent.h"
-#include "governance/track/workflow.h"
 
 #define PROPOSAL_VERSION         1u
 #define REVISION_VERSION         1u
@@ -266,21 +264,8 @@ enum proposal_stage proposal_stage_after(enum tally_outcome outcome)
     UNREACHABLE("outcome");
 }
 
-/* Returns the proposal's stage after a vote. An earlier decision stays in force, unless the vote
- * passed or `corrects` it. In state machine versions 2 and 3 every outcome that leads to a stage
- * replaces the earlier decision. */
-static enum proposal_stage stage_voted(const struct machine_context *context,
-                                       enum proposal_stage before, enum tally_outcome outcome,
-                                       bool corrects)
-{
-    enum proposal_stage next = proposal_stage_after(outcome);
-    bool upheld = context->head.state_version >= STATE_VERSION_4 &&
-                  proposal_stage_decided(before) && outcome != TALLY_PASSED && !corrects;
-    return next == 0 || upheld ? before : next;
-}
-
-static enum conclave_code save_in_stage(struct machine_context *context, struct proposal *proposal,
-                                        enum proposal_stage stage)
+enum conclave_code proposal_save_stage(struct machine_context *context, struct proposal *proposal,
+                                       enum proposal_stage stage)
 {
     enum proposal_stage was = proposal->stage;
     ASSERT(proposal_may_move(was, stage));
@@ -296,7 +281,7 @@ enum conclave_code proposal_put_stage(struct machine_context *context, struct sl
     struct proposal proposal;
     enum conclave_code code = proposal_load_copy(context->transaction, id, &copy, &proposal);
     if (code == CONCLAVE_OK) {
-        code = save_in_stage(context, &proposal, stage);
+        code = proposal_save_stage(context, &proposal, stage);
     }
     buffer_close(&copy);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
@@ -313,31 +298,7 @@ enum conclave_code proposal_put_to_vote(struct machine_context *context, struct 
     if (code == CONCLAVE_OK) {
         proposal.poll = poll;
         proposal.stage_before = proposal.stage;
-        code = save_in_stage(context, &proposal, PROPOSAL_VOTING);
-    }
-    buffer_close(&copy);
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
-enum conclave_code proposal_decided(struct machine_context *context, struct slice id,
-                                    enum tally_outcome outcome, bool corrects)
-{
-    struct buffer copy;
-    struct proposal proposal;
-    enum workflow_verdict verdict = VERDICT_BY_OUTCOME;
-    buffer_init(&copy, KV_VALUE_BYTES);
-    enum conclave_code code = proposal_load_copy(context->transaction, id, &copy, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = workflow_poll_ends(context, proposal.number, outcome, &verdict);
-    }
-    if (code == CONCLAVE_OK && verdict != VERDICT_BY_ROUTE) {
-        enum proposal_stage before = proposal.stage_before;
-        code = save_in_stage(
-            context, &proposal,
-            verdict == VERDICT_TO_CALL ? before : stage_voted(context, before, outcome, corrects));
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_decided(context, proposal.number, outcome, verdict);
+        code = proposal_save_stage(context, &proposal, PROPOSAL_VOTING);
     }
     buffer_close(&copy);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;

@@ -64,13 +64,6 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
 enum conclave_code proposal_load_copy(struct kv_transaction *transaction, struct slice id,
                                       struct buffer *copy, struct proposal *proposal) MUST_USE;
 
-struct placement;
-
-/* Stores an election, which has no author and an empty body. The caller has set an unused id and
- * the title in `proposal`. Sets all other fields. */
-enum conclave_code proposal_insert_own(struct machine_context *context, struct proposal *proposal,
-                                       const struct placement *placement) MUST_USE;
-
 /* Adds all earlier proposals to the index RECENT, when version 4 comes into force. */
 enum conclave_code proposal_recent_begin(struct machine_context *context) MUST_USE;
 
@@ -90,18 +83,8 @@ bool proposal_may_be_put(const struct proposal *proposal, bool supersedes);
 enum conclave_code proposal_put_stage(struct machine_context *context, struct slice id,
                                       enum proposal_stage stage) MUST_USE;
 
-/* Makes the text of an attached amendment the next revision of the proposal, with the effects of
- * `placement`. No argument may point into the store. */
-enum conclave_code proposal_amend(struct machine_context *context, struct proposal *proposal,
-                                  const struct proposal *amendment,
-                                  const struct placement *placement) MUST_USE;
-
-/* Move the proposal to VOTING when a poll about it opens, and to the stage of the outcome when the
- * poll has decided it. `poll` must not point into the store. `corrects` is true if the outcome
- * replaces an earlier decision even if the vote did not pass, as in imported minutes. */
+/* Moves the proposal to VOTING when a poll about it opens. `poll` must not point into the store. */
 enum conclave_code proposal_put_to_vote(struct machine_context *context, struct slice id,
                                         struct slice poll) MUST_USE;
-enum conclave_code proposal_decided(struct machine_context *context, struct slice id,
-                                    enum tally_outcome outcome, bool corrects) MUST_USE;
 
 #endif

@@ -3,8 +3,8 @@
 
 #include "common/base/mutant.h"
 #include "common/schema/recovery.h"
-#include "governance/constitution/constitution.h"
 #include "governance/group/power.h"
+#include "governance/state/constitution.h"
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
 

@@ -10,10 +10,10 @@
  * A member has one record. Only the wait has a timer: in the other states the record simply stops
  * counting after `until_ms`.
  *
- * recovery.c        the record, and which confirmations count
- * recovery_apply.c  member.recover, recovery.withdraw and the timer
- * recovery_keys.c   member.stop, the keys that can send it, and member.replace-keys
- * query_recovery.c  recovery.list and the to-do items
+ * recovery.c                   the record, and which confirmations count
+ * recovery_keys.c              the keys that can stop a recovery
+ * membership/recovery_apply.c  member.recover, recovery.withdraw and the timer
+ * membership/recovery_stop.c   member.stop and member.replace-keys
  */
 #ifndef GOVERNANCE_RECOVERY_H
 #define GOVERNANCE_RECOVERY_H
@@ -107,6 +107,10 @@ static inline bool recovery_is_possible(const struct member *member)
 /* Lets a key of the member that has ended stop recoveries until this time. */
 enum conclave_code recovery_keep_stopper(struct machine_context *context, uint32_t member,
                                          struct slice key, uint64_t until_ms) MUST_USE;
+
+/* Sets `is` to whether recovery_keep_stopper lets this key stop a recovery now. */
+enum conclave_code recovery_is_stopper(struct machine_context *context, uint32_t member,
+                                       struct slice key, bool *is) MUST_USE;
 
 /* Returns the place of the first confirmation by this officer or of this key, or `count`. */
 uint32_t recovery_find_officer(const struct recovery *recovery, uint32_t officer);

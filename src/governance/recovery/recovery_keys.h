@@ -1,4 +1,4 @@
-/* What recoveries demand of the commands that end keys (governance/member). */
+/* What recoveries demand of the commands that end keys (governance/membership). */
 #ifndef GOVERNANCE_RECOVERY_KEYS_H
 #define GOVERNANCE_RECOVERY_KEYS_H
 

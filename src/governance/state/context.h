@@ -7,7 +7,7 @@
  * - A failure (store_failed) ends the batch, and halts or stops the node.
  * - Any other code is a refusal, which `error` explains. A refused command must not have written
  *   anything of its own (it may save the poll that earlier commands changed). So every handler
- *   finishes its checks before its first write, or runs in a trial (trial.h).
+ *   finishes its checks before its first write, or runs in a trial (trial/trial.h).
  *
  * The digest of the state covers every write, in order (common/kv/kv_digest.h). So under a released
  * state machine version, every later program must write the same records in the same order.
@@ -20,10 +20,10 @@
 #include "common/auth/roles.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "governance/machine.h"
 #include "governance/state/encoding.h"
 #include "governance/state/event_record.h"
 #include "governance/state/handlers.h"
+#include "governance/state/machine_types.h"
 #include "governance/state/store.h"
 
 /* Log time and the counters of the state (record HEAD). */
@@ -119,6 +119,14 @@ struct command {
     const struct role_rule *rule;        /* who may send the command; part of `schema` */
     /* Set if the command is an effect. Its author is then that of the proposal. */
     const struct enactment *enactment;
+};
+
+/* A decoded internal command (governance/internal_command.h). Each type decodes its own fields. */
+struct internal_command {
+    uint64_t type;
+    struct slice bytes;          /* the whole command, packed */
+    const msgpack_object *items; /* the fields after the type */
+    uint32_t item_count;
 };
 
 /* The proposal whose effects are running. */

@@ -1,6 +1,13 @@
 /* The functions that decide commands and answer queries, with the names on the wire. A line in
- * these tables declares the function, and lets governance/command.c or governance/query.c call it.
+ * these tables declares the function, and lets command.c or query.c call it.
  * src/common/schema describes the commands and queries, and who may use them.
+ *
+ * The folders of governance/ form an order (ORDERS in tools/dev/lint), and a folder calls only
+ * earlier ones. There are three exceptions, where the rules themselves are recursive:
+ *
+ * - An effect runs the handler of an ordinary command (effect/effect_kind.c).
+ * - A timer that is due runs its handler (timer.h).
+ * - A poll that closes advances its track, which may open the next poll (workflow_poll_decided).
  */
 #ifndef GOVERNANCE_HANDLERS_H
 #define GOVERNANCE_HANDLERS_H
@@ -8,6 +15,8 @@
 #include <conclave/codes.h>
 
 #include "common/base/assert.h"
+#include "common/base/slice.h"
+#include "governance/tally/tally.h"
 
 struct machine_context;
 struct command;
@@ -178,5 +187,11 @@ QUERY_HANDLERS(DECLARE_QUERY)
 
 #undef DECLARE_COMMAND
 #undef DECLARE_QUERY
+
+/* Moves a proposal to the stage of a poll's outcome, and on along its track (workflow/workflow.c).
+ * The poll is context->poll. `corrects` is true if the outcome replaces an earlier decision even if
+ * the vote did not pass, as in imported minutes. */
+enum conclave_code workflow_poll_decided(struct machine_context *context, struct slice id,
+                                         enum tally_outcome outcome, bool corrects) MUST_USE;
 
 #endif

@@ -90,3 +90,12 @@ enum conclave_code head_save(struct machine_context *context)
     key_begin(&key, KEY_HEAD);
     return store_put(context->transaction, &key, record);
 }
+
+enum conclave_code head_state_version(struct kv_transaction *transaction, uint32_t *version)
+{
+    ASSERT(version != NULL);
+    struct machine_head head;
+    enum conclave_code code = head_load(transaction, &head);
+    *version = head.state_version;
+    return code;
+}

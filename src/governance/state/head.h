@@ -11,4 +11,8 @@ enum conclave_code head_load(struct kv_transaction *transaction, struct machine_
     MUST_USE;
 enum conclave_code head_save(struct machine_context *context) MUST_USE;
 
+/* Reads the state machine version in force, for callers without a context. */
+enum conclave_code head_state_version(struct kv_transaction *transaction, uint32_t *version)
+    MUST_USE;
+
 #endif

@@ -11,14 +11,14 @@
  *
  *   space           parts                       value                            written in
  *   HEAD                                        log time and counters            head.c
- *   CLUSTER                                     what genesis or a restore set    cluster.c
+ *   CLUSTER                                     what genesis or a restore set    cluster_record.c
  *   LOGO                                        its hash, the picture            logo.c
  *   BATCH           index u64                   codes of its commands, events    replies.c
  *   BATCH           index u64, position u32     more events, from this one on    replies.c
  *   REPLY           nonce 16, member u32        hash of the envelope, reply      replies.c
  *   REPLY_QUEUE     index u64                   timestamp, its keys in REPLY     replies.c
  *   NODE            node u64                    a node that a command changed    node.c
- *   RESTORE                                     the former clusters              restore.c
+ *   RESTORE                                     the former clusters              cluster_record.c
  *   REPLACEMENT                                 when failed voters are replaced  replacement.c
  *   ARCHIVE                                     which entries may be archived    cluster_archive.c
  *   EVENTS                                      first index with stored events   events.c
@@ -87,9 +87,9 @@
  *   VOTE_QUEUE      pool u8, time u64,          empty; its vote waits for a poll workflow_vote.c
  *                   proposal u32
  *   SWEEP                                       progress, count of restores      workflow_sweep.c
- *   ATTACHED        proposal u32, list u8,      empty; see attached.h            attached.c
+ *   ATTACHED        proposal u32, list u8,      empty; see attached_index.h      attached_index.c
  *                   [group,] proposal u32
- *   DEBATE          proposal u32                which attached ones are closed   attached.c
+ *   DEBATE          proposal u32                which attached ones are closed   attached_index.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
  *   REVIEW_ROLL     proposal u32, step u8       the reviewers that it counts     review_roll.c
  *   REVIEW_ROLL     the same, round u32,        a reviewer or an affiliation     review_roll.c
@@ -146,7 +146,7 @@
  *   ABSENCE         group u32, member u32       missed votes, or inactivity      absence.c
  *   CAP             group u32                   its holders by affiliation       cap.c
  *   ELECTION_PLAN   group u32                   its track, its next election     election_plan.c
- *   ELECTION        proposal u32                its group and seats              election.c
+ *   ELECTION        proposal u32                its group and seats              election_record.c
  *   AFFILIATION     member u32, ~moment u64     a declared affiliation           affiliation.c
  *   AFFILIATION_NAME  folded text               its number u32 (none: latest)    affiliation.c
  *   POWER           name                        its groups, a track that has it  power.c

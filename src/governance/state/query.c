@@ -4,8 +4,8 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "governance/state/head.h"
 #include "common/schema/schema.h"
+#include "governance/state/head.h"
 
 #define PAGE_ITEMS_DEFAULT 100u
 #define AFTER_BYTES_MAX    (2u * LIMIT_ID_BYTES + 1u) /* the longest `after`: "poll/question" */

@@ -4,6 +4,7 @@
 #include <sodium.h>
 
 #include "common/base/state_version.h"
+#include "governance/state/head.h"
 
 #define PLACE_BYTES  13u
 #define PLACE_DIGITS (2u * PLACE_BYTES)
@@ -63,7 +64,7 @@ enum conclave_code recent_put(struct machine_context *context, const struct rece
 enum conclave_code recent_exists(const struct query *query, bool *exists)
 {
     uint32_t version = 0;
-    enum conclave_code code = machine_state_version(query->transaction, &version);
+    enum conclave_code code = head_state_version(query->transaction, &version);
     *exists = version >= STATE_VERSION_4;
     return code;
 }

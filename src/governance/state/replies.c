@@ -266,8 +266,8 @@ static bool decode_batch(struct decoder *decoder, uint8_t *version, uint32_t *co
     return (*version == BATCH_VERSION || *version == BATCH_WITH_EVENTS) && *refused <= *count;
 }
 
-enum conclave_code machine_codes(struct kv_transaction *transaction, uint64_t index,
-                                 enum conclave_code *codes, uint32_t codes_max, uint32_t *count)
+enum conclave_code batch_codes(struct kv_transaction *transaction, uint64_t index,
+                               enum conclave_code *codes, uint32_t codes_max, uint32_t *count)
 {
     ASSERT(codes != NULL || codes_max == 0);
     struct key key;

@@ -49,6 +49,11 @@ enum conclave_code reply_save(struct machine_context *context, const struct comm
 /* Drops replies that are old enough. Runs once for each batch. */
 enum conclave_code replies_drop_old(struct machine_context *context) MUST_USE;
 
+/* Reads the codes of the commands of a batch. See machine_codes. */
+enum conclave_code batch_codes(struct kv_transaction *transaction, uint64_t index,
+                               enum conclave_code *codes, uint32_t codes_max, uint32_t *count)
+    MUST_USE;
+
 /* Records how the current command was decided, for machine_codes. */
 void batch_note_code(struct machine_context *context, enum conclave_code decided);
 

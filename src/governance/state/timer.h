@@ -15,7 +15,7 @@
 enum timer_kind {
     /* Timers with the same deadline run in this order. */
     TIMER_TERM = 0, /* the earliest end of a term in the group with this number */
-    TIMER_STEP = 1, /* a step of a proposal's track; `number` is chosen by governance/track */
+    TIMER_STEP = 1, /* a step of a proposal's track; `number` is chosen by governance/workflow */
     TIMER_ATTACHED, /* an attachment of the proposal with this number has changed */
     TIMER_SWEEP,    /* proposals must be brought under a new constitution; `number` is 0 */
     TIMER_VOTES,    /* votes that wait may be able to open; `number` is 0 */

@@ -1,8 +1,7 @@
 /* See task.h and task_record.h. */
-#include "governance/task/task_record.h"
-
 #include "governance/state/recent.h"
 #include "governance/task/task_abandoned.h"
+#include "governance/task/task_record.h"
 
 #define TASK_VERSION         1u
 #define TASK_CHANGE_VERSION  1u

@@ -5,13 +5,11 @@
  * so that overdue ones are found without reading the others.
  *
  * task.c           records, indexes and counts
- * task_apply.c     the commands, and who may send them
  * task_subject.c   what a task is about
  * task_share.c     how much of the limits one author may use
  * task_abandoned.c unfinished tasks of members who can no longer change them
- * query_task.c     the queries about tasks
- * query_overdue.c  decisions with overdue tasks
- * todo_tasks.c     the tasks in a member's to-do list
+ *
+ * workflow/command/task_apply.c has the commands, because a finished task can end a step.
  */
 #ifndef GOVERNANCE_TASK_H
 #define GOVERNANCE_TASK_H

@@ -1,4 +1,4 @@
-/* The records and indexes of tasks. Only files in this folder include this header. */
+/* The records and indexes of tasks. */
 #ifndef GOVERNANCE_TASK_RECORD_H
 #define GOVERNANCE_TASK_RECORD_H
 

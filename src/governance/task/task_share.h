@@ -1,4 +1,4 @@
-/* The shares of an author in tasks (state/share.h). Only files in this folder include this header.
+/* The shares of an author in tasks (state/share.h).
  *
  * A member *gives* a task by adding it, by changing its owner, or by opening it again. It then
  * counts for that member until it is finished or given again. */

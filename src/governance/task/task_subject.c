@@ -1,10 +1,10 @@
 /* See task_subject.h. */
 #include "governance/task/task_subject.h"
 
+#include "governance/decision/decision.h"
 #include "governance/group/power.h"
-#include "governance/poll/decision.h"
 #include "governance/proposal/proposal.h"
-#include "governance/track/manager.h"
+#include "governance/run/manager.h"
 
 static void add_proposal(struct task_proposals *proposals, struct slice id)
 {

@@ -1,5 +1,4 @@
-/* The subject of a task: a decision, a proposal or a meeting. Only files in this folder include
- * this header. */
+/* The subject of a task: a decision, a proposal or a meeting. */
 #ifndef GOVERNANCE_TASK_SUBJECT_H
 #define GOVERNANCE_TASK_SUBJECT_H
 

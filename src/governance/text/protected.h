@@ -5,7 +5,7 @@
 #define GOVERNANCE_PROTECTED_H
 
 #include "common/schema/texts.h"
-#include "governance/machine.h"
+#include "governance/state/machine_types.h"
 
 /* Sets `shown` if the text at `place` belongs to the constitution in force. If the officer `by` has
  * withheld it, and not a vote, also if it is that officer's name, or belongs to an open binding

@@ -11,7 +11,7 @@
 #ifndef GOVERNANCE_WITHHELD_H
 #define GOVERNANCE_WITHHELD_H
 
-#include "governance/machine.h"
+#include "governance/state/machine_types.h"
 
 struct query;
 

@@ -1,4 +1,4 @@
-/* Withholdings: the records of text.withhold. Only files in this folder include this header.
+/* Withholdings: the records of text.withhold.
  *
  * A withholding names texts by their SHA-256, because the state has neither the long texts nor the
  * origin of each copy. It changes no other record, so votes, hashes and proofs stay as they are.

@@ -5,8 +5,8 @@
 #include <stdio.h>
 
 #include "common/base/state_version.h"
+#include "governance/policy/policy_read.h"
 #include "governance/policy/policy_store.h"
-#include "governance/poll/poll_request.h"
 #include "governance/state/query.h"
 
 static const char *const kind_names[] = {"review", "discussion", "vote", "work", "enact"};
@@ -410,8 +410,8 @@ static enum conclave_code parse_vote(struct machine_context *context, const stru
         }
     }
     return map->delegation != NULL
-               ? poll_read_delegation(context, map->delegation, &step->delegation_steps,
-                                      &step->delegation_quorum)
+               ? policy_read_delegation(context, map->delegation, &step->delegation_steps,
+                                        &step->delegation_quorum)
                : CONCLAVE_OK;
 }
 

@@ -11,32 +11,7 @@
  *   track_preset.c         the tracks that every cluster has
  *   track_store.c          versions and categories of tracks, and track.put
  *
- * A proposal on its track:
- *   placement*.c           choose its track and effects under a constitution
- *   workflow_run.c         the record of where it is
- *   workflow.c             the changes that can end a step
- *   workflow_step.c        begins and ends steps
- *   workflow_route.c       takes the route of a step that ends
- *   workflow_start.c       starts a track, and takes a revised proposal back
- *   workflow_sweep.c       brings proposals under a new constitution
- *   track_timer.c          what happens when a step's time is over
- *   manager*.c             managers, and proposal.move, proposal.reject and proposal.repeat
- *   application.c          proposals that admit their author
- *   transfer.c, authors.c  proposals that get another author
- *
- * The kinds of steps:
- *   review/                proposal.review, the reviewers, and what a review needs
- *   workflow_discussion.c  discussions; also concerns.c and discussed.c
- *   workflow_vote.c        opens the poll of a vote, or lets it wait
- *   workflow_meeting.c     steps that wait for a meeting
- *   workflow_enact.c       the step `enact`
- *   step_counts.c          counts the concerns and tasks on which a step depends
- *
- * Proposals that belong together:
- *   attached/              amendments, motions, rival texts and candidates, and their votes
- *   election/              proposals that the cluster itself submits, to fill seats
- *
- * query_*.c answer queries, and todo_*.c fill to-do lists.
+ * governance/run records where a proposal is on its track, and governance/workflow moves it.
  */
 #ifndef GOVERNANCE_TRACK_H
 #define GOVERNANCE_TRACK_H

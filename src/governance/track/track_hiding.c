@@ -3,9 +3,9 @@
  * The weights and the number of the present voters are not checked here, because they change. An
  * officer who appoints to a group could otherwise make a passed amendment fail. `conclave
  * constitution plan` warns of them instead. */
-#include "governance/member/trustee.h"
 #include "governance/policy/policy_store.h"
 #include "governance/track/track.h"
+#include "governance/trustee/trustee.h"
 
 /* Refuses a key of the step that a poll in this mode cannot have. */
 static enum conclave_code check_keys(struct machine_context *context, const struct track_step *step,

@@ -1,10 +1,10 @@
 /* See track_store.h. */
 #include "governance/track/track_store.h"
 
+#include "common/schema/track.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/state/in_file.h"
-#include "common/schema/track.h"
 
 #define TRACK_VERSION              1u
 #define TRACK_VERSION_CONSTITUTION 2u

@@ -49,7 +49,7 @@ struct audit_workflows {
     size_t taken; /* number of changes that the auditor has handled */
 };
 
-/* A signature check that the state machine (governance/member/member_signature.h) leaves to the
+/* A signature check that the state machine (governance/member_signature.h) leaves to the
  * auditor, which checks all signatures anyway, in parallel. The state machine itself checks for a
  * forgery only where the export says `bad_signature`. It also has to check that a key in force
  * signed, if the author has former keys. For a command that the export shows as accepted, it puts

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "governance/poll/contest_record.h"
+#include "governance/decision/contest_record.h"
 
 /* Three options and two seats. `a` is elected at once, and `b` because it is listed before `c`. */
 static const struct tally_rule rule = {.method = TALLY_STV, .tie = TALLY_TIE_LISTED};

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "governance/poll/poll_apply.h"
+#include "governance/voting/poll_close.h"
 #include "unit/support/bound_votes.h"
 #include "unit/support/machine_direct.h"
 

@@ -1,4 +1,4 @@
-/* Tests polls that the cluster opens itself (governance/poll/poll_request.h). */
+/* Tests polls that the cluster opens itself (governance/voting/poll_request.h). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "governance/poll/poll.h"
-#include "governance/poll/poll_request.h"
+#include "governance/voting/poll_request.h"
 #include "unit/support/machine_direct.h"
 
 static struct machine_fixture fixture;

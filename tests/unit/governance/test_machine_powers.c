@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "common/schema/schema.h"
-#include "governance/cluster/set_aside.h"
+#include "governance/set_aside.h"
 #include "support/actors.h"
 #include "unit/support/offices.h"
 

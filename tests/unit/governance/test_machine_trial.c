@@ -1,4 +1,4 @@
-/* Tests trials (governance/state/trial.h): all that happens in one remains, or nothing. */
+/* Tests trials (governance/trial/trial.h): all that happens in one remains, or nothing. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,9 +8,10 @@
 
 #include <cmocka.h>
 
-#include "governance/poll/poll_request.h"
+#include "governance/voting/poll_close.h"
+#include "governance/voting/poll_request.h"
 #include "governance/state/events.h"
-#include "governance/state/trial.h"
+#include "governance/trial/trial.h"
 #include "unit/support/machine_direct.h"
 
 static struct machine_fixture fixture;

@@ -12,7 +12,7 @@
 #include "node/consensus/propose/batch.h"
 #include "node/consensus/propose/forward.h"
 #include "node/consensus/propose/upgrade.h"
-#include "governance/cluster/set_aside.h"
+#include "governance/set_aside.h"
 
 #define PATIENCE_MS 5000u /* how long the leader waits for a majority */
 

@@ -3,7 +3,7 @@
 
 #include "common/base/logger.h"
 #include "node/consensus/membership/lost_log.h"
-#include "governance/cluster/set_aside.h"
+#include "governance/set_aside.h"
 
 /* Limits of one call of lookahead_run, so that other events do not wait long. */
 #define SCAN_ENTRIES 16384u

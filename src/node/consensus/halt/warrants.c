@@ -3,7 +3,7 @@
 
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
-#include "governance/cluster/set_aside.h"
+#include "governance/set_aside.h"
 
 /* Largest size of an entry that contains a warrant. Such an entry has one command and one internal
  * command. */

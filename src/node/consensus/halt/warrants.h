@@ -1,5 +1,5 @@
 /* Finds the warrants in a log (common/auth/set_aside.h), and amends the entries that they name
- * (governance/cluster/set_aside.h). It needs no replica, so `conclaved recover` uses it too. */
+ * (governance/set_aside.h). It needs no replica, so `conclaved recover` uses it too. */
 #ifndef CONSENSUS_WARRANTS_H
 #define CONSENSUS_WARRANTS_H
 

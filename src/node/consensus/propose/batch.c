@@ -6,7 +6,7 @@
 #include "common/codec/envelope.h"
 #include "node/consensus/propose/upgrade.h"
 #include "node/consensus/raft/driver.h"
-#include "governance/cluster/set_aside.h"
+#include "governance/set_aside.h"
 #include "governance/machine.h"
 #include "governance/timer_command.h"
 

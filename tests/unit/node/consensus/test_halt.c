@@ -12,7 +12,7 @@
 #include "common/codec/writer.h"
 #include "node/consensus/raft/message.h"
 #include "faults/seeded.h"
-#include "governance/cluster/set_aside.h"
+#include "governance/set_aside.h"
 #include "support/packed.h"
 #include "unit/support/halt_fixture.h"
 

@@ -1,0 +1,41 @@
+/* Who may admit and change members under a constitution. The powers `membership` and `register`
+ * cover a member's own fields. A change of classes or roles is a change of groups, and needs
+ * `group:G` for each. */
+#ifndef GOVERNANCE_MEMBER_POWER_H
+#define GOVERNANCE_MEMBER_POWER_H
+
+#include "governance/member/member.h"
+
+/* A change of one list of labels. Each field is an array of labels from the command, or NULL. */
+struct member_labels_change {
+    const msgpack_object *all, *add, *remove;
+};
+
+/* What member.admit or member.update asks for. No slice points into the store. */
+struct member_change {
+    const struct command *command;
+    const struct member *before; /* NULL: the member is new */
+    struct member after;         /* with the new fields, but without any change of the labels */
+    bool sets_status;
+    bool sets_other_fields; /* name, weight or model */
+    struct member_labels_change classes;
+    struct member_labels_change roles;
+};
+
+/* Checks the powers that the change needs, and makes all of it or nothing. For a new member, the
+ * caller has checked that the id and the key are free. Only an effect may name a revoked member. */
+enum conclave_code member_change_apply(struct machine_context *context,
+                                       const struct member_change *change) MUST_USE;
+
+/* Checks that the command may remove or revoke keys of the member `owner`: by hand only the
+ * author's own, and as an effect under the power `membership`. */
+enum conclave_code member_keys_require(struct machine_context *context,
+                                       const struct command *command, struct slice owner) MUST_USE;
+
+/* Requires `membership`, or else `register` if `*registers` is set because the command concerns
+ * only applicants. Clears `*registers` if the author has `membership`. */
+enum conclave_code invitation_require_power(struct machine_context *context,
+                                            const struct command *command, bool *registers)
+    MUST_USE;
+
+#endif

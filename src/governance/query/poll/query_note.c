@@ -1,0 +1,115 @@
+/* See query_note.h. */
+#include "governance/query/poll/query_note.h"
+
+#include "governance/decision/poll_subjects.h"
+#include "governance/query/proposal/query_option.h"
+
+/* Writes a note as a map. `text_key` is the name of its text. */
+static enum conclave_code write_note(const struct query *query, uint32_t poll,
+                                     enum poll_note_kind kind, uint32_t item, const char *text_key,
+                                     struct buffer *buffer)
+{
+    struct poll_note note;
+    enum conclave_code code = poll_note_load(query->transaction, poll, kind, item, &note);
+    codec_write_map(buffer, kind == NOTE_EXTENSION ? 5 : 3);
+    pair_string(buffer, "by", note.member);
+    pair_u64(buffer, "time", note.time_ms);
+    if (kind == NOTE_EXTENSION) {
+        pair_u64(buffer, "from", note.from_ms);
+        pair_u64(buffer, "to", note.to_ms);
+    }
+    pair_string(buffer, text_key, note.text);
+    return code == CONCLAVE_OK && note.member.size == 0 ? CONCLAVE_CORRUPT : code;
+}
+
+enum conclave_code poll_notes_write(const struct query *query, const struct poll *poll,
+                                    struct buffer *pairs, uint32_t *count)
+{
+    struct poll_note note;
+    enum conclave_code code =
+        poll_note_load(query->transaction, poll->number, NOTE_DESCRIPTION, 0, &note);
+    *count = 0;
+    if (note.text.size > 0) {
+        pair_string(pairs, "description", note.text);
+        ++*count;
+    }
+    if (poll->extend_ms > 0 && poll->extensions == 0) {
+        pair_u64(pairs, "extend_until", poll_latest_deadline(poll));
+        ++*count;
+    }
+    if (poll->extensions > 0) {
+        codec_write_text(pairs, "extensions");
+        codec_write_array(pairs, poll->extensions);
+        ++*count;
+    }
+    TRY(code);
+    for (uint32_t i = 0; i < poll->extensions; i++) {
+        TRY(write_note(query, poll->number, NOTE_EXTENSION, i, "reason", pairs));
+    }
+    return pairs->status;
+}
+
+enum conclave_code poll_options_write(const struct query *query, const struct poll *poll,
+                                      const struct poll_question *question, struct buffer *buffer)
+{
+    codec_write_text(buffer, "options");
+    codec_write_array(buffer, question->option_count);
+    for (uint32_t i = 0; i < question->option_count; i++) {
+        const struct poll_option *option = &poll_options(poll, question)[i];
+        uint32_t item = question->first_option + i;
+        bool withdrawn = contest_set_has(&question->withdrawn, i);
+        struct poll_note note;
+        enum conclave_code code =
+            poll_note_load(query->transaction, poll->number, NOTE_OPTION, item, &note);
+        /* Only an open poll shows these, because many decisions must fit into one page. */
+        bool has_effects = poll_has_slate(question) && poll->state == POLL_STATE_OPEN &&
+                           note.member.size == 0;
+        bool has_conditions = option->conditions.count > 0 && poll->state == POLL_STATE_OPEN;
+        codec_write_map(buffer, (has_effects ? 2u : 0u) + 4u + (note.text.size > 0) +
+                                    (note.member.size > 0) + withdrawn + has_conditions);
+        pair_string(buffer, "id", option->id);
+        pair_string(buffer, "title", option->title);
+        pair_string_or_nil(buffer, "proposal", option->proposal);
+        pair_u64(buffer, "proposal_revision", option->proposal_revision);
+        if (note.text.size > 0) {
+            pair_string(buffer, "description", note.text);
+        }
+        if (note.member.size > 0) {
+            pair_string(buffer, "member", note.member);
+        }
+        if (has_conditions) {
+            codec_write_text(buffer, "conditions");
+            condition_list_write(buffer, &option->conditions, CONDITION_OF_VOTE);
+        }
+        TRY(code);
+        if (has_effects) {
+            TRY(option_write_effects(query, option, question->proposal, buffer));
+        }
+        if (withdrawn) {
+            codec_write_text(buffer, "withdrawn");
+            TRY(write_note(query, poll->number, NOTE_WITHDRAWAL, item, "reason", buffer));
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code poll_statements_write(const struct query *query, uint32_t poll,
+                                         uint32_t question, uint32_t count, bool with_earlier,
+                                         struct buffer *buffer)
+{
+    if (count == 0) {
+        return CONCLAVE_OK;
+    }
+    codec_write_text(buffer, "statement");
+    enum conclave_code code = write_note(query, poll, NOTE_STATEMENT,
+                                         poll_statement_item(question, count - 1), "text", buffer);
+    if (with_earlier) {
+        codec_write_text(buffer, "earlier_statements");
+        codec_write_array(buffer, count - 1);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && with_earlier && i + 1 < count; i++) {
+        code = write_note(query, poll, NOTE_STATEMENT, poll_statement_item(question, i), "text",
+                          buffer);
+    }
+    return code;
+}

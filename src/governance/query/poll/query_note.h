@@ -1,0 +1,22 @@
+/* Writes the notes of a poll in answers. A pair is left out if the poll has no such note. */
+#ifndef GOVERNANCE_QUERY_NOTE_H
+#define GOVERNANCE_QUERY_NOTE_H
+
+#include "governance/poll/poll_note.h"
+
+/* Packs the pairs `description`, `extensions` and `extend_until` of a poll, and counts them. */
+enum conclave_code poll_notes_write(const struct query *query, const struct poll *poll,
+                                    struct buffer *pairs, uint32_t *count) MUST_USE;
+
+/* Writes the pair `options` of a question. */
+enum conclave_code poll_options_write(const struct query *query, const struct poll *poll,
+                                      const struct poll_question *question, struct buffer *buffer)
+    MUST_USE;
+
+/* Writes the pair `statement` with the last of `count` statements, if there is one. With
+ * `with_earlier`, also writes the pair `earlier_statements` then. */
+enum conclave_code poll_statements_write(const struct query *query, uint32_t poll,
+                                         uint32_t question, uint32_t count, bool with_earlier,
+                                         struct buffer *buffer) MUST_USE;
+
+#endif

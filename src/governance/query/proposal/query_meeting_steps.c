@@ -1,0 +1,217 @@
+/* See query_meeting_steps.h. */
+#include "governance/query/proposal/query_meeting_steps.h"
+
+#include "governance/group/group.h"
+#include "governance/meeting/meeting_queue.h"
+#include "governance/policy/condition_map.h"
+#include "governance/policy/policy_store.h"
+#include "governance/proposal/proposal.h"
+#include "governance/run/workflow_run.h"
+#include "governance/state/in_file.h"
+#include "governance/workflow/workflow_meeting.h"
+
+#define WAITING_SHOWN 100u
+#define QUORUMS_SHOWN 4u
+
+/* --- The proposals that wait for a meeting --- */
+
+static enum conclave_code write_one_waiting(const struct query *query, uint32_t number,
+                                            uint64_t needed_ms, bool is_ready)
+{
+    struct workflow_run run;
+    struct proposal proposal;
+    struct buffer *buffer = query->answer;
+    enum conclave_code code = workflow_run_load(query->transaction, number, NULL, &run);
+    if (code == CONCLAVE_OK) {
+        code = proposal_load(query->transaction, run.id, &proposal);
+    }
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    codec_write_map(buffer, 7);
+    pair_string(buffer, "proposal", run.id);
+    pair_string(buffer, "title", proposal.title);
+    pair_string(buffer, "author", proposal.author);
+    pair_string(buffer, "step", run.name);
+    pair_text(buffer, "kind", step_kind_name(run.kind));
+    pair_u64(buffer, "notice_ms", needed_ms);
+    pair_bool(buffer, "has_notice", is_ready);
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code write_waiting(const struct query *query,
+                                        const struct meeting_steps_asked *asked)
+{
+    uint32_t proposals[WAITING_SHOWN + 1];
+    uint64_t needed_ms[WAITING_SHOWN + 1];
+    uint32_t count = 0;
+    struct scan scan;
+    enum conclave_code code = CONCLAVE_NOT_FOUND;
+    if (asked->sitting != NULL) {
+        meeting_queue_scan(&scan, asked->sitting->group);
+        while (count <= WAITING_SHOWN &&
+               (code = meeting_queue_next(query->transaction, &scan, &proposals[count],
+                                          &needed_ms[count])) == CONCLAVE_OK) {
+            count++;
+        }
+    }
+    pair_bool(query->answer, "more_waiting", count > WAITING_SHOWN);
+    count = count > WAITING_SHOWN ? WAITING_SHOWN : count;
+    codec_write_text(query->answer, "waiting");
+    codec_write_array(query->answer, count);
+    for (uint32_t i = 0; i < count && !store_failed(code); i++) {
+        code = write_one_waiting(query, proposals[i], needed_ms[i],
+                                 asked->has_notice && needed_ms[i] <= asked->notice_ms);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* --- The quorum before any vote --- */
+
+struct quorums {
+    const struct sitting *sitting;
+    uint64_t seats;
+    uint32_t count;
+    struct condition conditions[QUORUMS_SHOWN]; /* they point into the store */
+};
+
+/* Returns whether the condition is a quorum that the counters of a sitting can test. */
+static bool is_about_attendance(const struct condition *condition)
+{
+    const struct condition_term *term;
+    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
+        if (term->group.size > 0 ||
+            (term->measure != MEASURE_PRESENT && term->measure != MEASURE_ROLL &&
+             term->measure != MEASURE_SEATS)) {
+            return false;
+        }
+    }
+    return condition->outcome == TALLY_NO_QUORUM && condition->unit == CONDITION_HEADS &&
+           condition_counts(condition, MEASURE_PRESENT);
+}
+
+static void add_quorums(struct quorums *quorums, const struct condition_list *list)
+{
+    for (uint32_t i = 0; i < list->count && quorums->count < QUORUMS_SHOWN; i++) {
+        const struct condition condition = condition_of(list->texts[i], CONDITION_OF_VOTE);
+        bool is_new = is_about_attendance(&condition);
+        for (uint32_t j = 0; j < quorums->count; j++) {
+            is_new = is_new && !slice_equal(quorums->conditions[j].text, condition.text);
+        }
+        if (is_new) {
+            quorums->conditions[quorums->count++] = condition;
+        }
+    }
+}
+
+/* Adds the quorums of the track's votes whose voters are exactly the group that meets. */
+static enum conclave_code add_track(struct kv_transaction *transaction, struct slice id,
+                                    struct quorums *quorums)
+{
+    struct track_version version;
+    struct policy_version found;
+    enum conclave_code code = track_load(transaction, id, 0, NULL, &version);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < version.track.step_count; i++) {
+        const struct track_step *step = &version.track.steps[i];
+        if (step->kind != STEP_VOTE || !step->at_meeting || step->classes.count > 1 ||
+            !slice_equal(workflow_meeting_need(&version.track, i).group, quorums->sitting->group)) {
+            continue;
+        }
+        code = policy_load(transaction, step->policy, 0, &found);
+        if (code == CONCLAVE_OK) {
+            add_quorums(quorums, &found.policy.conditions);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+static enum conclave_code find_quorums(struct kv_transaction *transaction, uint64_t now_ms,
+                                       struct quorums *quorums)
+{
+    struct scan scan;
+    struct slice id;
+    struct group_size size = {0};
+    enum conclave_code code = in_file_scan(transaction, KEY_TRACK_ID, &scan);
+    if (code == CONCLAVE_OK && quorums->sitting->group.size > 0) {
+        code = group_size(transaction, quorums->sitting->group, now_ms, &size);
+    }
+    quorums->seats = size.seats > size.holders ? size.seats : quorums->sitting->invited;
+    while (code == CONCLAVE_OK &&
+           (code = scan_next(transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
+        code = add_track(transaction, id, quorums);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static uint64_t measure(const void *context, const struct condition_term *term,
+                        enum condition_unit unit)
+{
+    const struct quorums *quorums = context;
+    (void)unit;
+    return term->measure == MEASURE_PRESENT ? quorums->sitting->present
+           : term->measure == MEASURE_ROLL  ? quorums->sitting->invited
+                                            : quorums->seats;
+}
+
+static enum conclave_code write_quorum(const struct query *query,
+                                       const struct meeting_steps_asked *asked)
+{
+    struct quorums quorums = {.sitting = asked->sitting};
+    enum conclave_code code = asked->sitting == NULL
+                                  ? CONCLAVE_OK
+                                  : find_quorums(query->transaction, asked->now_ms, &quorums);
+    codec_write_text(query->answer, "quorum");
+    codec_write_array(query->answer, quorums.count);
+    for (uint32_t i = 0; i < quorums.count; i++) {
+        struct condition_figures figures;
+        condition_test(&quorums.conditions[i], measure, &quorums, &figures);
+        condition_write(query->answer, &quorums.conditions[i], &figures);
+    }
+    return code;
+}
+
+enum conclave_code meeting_steps_write(const struct query *query,
+                                       const struct meeting_steps_asked *asked)
+{
+    TRY(write_waiting(query, asked));
+    return write_quorum(query, asked);
+}
+
+/* --- The meeting for which a step waits --- */
+
+static enum conclave_code write_next(const struct query *query, const struct meeting_need *need,
+                                     struct buffer *buffer)
+{
+    struct meeting_running running;
+    struct meeting meeting;
+    struct sitting_id id = {0};
+    uint64_t now_ms = 0;
+    enum conclave_code code = query_now(query, &now_ms);
+    meeting_running_begin(&running, query->transaction, now_ms);
+    if (code == CONCLAVE_OK) {
+        code = meeting_find_noticed(&running, need, false, &id);
+    }
+    codec_write_text(buffer, "next");
+    if (code != CONCLAVE_OK || id.meeting_size == 0) {
+        codec_write_nil(buffer);
+        return code;
+    }
+    TRY(meeting_load(query->transaction, sitting_meeting(&id), &meeting));
+    codec_write_map(buffer, 3);
+    pair_string(buffer, "id", meeting.id);
+    pair_string(buffer, "title", meeting.title);
+    pair_u64(buffer, "at", id.at_ms);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code meeting_steps_write_awaited(const struct query *query, const struct track *track,
+                                               uint32_t step, bool finds_time,
+                                               struct buffer *buffer)
+{
+    const struct meeting_need need = workflow_meeting_need(track, step);
+    codec_write_text(buffer, "meeting");
+    codec_write_map(buffer, finds_time ? 3 : 2);
+    pair_string_or_nil(buffer, "group", need.group);
+    pair_u64(buffer, "notice_ms", need.notice_ms);
+    return finds_time ? write_next(query, &need, buffer) : CONCLAVE_OK;
+}

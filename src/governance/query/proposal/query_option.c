@@ -1,0 +1,122 @@
+/* See query_option.h. */
+#include "governance/query/proposal/query_option.h"
+
+#include "governance/effect/effect_store.h"
+#include "governance/query/proposal/query_standing.h"
+#include "governance/workflow/attached/attached.h"
+#include "governance/workflow/attached/slate_vote.h"
+
+enum conclave_code option_write_effects(const struct query *query, const struct poll_option *option,
+                                        struct slice main_id, struct buffer *buffer)
+{
+    struct buffer effects;
+    buffer_init(&effects, KV_VALUE_BYTES);
+    enum conclave_code code = option_effects(query->transaction, option->proposal,
+                                             option->proposal_revision,
+                                             slice_equal(option->proposal, main_id), &effects);
+    codec_write_text(buffer, "effects");
+    effects_write(buffer, buffer_slice(&effects));
+    buffer_close(&effects);
+    return code == CONCLAVE_OK
+               ? query_write_replaces(query, buffer, option->proposal, option->proposal_revision)
+               : code;
+}
+
+/* Sets `fits` to whether a slate that is drawn up now would have the qualified option. */
+static enum conclave_code find_fits(struct kv_transaction *transaction,
+                                    const struct workflow_run *run, bool *fits)
+{
+    struct machine_context context = {.transaction = transaction};
+    struct scan scan;
+    struct workflow_run next;
+    uint32_t places = 0;
+    uint32_t reads = 0;
+    struct workflow_view view;
+    enum conclave_code code = workflow_view_load(transaction, run->main, &view);
+    if (code == CONCLAVE_OK) {
+        code =
+            slate_count_places(transaction, &view.version.track, view.proposal.category, &places);
+    }
+    *fits = false;
+    attached_scan(&scan, run->main, ATTACHED_OPTIONS);
+    for (uint32_t place = run->nominee != 0 ? 0 : 1; !*fits && place < places; place++) {
+        code = slate_next_option(&context, &view.version.track, &scan, &reads, &next);
+        if (code != CONCLAVE_OK) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+        }
+        *fits = next.number == run->number;
+    }
+    return code;
+}
+
+/* Sets `place` to the word that says whether a qualified option is on the ballot. It is "" for an
+ * option that has not qualified. */
+static enum conclave_code find_place(struct kv_transaction *transaction,
+                                     const struct workflow_run *run, const char **place)
+{
+    struct slate slate;
+    bool fits = false;
+    *place = "";
+    if (!option_is_qualified(run)) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = slate_load(transaction, run->main, &slate);
+    if (code != CONCLAVE_NOT_FOUND) {
+        *place = slate_find(&slate, run->id) < slate.count ? "fixed" : "left_out";
+        return code;
+    }
+    code = find_fits(transaction, run, &fits);
+    *place = fits ? "ready" : "outside";
+    return code;
+}
+
+static enum conclave_code write_option(struct kv_transaction *transaction,
+                                       const struct workflow_run *run, struct buffer *pairs)
+{
+    char candidate[LIMIT_ID_BYTES + 1];
+    const char *place = "";
+    enum conclave_code code = option_candidate(transaction, run->id, candidate);
+    code = code == CONCLAVE_OK ? find_place(transaction, run, &place) : code;
+    codec_write_text(pairs, "option");
+    codec_write_map(pairs, 3);
+    pair_string_or_nil(pairs, "member", slice_of_text(candidate));
+    pair_u64(pairs, "sponsors", run->sponsors);
+    pair_string_or_nil(pairs, "place", slice_of_text(place));
+    return code;
+}
+
+static void write_range(struct buffer *pairs, const char *key, const struct slate *slate,
+                        uint32_t from, uint32_t to)
+{
+    codec_write_text(pairs, key);
+    codec_write_array(pairs, to - from);
+    for (uint32_t i = from; i < to; i++) {
+        codec_write_map(pairs, 2);
+        pair_text(pairs, "proposal", slate->options[i].proposal);
+        pair_string_or_nil(pairs, "member", slice_of_text(slate->options[i].candidate));
+    }
+}
+
+enum conclave_code option_write_step(struct kv_transaction *transaction,
+                                     const struct workflow_run *run, struct buffer *pairs,
+                                     uint32_t *count)
+{
+    struct slate slate;
+    if (run->attaches == ATTACHES_OPTION) {
+        ++*count;
+        return write_option(transaction, run, pairs);
+    }
+    enum conclave_code code = run->constitution != 0 && run->kind == STEP_VOTE
+                                  ? slate_load(transaction, run->number, &slate)
+                                  : CONCLAVE_NOT_FOUND;
+    if (code != CONCLAVE_OK || slate.casting == 0) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    ++*count;
+    codec_write_text(pairs, "casting");
+    codec_write_map(pairs, 3);
+    write_range(pairs, "won", &slate, 0, slate.from);
+    write_range(pairs, "tied", &slate, slate.from, slate.to);
+    pair_u64(pairs, "seats", slate.seats);
+    return CONCLAVE_OK;
+}

@@ -1,0 +1,242 @@
+/* See query_run.h. */
+#include "governance/query/proposal/query_run.h"
+
+#include "governance/group/group.h"
+#include "governance/policy/condition_map.h"
+#include "governance/query/proposal/query_meeting_steps.h"
+#include "governance/query/proposal/query_option.h"
+#include "governance/state/head.h"
+#include "governance/workflow/review/review.h"
+#include "governance/workflow/step_counts.h"
+
+#define STEP_PAIRS       19u
+#define STEP_BOUND_PAIRS 6u /* only on the track of a constitution */
+
+/* Writes the sentence of the check that stopped the proposal, or nil. Also writes its reason and
+ * details, so that a client can translate the sentence. */
+static enum conclave_code write_why(struct buffer *buffer, const struct refusal *why)
+{
+    char text[REFUSAL_SENTENCE_BYTES] = "";
+    struct codec_tree tree = {0};
+    struct refusal_details details;
+    enum conclave_code code = CONCLAVE_OK;
+    if (why->reason != REFUSAL_NONE) {
+        pair_text(buffer, "reason", refusal_name(why->reason));
+        codec_write_text(buffer, "details");
+        codec_write_raw(buffer, slice_of(why->details, why->size));
+        code = codec_parse(&tree, slice_of(why->details, why->size));
+        code = code == CONCLAVE_OK ? refusal_unpack(&tree.root, &details) : code;
+        if (code == CONCLAVE_OK) {
+            refusal_write_sentence(text, sizeof text, why->reason, &details);
+        }
+    }
+    codec_tree_close(&tree);
+    pair_string_or_nil(buffer, "why", slice_of_text(text));
+    return code == CONCLAVE_BAD_REQUEST ? CONCLAVE_CORRUPT : code;
+}
+
+/* Returns the earliest time at which a review with `at_least` or a discussion with `quiet` can end.
+ * Returns 0 for other steps. */
+static uint64_t earliest_ms(const struct workflow_run *run, const struct track_step *step)
+{
+    uint64_t least_ms = run->since_ms + step->at_least_ms;
+    if (run->state != RUN_ACTIVE || run->due_ms == 0 || run->least_ms == LEAST_UNKNOWN ||
+        (run->kind == STEP_REVIEW ? step->at_least_ms : step->quiet_ms) == 0) {
+        return 0;
+    }
+    return run->least_ms > least_ms ? run->least_ms : least_ms;
+}
+
+static uint32_t count_demands(const struct workflow_run *run, const struct track_step *step)
+{
+    return (earliest_ms(run, step) != 0 ? 1u : 0u) + (step->self_review ? 1u : 0u) +
+           (step->condition_count > 0 ? 1u : 0u);
+}
+
+/* Writes the pairs that count_demands counts. */
+static enum conclave_code write_demands(struct kv_transaction *transaction, struct buffer *buffer,
+                                        const struct workflow_run *run,
+                                        const struct track_step *step)
+{
+    struct review_rule rule;
+    struct review_result result;
+    if (earliest_ms(run, step) != 0) {
+        pair_u64(buffer, "earliest", earliest_ms(run, step));
+    }
+    if (step->self_review) {
+        pair_bool(buffer, "self_review", true);
+    }
+    if (step->condition_count == 0) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = review_test(transaction, run, step, &rule, &result);
+    codec_write_text(buffer, "conditions");
+    codec_write_array(buffer, step->condition_count);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < rule.count; i++) {
+        condition_write(buffer, &rule.conditions[i], &result.figures[i]);
+    }
+    return code;
+}
+
+static enum conclave_code write_bound(struct kv_transaction *transaction, struct buffer *buffer,
+                                      const struct workflow_run *run, const struct track *track)
+{
+    const struct track_step *step = &track->steps[run->step];
+    bool is_everybody = step->kind == STEP_VOTE ? run->everybody != 0
+                                                : slice_is_text(run->by, GROUP_MEMBERS);
+    struct labels groups = step->classes;
+    groups.count = is_everybody ? 0 : groups.count;
+    if (groups.count == 0 && (step->kind == STEP_REVIEW || step->kind == STEP_VOTE)) {
+        groups.items[groups.count++] = slice_of_text(GROUP_MEMBERS);
+    }
+    codec_write_text(buffer, "managers");
+    labels_write(buffer, &track->managers);
+    codec_write_text(buffer, "groups");
+    labels_write(buffer, &groups);
+    pair_bool(buffer, "sponsors", step->sponsors);
+    pair_bool(buffer, "waits", run->waits != 0);
+    pair_u64(buffer, "call", run->call);
+    if (run->open_ballots != 0) {
+        pair_bool(buffer, "open_ballots", true);
+    }
+    pair_u64(buffer, "repeats", workflow_run_attempts_left(run));
+    return write_demands(transaction, buffer, run, step);
+}
+
+/* Writes the managers of a proposal from before the first constitution. They are those of its track
+ * in the file in force, which may lack the track. */
+static enum conclave_code write_new_managers(struct kv_transaction *transaction,
+                                             struct buffer *buffer, const struct workflow_run *run)
+{
+    static const struct labels none;
+    struct track_version version;
+    enum conclave_code code = track_load(transaction, run->track, 0, NULL, &version);
+    codec_write_text(buffer, "managers");
+    labels_write(buffer, code == CONCLAVE_OK ? &version.track.managers : &none);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* A new constitution can also return or withdraw a proposal that is older than the first one. */
+static bool has_why(const struct workflow_run *run)
+{
+    return run->constitution != 0 || run->why.reason != REFUSAL_NONE;
+}
+
+static void write_step(struct buffer *buffer, const struct workflow_run *run,
+                       const struct step_counts *counts, uint32_t more_pairs)
+{
+    const char *stuck = workflow_run_stuck_name(run->stuck);
+    codec_write_map(buffer, STEP_PAIRS + more_pairs + (has_why(run) ? 1u : 0u) +
+                                (run->why.reason != REFUSAL_NONE ? 2u : 0u) +
+                                (run->open_ballots != 0 ? 1u : 0u) +
+                                (run->awaits_meeting != 0 ? 1u : 0u));
+    pair_u64(buffer, "version", run->version);
+    pair_string(buffer, "name", run->name);
+    pair_text(buffer, "kind", step_kind_name(run->kind));
+    pair_u64(buffer, "number", run->step + 1u);
+    pair_u64(buffer, "of", run->of);
+    pair_text(buffer, "state", workflow_run_state_name(run->state));
+    pair_string_or_nil(buffer, "stuck", stuck == NULL ? slice_of("", 0) : slice_of_text(stuck));
+    pair_u64(buffer, "since", run->since_ms);
+    pair_u64(buffer, "due", run->due_ms);
+    pair_bool(buffer, "late",
+              run->late != 0 && run->state != RUN_RETURNED && run->state != RUN_POSTPONED);
+    pair_string_or_nil(buffer, "by", run->by);
+    pair_u64(buffer, "approvals", run->approvals);
+    pair_u64(buffer, "needed", run->needed);
+    pair_u64(buffer, "objections", run->objections);
+    pair_u64(buffer, "allowed", run->allowed);
+    pair_u64(buffer, "concerns", counts->concerns);
+    pair_u64(buffer, "tasks", counts->unfinished);
+    pair_string_or_nil(buffer, "poll", run->poll);
+    pair_u64(buffer, "report_due", run->report_ms);
+}
+
+/* Clears the mark of a review that has enough reviewers again. */
+static enum conclave_code confirm_stuck(const struct query *query, struct reviewers_known *known,
+                                        struct workflow_run *run)
+{
+    uint64_t now_ms = 0;
+    uint32_t state_version = 0;
+    bool stuck = true;
+    if (run->state != RUN_ACTIVE || run->stuck != STUCK_NO_REVIEWERS) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = query_now(query, &now_ms);
+    if (code == CONCLAVE_OK) {
+        code = head_state_version(query->transaction, &state_version);
+    }
+    if (code == CONCLAVE_OK) {
+        code =
+            reviewers_confirm_stuck(query->transaction, now_ms, state_version, run, known, &stuck);
+    }
+    run->stuck = stuck ? run->stuck : STUCK_NOT;
+    return code;
+}
+
+enum conclave_code workflow_write(const struct query *query, struct reviewers_known *known,
+                                  const struct proposal *proposal, struct buffer *buffer)
+{
+    struct kv_transaction *transaction = query->transaction;
+    struct workflow_run run;
+    struct step_counts counts;
+    struct track_version version;
+    const struct track_step *step = NULL; /* only on the track of a constitution */
+    bool is_older = false;                /* the run predates the first constitution */
+    enum conclave_code code = workflow_run_load(transaction, proposal->number, NULL, &run);
+    if (code == CONCLAVE_NOT_FOUND) {
+        pair_text(buffer, "track", TRACK_DIRECT);
+        codec_write_text(buffer, "step");
+        codec_write_nil(buffer);
+        codec_write_text(buffer, "constitution");
+        codec_write_nil(buffer);
+        return CONCLAVE_OK;
+    }
+    if (code == CONCLAVE_OK && run.constitution != 0) {
+        code = track_load(transaction, run.track, run.version, NULL, &version);
+        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+        step = &version.track.steps[run.step];
+    }
+    TRY(code);
+    TRY(step_count(transaction, proposal, step, &counts));
+    TRY(confirm_stuck(query, known, &run));
+    if (run.constitution == 0) {
+        TRY(groups_in_force(transaction, &is_older));
+    }
+    if (step_has_other_poll(&run, proposal)) {
+        run.stuck = STUCK_NOT;
+        run.poll = proposal->poll;
+    }
+    struct buffer option;
+    uint32_t option_count = 0;
+    buffer_init(&option, LIMIT_PAGE_BYTES);
+    code = option_write_step(transaction, &run, &option, &option_count);
+    pair_string(buffer, "track", run.track);
+    codec_write_text(buffer, "step");
+    write_step(buffer, &run, &counts,
+               step != NULL ? option_count + STEP_BOUND_PAIRS + count_demands(&run, step)
+               : is_older   ? 1
+                            : 0);
+    if (option_count > 0) {
+        codec_write_raw(buffer, buffer_slice(&option));
+    }
+    buffer_close(&option);
+    if (code == CONCLAVE_OK && step != NULL) {
+        code = write_bound(transaction, buffer, &run, &version.track);
+    } else if (code == CONCLAVE_OK && is_older) {
+        code = write_new_managers(transaction, buffer, &run);
+    }
+    if (code == CONCLAVE_OK && run.awaits_meeting != 0) {
+        code = meeting_steps_write_awaited(query, &version.track, run.step, known == NULL, buffer);
+    }
+    if (code == CONCLAVE_OK && has_why(&run)) {
+        code = write_why(buffer, &run.why);
+    }
+    codec_write_text(buffer, "constitution");
+    if (run.constitution != 0) {
+        codec_write_u64(buffer, run.constitution);
+    } else {
+        codec_write_nil(buffer);
+    }
+    return code;
+}

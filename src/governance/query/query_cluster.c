@@ -1,0 +1,208 @@
+/* The queries `cluster.get` and `request`. */
+#include "common/codec/reply.h"
+#include "common/schema/record.h"
+#include "governance/cluster/cluster.h"
+#include "governance/cluster/logo.h"
+#include "governance/cluster/node.h"
+#include "governance/cluster/replacement.h"
+#include "governance/cluster/site.h"
+#include "governance/member/author.h"
+#include "governance/member/invitation.h"
+#include "governance/query/query_member.h"
+#include "governance/state/constitution.h"
+#include "governance/state/head.h"
+#include "governance/state/query.h"
+#include "governance/state/replies.h"
+#include "governance/trustee/trustee.h"
+
+/* Writes the current nodes, including changes since genesis. */
+static void write_nodes(struct buffer *answer, const struct node_list *list)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < list->count; i++) {
+        count += list->nodes[i].role != NODE_REMOVED;
+    }
+    codec_write_text(answer, "nodes");
+    codec_write_array(answer, count);
+    for (uint32_t i = 0; i < list->count; i++) {
+        const struct node_record *node = &list->nodes[i];
+        if (node->role == NODE_REMOVED) {
+            continue;
+        }
+        codec_write_array(answer, 4);
+        codec_write_u64(answer, node->id);
+        codec_write_string(answer, node->peer);
+        codec_write_string(answer, node->client);
+        if (node->key.size > 0) {
+            codec_write_bytes(answer, node->key);
+        } else {
+            codec_write_nil(answer);
+        }
+    }
+}
+
+/* Writes the former clusters of a restored cluster, or nil. */
+static void write_restored(struct buffer *answer, const struct restore_record *restored)
+{
+    codec_write_text(answer, "restored");
+    if (restored->count == 0) {
+        codec_write_nil(answer);
+        return;
+    }
+    codec_write_map(answer, restored->recovered ? 3 : 2);
+    pair_u64(answer, "index", restored->index);
+    codec_write_text(answer, "clusters");
+    codec_write_array(answer, restored->count);
+    for (uint32_t i = 0; i < restored->count; i++) {
+        codec_write_bytes(answer, slice_of(restored->clusters[i], ENVELOPE_CLUSTER_BYTES));
+    }
+    if (restored->recovered) {
+        codec_write_text(answer, "recovery");
+        codec_write_map(answer, 3);
+        pair_u64(answer, "node", restored->recovered_node);
+        pair_u64(answer, "decided", restored->decided_index);
+        pair_u64(answer, "signed", restored->signed_leaves);
+    }
+}
+
+static enum conclave_code write_constitution(const struct query *query)
+{
+    struct constitution constitution;
+    enum conclave_code code = constitution_load(query->transaction, 0, &constitution);
+    codec_write_text(query->answer, "constitution");
+    if (code != CONCLAVE_OK) {
+        codec_write_nil(query->answer);
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    codec_write_map(query->answer, 3);
+    pair_u64(query->answer, "version", constitution.version);
+    pair_bytes(query->answer, "sha256", slice_of(constitution.sha256, sizeof constitution.sha256));
+    pair_string(query->answer, "title", constitution.title);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code query_cluster_get(const struct query *query)
+{
+    struct cluster_record cluster;
+    struct machine_head head;
+    enum conclave_code code = cluster_load(query->transaction, &cluster);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return query_refuse(query, code, "the cluster has no genesis yet");
+    }
+    TRY(code);
+    TRY(head_load(query->transaction, &head));
+    struct node_list nodes;
+    TRY(node_list_load(query->transaction, &nodes));
+    struct replacement_record replacement = {.auto_replace_s = 0};
+    TRY(replacement_load(query->transaction, &replacement));
+    uint64_t archive_before = 0;
+    TRY(cluster_archive_before(query->transaction, &archive_before));
+    struct joining joining = {0};
+    TRY(joining_load(query->transaction, &joining));
+    struct restore_record restored = {.count = 0};
+    code = restore_load(query->transaction, &restored);
+    code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    struct logo logo;
+    TRY(code);
+    TRY(logo_load_shown(query, &logo));
+    struct slice site = {0};
+    TRY(site_load(query->transaction, &site));
+    struct member off_by = {0};
+    if (joining_needs_second_chair(&joining, &head)) {
+        TRY(member_load(query->transaction, joining.off_by, &off_by));
+    }
+    uint32_t trustees = 0;
+    TRY(trustees_added(query->transaction, &trustees));
+    struct buffer *answer = query->answer;
+    query_begin(query, 17u + (logo.picture.size > 0) + (site.size > 0) + (off_by.number != 0));
+    pair_string(answer, "name", cluster.name);
+    if (logo.picture.size > 0) {
+        pair_bytes(answer, "logo", slice_of(logo.sha256, sizeof logo.sha256));
+    }
+    if (site.size > 0) {
+        pair_string(answer, "site", site);
+    }
+    pair_bytes(answer, "cluster", slice_of(cluster.id, ENVELOPE_CLUSTER_BYTES));
+    pair_u64(answer, "created", cluster.created_ms);
+    pair_string(answer, "chair", cluster.chair);
+    pair_text(answer, "reads", cluster_reads_name(cluster.reads));
+    pair_u64(answer, "auto_replace_s", replacement.auto_replace_s);
+    pair_text(answer, "ballot_checks", cluster_ballot_checks_name(&head));
+    pair_bool(answer, "confirm_joins", joining.confirm);
+    if (off_by.number != 0) {
+        pair_string(answer, "confirm_joins_off_by", off_by.id);
+    }
+    pair_u64(answer, "archive_before", archive_before);
+    write_nodes(answer, &nodes);
+    write_restored(answer, &restored);
+    pair_bytes(answer, "digest", query->digest);
+    pair_u64(answer, "time", head.time_ms);
+    pair_u64(answer, "rules", head.state_version);
+    codec_write_text(answer, "counts");
+    codec_write_map(answer, 8);
+    pair_u64(answer, "members", head.members - trustees);
+    pair_u64(answer, "invited", joining.invited);
+    pair_u64(answer, "proposals", head.proposals);
+    pair_u64(answer, "polls", head.polls);
+    pair_u64(answer, "ballots", head.ballots);
+    pair_u64(answer, "commands", head.commands);
+    pair_u64(answer, "refused", head.refused);
+    pair_u64(answer, "seats_taken", replacement.taken);
+    codec_write_text(answer, "notices");
+    codec_write_map(answer, 2);
+    pair_u64(answer, "found", head.internal_commands);
+    pair_u64(answer, "ignored", head.internal_commands_ignored);
+    return write_constitution(query);
+}
+
+/* Returns whether the table of replies would have the reply to a command with this nonce, if the
+ * command had been decided.
+ *
+ * A nonce starts with the time at which it was made, and the table reaches back 25 hours. If a
+ * nonce does not start with a plausible time, or may be from before log time was set back, its age
+ * is unknown. Then the table is conclusive only if it never dropped a reply. */
+static bool table_reaches(const struct machine_head *head, struct slice nonce)
+{
+    uint64_t made_ms = load_be64(nonce.data);
+    if (made_ms + LIMIT_NOT_AFTER_AHEAD_MS < head->time_ms &&
+        made_ms <= UINT64_MAX - LIMIT_NOT_AFTER_AHEAD_MS) {
+        return false;
+    }
+    bool is_time = made_ms <= UINT64_MAX / 2 && made_ms <= head->time_ms + LIMIT_NOT_AFTER_AHEAD_MS;
+    bool is_new = made_ms > head->epoch_until_ms || cluster_time_has_epoch(head, nonce);
+    return (is_time && is_new) || head->replies_dropped == 0;
+}
+
+enum conclave_code query_request(const struct query *query)
+{
+    struct request_params params;
+    TRY(query_decode(query, &params));
+    if (params.nonce.size != ENVELOPE_NONCE_BYTES) {
+        return query_refuse(query, CONCLAVE_BAD_REQUEST, "nonce has %zu bytes, not %u",
+                            params.nonce.size, ENVELOPE_NONCE_BYTES);
+    }
+    struct machine_head head;
+    TRY(head_load(query->transaction, &head));
+    uint32_t author = 0;
+    struct stored_reply reply;
+    enum conclave_code code = CONCLAVE_OK;
+    if (!slice_is_text(params.author, NODE_AUTHOR)) {
+        code = query_member_number(query, params.author, &author); /* refuses an unknown author */
+    }
+    if (code == CONCLAVE_OK) {
+        code = author_reply_load(query->transaction, params.author, params.nonce, &reply);
+    }
+    if (code == CONCLAVE_OK) {
+        query_begin(query, 2);
+        pair_text(query->answer, "state", "committed");
+        codec_write_text(query->answer, "reply");
+        (void)reply_write_answer(query->answer, reply.packed);
+        return CONCLAVE_OK;
+    }
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    query_begin(query, 1);
+    pair_text(query->answer, "state", table_reaches(&head, params.nonce) ? "absent" : "unknown");
+    return CONCLAVE_OK;
+}

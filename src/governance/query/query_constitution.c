@@ -1,0 +1,161 @@
+/* constitution.check, constitution.get and constitution.list. */
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "common/schema/constitution.h"
+#include "governance/constitution/adopt.h"
+#include "governance/trial/trial.h"
+
+#define VERSION_PAIRS 10u
+
+/* --- constitution.check --- */
+
+static void write_place(struct buffer *buffer, const struct place *place)
+{
+    codec_write_array(buffer, place->depth);
+    for (uint32_t i = 0; i < place->depth; i++) {
+        if (place->parts[i].key.data != NULL) {
+            codec_write_string(buffer, place->parts[i].key);
+        } else {
+            codec_write_u64(buffer, place->parts[i].index);
+        }
+    }
+}
+
+static enum conclave_code write_refusal(struct buffer *buffer, const struct refusal *refusal,
+                                        const struct place *place)
+{
+    char sentence[REFUSAL_SENTENCE_BYTES];
+    struct refusal_details details;
+    struct codec_tree tree;
+    TRY(codec_parse(&tree, slice_of(refusal->details, refusal->size)));
+    enum conclave_code code = refusal_unpack(&tree.root, &details);
+    ASSERT(code == CONCLAVE_OK); /* refusal_pack has packed the details */
+    refusal_write_sentence(sentence, sizeof sentence, refusal->reason, &details);
+    codec_tree_close(&tree);
+    codec_write_map(buffer, 4);
+    codec_write_text(buffer, "place");
+    write_place(buffer, place);
+    pair_text(buffer, "code", conclave_code_name(refusal_code(refusal->reason)));
+    pair_text(buffer, "reason", refusal_name(refusal->reason));
+    pair_text(buffer, "message", sentence);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code query_constitution_check(const struct query *query)
+{
+    struct constitution_check_params params;
+    struct codec_error error = {.text = ""};
+    TRY(query_decode(query, &params));
+    struct adoption adoption = {.map = params.file, .author = slice_of_text("")};
+    enum conclave_code code = trial_of_query(query, constitution_adopt, &adoption, &error);
+    if (store_failed(code)) {
+        return code;
+    }
+    if (code != CONCLAVE_OK && error.refusal.reason == REFUSAL_NONE) {
+        return query_refuse(query, code, "the file cannot be checked: %s",
+                            conclave_code_text(code));
+    }
+    query_begin(query, 2);
+    pair_bytes(query->answer, "sha256",
+               slice_of(adoption.constitution.sha256, sizeof adoption.constitution.sha256));
+    codec_write_text(query->answer, "refusal");
+    if (code == CONCLAVE_OK) {
+        codec_write_nil(query->answer);
+        return CONCLAVE_OK;
+    }
+    return write_refusal(query->answer, &error.refusal, &adoption.file.place);
+}
+
+/* --- The stored versions --- */
+
+static enum conclave_code write_pairs(const struct query *query,
+                                      const struct constitution *constitution,
+                                      struct buffer *buffer)
+{
+    char id[sizeof "4294967295"];
+    (void)snprintf(id, sizeof id, "%" PRIu32, constitution->version);
+    pair_text(buffer, "id", id);
+    pair_u64(buffer, "version", constitution->version);
+    pair_string(buffer, "title", constitution->title);
+    pair_bytes(buffer, "sha256", slice_of(constitution->sha256, sizeof constitution->sha256));
+    codec_write_text(buffer, "replaces");
+    if (constitution->version == 1) {
+        codec_write_nil(buffer);
+    } else {
+        struct constitution before;
+        enum conclave_code code =
+            constitution_load(query->transaction, constitution->version - 1, &before);
+        if (code != CONCLAVE_OK) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+        }
+        codec_write_bytes(buffer, slice_of(before.sha256, sizeof before.sha256));
+    }
+    pair_string_or_nil(buffer, "by", constitution->by);
+    pair_string_or_nil(buffer, "proposal", constitution->proposal);
+    pair_string_or_nil(buffer, "decision", constitution->decision);
+    pair_u64(buffer, "index", constitution->index);
+    pair_u64(buffer, "time", constitution->time_ms);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code query_constitution_get(const struct query *query)
+{
+    struct constitution_get_params params;
+    struct constitution constitution;
+    struct slice file, source;
+    TRY(query_decode(query, &params));
+    uint32_t version = params.version > UINT32_MAX ? UINT32_MAX : (uint32_t)params.version;
+    enum conclave_code code = constitution_load(query->transaction, version, &constitution);
+    if (code == CONCLAVE_NOT_FOUND && version > 0) {
+        return query_refuse(query, code, "the constitution has no version %" PRIu64,
+                            params.version);
+    }
+    if (code == CONCLAVE_NOT_FOUND) {
+        return query_refuse(query, code, "the cluster has no constitution");
+    }
+    TRY(code);
+    TRY(constitution_load_part(query->transaction, constitution.version, CONSTITUTION_FILE, &file));
+    TRY(constitution_load_part(query->transaction, constitution.version, CONSTITUTION_SOURCE,
+                               &source));
+    query_begin_shape(query, VERSION_PAIRS + 2);
+    code = write_pairs(query, &constitution, query->answer);
+    codec_write_text(query->answer, "file");
+    codec_write_raw(query->answer, file);
+    pair_string_or_nil(query->answer, "source", source);
+    return code;
+}
+
+/* Adds the versions after `after` to the page, until it is full. */
+static enum conclave_code fill_page(const struct query *query, uint32_t after, struct page *page)
+{
+    for (uint32_t before = after; before < UINT32_MAX; before++) {
+        struct constitution constitution;
+        enum conclave_code code = constitution_load(query->transaction, before + 1, &constitution);
+        if (code != CONCLAVE_OK || page_full(page)) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+        }
+        codec_write_map(&page->item, VERSION_PAIRS);
+        TRY(write_pairs(query, &constitution, &page->item));
+        if (!page_claim_item(page)) {
+            return CONCLAVE_OK;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code query_constitution_list(const struct query *query)
+{
+    struct constitution_list_params params;
+    struct page page;
+    uint64_t after = 0;
+    TRY(query_decode(query, &params));
+    TRY(query_read_after(query, params.after, UINT32_MAX, &after));
+    page_open(&page, params.limit);
+    enum conclave_code code = fill_page(query, (uint32_t)after, &page);
+    if (code == CONCLAVE_OK) {
+        code = page_finish(&page, query);
+    }
+    page_close(&page);
+    return code;
+}

@@ -1,0 +1,262 @@
+/* The queries about one occurrence of a meeting: meeting.sitting, meeting.attendance and
+ * meeting.business. Also meeting.sittings, which lists the occurrences that have a record. */
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "common/schema/sitting.h"
+#include "governance/group/group.h"
+#include "governance/meeting/meeting_notice.h"
+#include "governance/proposal/proposal.h"
+#include "governance/query/proposal/query_meeting_steps.h"
+#include "governance/query/query_member.h"
+
+#define SITTING_PAIRS 13u
+#define DIGITS_BYTES  sizeof "18446744073709551615"
+
+/* The occurrence that a query names. The slices point into the store. */
+struct named {
+    struct meeting meeting;
+    struct sitting_id id;
+    struct sitting sitting;
+    uint64_t now_ms;
+    bool is_current; /* it is running or comes next */
+};
+
+/* Finds the latest sitting of a meeting that began before `before_ms`, or returns NOT_FOUND. */
+static enum conclave_code find_before(struct kv_transaction *transaction, struct slice meeting,
+                                      uint64_t before_ms, uint64_t *at_ms, struct sitting *sitting)
+{
+    struct key prefix;
+    struct slice found;
+    struct slice value;
+    sitting_prefix(&prefix, SITTING_HEAD, meeting);
+    struct key before = prefix;
+    key_u64(&before, before_ms);
+    TRY(kv_seek_last(transaction, key_slice(&before), &found, &value));
+    if (!key_starts(found, &prefix)) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    if (found.size != before.size) {
+        return CONCLAVE_CORRUPT;
+    }
+    *at_ms = load_be64(found.data + prefix.size);
+    return sitting_read(value, sitting);
+}
+
+/* Loads the occurrence that begins at `at_ms`. If `at_ms` is 0, loads the current occurrence, or
+ * else the last one that has a record, or else the first. */
+static enum conclave_code load_occurrence(const struct query *query, uint64_t at_ms,
+                                          struct named *named)
+{
+    const struct meeting *meeting = &named->meeting;
+    uint64_t next_ms = 0;
+    bool comes = meeting_next(&meeting->times, named->now_ms, &next_ms);
+    comes = comes && meeting->status == MEETING_CALLED;
+    named->is_current = comes && (at_ms == 0 || at_ms == next_ms);
+    named->id = sitting_id_of(meeting->id, at_ms == 0 ? next_ms : at_ms);
+    enum conclave_code code = CONCLAVE_NOT_FOUND;
+    if (!named->is_current && at_ms == 0) {
+        code = find_before(query->transaction, meeting->id, UINT64_MAX, &named->id.at_ms,
+                           &named->sitting);
+    } else if (!named->is_current) {
+        code = sitting_load(query->transaction, &named->id, &named->sitting);
+    }
+    if (code == CONCLAVE_NOT_FOUND && named->id.at_ms == next_ms) {
+        return sitting_load_current(query->transaction, meeting, next_ms, named->now_ms,
+                                    &named->sitting);
+    }
+    return code == CONCLAVE_NOT_FOUND
+               ? query_refuse(query, code, "meeting \"%.*s\" has no record of an occurrence then",
+                              TEXT_ARGUMENTS(meeting->id))
+               : code;
+}
+
+static enum conclave_code load_named(const struct query *query, struct slice id, uint64_t at_ms,
+                                     struct named *named)
+{
+    TRY(meeting_load_named(query, id, &named->meeting));
+    TRY(query_now(query, &named->now_ms));
+    return load_occurrence(query, at_ms == SCHEMA_ABSENT ? 0 : at_ms, named);
+}
+
+/* --- meeting.sitting --- */
+
+static void write_sitting(struct buffer *buffer, const struct named *named, bool is_bound)
+{
+    const struct sitting *sitting = &named->sitting;
+    uint64_t at_ms = named->id.at_ms;
+    uint64_t arrival_ms = at_ms > LIMIT_ARRIVAL_EARLY_MS ? at_ms - LIMIT_ARRIVAL_EARLY_MS : 1;
+    pair_string(buffer, "meeting", named->meeting.id);
+    pair_string(buffer, "title", sitting->title);
+    pair_u64(buffer, "at", at_ms);
+    pair_u64(buffer, "until", sitting->until_ms);
+    pair_text(buffer, "state",
+              !named->is_current       ? "over"
+              : at_ms <= named->now_ms ? "running"
+                                       : "coming");
+    pair_time_or_nil(buffer, "arrival", named->is_current && is_bound ? arrival_ms : 0);
+    pair_string_or_nil(buffer, "place", sitting->place);
+    pair_string_or_nil(buffer, "group", sitting->group);
+    codec_write_text(buffer, "agenda");
+    codec_write_raw(buffer, sitting->agenda);
+    pair_u64(buffer, "invited", sitting->invited);
+    pair_u64(buffer, "attended", sitting->attended);
+    pair_u64(buffer, "present", sitting->present);
+    pair_u64(buffer, "business", sitting->items);
+}
+
+enum conclave_code query_meeting_sitting(const struct query *query)
+{
+    struct meeting_sitting_params params;
+    struct named named = {0};
+    struct meeting_steps_asked asked = {0};
+    bool is_bound = false;
+    TRY(query_decode(query, &params));
+    TRY(load_named(query, params.id, params.at, &named));
+    TRY(groups_in_force(query->transaction, &is_bound));
+    enum conclave_code code =
+        meeting_notice_of(query->transaction, &named.meeting, named.id.at_ms, &asked.notice_ms);
+    if (store_failed(code)) {
+        return code;
+    }
+    asked.has_notice = code == CONCLAVE_OK;
+    asked.sitting = named.is_current && is_bound ? &named.sitting : NULL;
+    asked.now_ms = named.now_ms;
+    query_begin(query, SITTING_PAIRS + MEETING_STEPS_PAIRS);
+    write_sitting(query->answer, &named, is_bound);
+    return meeting_steps_write(query, &asked);
+}
+
+/* --- meeting.attendance --- */
+
+static enum conclave_code write_member(const struct query *query, void *context, struct slice rest,
+                                       struct slice value, struct buffer *item)
+{
+    const uint32_t *only = context;
+    struct sitting_member attendance;
+    struct member member;
+    if (rest.size != (*only == 0 ? 4u : 0u)) {
+        return CONCLAVE_CORRUPT;
+    }
+    TRY(sitting_read_member(value, &attendance));
+    TRY(member_load(query->transaction, *only == 0 ? load_be32(rest.data) : *only, &member));
+    const struct meeting_attendance_item written = {.id = member.id,
+                                                    .name = member.name,
+                                                    .arrived = attendance.arrived_ms,
+                                                    .left = attendance.left_ms};
+    query_put_item(query, &written, item);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code query_meeting_attendance(const struct query *query)
+{
+    struct meeting_attendance_params params;
+    struct named named = {0};
+    struct key key;
+    struct scan scan;
+    uint32_t only = 0;
+    uint32_t after = 0;
+    TRY(query_decode(query, &params));
+    TRY(load_named(query, params.id, params.at, &named));
+    if (params.member.size > 0) {
+        TRY(query_member_number(query, params.member, &only));
+    }
+    if (params.after.size > 0) {
+        TRY(query_member_number(query, params.after, &after));
+    }
+    sitting_key(&key, SITTING_MEMBER, &named.id);
+    struct key first = key;
+    key_u32(&first, only != 0 ? only : after);
+    scan_begin(&scan, only != 0 ? &first : &key);
+    if (after >= only) {
+        scan_after(&scan, &first);
+    }
+    return query_list(query, params.limit, &scan, write_member, &only);
+}
+
+/* --- meeting.business --- */
+
+static enum conclave_code write_item(const struct query *query, void *context, struct slice rest,
+                                     struct slice value, struct buffer *item)
+{
+    struct sitting_item stored;
+    struct proposal proposal;
+    struct proposal_revision revision;
+    char id[DIGITS_BYTES];
+    (void)context;
+    if (rest.size != 4) {
+        return CONCLAVE_CORRUPT;
+    }
+    TRY(sitting_read_item(value, &stored));
+    TRY(proposal_load(query->transaction, stored.proposal, &proposal));
+    TRY(proposal_revision_load(query->transaction, proposal.number, stored.revision, &revision));
+    (void)snprintf(id, sizeof id, "%u", load_be32(rest.data));
+    const struct meeting_business_item written = {.id = slice_of_text(id),
+                                                  .time = stored.time_ms,
+                                                  .proposal = stored.proposal,
+                                                  .revision = stored.revision,
+                                                  .step = stored.step,
+                                                  .poll = stored.poll,
+                                                  .title = revision.title};
+    query_put_item(query, &written, item);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code query_meeting_business(const struct query *query)
+{
+    struct meeting_business_params params;
+    struct named named = {0};
+    struct key key;
+    struct scan scan;
+    uint64_t after = 0;
+    TRY(query_decode(query, &params));
+    TRY(query_read_after(query, params.after, UINT32_MAX, &after));
+    TRY(load_named(query, params.id, params.at, &named));
+    sitting_key(&key, SITTING_ITEM, &named.id);
+    scan_begin(&scan, &key);
+    key_u32(&key, (uint32_t)after);
+    scan_after(&scan, &key);
+    return query_list(query, params.limit, &scan, write_item, NULL);
+}
+
+/* --- meeting.sittings --- */
+
+static enum conclave_code fill_sittings(const struct query *query, struct slice meeting,
+                                        uint64_t at_ms, struct page *page)
+{
+    struct sitting sitting;
+    char id[DIGITS_BYTES];
+    enum conclave_code code;
+    while ((code = find_before(query->transaction, meeting, at_ms, &at_ms, &sitting)) ==
+               CONCLAVE_OK &&
+           !page_full(page)) {
+        (void)snprintf(id, sizeof id, "%" PRIu64, at_ms);
+        const struct meeting_sittings_item item = {.id = slice_of_text(id),
+                                                   .at = at_ms,
+                                                   .attended = sitting.attended,
+                                                   .business = sitting.items};
+        query_put_item(query, &item, &page->item);
+        if (!page_claim_item(page)) {
+            break;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code query_meeting_sittings(const struct query *query)
+{
+    struct meeting_sittings_params params;
+    struct meeting meeting = {0};
+    struct page page;
+    uint64_t before_ms = UINT64_MAX;
+    TRY(query_decode(query, &params));
+    TRY(query_read_after(query, params.after, UINT64_MAX, &before_ms));
+    TRY(meeting_load_named(query, params.id, &meeting));
+    page_open(&page, params.limit);
+    enum conclave_code code = fill_sittings(query, meeting.id, before_ms, &page);
+    if (code == CONCLAVE_OK) {
+        code = page_finish(&page, query);
+    }
+    page_close(&page);
+    return code;
+}

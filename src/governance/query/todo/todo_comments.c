@@ -1,0 +1,196 @@
+/* Adds comments to a member's to-do list: questions to the member, mentions, concerns about the
+ * member's proposals and polls, and the member's own questions and concerns that were answered.
+ * discussion/waiting.h explains the indexes. */
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "governance/discussion/waiting.h"
+#include "governance/member/member.h"
+#include "governance/query/todo/todo.h"
+
+/* The most comments that are read from each index. It is one more than fits into an answer, so that
+ * the answer can report that there are more. */
+#define COMMENTS_MAX (LIMIT_PAGE_ITEMS + 1)
+
+struct source {
+    const struct todo *todo;
+    struct thread_about about;
+    char on[SUBJECT_BYTES + 1]; /* the subject for which `about` was loaded */
+    size_t loaded;              /* number of comments read from the current index */
+};
+
+/* Loads the title of the comment's subject, unless the previous comment had the same subject. */
+static enum conclave_code load_title(struct source *source, const struct comment *comment)
+{
+    if (slice_is_text(comment->on, source->on)) {
+        return CONCLAVE_OK;
+    }
+    const struct subject subject = comment_subject(comment);
+    snprintf(source->on, sizeof source->on, "%.*s", (int)comment->on.size,
+             (const char *)comment->on.data);
+    return thread_about(source->todo->query->transaction, &subject, &source->about);
+}
+
+static enum conclave_code add(struct source *source, const char *kind,
+                              const struct comment *comment)
+{
+    char id[24];
+    char detail[LIMIT_ID_BYTES + sizeof "by "];
+    uint32_t author;
+    bool key_ended;
+    enum conclave_code code =
+        member_find(source->todo->query->transaction, comment->author, &author, &key_ended);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    TRY(load_title(source, comment));
+    if (source->about.is_dropped && comment->kind == COMMENT_CONCERN) {
+        return CONCLAVE_OK;
+    }
+    snprintf(id, sizeof id, "%" PRIu64, comment->number);
+    if (slice_equal(comment->author, source->todo->member->id)) {
+        snprintf(detail, sizeof detail, "your %s", comment_kind_name(comment->kind));
+    } else {
+        snprintf(detail, sizeof detail, "by %.*s", (int)comment->author.size,
+                 (const char *)comment->author.data);
+    }
+    return todo_add(source->todo, &(struct todo_waiting){.kind = kind,
+                                                         .id = slice_of_text(id),
+                                                         .on = comment->on,
+                                                         .title = source->about.title,
+                                                         .detail = detail,
+                                                         .from = author,
+                                                         .since_ms = comment->time_ms});
+}
+
+static enum conclave_code load(struct source *source, struct slice rest, struct comment *comment)
+{
+    uint64_t number;
+    source->loaded++;
+    enum conclave_code code = thread_number(rest, &number);
+    if (code == CONCLAVE_OK) {
+        code = comment_load(source->todo->query->transaction, number, comment);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+/* Sets `owned` to whether the comment is a concern on a subject that the member owns. add_owned
+ * adds such a comment if it is open. */
+static enum conclave_code is_owned(const struct source *source, const struct comment *comment,
+                                   bool *owned)
+{
+    struct key key;
+    const struct subject subject = comment_subject(comment);
+    *owned = false;
+    if (comment->kind != COMMENT_CONCERN) {
+        return CONCLAVE_OK;
+    }
+    thread_member_key(&key, KEY_THREAD_OWNED, source->todo->member->number, &subject);
+    return store_has(source->todo->query->transaction, &key, owned);
+}
+
+/* Adds a comment that waits for the member, unless add_owned adds it. */
+static enum conclave_code add_waiting(struct source *source, const struct comment *comment)
+{
+    bool owned;
+    if (slice_equal(comment->author, source->todo->member->id)) {
+        return add(source, "answered", comment);
+    }
+    TRY(is_owned(source, comment, &owned));
+    if (owned) {
+        return CONCLAVE_OK;
+    }
+    return add(source, comment->kind == COMMENT_QUESTION ? "question" : "mention", comment);
+}
+
+static enum conclave_code add_mentions(struct source *source)
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice rest;
+    enum conclave_code code;
+    key_of_u32(&prefix, KEY_COMMENT_WAITING, source->todo->member->number);
+    scan_begin(&scan, &prefix);
+    while (source->loaded < COMMENTS_MAX &&
+           (code = scan_next(source->todo->query->transaction, &scan, &rest, NULL)) !=
+               CONCLAVE_NOT_FOUND) {
+        struct comment comment;
+        code = code == CONCLAVE_OK ? load(source, rest, &comment) : code;
+        if (code == CONCLAVE_OK) {
+            code = add_waiting(source, &comment);
+        }
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* Adds the open comments on one subject that wait for its owner. `subject` is the end of a
+ * THREAD_OWNED key. */
+static enum conclave_code add_open(struct source *source, struct slice subject)
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice rest;
+    struct slice value;
+    enum conclave_code code;
+    key_begin(&prefix, KEY_THREAD_OPEN);
+    key_bytes(&prefix, subject);
+    key_u8(&prefix, 0);
+    scan_begin(&scan, &prefix);
+    while (source->loaded < COMMENTS_MAX &&
+           (code = scan_next(source->todo->query->transaction, &scan, &rest, &value)) !=
+               CONCLAVE_NOT_FOUND) {
+        struct comment comment;
+        if (code == CONCLAVE_OK && value.size != 4) {
+            code = CONCLAVE_CORRUPT;
+        }
+        if (code == CONCLAVE_OK &&
+            (load_be32(value.data) & (OPEN_ADDRESSED | OPEN_ANSWERED | OPEN_UNLISTED)) != 0) {
+            continue;
+        }
+        code = code == CONCLAVE_OK ? load(source, rest, &comment) : code;
+        if (code == CONCLAVE_OK && !slice_equal(comment.author, source->todo->member->id)) {
+            code = add(source, comment_kind_name(comment.kind), &comment);
+        }
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code add_owned(struct source *source)
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice subject;
+    enum conclave_code code;
+    key_of_u32(&prefix, KEY_THREAD_OWNED, source->todo->member->number);
+    scan_begin(&scan, &prefix);
+    source->loaded = 0;
+    while (source->loaded < COMMENTS_MAX &&
+           (code = scan_next(source->todo->query->transaction, &scan, &subject, NULL)) !=
+               CONCLAVE_NOT_FOUND) {
+        code = code == CONCLAVE_OK ? add_open(source, subject) : code;
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code todo_comments(const struct todo *todo)
+{
+    struct source source = {.todo = todo};
+    if (!member_contributes(todo->member)) {
+        return CONCLAVE_OK; /* a member who may not comment cannot act on any comment */
+    }
+    enum conclave_code code = add_mentions(&source);
+    if (code == CONCLAVE_OK) {
+        code = add_owned(&source);
+    }
+    poll_free(source.about.poll);
+    return code;
+}

@@ -1,0 +1,172 @@
+/* The commands group.add, group.elect and group.remove. */
+#include "common/schema/group.h"
+#include "governance/group/power.h"
+#include "governance/roster/group_term.h"
+#include "governance/state/body.h"
+#include "governance/trial/trial.h"
+
+struct change;
+typedef enum conclave_code change_function(struct holders *holders, const struct change *change);
+
+struct change {
+    struct slice group;
+    const msgpack_object_array *members; /* texts; NULL: all holders */
+    bool by_effect;                      /* an aim that is reached already is no mistake */
+    bool resigns;
+    change_function *function;
+};
+
+static struct slice id_at(const struct change *change, uint32_t place)
+{
+    const msgpack_object_str *id = &change->members->ptr[place].via.str;
+    return slice_of(id->ptr, id->size);
+}
+
+static enum conclave_code add(struct holders *holders, const struct change *change)
+{
+    for (uint32_t i = 0; i < change->members->size; i++) {
+        struct member member;
+        TRY(holders_find(holders, id_at(change, i), &member));
+        TRY(holder_add(holders, &member, change->by_effect));
+    }
+    return CONCLAVE_OK;
+}
+
+/* Elects the present holders first, so that newcomers do not take their seats. */
+static enum conclave_code elect(struct holders *holders, const struct change *change)
+{
+    bool elected[LIMIT_NAMED_MEMBERS] = {false};
+    enum conclave_code code = CONCLAVE_OK;
+    for (int pass = 0; pass < 2; pass++) {
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < change->members->size; i++) {
+            struct member member;
+            code = holders_find(holders, id_at(change, i), &member);
+            if (code == CONCLAVE_OK && !elected[i] &&
+                (pass > 0 || group_has(&holders->group, &member) ||
+                 seats_held_by(&holders->seats, member.number) != NULL)) {
+                elected[i] = true;
+                code = holder_elect(holders, &member);
+            }
+        }
+    }
+    return code;
+}
+
+static enum conclave_code remove_named(struct holders *holders, const struct change *change)
+{
+    const char *word = change->resigns ? "resigned" : "removed";
+    for (uint32_t i = 0; i < change->members->size; i++) {
+        struct member member;
+        TRY(holders_find(holders, id_at(change, i), &member));
+        TRY(holder_remove(holders, &member, word, change->by_effect));
+    }
+    return CONCLAVE_OK;
+}
+
+/* Removes all holders, and cancels their own next terms. Others who are elected keep theirs. */
+static enum conclave_code remove_all(struct holders *holders, const struct change *change)
+{
+    struct kv_transaction *transaction = holders->context->transaction;
+    struct group_counts counts;
+    enum conclave_code code = group_counts_load(transaction, &holders->group, &counts);
+    if (code == CONCLAVE_OK && counts.taken > LIMIT_NAMED_MEMBERS) {
+        return refuse(holders->context, REFUSAL_GROUP_TOO_LARGE_TO_EMPTY, .group = change->group,
+                      .got = counts.taken, .limit = LIMIT_NAMED_MEMBERS);
+    }
+    if (code == CONCLAVE_OK && counts.taken == 0 && !change->by_effect) {
+        return refuse(holders->context, REFUSAL_GROUP_EMPTY, .group = change->group);
+    }
+    uint32_t number = 0;
+    while (code == CONCLAVE_OK &&
+           (code = group_next_member(transaction, &holders->group, &number)) == CONCLAVE_OK) {
+        struct member member;
+        code = holders_load(holders, number, &member);
+        if (code == CONCLAVE_OK) {
+            code = holder_remove(holders, &member, "removed", false);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static enum conclave_code run(struct machine_context *context, void *argument)
+{
+    const struct change *change = argument;
+    struct holders holders;
+    enum conclave_code code = holders_begin(&holders, context, change->group);
+    return holders_end(&holders, code == CONCLAVE_OK ? change->function(&holders, change) : code);
+}
+
+/* Sets the members of the change, and refuses a list that is not 1 to 1,000 texts. */
+static enum conclave_code read_members(struct machine_context *context, const msgpack_object *list,
+                                       struct change *change)
+{
+    const struct slice field = slice_of_text("members");
+    change->members = &list->via.array;
+    if (change->members->size == 0) {
+        return refuse(context, REFUSAL_FIELD_FEW, .field = field, .got = 0, .least = 1);
+    }
+    if (change->members->size > LIMIT_NAMED_MEMBERS) {
+        return refuse(context, REFUSAL_FIELD_MANY, .field = field, .got = change->members->size,
+                      .limit = LIMIT_NAMED_MEMBERS);
+    }
+    for (uint32_t i = 0; i < change->members->size; i++) {
+        struct slice id;
+        if (codec_get_string(&change->members->ptr[i], &id) != CONCLAVE_OK) {
+            return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = field);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code apply(struct machine_context *context, const struct command *command,
+                                struct change *change)
+{
+    struct group group;
+    change->by_effect = command->enactment != NULL;
+    TRY(group_named(context, change->group, &group));
+    if (!change->resigns) {
+        TRY(power_require(context, command, POWER_GROUP, change->group));
+    }
+    return trial_all_or_none(context, run, change);
+}
+
+enum conclave_code group_apply_add(struct machine_context *context, const struct command *command)
+{
+    struct group_add_body body = {0};
+    TRY(body_decode(context, command, &body));
+    struct change change = {.group = body.group, .function = add};
+    TRY(read_members(context, body.members, &change));
+    return apply(context, command, &change);
+}
+
+enum conclave_code group_apply_elect(struct machine_context *context, const struct command *command)
+{
+    if (command->enactment == NULL || !command->enactment->fixed) {
+        return refuse(context, REFUSAL_GROUP_ELECT_NOT_FIXED);
+    }
+    struct group_elect_body body = {0};
+    TRY(body_decode(context, command, &body));
+    struct change change = {.group = body.group, .function = elect};
+    TRY(read_members(context, body.members, &change));
+    return apply(context, command, &change);
+}
+
+enum conclave_code group_apply_remove(struct machine_context *context,
+                                      const struct command *command)
+{
+    struct group_remove_body body = {0};
+    TRY(body_decode(context, command, &body));
+    if (body.all == (body.members != NULL)) {
+        return refuse(context, REFUSAL_GROUP_MEMBERS_OR_ALL);
+    }
+    struct change change = {.group = body.group, .function = remove_all};
+    enum conclave_code code = CONCLAVE_OK;
+    if (body.members != NULL) {
+        change.function = remove_named;
+        code = read_members(context, body.members, &change);
+        change.resigns = code == CONCLAVE_OK && command->enactment == NULL &&
+                         change.members->size == 1 &&
+                         slice_equal(id_at(&change, 0), command->envelope->author);
+    }
+    return code == CONCLAVE_OK ? apply(context, command, &change) : code;
+}

@@ -1,0 +1,221 @@
+/* See group_term.h. Also has the timer that ends terms. */
+#include "governance/roster/group_term.h"
+
+#include "common/codec/object.h"
+#include "governance/group/absence.h"
+#include "governance/member/affiliation.h"
+#include "governance/roster/cap.h"
+#include "governance/state/timer.h"
+
+/* The leader plans at least TIMER_US for a timer, and more in a large cluster, in which a timer may
+ * build a roll (node/consensus/propose/work.c). One timer hands over as many seats as fit into that
+ * time. The numbers decide the order of writes, so they belong to the state machine version. */
+#define TIMER_US         250u
+#define MEMBERS_A_US     2u
+#define SEAT_US          100u
+#define SEAT_AND_POLL_US 10u /* the old and the new holder may be on the roll of each open poll */
+#define SEATS_A_TIMER    64u
+
+enum conclave_code holders_add_notice(struct holders *holders, struct notice notice,
+                                      msgpack_object *ids, uint32_t count)
+{
+    msgpack_object_kv pairs[] = {
+        {codec_text_object(slice_of_text("group")), codec_text_object(group_name(&holders->group))},
+        {codec_text_object(slice_of_text("members")),
+         {.type = MSGPACK_OBJECT_ARRAY, .via.array = {count, ids}}},
+    };
+    const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, pairs}};
+    notice.body = &body;
+    return notice_add(holders->context, &notice);
+}
+
+static enum conclave_code add_notice(struct holders *holders, const char *command,
+                                     struct slice member)
+{
+    msgpack_object id = codec_text_object(member);
+    const struct notice notice = {.kind = NOTICE_TERM, .command = slice_of_text(command)};
+    return holders_add_notice(holders, notice, &id, 1);
+}
+
+/* Takes the seat from its holder, whose term is over. */
+static enum conclave_code end_term(struct holders *holders, struct seat *seat)
+{
+    struct member holder;
+    struct buffer record;
+    buffer_init(&record, KV_VALUE_BYTES);
+    enum conclave_code code =
+        member_load_copy(holders->context->transaction, seat->holder, &record, &holder);
+    if (code == CONCLAVE_OK) {
+        code = holder_leave(holders, &holder, "ended");
+    }
+    if (code == CONCLAVE_OK) {
+        code = add_notice(holders, "group.remove", holder.id);
+    }
+    buffer_close(&record);
+    return code;
+}
+
+/* Begins a term of the member in a seat that is vacant or their own. Another seat of theirs becomes
+ * vacant. Refuses only before it has changed anything. */
+static enum conclave_code begin_term(struct holders *holders, struct seat *seat,
+                                     const struct member *member, uint64_t from_ms)
+{
+    const struct group *group = &holders->group;
+    uint64_t until_ms = group->term_ms > 0 ? from_ms + group->term_ms : 0;
+    TRY(group_has(group, member) ? holder_changed(holders, member->id, "seated", until_ms)
+                                 : holder_join(holders, member, "seated", until_ms));
+    struct seat *former = seats_held_by(&holders->seats, member->number);
+    if (former != NULL) {
+        former->holder = 0;
+    }
+    seat_begin_term(group, seat, member->number, from_ms);
+    return CONCLAVE_OK;
+}
+
+/* --- Elections --- */
+
+/* Returns the seat at stake that an election fills first: a vacant one before one with a holder,
+ * and then the one with the earliest end. Returns NULL if there is none. */
+static struct seat *first_at_stake(struct seats *seats, const struct stake *stake)
+{
+    struct seat *best = NULL;
+    for (uint32_t i = 0; i < seats->count; i++) {
+        struct seat *seat = &seats->items[i];
+        if (!seat_at_stake(seat, stake)) {
+            continue;
+        }
+        bool alike = best != NULL && (seat->holder == 0) == (best->holder == 0);
+        if (best == NULL || (alike ? seat->until_ms < best->until_ms : seat->holder == 0)) {
+            best = seat;
+        }
+    }
+    return best;
+}
+
+enum conclave_code holder_take_seat(struct holders *holders, const struct member *member,
+                                    const struct stake *stake)
+{
+    struct machine_context *context = holders->context;
+    const struct group *group = &holders->group;
+    struct seats *seats = &holders->seats;
+    uint64_t now_ms = context->head.time_ms;
+    struct seat *own = seats_held_by(seats, member->number);
+    struct seat *seat = own != NULL && seat_at_stake(own, stake) ? own
+                                                                 : first_at_stake(seats, stake);
+    if (seats_count_at_stake(group, seats, stake) == 0) {
+        return refuse(context, REFUSAL_GROUP_NO_OPEN_SEAT, .group = group_name(group));
+    }
+    ASSERT(seat != NULL);
+    if (seat->holder != 0 && seat->until_ms >= now_ms) {
+        seat->successor = member->number;
+        return holder_changed(holders, member->id, "elected", seat->until_ms + group->term_ms);
+    }
+    if (seat == own) {
+        TRY(add_notice(holders, "group.elect", member->id));
+    } else if (seat->holder != 0) {
+        TRY(end_term(holders, seat));
+    }
+    return begin_term(holders, seat, member, now_ms);
+}
+
+enum conclave_code holder_elect(struct holders *holders, const struct member *member)
+{
+    struct machine_context *context = holders->context;
+    const struct stake stake = {
+        .vacant = true, .until_ms = context->head.time_ms, .last_quarter = true};
+    if (holders->group.term_ms == 0) {
+        return holder_add(holders, member, true);
+    }
+    TRY(holder_check_status(holders, member));
+    if (seats_promised_to(&holders->seats, member->number) != NULL) {
+        return CONCLAVE_OK;
+    }
+    const struct seat *own = seats_held_by(&holders->seats, member->number);
+    if (own != NULL && own->until_ms > stake.until_ms + own->term_ms / 4) {
+        return refuse(context, REFUSAL_GROUP_TERM_RUNS, .member = member->id,
+                      .group = group_name(&holders->group),
+                      .time = own->until_ms - own->term_ms / 4);
+    }
+    TRY(cap_check_election(holders, member, &stake, AFFILIATION_NOW, 0));
+    return holder_take_seat(holders, member, &stake);
+}
+
+/* --- The timer --- */
+
+/* Seats the successor, whose term begins at the end of the last one. `renews` is true if no holder
+ * has just left the seat, so that no notice has reported the change yet. */
+static enum conclave_code seat_successor(struct holders *holders, struct seat *seat, bool renews)
+{
+    struct member successor;
+    TRY(holders_load(holders, seat->successor, &successor));
+    seat->successor = 0;
+    /* An amendment may have abolished the vacant seat, and the successor may have joined as many
+     * other groups as a member can hold. Then the promise is void. */
+    bool has_place;
+    enum conclave_code code =
+        group_has_place(holders->context->transaction, &holders->group, &successor, &has_place);
+    if (code == CONCLAVE_OK && renews && !has_place) {
+        code = holders_check_room(holders);
+    }
+    if (code == CONCLAVE_OK) {
+        code = begin_term(holders, seat, &successor, seat->until_ms);
+    }
+    if (code != CONCLAVE_OK && !store_failed(code) && seat->holder == successor.number) {
+        return end_term(holders, seat); /* an inactive holder has no room for the label */
+    }
+    if (code != CONCLAVE_OK) {
+        return store_failed(code) ? code : holder_changed(holders, successor.id, "ended", 0);
+    }
+    return renews ? add_notice(holders, "group.elect", successor.id) : CONCLAVE_OK;
+}
+
+static enum conclave_code hand_over(struct holders *holders, struct seat *seat)
+{
+    if (seat->holder == 0 || seat->holder == seat->successor) {
+        return seat_successor(holders, seat, true);
+    }
+    TRY(end_term(holders, seat));
+    return seat->successor != 0 ? seat_successor(holders, seat, false) : CONCLAVE_OK;
+}
+
+/* Returns the seat that has been due for longest, or NULL if none is due. */
+static struct seat *first_due(struct holders *holders)
+{
+    struct seat *first = NULL;
+    uint64_t first_ms = holders->context->head.time_ms;
+    for (uint32_t i = 0; i < holders->seats.count; i++) {
+        uint64_t due_ms = seat_due_ms(&holders->group, &holders->seats.items[i]);
+        if (due_ms < first_ms) {
+            first = &holders->seats.items[i];
+            first_ms = due_ms;
+        }
+    }
+    return first;
+}
+
+static uint32_t seats_of_timer(const struct machine_head *head)
+{
+    uint32_t seats = (TIMER_US + head->members / MEMBERS_A_US) /
+                     (SEAT_US + head->open_polls * SEAT_AND_POLL_US);
+    return seats < 1 ? 1 : seats < SEATS_A_TIMER ? seats : SEATS_A_TIMER;
+}
+
+enum conclave_code group_timer_term(struct machine_context *context, uint32_t number)
+{
+    struct group group;
+    enum conclave_code code = seats_group(context->transaction, number, &group);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct holders holders;
+    code = holders_begin(&holders, context, group_name(&group));
+    for (uint32_t left = seats_of_timer(&context->head); code == CONCLAVE_OK && left > 0; left--) {
+        struct seat *seat = first_due(&holders);
+        if (seat == NULL) {
+            break;
+        }
+        timer_add_load(context, 2);
+        code = hand_over(&holders, seat);
+    }
+    return holders_end(&holders, code);
+}

@@ -1,0 +1,212 @@
+/* See slate.h. */
+#include "governance/run/slate.h"
+
+#include "common/base/mutant.h"
+
+#define SLATE_VERSION 1u
+
+#define SLATE_HEAD(FIELD)    \
+    FIELD(U32, constitution) \
+    FIELD(U64, moment)       \
+    FIELD(U8, count)         \
+    FIELD(U8, ranked)        \
+    FIELD(U8, from)          \
+    FIELD(U8, to)            \
+    FIELD(U8, seats)         \
+    FIELD(U8, casting)       \
+    FIELD(U8, decided)       \
+    FIELD(U32, chosen)
+RECORD_FUNCTIONS(slate, SLATE_HEAD)
+
+static void decode_id(struct decoder *decoder, char id[LIMIT_ID_BYTES + 1])
+{
+    struct slice text = decode_slice(decoder);
+    decoder->failed = decoder->failed || text.size > LIMIT_ID_BYTES;
+    if (!decoder->failed && text.size > 0) {
+        memcpy(id, text.data, text.size);
+    }
+}
+
+enum conclave_code slate_load(struct kv_transaction *transaction, uint32_t proposal,
+                              struct slate *slate)
+{
+    struct key key;
+    struct slice value;
+    *slate = (struct slate){0};
+    key_of_u32(&key, KEY_SLATE, proposal);
+    TRY(store_get(transaction, &key, &value));
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    slate_decode(&decoder, slate);
+    if (slate->count > LIMIT_OPTIONS || slate->ranked > slate->count || slate->to > slate->ranked ||
+        slate->from >= slate->to) {
+        return CONCLAVE_CORRUPT;
+    }
+    for (uint32_t i = 0; i < slate->count; i++) {
+        decode_id(&decoder, slate->options[i].proposal);
+        decode_id(&decoder, slate->options[i].candidate);
+    }
+    return decoder_done(&decoder) && version == SLATE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code slate_save(struct machine_context *context, uint32_t proposal,
+                              const struct slate *slate)
+{
+    ASSERT(slate->from < slate->to && slate->to <= slate->ranked && slate->ranked <= slate->count);
+    struct key key;
+    struct buffer *record = record_begin(context, SLATE_VERSION);
+    slate_encode(record, slate);
+    for (uint32_t i = 0; i < slate->count; i++) {
+        encode_slice(record, slice_of_text(slate->options[i].proposal));
+        encode_slice(record, slice_of_text(slate->options[i].candidate));
+    }
+    key_of_u32(&key, KEY_SLATE, proposal);
+    return store_put(context->transaction, &key, record);
+}
+
+enum conclave_code slate_remove(struct machine_context *context, uint32_t proposal)
+{
+    struct key key;
+    key_of_u32(&key, KEY_SLATE, proposal);
+    return store_remove_if_present(context->transaction, &key);
+}
+
+enum conclave_code slate_load_winner(struct kv_transaction *transaction, uint32_t number,
+                                     struct slice id, struct buffer *copy, struct proposal *winner)
+{
+    struct slate slate;
+    enum conclave_code code = slate_load(transaction, number, &slate);
+    if (store_failed(code)) {
+        return code;
+    }
+    if (slate.decided != 0 && slate.options[0].candidate[0] == '\0' && !MUTANT(main_text_enacted)) {
+        id = slice_of_text(slate.options[0].proposal);
+    }
+    code = copy == NULL ? proposal_load(transaction, id, winner)
+                        : proposal_load_copy(transaction, id, copy, winner);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+uint32_t slate_find(const struct slate *slate, struct slice proposal)
+{
+    uint32_t place = 0;
+    while (place < slate->count && !slice_is_text(proposal, slate->options[place].proposal)) {
+        place++;
+    }
+    return place;
+}
+
+void slate_decide(struct slate *slate, uint32_t winners)
+{
+    ASSERT(winners > 0 && slate->from + winners <= slate->to);
+    slate->to = slate->seats = (uint8_t)(slate->from + winners);
+    slate->from = 0;
+    slate->casting = 0;
+    slate->decided = 1;
+    slate->chosen = UINT32_MAX >> (32u - slate->to);
+}
+
+/* --- A count --- */
+
+/* A poll with its result. */
+struct counted {
+    const struct poll *poll;
+    const struct contest_result *result;
+};
+
+/* Returns whether one option did better than another in an stv count, by their votes in the last
+ * stage in which they differed. */
+static bool lasted_longer(const struct contest_result *result, uint32_t one, uint32_t other)
+{
+    for (uint32_t stage = result->stage_count; stage-- > 0;) {
+        const uint64_t *votes = result->stages[stage].votes;
+        if (votes[one] != votes[other]) {
+            return votes[one] > votes[other];
+        }
+    }
+    return false;
+}
+
+/* Returns whether one option did better than another. Both passed, and neither has a seat. */
+static bool did_better(const struct counted *counted, uint32_t one, uint32_t other)
+{
+    const struct poll_sums *sums = &counted->poll->sums[0];
+    enum tally_method method = counted->poll->questions[0].policy.rule.method;
+    if (method == TALLY_STV) {
+        return lasted_longer(counted->result, one, other);
+    }
+    if (method == TALLY_RANKED) {
+        return counted->result->order[one] < counted->result->order[other];
+    }
+    return sums->cast.votes[one] + sums->carried.votes[one] >
+           sums->cast.votes[other] + sums->carried.votes[other];
+}
+
+/* Returns the option of the set that did best. Among equals, that is the first listed. */
+static uint32_t best_of(const struct counted *counted, contest_set options)
+{
+    uint32_t best = contest_set_next(&options, 0);
+    CONTEST_SET_EACH (i, &options) {
+        best = did_better(counted, i, best) ? i : best;
+    }
+    return best;
+}
+
+/* Sorts the options of the ballot: first the winners, then the others that passed, best first, and
+ * then the rest. */
+static void sort_ballot(struct slate *slate, const struct counted *counted)
+{
+    const struct contest_result *result = counted->result;
+    const struct slate before = *slate;
+    uint32_t count = (uint32_t)(slate->to - slate->from);
+    contest_set left = UINT32_MAX >> (32u - count);
+    for (uint32_t place = 0; place < count; place++) {
+        contest_set passed = left & result->passes;
+        uint32_t next = place < result->leader_count ? result->leaders[place]
+                        : passed != 0                ? best_of(counted, passed)
+                                                     : contest_set_next(&left, 0);
+        slate->options[slate->from + place] = before.options[before.from + next];
+        contest_set_remove(&left, next);
+    }
+}
+
+static void apply_count(struct slate *slate, const struct counted *counted)
+{
+    const struct contest_result *result = counted->result;
+    sort_ballot(slate, counted);
+    if (slate->casting == 0) { /* all options of a casting vote passed in an earlier vote */
+        slate->ranked = (uint8_t)contest_set_count(&result->passes);
+    }
+    if (result->verdict.outcome == TALLY_PASSED) {
+        slate_decide(slate, result->leader_count);
+        return;
+    }
+    const struct contest_tie *tie = &result->ties[result->tie_count - 1];
+    slate->from = (uint8_t)(slate->from + result->leader_count);
+    slate->to = MUTANT(casting_vote_among_all)
+                    ? slate->ranked
+                    : (uint8_t)(slate->from + contest_set_count(&tie->options));
+    slate->seats = tie->seats;
+    slate->casting = 1;
+}
+
+enum conclave_code slate_counted(struct machine_context *context, const struct poll *poll,
+                                 const struct contest_result *result)
+{
+    struct proposal proposal;
+    struct slate slate;
+    if (result->verdict.outcome != TALLY_PASSED && result->verdict.outcome != TALLY_TIED) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code =
+        proposal_load(context->transaction, poll->questions[0].proposal, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = slate_load(context->transaction, proposal.number, &slate);
+    }
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    ASSERT(poll->questions[0].option_count == (uint32_t)(slate.to - slate.from));
+    apply_count(&slate, &(struct counted){.poll = poll, .result = result});
+    return slate_save(context, proposal.number, &slate);
+}

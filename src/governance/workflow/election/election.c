@@ -1,0 +1,163 @@
+/* The timer that begins and ends elections. See election.h. */
+#include "governance/workflow/election/election.h"
+
+#include <stdio.h>
+
+#include "common/codec/utf8.h"
+#include "governance/group/election_plan.h"
+#include "governance/notice/notice.h"
+#include "governance/state/timer.h"
+#include "governance/workflow/placement.h"
+#include "governance/workflow/revision.h"
+#include "governance/workflow/workflow.h"
+#include "governance/workflow/workflow_step.h"
+
+/* The id of an election has room for six digits. At one election a day, they last 2,700 years. */
+#define ELECTIONS_MAX 999999u
+
+/* --- Ids --- */
+
+enum conclave_code election_check_id(struct machine_context *context, struct slice id)
+{
+    const struct slice prefix = slice_of_text(ELECTION_ID_PREFIX);
+    bool is_reserved = has_constitution(context) && id.size >= prefix.size;
+    for (size_t i = 0; is_reserved && i < prefix.size; i++) {
+        is_reserved = slice_lower_case(id.data[i]) == prefix.data[i];
+    }
+    return is_reserved ? refuse(context, REFUSAL_ELECTION_ID_RESERVED, .proposal = id)
+                       : CONCLAVE_OK;
+}
+
+/* --- Beginning an election --- */
+
+static enum conclave_code place(struct kv_transaction *transaction,
+                                const struct election_plan *plan, struct placement *placement)
+{
+    struct track_version version;
+    enum conclave_code code =
+        track_load(transaction, slice_of_text(plan->track), 0, NULL, &version);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    memcpy(placement->track, plan->track, sizeof placement->track);
+    placement->version = version.version;
+    return placement_policy_version(transaction, &version.track, slice_of("", 0),
+                                    &placement->policy_version);
+}
+
+static enum conclave_code submit(struct machine_context *context, const struct group *group,
+                                 const struct election_plan *plan, struct slice id)
+{
+    char text[sizeof "Election: " + LIMIT_TITLE_BYTES];
+    int size = snprintf(text, sizeof text, "Election: %s",
+                        group->title[0] != '\0' ? group->title : group->name);
+    struct proposal proposal = {
+        .id = id,
+        .title = codec_utf8_whole(
+            slice_of(text, size < (int)LIMIT_TITLE_BYTES ? (size_t)size : LIMIT_TITLE_BYTES))};
+    const struct notice notice = {
+        .kind = NOTICE_ELECTION, .proposal = id, .group = group_name(group)};
+    struct placement placement;
+    placement_open(&placement);
+    enum conclave_code code = place(context->transaction, plan, &placement);
+    if (code == CONCLAVE_OK) {
+        code = notice_add(context, &notice);
+    }
+    if (code == CONCLAVE_OK) {
+        code = proposal_insert_own(context, &proposal, &placement);
+    }
+    if (code == CONCLAVE_OK) {
+        code = workflow_begin_placed(context, &proposal, 0, &placement);
+    }
+    placement_close(&placement);
+    return code;
+}
+
+static enum conclave_code begin(struct machine_context *context, const struct group *group,
+                                struct election_plan *plan, const struct election_due *due)
+{
+    char text[LIMIT_ID_BYTES + 1];
+    struct proposal other;
+    const struct slice id = election_id(text, group->name, ++plan->count);
+    enum conclave_code code = proposal_load(context->transaction, id, &other);
+    if (code != CONCLAVE_NOT_FOUND) { /* a proposal from before the constitution has this id */
+        return code == CONCLAVE_OK ? election_plan_save(context, group->number, plan) : code;
+    }
+    struct election election = {.group_number = group->number,
+                                .seats = due->seats < LIMIT_OPTIONS ? due->seats : LIMIT_OPTIONS,
+                                .stake = due->stake};
+    memcpy(election.group, group->name, strlen(group->name));
+    plan->running = context->head.proposals + 1;
+    plan->refills = due->stake.vacant;
+    plan->timer_ms = SEATS_NEVER;
+    TRY(election_plan_save(context, group->number, plan));
+    TRY(election_save(context, plan->running, &election));
+    return submit(context, group, plan, id);
+}
+
+static enum conclave_code begin_if_due(struct machine_context *context, const struct group *group,
+                                       struct election_plan *plan)
+{
+    const uint64_t now_ms = context->head.time_ms;
+    struct seats seats;
+    struct election_due due;
+    TRY(seats_load(context->transaction, group, &seats));
+    TRY(election_plan_due(context->transaction, plan, group, &seats, now_ms, &due));
+    if (plan->count == ELECTIONS_MAX) {
+        return CONCLAVE_OK;
+    }
+    if (due.time_ms < now_ms) {
+        ASSERT(due.seats > 0);
+        TRY(begin(context, group, plan, &due));
+    }
+    return election_plan_update(context, group, &seats);
+}
+
+/* --- Ending an election --- */
+
+/* Rejects the running election if it has stalled. Once the election is over, records its end in the
+ * plan, so that the next election can be scheduled. */
+static enum conclave_code supervise(struct workflow *workflow, struct election_plan *plan)
+{
+    struct machine_context *context = workflow->context;
+    struct proposal proposal;
+    struct election election;
+    TRY(workflow_proposal(workflow, &proposal));
+    TRY(election_load(context->transaction, plan->running, &election));
+    bool is_undecided = !proposal_stage_decided(proposal.stage) &&
+                        proposal.stage != PROPOSAL_WITHDRAWN;
+    if (is_undecided && !election_is_stalled(&workflow->run)) {
+        return CONCLAVE_OK;
+    }
+    plan->running = 0;
+    /* Only an amendment withdraws an election. A new election then begins without a wait. */
+    if (proposal.stage != PROPOSAL_WITHDRAWN) {
+        plan->fruitless = election.seated != 0 ? 0 : plan->fruitless + 1;
+        plan->last_ms = proposal.time_ms;
+    }
+    TRY(election_plan_save(context, election.group_number, plan));
+    return is_undecided ? workflow_halt(workflow, RUN_REJECTED, NULL) : CONCLAVE_OK;
+}
+
+enum conclave_code election_timer(struct machine_context *context, uint32_t number)
+{
+    struct election_plan plan;
+    struct group group;
+    enum conclave_code code = election_plan_load(context->transaction, number, &plan);
+    bool was_running = plan.running != 0;
+    if (code == CONCLAVE_OK && was_running) {
+        struct workflow workflow;
+        code = workflow_open(&workflow, context, plan.running);
+        code = code == CONCLAVE_OK ? supervise(&workflow, &plan) : code;
+        workflow_close(&workflow);
+    }
+    if (code == CONCLAVE_OK) {
+        code = group_load_numbered(context->transaction, number, &group);
+    }
+    timer_add_load(context, TIMER_LOAD_MAX / 16);
+    if (code == CONCLAVE_OK) {
+        code = was_running ? election_plan_update(context, &group, NULL)
+                           : begin_if_due(context, &group, &plan);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}

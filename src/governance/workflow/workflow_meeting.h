@@ -1,0 +1,35 @@
+/* Steps with `meeting`, which begin only during a meeting of their voters that has enough notice.
+ *
+ * A proposal that comes to such a step at another time is in the step, but waits without a deadline
+ * (`awaits_meeting`). When the meeting begins, a timer starts the time of a discussion, and puts a
+ * vote into the queue for polls. */
+#ifndef GOVERNANCE_WORKFLOW_MEETING_H
+#define GOVERNANCE_WORKFLOW_MEETING_H
+
+#include "governance/meeting/meeting_notice.h"
+#include "governance/track/track.h"
+
+struct workflow;
+
+/* Returns the meeting that the step with this index needs. It is a meeting of a group if that group
+ * alone votes, and otherwise one of all members. A discussion has the voters of the next vote, or
+ * of the last one if none follows. The group points into the track. */
+struct meeting_need workflow_meeting_need(const struct track *track, uint32_t step);
+
+/* Finds the running sitting in which a step can begin. If there is none, `id` names no meeting, and
+ * `id->at_ms` is the time at which to look again. Writes nothing. */
+enum conclave_code workflow_meeting_find(struct workflow *workflow, const struct track_step *step,
+                                         struct sitting_id *id) MUST_USE;
+
+/* Records the present step as an item of the sitting. If `id` names no meeting, lets the step wait
+ * instead. The caller saves the workflow run. */
+enum conclave_code workflow_meeting_begin(struct workflow *workflow, const struct sitting_id *id)
+    MUST_USE;
+
+/* Calls the two functions above for a discussion with `meeting`. Does nothing for other steps. */
+enum conclave_code workflow_meeting_discuss(struct workflow *workflow) MUST_USE;
+
+/* Takes the step out of the queue, if it waits. The caller saves the workflow run. */
+enum conclave_code workflow_meeting_unqueue(struct workflow *workflow) MUST_USE;
+
+#endif
