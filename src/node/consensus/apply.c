@@ -104,10 +104,7 @@ static enum conclave_code add_leaf(struct applying *applying, const struct machi
         .signature = decided->signature,
     };
     if (decided->envelope_hash.size == 0) { /* the command could not be decoded */
-        enum conclave_code rv = leaf_bind(command, digest, &leaf.signature);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(leaf_bind(command, digest, &leaf.signature));
         leaf.envelope = slice_of(digest, sizeof digest);
     }
     tree_append_command(&applying->replica->tree_append, &leaf, decided->reply);
@@ -185,10 +182,10 @@ static enum conclave_code amend(struct applying *applying, uint64_t index)
     struct replica *replica = applying->replica;
     struct kv_transaction *transaction = &applying->watch.base;
     buffer_clear(&applying->amended);
-    enum conclave_code rv = warrants_amend(&replica->halt.warrants, transaction, index,
-                                           applying->data, &applying->amended);
-    if (rv != CONCLAVE_OK || applying->amended.size == 0) {
-        return rv;
+    TRY(warrants_amend(&replica->halt.warrants, transaction, index, applying->data,
+                       &applying->amended));
+    if (applying->amended.size == 0) {
+        return CONCLAVE_OK;
     }
     applying->data = buffer_slice(&applying->amended);
     replica->halt.amended_index = index;
@@ -210,32 +207,27 @@ static enum conclave_code run_batch(void *context)
         .vouch = sink_vouch,
         .parts = &applying->parts,
         .state_version_max = applying->replica->config.state_version_max};
-    enum conclave_code rv = applying->warrant_index == 0 ? CONCLAVE_OK : amend(applying, index);
-    if (rv == CONCLAVE_OK) {
-        rv = machine_apply(&applying->digest.base, index, applying->data, &sink);
+    if (applying->warrant_index != 0) {
+        TRY(amend(applying, index));
     }
-    if (rv == CONCLAVE_OK) {
-        rv = applying->failure;
+    TRY(machine_apply(&applying->digest.base, index, applying->data, &sink));
+    TRY(applying->failure);
+    if (KEEPS_TLOG) {
+        TRY(tree_append_finish(&applying->replica->tree_append, &applying->digest.base));
     }
-    if (rv == CONCLAVE_OK && KEEPS_TLOG) {
-        rv = tree_append_finish(&applying->replica->tree_append, &applying->digest.base);
-    }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code apply_batch(struct applying *applying, uint64_t index, struct slice data)
 {
     struct store_watch *watch = &applying->watch;
     store_watch_open(watch, applying->transaction);
-    enum conclave_code rv = kv_digest_open(&applying->digest, &watch->base, applying->state.digest);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(kv_digest_open(&applying->digest, &watch->base, applying->state.digest));
     applying->data = data;
     applying->parts = (struct parts){0};
     applying->warrant_index = warrants_last_for(&applying->replica->halt.warrants, index);
     running = applying;
-    rv = guard_run(run_batch, applying, &applying->assertion);
+    enum conclave_code rv = guard_run(run_batch, applying, &applying->assertion);
     running = NULL;
     if (rv == CONCLAVE_OK) {
         kv_digest_value(&applying->digest, applying->state.digest);
@@ -347,68 +339,47 @@ static enum conclave_code filter_events(struct applying *applying)
     return rv == CONCLAVE_OK ? applying->events.status : rv;
 }
 
-/* Applies entries up to `last_index` in one transaction, within the limits. A configuration is
+/* Applies entries up to `last_index` in the open transaction, within the limits. A configuration is
  * always the last entry of a transaction. */
-static enum conclave_code apply_transaction(struct applying *applying, uint64_t last_index,
-                                            unsigned entries_max, uint64_t begun_us)
+static enum conclave_code apply_entries(struct applying *applying, uint64_t last_index,
+                                        unsigned entries_max, uint64_t begun_us)
 {
     struct replica *replica = applying->replica;
-    enum conclave_code rv = kv_begin(replica->config.kv, true, &applying->transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
     for (unsigned i = 0;
          i < entries_max && applying->bytes < TRANSACTION_BYTES && !applying->configured &&
          applying->state.applied_index < last_index && (i == 0 || !is_late(replica, begun_us));
          i++) {
-        rv = apply_next(applying);
-        if (rv != CONCLAVE_OK) {
-            goto err;
-        }
+        TRY(apply_next(applying));
     }
-    rv = state_save(applying->transaction, &applying->state);
+    TRY(state_save(applying->transaction, &applying->state));
+    TRY(apply_refresh(replica, applying->transaction));
+    TRY(applying->events.status);
+    return replica->times.withholds ? filter_events(applying) : CONCLAVE_OK;
+}
+
+static enum conclave_code apply_transaction(struct applying *applying, uint64_t last_index,
+                                            unsigned entries_max, uint64_t begun_us)
+{
+    TRY(kv_begin(applying->replica->config.kv, true, &applying->transaction));
+    enum conclave_code rv = apply_entries(applying, last_index, entries_max, begun_us);
     if (rv != CONCLAVE_OK) {
-        goto err;
-    }
-    rv = apply_refresh(replica, applying->transaction);
-    if (rv != CONCLAVE_OK) {
-        goto err;
-    }
-    rv = applying->events.status;
-    if (rv == CONCLAVE_OK && replica->times.withholds) {
-        rv = filter_events(applying);
-    }
-    if (rv != CONCLAVE_OK) {
-        goto err;
+        kv_abort(applying->transaction);
+        return rv;
     }
     return kv_commit(applying->transaction);
-
-err:
-    ASSERT(rv != CONCLAVE_OK);
-    kv_abort(applying->transaction);
-    return rv;
 }
 
 enum conclave_code apply_refresh(struct replica *replica, struct kv_transaction *transaction)
 {
-    enum conclave_code rv = machine_times(transaction, &replica->times);
-    if (rv == CONCLAVE_OK) {
-        rv = machine_state_version(transaction, &replica->state_version);
-    }
-    if (rv == CONCLAVE_OK &&
-        replica->state_version > upgrade_runs(replica, replica->config.node_id)) {
-        rv = CONCLAVE_BAD_VERSION;
-    }
-    if (rv != CONCLAVE_OK) {
-        return rv;
+    TRY(machine_times(transaction, &replica->times));
+    TRY(machine_state_version(transaction, &replica->state_version));
+    if (replica->state_version > upgrade_runs(replica, replica->config.node_id)) {
+        return CONCLAVE_BAD_VERSION;
     }
     uint64_t signers;
-    rv = signers_number(transaction, &signers);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(signers_number(transaction, &signers));
     replica->signing.changed |= signers != replica->signing.number;
-    rv = machine_next_due(transaction, &replica->next_due_ms);
+    enum conclave_code rv = machine_next_due(transaction, &replica->next_due_ms);
     if (rv == CONCLAVE_NOT_FOUND) {
         replica->next_due_ms = UINT64_MAX;
         rv = CONCLAVE_OK;

@@ -120,12 +120,9 @@ enum conclave_code replica_identity(struct log *log, struct replica_identity *id
     ASSERT(log != NULL && identity != NULL);
     uint8_t bytes[LOG_IDENTITY_BYTES];
     size_t size = 0;
-    enum conclave_code rv = log_load_identity(log, bytes, &size);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(log_load_identity(log, bytes, &size));
     struct codec_tree tree;
-    rv = codec_parse(&tree, slice_of(bytes, size));
+    enum conclave_code rv = codec_parse(&tree, slice_of(bytes, size));
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_CORRUPT;
     }
@@ -139,10 +136,7 @@ enum conclave_code replica_count_start(struct log *log, const struct random *ran
                                        struct replica_identity *identity)
 {
     ASSERT(log != NULL && random != NULL && identity != NULL);
-    enum conclave_code rv = replica_identity(log, identity);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(replica_identity(log, identity));
     if (identity->start_count == REPLICA_STARTS) {
         memmove(identity->starts[0], identity->starts[1],
                 (size_t)(REPLICA_STARTS - 1) * REPLICA_START_BYTES);
@@ -293,15 +287,12 @@ enum conclave_code replica_bootstrap(struct log *log, struct slice genesis_comma
 {
     ASSERT(log != NULL && random != NULL && error != NULL);
     struct genesis genesis;
-    enum conclave_code rv = bootstrap_check(log, genesis_command, node_id, &genesis, error);
-    if (rv == CONCLAVE_OK && genesis.former.count > 0) {
+    TRY(bootstrap_check(log, genesis_command, node_id, &genesis, error));
+    if (genesis.former.count > 0) {
         codec_error_set(error, "it founds a cluster that is restored from a backup");
-        rv = CONCLAVE_BAD_REQUEST;
+        return CONCLAVE_BAD_REQUEST;
     }
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = write_log(log, &genesis, genesis_command);
+    enum conclave_code rv = write_log(log, &genesis, genesis_command);
     if (rv != CONCLAVE_OK) {
         codec_error_set(error, "the log could not be written: %s", conclave_code_text(rv));
         return rv;
@@ -313,13 +304,13 @@ enum conclave_code replica_join(struct log *log, const uint8_t cluster_id[16], u
                                 const struct random *random, struct codec_error *error)
 {
     ASSERT(log != NULL && cluster_id != NULL && node_id != 0 && random != NULL && error != NULL);
-    enum conclave_code rv = check_empty(log, error);
-    if (rv == CONCLAVE_OK && log_last_index(log) > 0) {
+    TRY(check_empty(log, error));
+    if (log_last_index(log) > 0) {
         codec_error_set(error, "the log is not empty: its first start was to make a new cluster");
-        rv = CONCLAVE_DUPLICATE_ID;
+        return CONCLAVE_DUPLICATE_ID;
     }
     const struct replica_identity identity = {.node_id = node_id, .joined = true};
-    return rv == CONCLAVE_OK ? make_identity(log, cluster_id, identity, random, error) : rv;
+    return make_identity(log, cluster_id, identity, random, error);
 }
 
 void replica_disk_of_token(struct slice token, uint8_t disk_id[REPLICA_DISK_BYTES])
@@ -338,15 +329,12 @@ enum conclave_code replica_come_back(struct log *log, const struct replica_retur
 {
     ASSERT(log != NULL && come_back != NULL && come_back->node_id != 0 && error != NULL);
     ASSERT(come_back->term > 0 && come_back->votes_after > 0 && come_back->leader_id != 0);
-    enum conclave_code rv = check_empty(log, error);
-    if (rv == CONCLAVE_OK && log_last_index(log) > 0) {
+    TRY(check_empty(log, error));
+    if (log_last_index(log) > 0) {
         codec_error_set(error, "the log is not empty");
-        rv = CONCLAVE_DUPLICATE_ID;
+        return CONCLAVE_DUPLICATE_ID;
     }
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = log_save_vote(
+    enum conclave_code rv = log_save_vote(
         log, (struct log_vote){.term = come_back->term, .voted_for = come_back->leader_id});
     if (rv != CONCLAVE_OK) {
         codec_error_set(error, "the log could not be written: %s", conclave_code_text(rv));

@@ -288,11 +288,8 @@ enum conclave_code replica_open(const struct replica_config *config, struct repl
         return CONCLAVE_CONFIG;
     }
     struct replica *replica;
-    enum conclave_code rv = make_parts(config, &replica);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = make_raft(replica);
+    TRY(make_parts(config, &replica));
+    enum conclave_code rv = make_raft(replica);
     if (rv != CONCLAVE_OK) {
         free_parts(replica);
         return rv;
@@ -508,14 +505,11 @@ enum conclave_code replica_submit(struct replica *replica, struct slice command,
 {
     ASSERT(replica != NULL);
     replica_advance(replica);
-    enum conclave_code rv = check_phase(replica);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(check_phase(replica));
     if (command.size == 0 || command.size > COMMAND_BYTES_MAX) {
         return CONCLAVE_TOO_LARGE;
     }
-    rv = halt_refusal(replica);
+    enum conclave_code rv = halt_refusal(replica);
     if (rv != CONCLAVE_OK && !endorse_is_wanted(command)) {
         return rv;
     }
@@ -555,11 +549,8 @@ enum conclave_code replica_read(struct replica *replica, uint64_t token, uint64_
 {
     ASSERT(replica != NULL);
     replica_advance(replica);
-    enum conclave_code rv = check_phase(replica);
-    rv = rv == CONCLAVE_OK ? halt_refusal(replica) : rv;
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(check_phase(replica));
+    TRY(halt_refusal(replica));
     update_leader(replica);
     if (replica->leader_id == 0) {
         return CONCLAVE_NO_LEADER;
@@ -567,9 +558,7 @@ enum conclave_code replica_read(struct replica *replica, uint64_t token, uint64_
     if (replica->reads.local_count >= LIMIT_READS_IN_FLIGHT) {
         return CONCLAVE_BUSY;
     }
-    rv = read_enter(replica, token, replica->now_ms + timeout_ms);
-    if (rv == CONCLAVE_OK) {
-        read_run(replica);
-    }
-    return rv;
+    TRY(read_enter(replica, token, replica->now_ms + timeout_ms));
+    read_run(replica);
+    return CONCLAVE_OK;
 }

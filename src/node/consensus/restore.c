@@ -32,6 +32,22 @@ struct replica_restore {
     size_t count;
 };
 
+/* Checks the log and the genesis, and creates the configuration of the restored cluster. */
+static enum conclave_code prepare(struct replica_restore *restore, struct codec_error *error)
+{
+    TRY(bootstrap_check(restore->log, restore->command, restore->node_id, &restore->genesis,
+                        error));
+    if (log_last_index(restore->log) > 0) {
+        codec_error_set(error, "the log is not empty");
+        return CONCLAVE_DUPLICATE_ID;
+    }
+    if (restore->genesis.former.count == 0) {
+        codec_error_set(error, "the genesis is that of a new cluster: it restores nothing");
+        return CONCLAVE_BAD_REQUEST;
+    }
+    return bootstrap_configuration(&restore->genesis, &restore->configuration);
+}
+
 enum conclave_code replica_restore_open(const struct replica_restore_config *config,
                                         struct replica_restore **restore, struct codec_error *error)
 {
@@ -45,19 +61,7 @@ enum conclave_code replica_restore_open(const struct replica_restore_config *con
                                      .node_id = config->node_id,
                                      .command = config->command};
     buffer_init(&made->data, 2u * FLUSH_BYTES);
-    enum conclave_code rv =
-        bootstrap_check(config->log, config->command, config->node_id, &made->genesis, error);
-    if (rv == CONCLAVE_OK && log_last_index(config->log) > 0) {
-        codec_error_set(error, "the log is not empty");
-        rv = CONCLAVE_DUPLICATE_ID;
-    }
-    if (rv == CONCLAVE_OK && made->genesis.former.count == 0) {
-        codec_error_set(error, "the genesis is that of a new cluster: it restores nothing");
-        rv = CONCLAVE_BAD_REQUEST;
-    }
-    if (rv == CONCLAVE_OK) {
-        rv = bootstrap_configuration(&made->genesis, &made->configuration);
-    }
+    enum conclave_code rv = prepare(made, error);
     if (rv != CONCLAVE_OK) {
         replica_restore_close(made);
         return rv;
@@ -96,14 +100,11 @@ static enum conclave_code flush(struct replica_restore *restore)
             entry->data = slice_of(restore->data.data + restore->offsets[i], entry->data.size);
         }
     }
-    enum conclave_code rv =
-        log_append(restore->log, restore->stored + 1, restore->waiting, restore->count);
-    if (rv == CONCLAVE_OK) {
-        restore->stored += restore->count;
-        restore->count = 0;
-        buffer_clear(&restore->data);
-    }
-    return rv;
+    TRY(log_append(restore->log, restore->stored + 1, restore->waiting, restore->count));
+    restore->stored += restore->count;
+    restore->count = 0;
+    buffer_clear(&restore->data);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code check_entry(const struct replica_restore *restore,
@@ -178,14 +179,11 @@ enum conclave_code replica_restore_entry(struct replica_restore *restore,
         [REPLICA_RESTORE_CONFIGURATION] = LOG_ENTRY_CONFIGURATION,
     };
     ASSERT(restore != NULL && entry != NULL && error != NULL);
-    enum conclave_code rv = check_entry(restore, entry, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(check_entry(restore, entry, error));
     restore->last_index = entry->index;
     restore->last_term = entry->term;
     restore->time_ms = entry->time_ms > restore->time_ms ? entry->time_ms : restore->time_ms;
-    rv = add(restore, entry->term, types[entry->type], entry);
+    enum conclave_code rv = add(restore, entry->term, types[entry->type], entry);
     if (rv != CONCLAVE_OK) {
         codec_error_set(error, "the log could not be written: %s", conclave_code_text(rv));
     }

@@ -14,10 +14,7 @@ static enum conclave_code check_identity(struct replica *replica,
                                          struct replica_identity *identity_out)
 {
     struct replica_identity identity;
-    enum conclave_code rv = replica_identity(replica->config.log, &identity);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(replica_identity(replica->config.log, &identity));
     *identity_out = identity;
     if (identity.node_id != replica->config.node_id) {
         LOG_ERROR("the disk belongs to another node", FIELD_U64("disk_node", identity.node_id),
@@ -45,42 +42,33 @@ static enum conclave_code check_cluster(const struct replica *replica,
     bool behind = replica->state.applied_index < replica->founded_index;
     if (!same && !behind && joined) {
         uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
-        rv = checkpoint_founder(replica, founding.restored ? founding.index : 0, cluster_id);
-        behind = rv == CONCLAVE_OK &&
-                 memcmp(founding.cluster_id, cluster_id, sizeof cluster_id) == 0;
+        TRY(checkpoint_founder(replica, founding.restored ? founding.index : 0, cluster_id));
+        behind = memcmp(founding.cluster_id, cluster_id, sizeof cluster_id) == 0;
     }
-    if (rv == CONCLAVE_OK && !same && !behind) {
+    if (!same && !behind) {
         LOG_ERROR("log and state belong to different clusters");
-        rv = CONCLAVE_WRONG_CLUSTER;
+        return CONCLAVE_WRONG_CLUSTER;
     }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 /* Loads the applied position and the Merkle tree, and checks that the state belongs to this
  * cluster. */
+static enum conclave_code read_state(struct replica *replica, struct kv_transaction *transaction,
+                                     bool joined)
+{
+    TRY(state_load(transaction, &replica->state));
+    TRY(check_cluster(replica, transaction, joined));
+    TRY(apply_refresh(replica, transaction));
+    TRY(tree_load(transaction, &replica->tree));
+    return halt_open(replica, transaction);
+}
+
 static enum conclave_code load_state(struct replica *replica, bool joined)
 {
     struct kv_transaction *transaction;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = state_load(transaction, &replica->state);
-    if (rv != CONCLAVE_OK) {
-        goto out;
-    }
-    rv = check_cluster(replica, transaction, joined);
-    if (rv == CONCLAVE_OK) {
-        rv = apply_refresh(replica, transaction);
-    }
-    if (rv == CONCLAVE_OK) {
-        rv = tree_load(transaction, &replica->tree);
-    }
-    if (rv == CONCLAVE_OK) {
-        rv = halt_open(replica, transaction);
-    }
-
-out:
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code rv = read_state(replica, transaction, joined);
     kv_abort(transaction);
     return rv;
 }
@@ -150,12 +138,11 @@ static enum conclave_code find_committed(const struct replica *replica, uint64_t
                   FIELD_U64("committed_index", known_index));
         return CONCLAVE_INTERNAL;
     }
-    enum conclave_code rv = CONCLAVE_OK;
     *committed = replica->state;
-    while (rv == CONCLAVE_OK && committed->applied_index < known_index) {
-        rv = pass_entry(log, committed->applied_index + 1, committed);
+    while (committed->applied_index < known_index) {
+        TRY(pass_entry(log, committed->applied_index + 1, committed));
     }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 /* Gives RAFT_START to the core. The committed entries take the place of a snapshot. */
@@ -196,12 +183,11 @@ static enum conclave_code renew_term(struct replica *replica, struct slice confi
                                      struct log_vote *vote)
 {
     bool sole = false;
-    enum conclave_code rv = CONCLAVE_OK;
     if (configuration.size > 0) {
-        rv = configuration_is_sole_voter(configuration, replica->config.node_id, &sole);
+        TRY(configuration_is_sole_voter(configuration, replica->config.node_id, &sole));
     }
-    if (rv != CONCLAVE_OK || !sole || MUTANT(sole_voter_reuses_term)) {
-        return rv;
+    if (!sole || MUTANT(sole_voter_reuses_term)) {
+        return CONCLAVE_OK;
     }
     if (log_last_index(replica->config.log) < replica->votes_after) {
         /* This incomplete log ends in an old configuration: the cluster had other voters when the
@@ -218,19 +204,10 @@ enum conclave_code start_run(struct replica *replica)
 {
     struct log *log = replica->config.log;
     struct replica_identity identity;
-    enum conclave_code rv = check_identity(replica, &identity);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = checkpoint_open(replica);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(check_identity(replica, &identity));
+    TRY(checkpoint_open(replica));
     struct log_vote vote;
-    rv = log_load_vote(log, &vote);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(log_load_vote(log, &vote));
     uint64_t last_index = log_last_index(log);
     bool fresh = identity.joined && last_index == 0;
     if ((!fresh && (vote.term == 0 || last_index == 0)) || last_index > UINT32_MAX) {
@@ -238,21 +215,13 @@ enum conclave_code start_run(struct replica *replica)
          * identity */
         return CONCLAVE_CORRUPT;
     }
-    rv = load_state(replica, identity.joined);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = check_state(replica, last_index);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(load_state(replica, identity.joined));
+    TRY(check_state(replica, last_index));
     struct state committed;
-    rv = find_committed(replica, last_index, &committed);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(find_committed(replica, last_index, &committed));
     struct log_scan log_scan;
     log_scan_init(&log_scan);
+    enum conclave_code rv = CONCLAVE_OK;
     if (!fresh) {
         rv = log_scan_load(&log_scan, log, &committed, vote.term);
     }

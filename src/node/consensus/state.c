@@ -129,11 +129,7 @@ static enum conclave_code compare_roles(const struct state *state,
     if (state->configuration_size == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code rv =
-        configuration_decode(slice_of(state->configuration, state->configuration_size), &old);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(configuration_decode(slice_of(state->configuration, state->configuration_size), &old));
     *moves = old.n == configuration->n;
     for (unsigned i = 0; i < old.n && *moves; i++) {
         const struct raft_server *server = configuration_find(configuration, old.servers[i].id);
@@ -149,11 +145,8 @@ enum conclave_code state_configure(struct state *state, uint64_t index, struct s
     struct state_voter voters[LIMIT_NODES];
     uint32_t count = 0;
     bool moves;
-    enum conclave_code rv = configuration_decode(bytes, &configuration);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = compare_roles(state, &configuration, &moves);
+    TRY(configuration_decode(bytes, &configuration));
+    enum conclave_code rv = compare_roles(state, &configuration, &moves);
     if (rv != CONCLAVE_OK) {
         raft_configuration_close(&configuration);
         return rv;

@@ -214,40 +214,34 @@ static enum conclave_code read_saved(struct archiving *archiving, uint64_t *fina
     return code;
 }
 
+/* Reads how far the rules and the final checkpoint allow entries to be archived. */
+static enum conclave_code read_limits(struct archiving *archiving,
+                                      struct kv_transaction *transaction, uint64_t final_size)
+{
+    struct merkle_tree tree;
+    struct tree_entry entry;
+    TRY(machine_state_version(transaction, &archiving->rules));
+    TRY(machine_archive_before(transaction, &archiving->allowed));
+    TRY(tree_load(transaction, &tree));
+    if (final_size > 0 && final_size <= tree.size) {
+        TRY(tree_entry_of_leaf(transaction, final_size - 1, &entry));
+        bool whole = entry.first + entry.leaf_count <= final_size;
+        archiving->covered_index = whole ? entry.index : entry.index - 1;
+    }
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code read_state(struct archiving *archiving, uint64_t final_size)
 {
     struct kv_transaction *transaction;
-    struct merkle_tree tree;
-    struct tree_entry entry;
-    struct state *state = memory_allocate_zeroed(1, sizeof *state);
-    if (state == NULL) {
-        return CONCLAVE_NO_MEMORY;
-    }
-    enum conclave_code code = kv_begin(archiving->kv, false, &transaction);
-    if (code != CONCLAVE_OK) {
-        memory_free(state);
-        return code;
-    }
-    code = state_load(transaction, state);
+    struct state state;
+    TRY(kv_begin(archiving->kv, false, &transaction));
+    enum conclave_code code = state_load(transaction, &state);
+    archiving->applied_index = state.applied_index;
     if (code == CONCLAVE_OK) {
-        code = machine_state_version(transaction, &archiving->rules);
+        code = read_limits(archiving, transaction, final_size);
     }
-    if (code == CONCLAVE_OK) {
-        code = machine_archive_before(transaction, &archiving->allowed);
-    }
-    if (code == CONCLAVE_OK) {
-        code = tree_load(transaction, &tree);
-    }
-    if (code == CONCLAVE_OK && final_size > 0 && final_size <= tree.size) {
-        code = tree_entry_of_leaf(transaction, final_size - 1, &entry);
-        if (code == CONCLAVE_OK) {
-            bool whole = entry.first + entry.leaf_count <= final_size;
-            archiving->covered_index = whole ? entry.index : entry.index - 1;
-        }
-    }
-    archiving->applied_index = state->applied_index;
     kv_abort(transaction);
-    memory_free(state);
     return code;
 }
 
@@ -348,11 +342,9 @@ static enum conclave_code check_allowed(struct archiving *archiving)
 static enum conclave_code open_all(struct archiving *archiving, const char *word)
 {
     TRY(open_named_directory(archiving, word));
-    enum conclave_code code =
-        data_dir_open(archiving->path, &archiving->directory, &archiving->error);
-    archiving->held = code == CONCLAVE_OK;
-    TRY(code);
-    code = log_journal_open(archiving->directory.log, NULL, &archiving->log);
+    TRY(data_dir_open(archiving->path, &archiving->directory, &archiving->error));
+    archiving->held = true;
+    enum conclave_code code = log_journal_open(archiving->directory.log, NULL, &archiving->log);
     if (code == CONCLAVE_OK) {
         code = replica_identity(archiving->log, &archiving->identity);
     }

@@ -69,31 +69,31 @@ static enum conclave_code note_voters(void *context, uint64_t index, const struc
                : CONCLAVE_OK;
 }
 
-enum conclave_code log_replace_check(struct log *log)
+static enum conclave_code check_log(struct log *log)
 {
     struct replica_identity identity = {0};
     struct log_vote vote;
-    enum conclave_code code = replica_identity(log, &identity);
-    if (code == CONCLAVE_OK) {
-        code = log_load_vote(log, &vote);
-    }
+    TRY(replica_identity(log, &identity));
+    TRY(log_load_vote(log, &vote));
     struct voters voters = {.node_id = identity.node_id};
     uint64_t last_index = log_last_index(log);
-    for (uint64_t index = 1; code == CONCLAVE_OK && index <= last_index; index++) {
+    for (uint64_t index = 1; index <= last_index; index++) {
         uint64_t term;
         enum log_entry_type type;
-        code = log_read_header(log, index, &term, &type);
-        if (code == CONCLAVE_OK &&
-            (index <= REPLICA_BOOTSTRAP_ENTRIES || index == identity.founded_index ||
-             type == LOG_ENTRY_CONFIGURATION)) {
-            code = log_read(log, index, index, note_voters, &voters);
+        TRY(log_read_header(log, index, &term, &type));
+        if (index <= REPLICA_BOOTSTRAP_ENTRIES || index == identity.founded_index ||
+            type == LOG_ENTRY_CONFIGURATION) {
+            TRY(log_read(log, index, index, note_voters, &voters));
         }
     }
     /* An incomplete copy of the log may end where this node was still the only voter. The replica
      * would elect itself with such a log (node/consensus/start.c). */
-    if (code == CONCLAVE_OK && voters.sole && last_index < identity.votes_after) {
-        code = CONCLAVE_CORRUPT;
-    }
+    return voters.sole && last_index < identity.votes_after ? CONCLAVE_CORRUPT : CONCLAVE_OK;
+}
+
+enum conclave_code log_replace_check(struct log *log)
+{
+    enum conclave_code code = check_log(log);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 

@@ -315,25 +315,13 @@ static enum conclave_code open_base(struct node *node)
     rv = uv_timer_init(&node->loop, &node->watch);
     ASSERT(rv == 0);
     descriptors_open(&node->descriptors);
-    enum conclave_code code = net_open(&node->loop, node_iterate, node, &node->net);
-    if (code == CONCLAVE_OK) {
-        const struct descriptors *descriptors = &node->descriptors;
-        net_limit_half_open(node->net, descriptors->half_open);
-        code = clients_open(node->net, descriptors->clients + descriptors->turned_away,
-                            &node->clients);
-    }
-    if (code == CONCLAVE_OK) {
-        code = log_writer_open(&node->loop, node->storage.log, &node->probes->instruments,
-                               on_written, node, &node->writer);
-    }
-    if (code == CONCLAVE_OK) {
-        code = node_open_signatures(node);
-    }
-    if (code != CONCLAVE_OK) {
-        settings_error_set(&node->error, "cannot start: %s", conclave_code_text(code));
-        return code;
-    }
-    return CONCLAVE_OK;
+    TRY(net_open(&node->loop, node_iterate, node, &node->net));
+    const struct descriptors *descriptors = &node->descriptors;
+    net_limit_half_open(node->net, descriptors->half_open);
+    TRY(clients_open(node->net, descriptors->clients + descriptors->turned_away, &node->clients));
+    TRY(log_writer_open(&node->loop, node->storage.log, &node->probes->instruments, on_written,
+                        node, &node->writer));
+    return node_open_signatures(node);
 }
 
 static void host_save(void *context, struct slice bytes)
@@ -513,7 +501,11 @@ static enum conclave_code listen_all(struct node *node)
 
 static enum conclave_code node_open(struct node *node)
 {
-    TRY(open_base(node));
+    enum conclave_code code = open_base(node);
+    if (code != CONCLAVE_OK) {
+        settings_error_set(&node->error, "cannot start: %s", conclave_code_text(code));
+        return code;
+    }
     /* With `ca_key`, the certificate is made for the node key, which the signing store may create.
      * Other nodes open that store only once they listen, because it records that they have run. */
     const bool signs_early = node->config->has_ca_key;
@@ -523,7 +515,7 @@ static enum conclave_code node_open(struct node *node)
     TRY(node_open_certificates(node));
     TRY(node_open_peers(node));
     /* Listen first, because a node that cannot be reached must not take part in the cluster. */
-    enum conclave_code code = listen_all(node);
+    code = listen_all(node);
     if (code == CONCLAVE_OK && node->probes->http != NULL) {
         monitoring_server_show_stores(node->probes->http, node->storage.log, node->storage.kv);
     }

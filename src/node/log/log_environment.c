@@ -109,10 +109,7 @@ static bool can_map(size_t map_bytes)
 enum conclave_code log_environment_grow(struct log_environment *environment, bool full)
 {
     MDB_envinfo info;
-    enum conclave_code rv = log_environment_enter(environment);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(log_environment_enter(environment));
     read_info(environment, &info);
     log_environment_leave(environment);
     if (wanted_map_bytes(environment, &info, full) == info.me_mapsize) {
@@ -121,6 +118,7 @@ enum conclave_code log_environment_grow(struct log_environment *environment, boo
 
     int error = pthread_rwlock_wrlock(&environment->map_lock);
     ASSERT(error == 0);
+    enum conclave_code rv = CONCLAVE_OK;
     if (!environment->map_lost) {
         size_t seen_bytes = info.me_mapsize;
         read_info(environment, &info);

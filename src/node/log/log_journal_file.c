@@ -150,10 +150,9 @@ static enum conclave_code check_head(int descriptor, struct log_frame_file *head
         return CONCLAVE_IO;
     }
     enum conclave_code code = read_all(descriptor, block, sizeof block);
-    if (code == CONCLAVE_IO) {
+    if (code != CONCLAVE_OK) {
         return CONCLAVE_CORRUPT; /* damage, not a missing disk: LMDB's file was just read from it */
     }
-    TRY(code);
     TRY(log_frame_read_file(block, head));
     if ((uint64_t)status.st_size != head->bytes) {
         return CONCLAVE_CORRUPT;

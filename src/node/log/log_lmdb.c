@@ -258,11 +258,9 @@ static enum conclave_code lmdb_append(struct log *log, uint64_t first_index,
     for (size_t i = 0; i < entry_count; i++) {
         room.bytes += disk_space_of_record(LOG_RECORD_HEAD_BYTES + entries[i].data.size);
     }
-    enum conclave_code rv = run_entries(lmdb, append_work, &append, &room);
-    if (rv == CONCLAVE_OK) {
-        atomic_store(&lmdb->last_index, first_index + entry_count - 1);
-    }
-    return rv;
+    TRY(run_entries(lmdb, append_work, &append, &room));
+    atomic_store(&lmdb->last_index, first_index + entry_count - 1);
+    return CONCLAVE_OK;
 }
 
 struct repair {
@@ -391,11 +389,11 @@ enum conclave_code log_lmdb_drain(struct log *log, uint64_t first_index,
     for (size_t i = 0; i < record_count; i++) {
         room.bytes += disk_space_of_record(records[i].size);
     }
-    enum conclave_code rv = run_entries(lmdb, drain_work, &drain, &room);
-    if (rv == CONCLAVE_OK && record_count > 0) {
+    TRY(run_entries(lmdb, drain_work, &drain, &room));
+    if (record_count > 0) {
         atomic_store(&lmdb->last_index, first_index + record_count - 1);
     }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 static bool lmdb_full(struct log *log)

@@ -95,10 +95,7 @@ enum conclave_code log_record_read_head(struct slice stored, uint64_t index,
 
 enum conclave_code log_record_read(struct slice stored, uint64_t index, struct log_record *record)
 {
-    enum conclave_code rv = log_record_read_head(stored, index, record);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(log_record_read_head(stored, index, record));
     if (record->archived) {
         return CONCLAVE_ARCHIVED;
     }
@@ -113,10 +110,7 @@ enum conclave_code log_record_read_entry(struct slice stored, uint64_t index,
 {
     ASSERT(entry != NULL);
     struct log_record record;
-    enum conclave_code rv = log_record_read(stored, index, &record);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(log_record_read(stored, index, &record));
     if (!log_record_is_entry_type(record.type)) {
         return CONCLAVE_CORRUPT;
     }
@@ -130,10 +124,7 @@ enum conclave_code log_record_check_origin(struct slice stored, uint64_t index,
 {
     ASSERT(entry != NULL);
     struct log_record record;
-    enum conclave_code rv = log_record_read_head(stored, index, &record);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(log_record_read_head(stored, index, &record));
     bool same = record.type == (uint8_t)entry->type && record.term == entry->term &&
                 record.data_size == entry->data.size &&
                 load_bytes(stored.data + 16, 8) == XXH3_64bits(entry->data.data, entry->data.size);

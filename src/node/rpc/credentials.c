@@ -49,15 +49,11 @@ static enum conclave_code read_nodes(struct rpc *rpc, struct listed_nodes *list)
 {
     const msgpack_object no_params = {.type = MSGPACK_OBJECT_MAP};
     struct codec_error error;
-    enum conclave_code rv = rpc->operations->query(rpc->replica, slice_of_text("node.list"),
-                                                   &no_params, &list->answer, &error);
-    if (rv == CONCLAVE_OK) {
-        rv = list->answer.status;
-    }
-    if (rv == CONCLAVE_OK) {
-        rv = codec_parse(&list->tree, buffer_slice(&list->answer));
-    }
-    return rv == CONCLAVE_OK ? decode_nodes(list) : rv;
+    TRY(rpc->operations->query(rpc->replica, slice_of_text("node.list"), &no_params, &list->answer,
+                               &error));
+    TRY(list->answer.status);
+    TRY(codec_parse(&list->tree, buffer_slice(&list->answer)));
+    return decode_nodes(list);
 }
 
 /* Returns the id of the pinned node whose key has proved the session, or 0. */

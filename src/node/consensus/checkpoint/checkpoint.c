@@ -37,12 +37,10 @@ static enum conclave_code own_root(struct replica *replica, uint64_t size, struc
         return CONCLAVE_OK;
     }
     struct kv_transaction *transaction;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv == CONCLAVE_OK) {
-        struct merkle_reader reader = tree_reader(transaction);
-        rv = merkle_root_at(&reader, size, root);
-        kv_abort(transaction);
-    }
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    struct merkle_reader reader = tree_reader(transaction);
+    enum conclave_code rv = merkle_root_at(&reader, size, root);
+    kv_abort(transaction);
     return rv;
 }
 

@@ -221,11 +221,9 @@ static enum conclave_code load_parsed(struct checkpoints *checkpoints, const msg
 static enum conclave_code load_bytes(struct checkpoints *checkpoints, struct slice bytes)
 {
     struct codec_tree tree;
-    enum conclave_code rv = codec_parse(&tree, bytes);
-    if (rv == CONCLAVE_OK) {
-        rv = load_parsed(checkpoints, &tree.root);
-        codec_tree_close(&tree);
-    }
+    TRY(codec_parse(&tree, bytes));
+    enum conclave_code rv = load_parsed(checkpoints, &tree.root);
+    codec_tree_close(&tree);
     return rv;
 }
 
@@ -361,11 +359,8 @@ static enum conclave_code find_restore(struct replica *replica)
 {
     struct kv_transaction *transaction;
     struct machine_founding founding;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = machine_founding(transaction, &founding);
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code rv = machine_founding(transaction, &founding);
     kv_abort(transaction);
     if (rv == CONCLAVE_OK &&
         memcmp(founding.cluster_id, replica->cluster_id, sizeof replica->cluster_id) == 0) {
@@ -379,11 +374,10 @@ enum conclave_code checkpoint_open(struct replica *replica)
     struct checkpoints *checkpoints = &replica->checkpoints;
     const struct replica_signer *signer = replica->config.signer;
     struct founding founding = {.replica = replica};
-    enum conclave_code rv = CONCLAVE_OK;
     if (checkpoints->awaits_restore && replica->founded_index == 0) {
-        rv = find_restore(replica);
-        if (rv != CONCLAVE_OK || replica->founded_index == 0) {
-            return rv;
+        TRY(find_restore(replica));
+        if (replica->founded_index == 0) {
+            return CONCLAVE_OK;
         }
         checkpoints->awaits_restore = false;
     }
@@ -391,7 +385,7 @@ enum conclave_code checkpoint_open(struct replica *replica)
     if (log_last_index(replica->config.log) < index) {
         return CONCLAVE_OK; /* a joining node: checkpoint_run retries when the entry has arrived */
     }
-    rv = read_entry(replica->config.log, index, &founding);
+    enum conclave_code rv = read_entry(replica->config.log, index, &founding);
     if (rv != CONCLAVE_OK || checkpoints->awaits_restore) {
         return rv == CONCLAVE_OK && replica->founded_index != 0 ? CONCLAVE_CORRUPT : rv;
     }

@@ -26,12 +26,10 @@ static enum conclave_code check_state(struct replica *replica, const struct warr
                                       struct set_aside_signers *signers)
 {
     struct kv_transaction *transaction;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv == CONCLAVE_OK) {
-        rv = set_aside_check_chair(transaction, warrant);
-        rv = rv == CONCLAVE_OK ? set_aside_signers(transaction, signers) : rv;
-        kv_abort(transaction);
-    }
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code rv = set_aside_check_chair(transaction, warrant);
+    rv = rv == CONCLAVE_OK ? set_aside_signers(transaction, signers) : rv;
+    kv_abort(transaction);
     return rv;
 }
 

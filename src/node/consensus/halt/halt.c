@@ -22,17 +22,15 @@ enum conclave_code halt_open(struct replica *replica, struct kv_transaction *tra
 {
     struct halt *halt = &replica->halt;
     halt->scanned_index = replica->state.applied_index;
-    enum conclave_code rv = checkpoint_load_promise(replica);
-    if (rv == CONCLAVE_OK) {
-        rv = amended_last(transaction, &halt->amended_index, &halt->warrant_index);
-    }
-    if (rv != CONCLAVE_OK || halt->amended_index == 0) {
-        return rv;
+    TRY(checkpoint_load_promise(replica));
+    TRY(amended_last(transaction, &halt->amended_index, &halt->warrant_index));
+    if (halt->amended_index == 0) {
+        return CONCLAVE_OK;
     }
     /* The node may have stopped before it withdrew a signed root that covers the unamended
      * entry. */
     struct tree_entry amended;
-    rv = tree_entry_of_index(transaction, halt->amended_index, &amended);
+    enum conclave_code rv = tree_entry_of_index(transaction, halt->amended_index, &amended);
     if (rv == CONCLAVE_OK) {
         checkpoint_amending(replica, amended.first);
     }
@@ -270,10 +268,8 @@ static enum conclave_code empty_store(struct replica *replica)
 {
     struct kv_transaction *transaction;
     struct slice key;
-    enum conclave_code rv = kv_begin(replica->config.kv, true, &transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(kv_begin(replica->config.kv, true, &transaction));
+    enum conclave_code rv = CONCLAVE_OK;
     while (rv == CONCLAVE_OK &&
            (rv = kv_seek(transaction, slice_of("", 0), &key, NULL)) == CONCLAVE_OK) {
         rv = kv_remove(transaction, key);

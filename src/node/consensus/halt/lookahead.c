@@ -19,10 +19,7 @@ struct scanning {
 static enum conclave_code scan_entry(void *context, uint64_t index, const struct log_entry *entry)
 {
     struct scanning *scanning = context;
-    enum conclave_code rv = warrants_find(scanning->warrants, index, entry);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(warrants_find(scanning->warrants, index, entry));
     scanning->index = index;
     scanning->bytes += entry->data.size;
     return scanning->bytes < SCAN_BYTES ? CONCLAVE_OK : CONCLAVE_TOO_LARGE;

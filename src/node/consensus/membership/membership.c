@@ -198,10 +198,7 @@ enum conclave_code membership_change(struct replica *replica, uint64_t node_id, 
     if (!replica_leads(replica)) {
         return CONCLAVE_NOT_LEADER;
     }
-    enum conclave_code rv = check_arguments(replica, node_id, address, role);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(check_arguments(replica, node_id, address, role));
     if (!replica_leads_ready(replica) || batch_capped(replica) ||
         !may_change(replica, node_id, address, role) ||
         (role == RAFT_VOTER && !configuration_is_voter(&replica->raft.configuration, node_id) &&
@@ -209,15 +206,12 @@ enum conclave_code membership_change(struct replica *replica, uint64_t node_id, 
         return CONCLAVE_BUSY;
     }
     if (!has_own_commit(replica)) {
-        rv = begin_term(replica);
-        return rv == CONCLAVE_OK ? CONCLAVE_BUSY : rv;
+        TRY(begin_term(replica));
+        return CONCLAVE_BUSY;
     }
     struct raft_configuration configuration;
-    rv = change_configuration(replica, node_id, address, role, &configuration);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = submit_configuration(replica, &configuration);
+    TRY(change_configuration(replica, node_id, address, role, &configuration));
+    enum conclave_code rv = submit_configuration(replica, &configuration);
     raft_configuration_close(&configuration);
     if (rv == CONCLAVE_OK) {
         LOG_INFO("configuration change proposed", FIELD_U64("server", node_id),

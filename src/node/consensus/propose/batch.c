@@ -205,16 +205,14 @@ static enum conclave_code find_due(struct replica *replica, struct kv_transactio
 {
     uint64_t time_ms = parts->time_ms - replica->times.offset_ms;
     bool after_halt = false;
-    enum conclave_code rv = set_aside_any(transaction, &after_halt);
-    if (rv == CONCLAVE_OK) {
-        uint32_t most = due_most(after_halt, work_closes_most(&replica->times));
-        rv = machine_due(transaction, time_ms, closes, most, &parts->close_count);
+    TRY(set_aside_any(transaction, &after_halt));
+    uint32_t closes_max = due_most(after_halt, work_closes_most(&replica->times));
+    TRY(machine_due(transaction, time_ms, closes, closes_max, &parts->close_count));
+    if (parts->close_count > 0) {
+        return CONCLAVE_OK;
     }
-    if (rv == CONCLAVE_OK && parts->close_count == 0) {
-        uint32_t most = due_most(after_halt, work_timers_most(&replica->times));
-        rv = machine_timers_due(transaction, time_ms, most, timers);
-    }
-    return rv;
+    uint32_t timers_max = due_most(after_halt, work_timers_most(&replica->times));
+    return machine_timers_due(transaction, time_ms, timers_max, timers);
 }
 
 /* Writes the batch, with the waiting internal command. If `with_due`, it also closes polls or runs
@@ -227,11 +225,8 @@ static enum conclave_code write_batch(struct replica *replica, struct batch_part
     struct slice closes[WORK_CLOSES_MAX];
     *timers = 0;
     if (with_due) {
-        enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
-        rv = find_due(replica, transaction, parts, closes, timers);
+        TRY(kv_begin(replica->config.kv, false, &transaction));
+        enum conclave_code rv = find_due(replica, transaction, parts, closes, timers);
         if (rv != CONCLAVE_OK) {
             kv_abort(transaction);
             return rv;

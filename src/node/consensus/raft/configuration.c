@@ -146,13 +146,11 @@ enum conclave_code configuration_is_sole_voter(struct slice bytes, uint64_t node
 {
     ASSERT(sole != NULL);
     struct raft_configuration configuration;
-    enum conclave_code rv = configuration_decode(bytes, &configuration);
-    if (rv == CONCLAVE_OK) {
-        *sole = configuration_is_voter(&configuration, node_id) &&
-                configuration_voters(&configuration) == 1;
-        raft_configuration_close(&configuration);
-    }
-    return rv;
+    TRY(configuration_decode(bytes, &configuration));
+    *sole = configuration_is_voter(&configuration, node_id) &&
+            configuration_voters(&configuration) == 1;
+    raft_configuration_close(&configuration);
+    return CONCLAVE_OK;
 }
 
 void configuration_lend_vote(struct raft *raft, struct configuration_loan *loan)

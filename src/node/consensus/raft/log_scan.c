@@ -91,10 +91,7 @@ static enum conclave_code load_entries(struct log_scan *log_scan, struct log *lo
     if (log_scan->entries == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    enum conclave_code rv = load_heads(log_scan, log, vote_term);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(load_heads(log_scan, log, vote_term));
     uint8_t *block = raft_malloc(log_scan->configurations.size + 1);
     if (block == NULL) {
         return CONCLAVE_NO_MEMORY;
@@ -150,19 +147,14 @@ static enum conclave_code find_terms(struct log_scan *log_scan, struct log *log,
     struct log_scan_term term = {.last_index = 1};
     for (; term.last_index < log_scan->first_index; term.last_index++) {
         enum log_entry_type type;
-        enum conclave_code rv = read_head(log, term.last_index, &term.term, &type);
-        if (rv == CONCLAVE_OK && term.term == next_term) {
+        TRY(read_head(log, term.last_index, &term.term, &type));
+        if (term.term == next_term) {
             break;
         }
-        if (rv == CONCLAVE_OK && term.term > next_term) {
-            rv = refuse_order(term.last_index, term.term, next_term);
+        if (term.term > next_term) {
+            return refuse_order(term.last_index, term.term, next_term);
         }
-        if (rv == CONCLAVE_OK) {
-            rv = find_end(log, &term, log_scan->first_index);
-        }
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(find_end(log, &term, log_scan->first_index));
         buffer_append(&log_scan->terms, &term, sizeof term);
     }
     return log_scan->terms.status;
@@ -170,14 +162,13 @@ static enum conclave_code find_terms(struct log_scan *log_scan, struct log *log,
 
 static enum conclave_code check_heads(struct log *log, uint64_t end_index)
 {
-    enum conclave_code rv = CONCLAVE_OK;
-    uint64_t index = end_index > HEADS_CHECKED ? end_index - HEADS_CHECKED : 1;
-    for (; rv == CONCLAVE_OK && index < end_index; index++) {
+    uint64_t first_index = end_index > HEADS_CHECKED ? end_index - HEADS_CHECKED : 1;
+    for (uint64_t index = first_index; index < end_index; index++) {
         uint64_t term;
         enum log_entry_type type;
-        rv = read_head(log, index, &term, &type);
+        TRY(read_head(log, index, &term, &type));
     }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code log_scan_load(struct log_scan *log_scan, struct log *log,
@@ -188,11 +179,9 @@ enum conclave_code log_scan_load(struct log_scan *log_scan, struct log *log,
     log_scan->first_index = committed->applied_index > 0 ? committed->applied_index : 1;
     log_scan->entry_count = (size_t)(last_index - log_scan->first_index + 1);
     log_scan->configuration = slice_of(committed->configuration, committed->configuration_size);
-    enum conclave_code rv = check_heads(log, log_scan->first_index);
-    if (rv == CONCLAVE_OK) {
-        rv = load_entries(log_scan, log, vote_term);
-    }
-    return rv == CONCLAVE_OK ? find_terms(log_scan, log, log_scan->entries[0].term) : rv;
+    TRY(check_heads(log, log_scan->first_index));
+    TRY(load_entries(log_scan, log, vote_term));
+    return find_terms(log_scan, log, log_scan->entries[0].term);
 }
 
 enum conclave_code log_scan_add_terms(const struct log_scan *log_scan, struct raft *raft)

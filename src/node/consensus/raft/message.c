@@ -331,14 +331,13 @@ static enum conclave_code decode_catchup_body(struct message *message, const msg
         chunk->previous_term > chunk->term) {
         return CONCLAVE_BAD_REQUEST;
     }
-    enum conclave_code rv =
-        decode_entries(message, entries, chunk->previous_term, chunk->term, &chunk->entry_count);
-    if (rv == CONCLAVE_OK && chunk->entry_count > 0 &&
+    TRY(decode_entries(message, entries, chunk->previous_term, chunk->term, &chunk->entry_count));
+    if (chunk->entry_count > 0 &&
         ((chunk->first_index > 1) != (chunk->previous_term > 0) ||
          chunk->first_index + chunk->entry_count - 1 > chunk->commit_index)) {
-        rv = CONCLAVE_BAD_REQUEST;
+        return CONCLAVE_BAD_REQUEST;
     }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code decode_catchup_chunk(struct message *message, struct elements *elements)
@@ -352,8 +351,8 @@ static enum conclave_code decode_catchup_chunk(struct message *message, struct e
     if (XXH3_64bits(chunk->body.data, chunk->body.size) != checksum) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code rv = codec_parse(&message->body, chunk->body);
-    return rv == CONCLAVE_OK ? decode_catchup_body(message, &message->body.root) : rv;
+    TRY(codec_parse(&message->body, chunk->body));
+    return decode_catchup_body(message, &message->body.root);
 }
 
 static enum conclave_code decode_body(struct message *message, struct elements *elements,
@@ -457,7 +456,7 @@ static enum conclave_code decode_body(struct message *message, struct elements *
         break;
     }
     if (rv == CONCLAVE_OK && (elements->bad || elements->next != elements->count)) {
-        rv = CONCLAVE_BAD_REQUEST;
+        return CONCLAVE_BAD_REQUEST;
     }
     return rv;
 }

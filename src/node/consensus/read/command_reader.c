@@ -61,11 +61,8 @@ static enum conclave_code load_entry(struct command_reader *reader, uint64_t ind
 {
     struct slice bytes;
     drop_entry(reader);
-    enum conclave_code rv = find_entry(reader, index, &bytes);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = batch_decode(&reader->batch, bytes);
+    TRY(find_entry(reader, index, &bytes));
+    enum conclave_code rv = batch_decode(&reader->batch, bytes);
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_CORRUPT;
     }
@@ -81,9 +78,8 @@ enum conclave_code command_reader_read(void *context, uint64_t index, uint32_t p
     if (index == 0 || index > reader->replica->state.applied_index) {
         return CONCLAVE_NOT_FOUND;
     }
-    enum conclave_code rv = reader->index == index ? CONCLAVE_OK : load_entry(reader, index);
-    if (rv != CONCLAVE_OK) {
-        return rv;
+    if (reader->index != index) {
+        TRY(load_entry(reader, index));
     }
     if (position >= reader->batch.command_count) {
         return CONCLAVE_NOT_FOUND;

@@ -14,12 +14,10 @@ struct visiting {
 static enum conclave_code visit_amended(void *context)
 {
     struct visiting *visiting = context;
-    enum conclave_code rv = CONCLAVE_OK;
     if (visiting->index <= visiting->halt->amended_index) {
-        rv = amended_load(visiting->transaction, visiting->index, &visiting->entry.data);
+        TRY(amended_load(visiting->transaction, visiting->index, &visiting->entry.data));
     }
-    return rv == CONCLAVE_OK ? visiting->visit(visiting->context, visiting->index, &visiting->entry)
-                             : rv;
+    return visiting->visit(visiting->context, visiting->index, &visiting->entry);
 }
 
 /* Calls `visit`, and catches its failed assertions here. A jump out of log_read to the caller's

@@ -186,10 +186,7 @@ static enum conclave_code page_entry(void *context, uint64_t index, const struct
     if (page->count > 0 && size_before + entry->data.size > LIMIT_PAGE_BYTES) {
         return CONCLAVE_TOO_LARGE;
     }
-    enum conclave_code rv = write_entry(page, index, entry);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(write_entry(page, index, entry));
     if (page->count > 0 && page->items.size > LIMIT_PAGE_BYTES) {
         page->items.size = size_before;
         return CONCLAVE_TOO_LARGE;
@@ -280,10 +277,7 @@ static enum conclave_code read_log(struct replica *replica, struct kv_transactio
                                    struct buffer *answer, struct codec_error *error)
 {
     struct log_read_params params;
-    enum conclave_code rv = decode_params(object, &params, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(decode_params(object, &params, error));
     struct page page = {.transaction = transaction,
                         .set_back = replica->times.offset_ms != 0,
                         .masks = replica->times.withholds && !original};
@@ -292,7 +286,7 @@ static enum conclave_code read_log(struct replica *replica, struct kv_transactio
         return CONCLAVE_NO_MEMORY;
     }
     buffer_init(&page.items, 2u * LIMIT_FRAME_BYTES);
-    rv = fill_page(replica, &page, &params);
+    enum conclave_code rv = fill_page(replica, &page, &params);
     if (rv == CONCLAVE_OK) {
         write_page(replica, &page, &params, answer);
         rv = answer->status;
@@ -327,10 +321,7 @@ static enum conclave_code answer_query(void *context)
     struct replica *replica = answering->replica;
     struct kv_transaction *transaction = &answering->watch.base;
     struct slice method = answering->method;
-    enum conclave_code rv = SEEDED_FAULT("query", method, transaction, answering->answer);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(SEEDED_FAULT("query", method, transaction, answering->answer));
     if (reads_log(method)) {
         return read_log(replica, transaction, answering->params,
                         slice_is_text(method, LOG_ORIGINAL_METHOD), answering->answer,
@@ -396,16 +387,13 @@ static enum conclave_code answer_guarded(struct answering *answering,
         return CONCLAVE_INTERNAL;
     }
     struct kv_transaction *transaction;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(kv_begin(replica->config.kv, false, &transaction));
     size_t size_before = answering->answer->size;
     store_watch_open(&answering->watch, transaction);
     command_reader_open(&answering->reader, replica);
     halt->log_damaged = false;
     halt->assertion.file = NULL;
-    rv = guard_run(run, answering, &halt->assertion);
+    enum conclave_code rv = guard_run(run, answering, &halt->assertion);
     command_reader_close(&answering->reader);
     kv_abort(transaction);
     if (rv != CONCLAVE_CORRUPT && rv != CONCLAVE_INTERNAL) {
@@ -444,11 +432,8 @@ enum conclave_code replica_author(struct replica *replica, struct slice author,
 {
     ASSERT(replica != NULL && out != NULL);
     struct kv_transaction *transaction;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = machine_session_author(transaction, author, out);
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code rv = machine_session_author(transaction, author, out);
     kv_abort(transaction);
     return rv;
 }
@@ -458,11 +443,8 @@ enum conclave_code replica_reply(struct replica *replica, struct slice author, s
 {
     ASSERT(replica != NULL && reply != NULL);
     struct kv_transaction *transaction;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = machine_reply(transaction, author, nonce, envelope, reply);
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code rv = machine_reply(transaction, author, nonce, envelope, reply);
     kv_abort(transaction);
     return rv;
 }
@@ -526,11 +508,8 @@ enum conclave_code replica_reads_public(struct replica *replica, bool *reads_pub
 {
     ASSERT(replica != NULL && reads_public != NULL);
     struct kv_transaction *transaction;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = machine_reads_public(transaction, reads_public);
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code rv = machine_reads_public(transaction, reads_public);
     kv_abort(transaction);
     return rv;
 }

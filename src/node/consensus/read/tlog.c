@@ -51,16 +51,12 @@ static enum conclave_code answer_checkpoint(struct replica *replica,
     struct no_params ignored;
     const struct checkpoints *checkpoints = &replica->checkpoints;
     const struct signing_links *links = &replica->signing.links;
-    enum conclave_code rv =
-        codec_decode_map(params, no_fields, COUNT_OF(no_fields), true, &ignored, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(codec_decode_map(params, no_fields, COUNT_OF(no_fields), true, &ignored, error));
     struct merkle_hash root;
     merkle_root(&replica->tree, &root);
     bool final = checkpoints->final.size > 0;
     if (final) {
-        rv = signing_find_links(replica, transaction);
+        enum conclave_code rv = signing_find_links(replica, transaction);
         if (rv != CONCLAVE_OK && rv != CONCLAVE_NOT_FINAL) {
             return rv;
         }
@@ -110,17 +106,9 @@ static enum conclave_code answer_signers(const struct replica *replica,
     struct no_params ignored;
     struct signer_set in_force;
     struct signer_set wanted;
-    enum conclave_code rv =
-        codec_decode_map(params, no_fields, COUNT_OF(no_fields), true, &ignored, error);
-    if (rv == CONCLAVE_OK) {
-        rv = signers_load(transaction, &in_force);
-    }
-    if (rv == CONCLAVE_OK) {
-        rv = signers_wanted(transaction, &wanted);
-    }
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(codec_decode_map(params, no_fields, COUNT_OF(no_fields), true, &ignored, error));
+    TRY(signers_load(transaction, &in_force));
+    TRY(signers_wanted(transaction, &wanted));
     codec_write_map(answer, 7);
     write_u64(answer, "index", replica->state.applied_index);
     write_u64(answer, "rules", replica->state_version);
@@ -190,25 +178,14 @@ static enum conclave_code answer_proof(struct replica *replica, struct kv_transa
     struct merkle_proof proof;
     struct merkle_hash from_root;
     struct merkle_hash root;
-    enum conclave_code rv =
-        codec_decode_map(object, proof_fields, COUNT_OF(proof_fields), true, &params, error);
-    if (rv == CONCLAVE_OK) {
-        rv = check_proof(replica, &params, error);
-    }
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(codec_decode_map(object, proof_fields, COUNT_OF(proof_fields), true, &params, error));
+    TRY(check_proof(replica, &params, error));
     bool inclusion = params.leaf != UINT64_MAX;
-    rv = inclusion ? merkle_prove_inclusion(&reader, params.leaf, params.to, &proof)
-                   : merkle_prove_consistency(&reader, params.from, params.to, &proof);
-    if (rv == CONCLAVE_OK) {
-        rv = merkle_root_at(&reader, params.to, &root);
-    }
-    if (rv == CONCLAVE_OK && !inclusion) {
-        rv = merkle_root_at(&reader, params.from, &from_root);
-    }
-    if (rv != CONCLAVE_OK) {
-        return rv;
+    TRY(inclusion ? merkle_prove_inclusion(&reader, params.leaf, params.to, &proof)
+                  : merkle_prove_consistency(&reader, params.from, params.to, &proof));
+    TRY(merkle_root_at(&reader, params.to, &root));
+    if (!inclusion) {
+        TRY(merkle_root_at(&reader, params.from, &from_root));
     }
     codec_write_map(answer, inclusion ? 5 : 6);
     write_u64(answer, "index", replica->state.applied_index);
@@ -262,13 +239,10 @@ static enum conclave_code answer_leaves(struct replica *replica, struct kv_trans
 {
     struct leaves_params params = {.limit = LEAVES_DEFAULT};
     struct leaves_page page = {0};
-    enum conclave_code rv =
-        codec_decode_map(object, leaves_fields, COUNT_OF(leaves_fields), true, &params, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(codec_decode_map(object, leaves_fields, COUNT_OF(leaves_fields), true, &params, error));
     buffer_init(&page.items, LIMIT_FRAME_BYTES);
     uint64_t size = replica->tree.size;
+    enum conclave_code rv = CONCLAVE_OK;
     while (rv == CONCLAVE_OK && page.count < params.limit && params.from < size &&
            page.count < size - params.from) {
         uint64_t count;
@@ -318,22 +292,18 @@ static const struct codec_field receipt_fields[] = {
 /* Queries the state machine. `params` are packed parameters; `tree` is parsed from `answer` and
  * points into it. After success the caller closes the tree. */
 static enum conclave_code ask_model(struct replica *replica, struct kv_transaction *transaction,
-                                    const char *method, struct slice params, struct buffer *answer,
-                                    struct codec_tree *tree, struct codec_error *error)
+                                    const char *method, const struct buffer *params,
+                                    struct buffer *answer, struct codec_tree *tree,
+                                    struct codec_error *error)
 {
     struct codec_tree question;
-    enum conclave_code rv = codec_parse(&question, params);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = machine_query(
+    TRY(params->status);
+    TRY(codec_parse(&question, buffer_slice(params)));
+    enum conclave_code rv = machine_query(
         transaction, NULL, slice_of_text(method), &question.root, replica->state.applied_index,
         slice_of(replica->state.digest, sizeof replica->state.digest), answer, error);
     codec_tree_close(&question);
-    if (rv == CONCLAVE_OK) {
-        rv = codec_parse(tree, buffer_slice(answer));
-    }
-    return rv;
+    return rv == CONCLAVE_OK ? codec_parse(tree, buffer_slice(answer)) : rv;
 }
 
 struct place {
@@ -360,11 +330,8 @@ static enum conclave_code place_of_ballot(struct replica *replica,
     codec_write_string(&question, params->poll);
     codec_write_text(&question, "member");
     codec_write_string(&question, params->member);
-    enum conclave_code rv = question.status;
-    if (rv == CONCLAVE_OK) {
-        rv = ask_model(replica, transaction, "ballot.get", buffer_slice(&question), &answer, &tree,
-                       error);
-    }
+    enum conclave_code rv =
+        ask_model(replica, transaction, "ballot.get", &question, &answer, &tree, error);
     if (rv == CONCLAVE_OK) {
         /* In a second round, the member's latest ballot is the sealed revision. */
         static const struct codec_field revision = {"revision", CODEC_MAP, false, 0, 0, 0};
@@ -407,11 +374,8 @@ static enum conclave_code place_of_request(struct replica *replica,
     codec_write_string(&question, params->author);
     codec_write_text(&question, "nonce");
     codec_write_bytes(&question, params->nonce);
-    enum conclave_code rv = question.status;
-    if (rv == CONCLAVE_OK) {
-        rv = ask_model(replica, transaction, "request", buffer_slice(&question), &answer, &tree,
-                       error);
-    }
+    enum conclave_code rv =
+        ask_model(replica, transaction, "request", &question, &answer, &tree, error);
     if (rv == CONCLAVE_OK) {
         rv = codec_decode_map(&tree.root, request_fields, 2, false, &request, error);
         if (rv == CONCLAVE_OK && request.reply != NULL) {
@@ -461,15 +425,9 @@ enum conclave_code tlog_locate(struct replica *replica, struct kv_transaction *t
     struct receipt_params params = {.position = UINT64_MAX};
     struct place place;
     struct tree_entry entry;
-    enum conclave_code rv =
-        codec_decode_map(object, receipt_fields, COUNT_OF(receipt_fields), true, &params, error);
-    if (rv == CONCLAVE_OK) {
-        rv = find_place(replica, transaction, &params, &place, error);
-    }
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = tree_entry_of_index(transaction, place.index, &entry);
+    TRY(codec_decode_map(object, receipt_fields, COUNT_OF(receipt_fields), true, &params, error));
+    TRY(find_place(replica, transaction, &params, &place, error));
+    enum conclave_code rv = tree_entry_of_index(transaction, place.index, &entry);
     if (rv == CONCLAVE_NOT_FOUND || (rv == CONCLAVE_OK && place.position >= entry.command_count)) {
         codec_error_set(error, "the log has no command at index %" PRIu64 ", position %" PRIu64,
                         place.index, place.position);
@@ -525,12 +483,10 @@ static enum conclave_code find_withheld(const struct receipt_making *making,
     if (!making->replica->times.withholds) {
         return CONCLAVE_OK;
     }
-    enum conclave_code rv = leaf_decode(&decoded, leaf->bytes);
-    if (rv == CONCLAVE_OK) {
-        rv = withheld_from_command(making->transaction, leaf->command,
-                                   slice_is_text(decoded.code, "ok"), withholding, NULL);
-        leaf_close(&decoded);
-    }
+    TRY(leaf_decode(&decoded, leaf->bytes));
+    enum conclave_code rv = withheld_from_command(
+        making->transaction, leaf->command, slice_is_text(decoded.code, "ok"), withholding, NULL);
+    leaf_close(&decoded);
     return rv;
 }
 
@@ -540,18 +496,15 @@ static enum conclave_code make_receipt(void *context, const struct tlog_leaf *le
     struct receipt *receipt = &making->receipt;
     uint32_t withholding = 0;
     receipt->leaf = leaf->bytes;
-    enum conclave_code rv = find_withheld(making, leaf, &withholding);
-    if (rv == CONCLAVE_OK && withholding == 0) {
+    TRY(find_withheld(making, leaf, &withholding));
+    if (withholding == 0) {
         if (leaf->command.size <= RECEIPT_COMMAND_BYTES_MAX) {
             receipt->command = leaf->command;
         }
-        rv = add_reply(making, leaf);
+        TRY(add_reply(making, leaf));
     }
-    if (rv == CONCLAVE_OK) {
-        receipt_write(making->text, receipt);
-        rv = making->text->status;
-    }
-    return rv;
+    receipt_write(making->text, receipt);
+    return making->text->status;
 }
 
 static enum conclave_code answer_receipt(struct replica *replica,
@@ -567,11 +520,7 @@ static enum conclave_code answer_receipt(struct replica *replica,
     uint64_t count;
     making.receipt.genesis = buffer_slice(&checkpoints->genesis);
     making.receipt.checkpoint = buffer_slice(&checkpoints->final_note);
-    enum conclave_code rv =
-        tlog_locate(replica, transaction, params, &making.receipt.number, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(tlog_locate(replica, transaction, params, &making.receipt.number, error));
     uint64_t number = making.receipt.number;
     if (number >= checkpoints->final.size || checkpoints->final.size > replica->tree.size) {
         codec_error_set(error,
@@ -580,15 +529,13 @@ static enum conclave_code answer_receipt(struct replica *replica,
                         number, checkpoints->final.size);
         return CONCLAVE_NOT_FINAL;
     }
-    rv = signing_find_links(replica, transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(signing_find_links(replica, transaction));
     making.receipt.link_count = replica->signing.links.count;
     making.receipt.links = buffer_slice(&replica->signing.links.packed);
     buffer_init(&text, RECEIPT_BYTES_MAX);
     buffer_init(&making.reply, LIMIT_ANSWER_BYTES);
-    rv = merkle_prove_inclusion(&reader, number, checkpoints->final.size, &making.receipt.proof);
+    enum conclave_code rv =
+        merkle_prove_inclusion(&reader, number, checkpoints->final.size, &making.receipt.proof);
     if (rv == CONCLAVE_OK) {
         rv = tlog_read_leaves(replica, transaction, number, 1, make_receipt, &making, &count);
     }
@@ -644,11 +591,8 @@ enum conclave_code replica_await_receipt(struct replica *replica, const msgpack_
     struct kv_transaction *transaction;
     uint64_t number;
     error->text[0] = 0;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = tlog_locate(replica, transaction, params, &number, error);
+    TRY(kv_begin(replica->config.kv, false, &transaction));
+    enum conclave_code rv = tlog_locate(replica, transaction, params, &number, error);
     kv_abort(transaction);
     return rv == CONCLAVE_OK ? replica_await_final(replica, number + 1, token, timeout_ms) : rv;
 }

@@ -36,12 +36,10 @@ static enum conclave_code write_command_leaf(struct reading *reading, struct sli
         .reply =
             slice_of(entry->replies.data + (size_t)position * LEAF_DIGEST_BYTES, LEAF_DIGEST_BYTES),
     };
-    enum conclave_code rv = leaf_bind(command, digest, &leaf.signature);
-    if (rv == CONCLAVE_OK) {
-        leaf.envelope = slice_of(digest, sizeof digest);
-        leaf_write(&reading->leaf, &leaf);
-    }
-    return rv;
+    TRY(leaf_bind(command, digest, &leaf.signature));
+    leaf.envelope = slice_of(digest, sizeof digest);
+    leaf_write(&reading->leaf, &leaf);
+    return CONCLAVE_OK;
 }
 
 /* Checks the recomputed leaf against its hash in the tree. */
@@ -51,13 +49,13 @@ static enum conclave_code check_hash(const struct reading *reading, uint64_t num
     struct merkle_hash written;
     struct merkle_hash stored;
     merkle_hash_leaf(buffer_slice(&reading->leaf), &written);
-    enum conclave_code rv = reader.read(reader.context, 0, number, &stored);
-    if (rv == CONCLAVE_OK && !merkle_hash_equal(&written, &stored)) {
+    TRY(reader.read(reader.context, 0, number, &stored));
+    if (!merkle_hash_equal(&written, &stored)) {
         LOG_ERROR("a log entry does not match its leaf in the Merkle tree",
                   FIELD_U64("index", reading->entry.index), FIELD_U64("leaf", number));
         return CONCLAVE_CORRUPT;
     }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code pass_leaf(struct reading *reading, const struct batch *batch,
@@ -65,7 +63,6 @@ static enum conclave_code pass_leaf(struct reading *reading, const struct batch 
 {
     const struct tree_entry *entry = &reading->entry;
     struct tlog_leaf leaf = {.number = entry->first + offset, .index = entry->index};
-    enum conclave_code rv = CONCLAVE_OK;
     buffer_clear(&reading->leaf);
     if (entry->closing && offset == 0) {
         leaf_write_closing(&reading->leaf, entry->index, entry->time_ms, batch->closes,
@@ -75,19 +72,13 @@ static enum conclave_code pass_leaf(struct reading *reading, const struct batch 
                                      batch->internal_commands, batch->internal_count);
     } else {
         leaf.position = offset - entry->lead_count;
-        rv = codec_get_bytes(&batch->commands[leaf.position], &leaf.command);
-        if (rv == CONCLAVE_OK) {
-            rv = write_command_leaf(reading, leaf.command, leaf.position);
-        }
+        TRY(codec_get_bytes(&batch->commands[leaf.position], &leaf.command));
+        TRY(write_command_leaf(reading, leaf.command, leaf.position));
     }
-    if (rv == CONCLAVE_OK) {
-        rv = reading->leaf.status;
-    }
-    if (rv == CONCLAVE_OK) {
-        rv = check_hash(reading, leaf.number);
-    }
+    TRY(reading->leaf.status);
+    TRY(check_hash(reading, leaf.number));
     leaf.bytes = buffer_slice(&reading->leaf);
-    return rv == CONCLAVE_OK ? reading->on_leaf(reading->context, &leaf) : rv;
+    return reading->on_leaf(reading->context, &leaf);
 }
 
 static enum conclave_code pass_batch(struct reading *reading, const struct batch *batch)
@@ -138,10 +129,7 @@ enum conclave_code tlog_read_leaves(struct replica *replica, struct kv_transacti
     struct reading reading = {
         .replica = replica, .transaction = transaction, .on_leaf = on_leaf, .context = context};
     *count = 0;
-    enum conclave_code rv = tree_entry_of_leaf(transaction, number, &reading.entry);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(tree_entry_of_leaf(transaction, number, &reading.entry));
     uint64_t index = reading.entry.index;
     reading.offset = (uint32_t)(number - reading.entry.first);
     reading.count = reading.entry.leaf_count - reading.offset;
@@ -154,7 +142,7 @@ enum conclave_code tlog_read_leaves(struct replica *replica, struct kv_transacti
         return CONCLAVE_NO_MEMORY;
     }
     buffer_init(&reading.leaf, LEAF_BYTES_MAX);
-    rv = entry_read(replica, transaction, index, index, read_entry, &reading);
+    enum conclave_code rv = entry_read(replica, transaction, index, index, read_entry, &reading);
     rv = rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
     replica->archived_index = rv == CONCLAVE_ARCHIVED ? index : replica->archived_index;
     buffer_close(&reading.leaf);

@@ -22,17 +22,14 @@ static enum conclave_code start_command(struct starting *starting, uint64_t inde
     struct replica *replica = starting->replica;
     struct signature_job *job;
     struct slice command;
-    enum conclave_code rv = codec_get_bytes(item, &command);
-    if (rv != CONCLAVE_OK ||
-        (!replica->times.checks_ballots && slice_is_text(envelope_kind(command), "ballot.cast"))) {
-        return rv;
+    TRY(codec_get_bytes(item, &command));
+    if (!replica->times.checks_ballots && slice_is_text(envelope_kind(command), "ballot.cast")) {
+        return CONCLAVE_OK;
     }
-    rv = job_start(replica, starting->transaction, command, &job);
-    if (rv == CONCLAVE_OK) {
-        job->index = index;
-        job_list_add(&replica->signatures.ahead.jobs, job);
-    }
-    return rv;
+    TRY(job_start(replica, starting->transaction, command, &job));
+    job->index = index;
+    job_list_add(&replica->signatures.ahead.jobs, job);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code start_entry(void *context, uint64_t index, const struct log_entry *entry)
@@ -44,10 +41,8 @@ static enum conclave_code start_entry(void *context, uint64_t index, const struc
     if (entry->type != LOG_ENTRY_COMMAND) {
         return CONCLAVE_OK;
     }
-    enum conclave_code rv = batch_decode(&batch, entry->data);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(batch_decode(&batch, entry->data));
+    enum conclave_code rv = CONCLAVE_OK;
     for (uint32_t i = 0; rv == CONCLAVE_OK && i < batch.command_count; i++) {
         rv = start_command(starting, index, &batch.commands[i]);
     }
