@@ -92,7 +92,7 @@ static void announce_leader(struct replica *replica)
 {
     struct buffer event;
     buffer_init(&event, 256);
-    codec_write_map(&event, 5);
+    struct codec_map map = codec_map_begin(&event);
     codec_write_text(&event, "type");
     codec_write_text(&event, "leader.changed");
     codec_write_text(&event, "index");
@@ -103,6 +103,7 @@ static void announce_leader(struct replica *replica)
     codec_write_u64(&event, replica->leader_id);
     codec_write_text(&event, "term");
     codec_write_u64(&event, replica->leader_term);
+    codec_map_end(map);
     if (event.status == CONCLAVE_OK) { /* without memory, watchers miss this event */
         const struct replica_host *host = replica->config.host;
         host->event(host->context, buffer_slice(&event));

@@ -348,7 +348,7 @@ static enum conclave_code write_head(struct writing *writing)
     struct buffer *line = &writing->line;
     char node[24];
     (void)snprintf(node, sizeof node, "%" PRIu64, identity->node_id);
-    codec_write_map(line, 11);
+    struct codec_map map = codec_map_begin(line);
     pair_bytes(line, "cluster", slice_of(identity->cluster_id, sizeof identity->cluster_id));
     pair_text(line, "name", record->name);
     pair_u64(line, "from", 1);
@@ -360,10 +360,12 @@ static enum conclave_code write_head(struct writing *writing)
     pair_text(line, "from_state", "recovered");
     pair_text(line, "version", version_number);
     codec_write_text(line, "recovery");
-    codec_write_map(line, 3);
+    struct codec_map recovery = codec_map_begin(line);
     pair_u64(line, "node", identity->node_id);
     pair_u64(line, "decided", record->decided_index);
     pair_u64(line, "signed", record->signed_leaves);
+    codec_map_end(recovery);
+    codec_map_end(map);
     return put_line(writing, "backup");
 }
 
@@ -380,7 +382,7 @@ static enum conclave_code write_checkpoint(struct writing *writing)
                                                buffer_slice(&saved->note), &links);
     /* Ignore NOT_FINAL here, because the verification of the backup reports it. */
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FINAL) {
-        codec_write_map(&writing->line, links.count > 0 ? 3 : 2);
+        struct codec_map map = codec_map_begin(&writing->line);
         pair_u64(&writing->line, "size", saved->final.size);
         codec_write_text(&writing->line, "note");
         codec_write_string(&writing->line, buffer_slice(&saved->note));
@@ -389,6 +391,7 @@ static enum conclave_code write_checkpoint(struct writing *writing)
             codec_write_array(&writing->line, links.count);
             codec_write_raw(&writing->line, buffer_slice(&links.packed));
         }
+        codec_map_end(map);
         code = put_line(writing, "checkpoint");
     }
     buffer_close(&links.packed);
@@ -414,9 +417,10 @@ static void write_content(struct writing *writing, const struct batch *batch)
         struct slice command = {0};
         enum conclave_code rv = codec_get_bytes(&batch->commands[i], &command);
         ASSERT(rv == CONCLAVE_OK);
-        codec_write_map(line, 2);
+        struct codec_map map = codec_map_begin(line);
         pair_bytes(line, "command", command);
         pair_text(line, "code", conclave_code_name(writing->codes[i]));
+        codec_map_end(map);
     }
     if (batch->version >= BATCH_WITH_INTERNAL_COMMANDS) {
         codec_write_text(line, "notices");
@@ -479,8 +483,7 @@ static enum conclave_code write_entry(void *context, uint64_t index, const struc
         code = find_log_time(writing, index, &batch, &log_time_ms);
     }
     if (code == CONCLAVE_OK) {
-        codec_write_map(&writing->line,
-                        6u + (batch.version >= BATCH_WITH_INTERNAL_COMMANDS) + (log_time_ms != 0));
+        struct codec_map map = codec_map_begin(&writing->line);
         pair_u64(&writing->line, "index", index);
         pair_u64(&writing->line, "term", entry->term);
         pair_text(&writing->line, "type", types[entry->type]);
@@ -489,6 +492,7 @@ static enum conclave_code write_entry(void *context, uint64_t index, const struc
             pair_u64(&writing->line, "log_time", log_time_ms);
         }
         write_content(writing, &batch);
+        codec_map_end(map);
         code = put_line(writing, "entry");
     }
     if (is_batch) {
@@ -565,12 +569,13 @@ static enum conclave_code ask_page(struct writing *writing, struct slice after,
     const struct machine_log log = {.context = record, .read_command = read_command};
     struct codec_tree tree;
     struct codec_error why;
-    codec_write_map(&writing->line, after.size > 0 ? 2 : 1);
+    struct codec_map map = codec_map_begin(&writing->line);
     if (after.size > 0) {
         codec_write_text(&writing->line, "after");
         codec_write_string(&writing->line, after);
     }
     pair_u64(&writing->line, "limit", LIMIT_PAGE_ITEMS);
+    codec_map_end(map);
     enum conclave_code code = codec_parse(&tree, buffer_slice(&writing->line));
     if (code == CONCLAVE_OK) {
         code = machine_query(writing->transaction, &log, slice_of_text("decision.list"), &tree.root,
@@ -620,10 +625,11 @@ static enum conclave_code write_decisions(struct writing *writing)
 
 static enum conclave_code write_end(struct writing *writing)
 {
-    codec_write_map(&writing->line, 3);
+    struct codec_map map = codec_map_begin(&writing->line);
     pair_u64(&writing->line, "entries", writing->record->entries);
     pair_u64(&writing->line, "commands", writing->record->commands);
     pair_u64(&writing->line, "decisions", writing->decisions);
+    codec_map_end(map);
     return put_line(writing, "end");
 }
 

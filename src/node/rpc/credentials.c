@@ -80,11 +80,12 @@ static void write_nodes(struct buffer *answer, const struct listed_nodes *list)
     codec_write_text(answer, "nodes");
     codec_write_array(answer, list->count);
     for (uint32_t i = 0; i < list->count; i++) {
-        codec_write_map(answer, 3);
+        struct codec_map map = codec_map_begin(answer);
         codec_write_text(answer, "id");
         codec_write_u64(answer, list->nodes[i].id);
         write_string(answer, "peer", list->nodes[i].peer);
         write_string(answer, "client", list->nodes[i].client);
+        codec_map_end(map);
     }
 }
 
@@ -105,7 +106,7 @@ static void answer_node(struct rpc_request *request, const struct rpc_security *
         return;
     }
     struct buffer *answer = answer_start(request);
-    codec_write_map(answer, cluster.site.size > 0 ? 5 : 4);
+    struct codec_map map = codec_map_begin(answer);
     codec_write_text(answer, "node");
     codec_write_u64(answer, caller);
     write_string(answer, "ca", security->ca);
@@ -114,6 +115,7 @@ static void answer_node(struct rpc_request *request, const struct rpc_security *
     if (cluster.site.size > 0) {
         write_string(answer, "site", cluster.site);
     }
+    codec_map_end(map);
     view_cluster_close(&cluster);
     LOG_INFO("sent the CA's key to a node", FIELD_U64("to", caller));
     answer_finish(request);

@@ -56,7 +56,7 @@ void hello_handle(struct rpc_request *request)
     struct replica_status status;
     rpc->operations->status(rpc->replica, &status);
     struct buffer *answer = answer_start(request);
-    codec_write_map(answer, 12);
+    struct codec_map map = codec_map_begin(answer);
     codec_write_text(answer, "challenge");
     codec_write_bytes(answer, slice_of(connection->challenge, sizeof connection->challenge));
     codec_write_text(answer, "reads");
@@ -88,5 +88,6 @@ void hello_handle(struct rpc_request *request)
         answer_refuse_code(request, rv, "");
         return;
     }
+    codec_map_end(map);
     answer_finish(request);
 }

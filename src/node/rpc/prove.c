@@ -104,11 +104,12 @@ void prove_checked(struct rpc_request *request, enum author_key key)
     }
     access_grant(request->connection, request->author, request->verification.public_key);
     struct buffer *answer = answer_start(request);
-    codec_write_map(answer, 2);
+    struct codec_map map = codec_map_begin(answer);
     codec_write_text(answer, "member");
     codec_write_string(answer, request->author);
     codec_write_text(answer, "chair");
     codec_write_bool(answer, (request->keys.roles & ROLE_SET(ROLE_CHAIR)) != 0);
+    codec_map_end(map);
     answer_finish(request);
 }
 

@@ -57,7 +57,7 @@ static void write_offset(struct buffer *answer, bool known, int64_t offset_ms)
 static void write_peer(struct buffer *answer, uint64_t node_id, const struct replica_peer *raft,
                        const struct rpc_peer *link)
 {
-    codec_write_map(answer, 12);
+    struct codec_map map = codec_map_begin(answer);
     write_u64(answer, "node", node_id);
     codec_write_text(answer, "seat");
     codec_write_text(answer, membership_name(raft != NULL, raft != NULL && raft->voter));
@@ -79,6 +79,7 @@ static void write_peer(struct buffer *answer, uint64_t node_id, const struct rep
     bool has_clock = raft != NULL && raft->has_clock;
     write_offset(answer, has_clock, has_clock ? raft->clock_offset_ms : 0);
     write_u64(answer, "forgeries", raft != NULL ? raft->forgeries : 0);
+    codec_map_end(map);
 }
 
 static const struct rpc_peer *link_of(const struct rpc_peer *links, unsigned link_count,
@@ -160,9 +161,10 @@ static void write_health(struct buffer *answer, const struct rpc_health *health)
     if (health->disk_size_bytes == 0) {
         codec_write_nil(answer);
     } else {
-        codec_write_map(answer, 2);
+        struct codec_map map = codec_map_begin(answer);
         write_u64(answer, "size", health->disk_size_bytes);
         write_u64(answer, "free", health->disk_free_bytes);
+        codec_map_end(map);
     }
 }
 
@@ -174,13 +176,14 @@ static void write_security(struct buffer *answer, const struct rpc_host *host)
     }
     codec_write_text(answer, "tls");
     if (security.encrypted) {
-        codec_write_map(answer, security.ca_hash.size > 0 ? 3 : 2);
+        struct codec_map map = codec_map_begin(answer);
         write_u64(answer, "certificate_ends", security.certificate_ends_ms);
         write_u64(answer, "ca_ends", security.ca_ends_ms);
         if (security.ca_hash.size > 0) {
             codec_write_text(answer, "ca_hash");
             codec_write_bytes(answer, security.ca_hash);
         }
+        codec_map_end(map);
     } else {
         codec_write_nil(answer);
     }
@@ -197,7 +200,7 @@ static void write_root(struct buffer *answer, const char *name, const uint8_t ro
 static void write_record(struct buffer *answer, const struct replica_status *status)
 {
     codec_write_text(answer, "record");
-    codec_write_map(answer, 5);
+    struct codec_map map = codec_map_begin(answer);
     write_u64(answer, "size", status->tlog_size);
     write_root(answer, "root", status->tlog_root);
     write_u64(answer, "final", status->final_size);
@@ -205,12 +208,14 @@ static void write_record(struct buffer *answer, const struct replica_status *sta
     codec_write_text(answer, "diverged");
     if (status->diverged_size == 0) {
         codec_write_nil(answer);
-        return;
+    } else {
+        struct codec_map diverged = codec_map_begin(answer);
+        write_u64(answer, "size", status->diverged_size);
+        write_root(answer, "own", status->diverged_own);
+        write_root(answer, "other", status->diverged_other);
+        codec_map_end(diverged);
     }
-    codec_write_map(answer, 3);
-    write_u64(answer, "size", status->diverged_size);
-    write_root(answer, "own", status->diverged_own);
-    write_root(answer, "other", status->diverged_other);
+    codec_map_end(map);
 }
 
 /* Writes the progress of a node that is catching up, or nil. */
@@ -222,13 +227,14 @@ static void write_catch_up(struct buffer *answer, const struct replica_status *s
         codec_write_nil(answer);
         return;
     }
-    codec_write_map(answer, 6);
+    struct codec_map map = codec_map_begin(answer);
     write_optional(answer, "source", catchup->source_id != 0, catchup->source_id);
     write_u64(answer, "begun", catchup->begun_index);
     write_u64(answer, "target", catchup->target_index);
     write_u64(answer, "bytes", catchup->bytes);
     write_u64(answer, "bytes_s", catchup->bytes_a_second);
     write_optional(answer, "left_s", catchup->seconds_left != UINT64_MAX, catchup->seconds_left);
+    codec_map_end(map);
 }
 
 /* Writes where and why this node is halted, or nil. */
@@ -240,12 +246,13 @@ static void write_halt(struct buffer *answer, const struct replica_halt *halt)
         codec_write_nil(answer);
         return;
     }
-    codec_write_map(answer, 3);
+    struct codec_map map = codec_map_begin(answer);
     write_u64(answer, "entry", halt->place.entry);
     codec_write_text(answer, "part");
     codec_write_text(answer, part_text(halt->place.part, part));
     codec_write_text(answer, "cause");
     codec_write_text(answer, halt->cause);
+    codec_map_end(map);
 }
 
 void status_handle(struct rpc_request *request)
@@ -268,7 +275,7 @@ void status_handle(struct rpc_request *request)
     rpc->host->health(rpc->host->context, &health);
 
     struct buffer *answer = answer_start(request);
-    codec_write_map(answer, 33);
+    struct codec_map map = codec_map_begin(answer);
     codec_write_text(answer, "cluster");
     codec_write_bytes(answer, slice_of(status.cluster_id, sizeof status.cluster_id));
     write_u64(answer, "node", status.node_id);
@@ -306,6 +313,7 @@ void status_handle(struct rpc_request *request)
     write_latency(answer, &rpc->metrics);
     write_u64(answer, "clock", status.clock_ms);
     write_offset(answer, status.has_clock, status.clock_offset_ms);
+    codec_map_end(map);
     view_cluster_close(&cluster);
     answer_finish(request);
 }

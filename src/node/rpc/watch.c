@@ -62,9 +62,10 @@ void watch_handle(struct rpc_request *request)
     struct replica_status status;
     rpc->operations->status(rpc->replica, &status);
     struct buffer *answer = answer_start(request);
-    codec_write_map(answer, 1);
+    struct codec_map map = codec_map_begin(answer);
     codec_write_text(answer, "index");
     codec_write_u64(answer, status.applied_index);
+    codec_map_end(map);
     if (answer->status == CONCLAVE_OK && !connection->closing && !connection->watching) {
         watch_join(rpc, connection);
     }

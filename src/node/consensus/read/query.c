@@ -23,7 +23,6 @@
 #define LOG_READ_METHOD        "log.read"
 #define LOG_ORIGINAL_METHOD    "log.original" /* only for members and trustees */
 #define LOG_READ_LIMIT_DEFAULT 100u
-#define ENTRY_PAIRS            6u
 #define COUNT_OF(array)        (sizeof(array) / sizeof((array)[0]))
 
 /* --- log.read --- */
@@ -38,10 +37,11 @@ struct page {
     bool masks; /* commands with withheld texts are masked */
 };
 
-static void write_entry_head(struct buffer *buffer, uint32_t pairs, uint64_t index, uint64_t term,
-                             const char *type, uint64_t time_ms)
+/* Begins the map of an entry. The caller adds its content, and ends it. */
+static struct codec_map begin_entry(struct buffer *buffer, uint64_t index, uint64_t term,
+                                    const char *type, uint64_t time_ms)
 {
-    codec_write_map(buffer, pairs);
+    struct codec_map map = codec_map_begin(buffer);
     codec_write_text(buffer, "index");
     codec_write_u64(buffer, index);
     codec_write_text(buffer, "term");
@@ -50,6 +50,7 @@ static void write_entry_head(struct buffer *buffer, uint32_t pairs, uint64_t ind
     codec_write_text(buffer, type);
     codec_write_text(buffer, "time");
     codec_write_u64(buffer, time_ms);
+    return map;
 }
 
 static enum conclave_code write_commands(struct page *page, const struct batch *batch)
@@ -70,7 +71,7 @@ static enum conclave_code write_commands(struct page *page, const struct batch *
             rv = withheld_from_command(page->transaction, command, page->codes[i] == CONCLAVE_OK,
                                        &withholding, &masked);
         }
-        codec_write_map(buffer, withholding == 0 ? 2 : 3);
+        struct codec_map map = codec_map_begin(buffer);
         codec_write_text(buffer, "command");
         codec_write_bytes(buffer, withholding == 0 ? command : buffer_slice(&masked));
         codec_write_text(buffer, "code");
@@ -79,6 +80,7 @@ static enum conclave_code write_commands(struct page *page, const struct batch *
             codec_write_text(buffer, "withheld");
             codec_write_u64(buffer, withholding);
         }
+        codec_map_end(map);
     }
     buffer_close(&masked);
     return rv;
@@ -127,15 +129,9 @@ static enum conclave_code write_batch_entry(struct page *page, uint64_t index, u
         return CONCLAVE_CORRUPT;
     }
     uint64_t log_time_ms;
-    rv = find_log_time(page, index, batch, &log_time_ms);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    bool has_internal = batch->version >= BATCH_WITH_INTERNAL_COMMANDS;
-    bool dated = log_time_ms != 0;
-    write_entry_head(&page->items, ENTRY_PAIRS + has_internal + dated, index, term, "batch",
-                     batch->time_ms);
-    if (dated) {
+    TRY(find_log_time(page, index, batch, &log_time_ms));
+    struct codec_map map = begin_entry(&page->items, index, term, "batch", batch->time_ms);
+    if (log_time_ms != 0) {
         codec_write_text(&page->items, "log_time");
         codec_write_u64(&page->items, log_time_ms);
     }
@@ -147,11 +143,12 @@ static enum conclave_code write_batch_entry(struct page *page, uint64_t index, u
         ASSERT(rv == CONCLAVE_OK);
         codec_write_string(&page->items, poll);
     }
-    rv = write_commands(page, batch);
-    if (has_internal) {
+    TRY(write_commands(page, batch));
+    if (batch->version >= BATCH_WITH_INTERNAL_COMMANDS) {
         write_internal_commands(&page->items, batch);
     }
-    return rv;
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code write_entry(struct page *page, uint64_t index,
@@ -159,12 +156,13 @@ static enum conclave_code write_entry(struct page *page, uint64_t index,
 {
     if (entry->type != LOG_ENTRY_COMMAND) {
         bool barrier = entry->type == LOG_ENTRY_BARRIER;
-        write_entry_head(&page->items, ENTRY_PAIRS, index, entry->term,
-                         barrier ? "barrier" : "configuration", 0);
+        struct codec_map map =
+            begin_entry(&page->items, index, entry->term, barrier ? "barrier" : "configuration", 0);
         codec_write_text(&page->items, "closes");
         codec_write_array(&page->items, 0);
         codec_write_text(&page->items, "commands");
         codec_write_array(&page->items, 0);
+        codec_map_end(map);
         return page->items.status;
     }
     struct batch batch;
@@ -233,7 +231,7 @@ static void write_page(const struct replica *replica, const struct page *page,
                        const struct log_read_params *params, struct buffer *answer)
 {
     uint64_t applied_index = replica->state.applied_index;
-    codec_write_map(answer, 4);
+    struct codec_map map = codec_map_begin(answer);
     codec_write_text(answer, "index");
     codec_write_u64(answer, applied_index);
     codec_write_text(answer, "items");
@@ -246,6 +244,7 @@ static void write_page(const struct replica *replica, const struct page *page,
                      params->from <= applied_index && page->count <= applied_index - params->from);
     codec_write_text(answer, "last");
     codec_write_u64(answer, applied_index);
+    codec_map_end(map);
 }
 
 /* Decodes the parameters. `stale` and `timeout_ms` are used by the RPC server, not here. */

@@ -62,8 +62,7 @@ static enum conclave_code answer_checkpoint(struct replica *replica,
         }
         final = rv == CONCLAVE_OK; /* without its links no client could verify the checkpoint */
     }
-    bool linked = final && links->count > 0;
-    codec_write_map(answer, 5 + linked);
+    struct codec_map map = codec_map_begin(answer);
     write_u64(answer, "index", replica->state.applied_index);
     write_u64(answer, "size", replica->tree.size);
     write_hash(answer, "root", &root);
@@ -74,11 +73,12 @@ static enum conclave_code answer_checkpoint(struct replica *replica,
     } else {
         codec_write_nil(answer);
     }
-    if (linked) {
+    if (final && links->count > 0) {
         codec_write_text(answer, "links");
         codec_write_array(answer, links->count);
         codec_write_raw(answer, buffer_slice(&links->packed));
     }
+    codec_map_end(map);
     return answer->status;
 }
 
@@ -109,7 +109,7 @@ static enum conclave_code answer_signers(const struct replica *replica,
     TRY(codec_decode_map(params, no_fields, COUNT_OF(no_fields), true, &ignored, error));
     TRY(signers_load(transaction, &in_force));
     TRY(signers_wanted(transaction, &wanted));
-    codec_write_map(answer, 7);
+    struct codec_map map = codec_map_begin(answer);
     write_u64(answer, "index", replica->state.applied_index);
     write_u64(answer, "rules", replica->state_version);
     write_u64(answer, "number", in_force.number);
@@ -118,6 +118,7 @@ static enum conclave_code answer_signers(const struct replica *replica,
     codec_write_text(answer, "same");
     codec_write_bool(answer, signers_equal(&in_force, &wanted));
     write_signers(answer, "next", &wanted, replica);
+    codec_map_end(map);
     return answer->status;
 }
 
@@ -187,7 +188,7 @@ static enum conclave_code answer_proof(struct replica *replica, struct kv_transa
     if (!inclusion) {
         TRY(merkle_root_at(&reader, params.from, &from_root));
     }
-    codec_write_map(answer, inclusion ? 5 : 6);
+    struct codec_map map = codec_map_begin(answer);
     write_u64(answer, "index", replica->state.applied_index);
     if (inclusion) {
         write_u64(answer, "leaf", params.leaf);
@@ -198,6 +199,7 @@ static enum conclave_code answer_proof(struct replica *replica, struct kv_transa
     write_u64(answer, "to", params.to);
     write_hash(answer, "root", &root);
     write_proof(answer, &proof);
+    codec_map_end(map);
     return answer->status;
 }
 
@@ -253,7 +255,7 @@ static enum conclave_code answer_leaves(struct replica *replica, struct kv_trans
         rv = CONCLAVE_OK; /* the page is full */
     }
     if (rv == CONCLAVE_OK) {
-        codec_write_map(answer, 4);
+        struct codec_map map = codec_map_begin(answer);
         write_u64(answer, "index", replica->state.applied_index);
         codec_write_text(answer, "items");
         codec_write_array(answer, page.count);
@@ -263,6 +265,7 @@ static enum conclave_code answer_leaves(struct replica *replica, struct kv_trans
         codec_write_text(answer, "more");
         codec_write_bool(answer, params.from < size && page.count < size - params.from);
         write_u64(answer, "size", size);
+        codec_map_end(map);
         rv = answer->status;
     }
     buffer_close(&page.items);
@@ -325,11 +328,12 @@ static enum conclave_code place_of_ballot(struct replica *replica,
     struct codec_tree tree;
     buffer_init(&question, 1024);
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    codec_write_map(&question, 2);
+    struct codec_map map = codec_map_begin(&question);
     codec_write_text(&question, "poll");
     codec_write_string(&question, params->poll);
     codec_write_text(&question, "member");
     codec_write_string(&question, params->member);
+    codec_map_end(map);
     enum conclave_code rv =
         ask_model(replica, transaction, "ballot.get", &question, &answer, &tree, error);
     if (rv == CONCLAVE_OK) {
@@ -369,11 +373,12 @@ static enum conclave_code place_of_request(struct replica *replica,
     struct request_answer request = {0};
     buffer_init(&question, 1024);
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    codec_write_map(&question, 2);
+    struct codec_map map = codec_map_begin(&question);
     codec_write_text(&question, "author");
     codec_write_string(&question, params->author);
     codec_write_text(&question, "nonce");
     codec_write_bytes(&question, params->nonce);
+    codec_map_end(map);
     enum conclave_code rv =
         ask_model(replica, transaction, "request", &question, &answer, &tree, error);
     if (rv == CONCLAVE_OK) {
@@ -540,12 +545,13 @@ static enum conclave_code answer_receipt(struct replica *replica,
         rv = tlog_read_leaves(replica, transaction, number, 1, make_receipt, &making, &count);
     }
     if (rv == CONCLAVE_OK) {
-        codec_write_map(answer, 4);
+        struct codec_map map = codec_map_begin(answer);
         write_u64(answer, "index", replica->state.applied_index);
         write_u64(answer, "leaf", number);
         write_u64(answer, "size", checkpoints->final.size);
         codec_write_text(answer, "receipt");
         codec_write_string(answer, buffer_slice(&text));
+        codec_map_end(map);
         rv = answer->status;
     }
     buffer_close(&making.reply);
