@@ -84,6 +84,7 @@ void log_frame_add(struct log_frame_writer *writer, struct slice record)
 void log_frame_begin(struct log_frame_writer *writer, uint8_t *frame, uint64_t first_index,
                      uint32_t entry_count, uint64_t record_bytes)
 {
+    ASSERT(first_index >= 1 && entry_count >= 1);
     uint8_t head[LOG_FRAME_HEAD_BYTES] = {FRAME_VERSION};
     *writer = (struct log_frame_writer){0};
     writer->frame = frame;

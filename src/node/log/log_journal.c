@@ -14,6 +14,17 @@ static struct log_journal *journal_of(struct log *log)
     return (struct log_journal *)log;
 }
 
+void journal_check(struct log_journal *journal)
+{
+    const struct log_tail *tail = &journal->tail;
+    ASSERT(log_tail_next_index(tail) == atomic_load(&journal->last_index) + 1);
+    ASSERT(journal->offset >= JOURNAL_FRAMES_AT && journal->offset < journal->file.head.bytes);
+    ASSERT(journal->offset % LOG_FRAME_BLOCK_BYTES == 0);
+    ASSERT(journal->used <= journal_capacity(journal));
+    ASSERT(journal->used >= tail->bytes);
+    ASSERT(tail->count > 0 || journal->used == 0);
+}
+
 enum conclave_code log_journal_drain(struct log *log)
 {
     struct log_journal *journal = journal_of(log);
@@ -121,6 +132,12 @@ static void install(struct log_journal *journal, uint64_t first_index,
                     struct log_tail_entry *const *entries, size_t entry_count, uint64_t offset,
                     uint64_t size, uint64_t skipped)
 {
+    /* The frame follows the previous one, so there was no other append meanwhile. */
+    ASSERT(skipped == 0 ? offset == journal->offset
+                        : offset == JOURNAL_FRAMES_AT &&
+                              journal->offset + skipped == journal->file.head.bytes);
+    /* There is no gap between LMDB and the tail. */
+    ASSERT(journal->tail.first_index <= log_last_index(journal->below) + 1);
     log_tail_truncate(&journal->tail, first_index);
     for (size_t i = 0; i < entry_count; i++) {
         log_tail_push(&journal->tail, entries[i]);
@@ -132,6 +149,7 @@ static void install(struct log_journal *journal, uint64_t first_index,
     journal->sequence++;
     journal->offset = offset + size == journal->file.head.bytes ? JOURNAL_FRAMES_AT : offset + size;
     atomic_store(&journal->last_index, first_index + entry_count - 1);
+    journal_check(journal);
 }
 
 static void append_done(struct log_journal *journal, uint64_t first_index, size_t entry_count,
@@ -156,6 +174,7 @@ static enum conclave_code append_frame(struct log_journal *journal, uint64_t fir
     uint64_t skipped;
     TRY(reserve_frame(journal, (size_t)size));
     TRY(wait_for_space(journal, size, entry_count, &offset, &skipped));
+    ASSERT(size <= journal->frame_capacity);
     struct log_frame_writer writer;
     log_frame_begin(&writer, journal->frame, first_index, (uint32_t)entry_count, record_bytes);
     for (size_t i = 0; i < entry_count; i++) {
@@ -192,8 +211,10 @@ static enum conclave_code append_below(struct log_journal *journal, uint64_t fir
     TRY(code);
     TRY(log_append(journal->below, first_index, entries, entry_count));
     journal_lock(journal);
+    ASSERT(journal->tail.count == 0);
     journal->tail.first_index = first_index + entry_count;
     atomic_store(&journal->last_index, first_index + entry_count - 1);
+    journal_check(journal);
     journal_unlock(journal);
     return CONCLAVE_OK;
 }
@@ -408,6 +429,7 @@ static void journal_close(struct log *log)
     journal_unlock(journal);
     int rv = pthread_join(journal->thread, NULL);
     ASSERT(rv == 0);
+    ASSERT(!journal->draining);
     if (!is_poisoned(journal)) {
         journal_lock(journal);
         /* After a failure the frames are still in the file, and the mark in LMDB still points to

@@ -80,9 +80,12 @@ enum conclave_code journal_drain_once(struct log_journal *journal, bool open)
         journal_lock(journal);
         journal->draining = false;
         if (code == CONCLAVE_OK) {
+            ASSERT(journal->drain_limit < round.first_index + round.count); /* LMDB has them */
+            ASSERT(journal->used >= round.used);
             /* Keep entries that were replaced meanwhile, because LMDB has their older versions. */
             log_tail_drop(&journal->tail, journal->drain_limit);
             journal->used -= round.used;
+            journal_check(journal);
         }
         round_close(&round);
     }

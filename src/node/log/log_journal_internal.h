@@ -87,6 +87,13 @@ static inline uint64_t journal_capacity(const struct log_journal *journal)
 
 /* The lock must be held for the functions below. */
 
+/* Asserts the invariants of an open journal, in constant time:
+ * - The tail ends with the last entry of the log.
+ * - The next frame begins at a block of the file, after the first block.
+ * - The frames in use fit the file, so no frame overwrites one that is not in LMDB yet.
+ * - These frames contain all entries of the tail. Without entries, no frame is in use. */
+void journal_check(struct log_journal *journal);
+
 /* Returns true if the thread should begin a round. */
 static inline bool journal_drain_due(const struct log_journal *journal)
 {

@@ -149,6 +149,8 @@ static enum conclave_code recover(struct log_journal *journal, const char *direc
     journal->offset = JOURNAL_FRAMES_AT;
     journal_lock(journal);
     enum conclave_code code = journal_drain_once(journal, true);
+    /* Appends will overwrite the old frames, so LMDB must have all their entries. */
+    ASSERT(code != CONCLAVE_OK || journal->tail.count == 0);
     journal_unlock(journal);
     return code;
 }

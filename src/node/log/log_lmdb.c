@@ -208,6 +208,7 @@ struct append {
 static int drop_entries(struct log_lmdb *lmdb, MDB_txn *txn, uint64_t first_index,
                         uint64_t last_index)
 {
+    ASSERT(first_index >= 1 && first_index <= last_index + 1);
     uint8_t bytes[LOG_LMDB_INDEX_KEY_BYTES];
     for (uint64_t index = last_index; index >= first_index; index--) {
         MDB_val key = log_lmdb_index_key(index, bytes);
@@ -383,7 +384,8 @@ enum conclave_code log_lmdb_drain(struct log *log, uint64_t first_index,
         .record_count = record_count,
         .mark = mark,
     };
-    ASSERT(first_index >= 1 && first_index <= drain.last_index + 1);
+    /* A round without entries may overlap a direct append that shortens the log. */
+    ASSERT(first_index >= 1 && (record_count == 0 || first_index <= drain.last_index + 1));
     ASSERT(mark != NULL && (records != NULL || record_count == 0));
     struct write_room room = {.bytes = record_count > 0 ? TREE_EXTRA_BYTES : 0, .opening = opening};
     for (size_t i = 0; i < record_count; i++) {

@@ -20,6 +20,14 @@ void log_tail_close(struct log_tail *tail)
     *tail = (struct log_tail){.first_index = 1};
 }
 
+/* Asserts that the entries fit the ring, and that `bytes` agrees with their number. */
+static void check(const struct log_tail *tail)
+{
+    ASSERT(tail->count <= tail->capacity);
+    ASSERT(tail->bytes >= tail->count * LOG_RECORD_HEAD_BYTES);
+    ASSERT(tail->count > 0 || tail->bytes == 0);
+}
+
 static struct log_tail_entry **place_of(const struct log_tail *tail, size_t offset)
 {
     return &tail->ring[(tail->head + offset) & (tail->capacity - 1)];
@@ -59,6 +67,7 @@ void log_tail_push(struct log_tail *tail, struct log_tail_entry *entry)
 static void release_at(struct log_tail *tail, size_t offset)
 {
     struct log_tail_entry *entry = *place_of(tail, offset);
+    ASSERT(tail->bytes >= entry->size);
     tail->bytes -= entry->size;
     log_tail_entry_release(entry);
 }
@@ -73,6 +82,8 @@ void log_tail_truncate(struct log_tail *tail, uint64_t index)
     if (tail->count == 0) {
         tail->first_index = index;
     }
+    ASSERT(log_tail_next_index(tail) == index);
+    check(tail);
 }
 
 void log_tail_drop(struct log_tail *tail, uint64_t index)
@@ -83,6 +94,7 @@ void log_tail_drop(struct log_tail *tail, uint64_t index)
         tail->count--;
         tail->first_index++;
     }
+    check(tail);
 }
 
 struct log_tail_entry *log_tail_get(const struct log_tail *tail, uint64_t index)
