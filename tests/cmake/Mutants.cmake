@@ -5,10 +5,10 @@
 # name | file, or two with + | what the bug is
 set(MUTANTS
     "ack_before_sync|node/consensus/raft/writer.c|acknowledges a write before it is synced"
-    "apply_before_commit|node/consensus/apply.c|applies and answers before a majority has the entry"
+    "apply_before_commit|node/consensus/apply.c+node/consensus/invariants.c|applies and answers before a majority has the entry"
     "term_not_saved|node/consensus/raft/driver.c|does not save term and vote"
     "vote_not_saved|node/consensus/raft/driver.c|saves the term without the vote"
-    "commit_index_goes_back|node/consensus/raft/driver.c|M7 off: the commit index may go back"
+    "commit_index_goes_back|node/consensus/raft/driver.c+node/consensus/invariants.c|M7 off: the commit index may go back"
     "stale_rejection_accepted|node/consensus/raft/inbound.c|M4 off: accepts outdated rejections"
     "pre_vote_echoes_term|node/consensus/raft/outbound.c|M2 off: refused pre-votes echo the term"
     "append_not_split|node/consensus/raft/inbound.c|M1 off: a configuration may come second in a message"
@@ -35,7 +35,7 @@ set(MUTANTS
     "settled_too_early|governance/tally/tally_settled.c|closes early while the rest could still refuse"
     "checksum_ignored|node/log/log_record.c|checksums of entries are not looked at"
     "false_not_in_log|node/consensus/propose/forward.c|reports 'not in the log' for a command that may be in it"
-    "ack_of_overwritten|node/consensus/raft/writer.c|acknowledges entries that were overwritten meanwhile"
+    "ack_of_overwritten|node/consensus/raft/writer.c+node/consensus/invariants.c|acknowledges entries that were overwritten meanwhile"
     "suspended_on_roll|governance/poll/roll_draft.c|who is suspended gets on the roll"
     "veto_unjustified|common/ballot/answers.c|a veto needs no justification"
     "log_time_goes_back|governance/machine.c|log time may go back"

@@ -226,6 +226,7 @@ static enum conclave_code apply_batch(struct applying *applying, uint64_t index,
     applying->data = data;
     applying->parts = (struct parts){0};
     applying->warrant_index = warrants_last_for(&applying->replica->halt.warrants, index);
+    ASSERT(running == NULL); /* one entry at a time */
     running = applying;
     enum conclave_code rv = guard_run(run_batch, applying, &applying->assertion);
     running = NULL;
@@ -443,6 +444,9 @@ static void fail_at(struct replica *replica, enum conclave_code code, uint64_t i
 static void apply_some(struct replica *replica, uint64_t last_index, unsigned entries_max,
                        uint64_t begun_us)
 {
+    ASSERT(replica->state.applied_index < last_index && entries_max > 0);
+    ASSERT(last_index <= replica->raft.last_stored && last_index <= replica->halt.scanned_index);
+    ASSERT(replica->halt.at.place.entry == 0);
     struct applying applying = {.replica = replica, .state = replica->state, .tree = replica->tree};
     uint64_t started_us = clock_monotonic_us(replica->config.clock);
     applying.last = &applying.first;
@@ -450,6 +454,8 @@ static void apply_some(struct replica *replica, uint64_t last_index, unsigned en
     buffer_init(&applying.amended, WARRANTS_AMENDED_BYTES);
     enum conclave_code rv = apply_transaction(&applying, last_index, entries_max, begun_us);
     if (rv == CONCLAVE_OK) {
+        ASSERT(applying.state.applied_index > replica->state.applied_index);
+        ASSERT(applying.state.applied_index <= last_index);
         metric_observe(&replica->metrics.apply_us,
                        clock_monotonic_us(replica->config.clock) - started_us);
         replica->state = applying.state;

@@ -1,7 +1,8 @@
 /* Internals of the replica, shared by its parts. Only files of this folder include it.
  *
  * Every public function of replica.h that handles an event ends in settle (replica.c), which does
- * the work that the event has caused. No part calls another one back from within a raft_step.
+ * the work that the event has caused, and asserts the invariants (invariants.h). No part calls
+ * another one back from within a raft_step.
  */
 #ifndef CONSENSUS_CORE_H
 #define CONSENSUS_CORE_H
@@ -14,6 +15,7 @@
 #include "node/consensus/checkpoint/signer_set.h"
 #include "node/consensus/disk_space.h"
 #include "node/consensus/halt/halt.h"
+#include "node/consensus/invariants.h"
 #include "node/consensus/membership/contact.h"
 #include "node/consensus/membership/lost_log.h"
 #include "node/consensus/membership/members.h"
@@ -65,6 +67,7 @@ struct replica {
     /* index of the cluster.restore command that founded the cluster; 0: genesis founded it */
     uint64_t founded_index;
     enum replica_phase phase;
+    struct invariants invariants;
     bool work_pending; /* there is work that can start at once, so the next tick is due */
     uint64_t now_ms;   /* monotonic time of the event being handled; never decreases */
 

@@ -199,12 +199,14 @@ static void settle(struct replica *replica)
     }
     if (!phase_allows(replica, PHASE_MESSAGES)) {
         expire_requests(replica);
+        invariants_check(replica);
         return;
     }
     for (size_t i = 0; i < sizeof work / sizeof work[0] && phase_allows(replica, PHASE_STEPS);
          i++) {
         work[i](replica);
     }
+    invariants_check(replica);
 }
 
 /* --- Opening and closing --- */
@@ -310,6 +312,7 @@ enum conclave_code replica_open(const struct replica_config *config, struct repl
         replica_close(replica);
         return CONCLAVE_IO;
     }
+    invariants_check(replica);
     members_report(replica);
     replica->work_pending = true;
     *replica_out = replica;

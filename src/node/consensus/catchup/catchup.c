@@ -262,6 +262,7 @@ static uint64_t next_source(const struct replica *replica)
 static void ask(struct replica *replica, uint64_t source_id)
 {
     struct catchup *catchup = &replica->catchup;
+    ASSERT(catchup->active && catchup->asked_index == 0); /* one request at a time */
     struct message_catchup_ask ask = {.first_index = raft_last_index(&replica->raft) + 1,
                                       .bytes_max = replica->config.catchup.chunk_bytes == 0
                                                        ? LIMIT_BULK_CHUNK_BYTES
@@ -395,6 +396,8 @@ static bool append_chunk(struct replica *replica, struct message *message)
 {
     const struct message_catchup_chunk *chunk = &message->catchup_chunk;
     struct raft *raft = &replica->raft;
+    ASSERT(raft->state == RAFT_FOLLOWER && replica->leader_id != 0);
+    ASSERT(chunk->term <= raft->current_term); /* catchup.h says why */
     uint64_t last_index = chunk->first_index + chunk->entry_count - 1;
     const struct raft_message append = {.type = RAFT_APPEND_ENTRIES,
                                         .append_entries = {.term = raft_current_term(raft),

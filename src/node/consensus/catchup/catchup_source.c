@@ -105,6 +105,7 @@ static void begin(struct replica *replica)
 {
     struct catchup *catchup = &replica->catchup;
     struct replica_log_read *reading = &catchup->reading;
+    ASSERT(catchup->asking_count > 0 && !reading->active); /* one chunk at a time */
     const struct catchup_asking next = catchup->asking[0];
     catchup->asking_count--;
     memmove(&catchup->asking[0], &catchup->asking[1],

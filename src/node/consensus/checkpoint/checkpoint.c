@@ -157,6 +157,10 @@ static bool may_sign(struct replica *replica, uint64_t size, const struct merkle
 static void note_signed(struct replica *replica, uint64_t size, const struct merkle_hash *root)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
+    const struct checkpoint_claim *last = &checkpoints->signed_last;
+    ASSERT(checkpoints->signed_checked && size <= replica->tree.size);
+    /* A node never signs a smaller tree, nor two roots of one size. */
+    ASSERT(size > last->size || (size == last->size && merkle_hash_equal(root, &last->root)));
     checkpoints->signed_last = (struct checkpoint_claim){.size = size, .root = *root};
     checkpoint_save(replica);
 }
@@ -191,6 +195,7 @@ static void ask_others(struct replica *replica)
 static void propose(struct replica *replica)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
+    ASSERT(checkpoint_signs(replica) && !checkpoints->saving);
     struct checkpoint_proposal proposal = {
         .made_ms = replica->now_ms,
         .size = replica->tree.size,

@@ -182,6 +182,7 @@ static void halt_at(struct replica *replica, const struct replica_place *place, 
 {
     struct halt *halt = &replica->halt;
     char part[PART_TEXT_BYTES];
+    ASSERT(halt->at.place.entry == 0 && place->entry == replica->state.applied_index + 1);
     halt->at.place = *place;
     (void)snprintf(halt->at.cause, sizeof halt->at.cause, "%s", cause);
     halt->report_ms = 0;
@@ -254,7 +255,8 @@ uint64_t halt_limit(struct replica *replica, uint64_t last_index)
         warrants_last_for(&halt->warrants, crashed->entry) <= crashed->warrant_index) {
         halt_at(replica, crashed, "the process crashed");
     }
-    if (stop_before(replica, halt->suspect_index, &last_index)) {
+    if (stop_before(replica, halt->suspect_index, &last_index) &&
+        last_index > halt->suspect_index) {
         last_index = halt->suspect_index;
     }
     return halt->at.place.entry != 0 ? replica->state.applied_index : last_index;

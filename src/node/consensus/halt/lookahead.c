@@ -19,6 +19,7 @@ struct scanning {
 static enum conclave_code scan_entry(void *context, uint64_t index, const struct log_entry *entry)
 {
     struct scanning *scanning = context;
+    ASSERT(index == scanning->index + 1); /* no entry is skipped */
     TRY(warrants_find(scanning->warrants, index, entry));
     scanning->index = index;
     scanning->bytes += entry->data.size;

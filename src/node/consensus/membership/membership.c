@@ -132,6 +132,9 @@ static enum conclave_code submit_entry(struct replica *replica, enum raft_entry_
 static enum conclave_code submit_configuration(struct replica *replica,
                                                const struct raft_configuration *configuration)
 {
+    /* One change at a time, and only after the previous one is applied. */
+    ASSERT(replica_can_propose(replica) && replica->raft.configuration_uncommitted_index == 0);
+    ASSERT(replica->state.configuration_index == replica->raft.configuration_committed_index);
     struct raft_buffer buffer;
     return raft_configuration_encode(configuration, &buffer) != 0
                ? CONCLAVE_NO_MEMORY

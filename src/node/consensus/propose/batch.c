@@ -124,6 +124,7 @@ static bool submit(struct replica *replica)
         .index = index, .proposed_us = clock_monotonic_us(replica->config.clock)};
     int rv = driver_step(replica, &event);
     if (rv == 0) {
+        ASSERT(raft_last_index(&replica->raft) == index);
         return phase_allows(replica, PHASE_STEPS);
     }
     raft_free(copy);
@@ -176,7 +177,7 @@ static void mark_proposed(struct replica *replica, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
         struct pending_record *record = replica->pending.queued.first;
-        ASSERT(record != NULL);
+        ASSERT(record != NULL && record->bytes == replica->batch_items[i].data);
         record->proposed = true;
         record->sent_ms = 0;
         if (record->setting) {
@@ -261,6 +262,7 @@ static enum conclave_code write_batch(struct replica *replica, struct batch_part
 static bool propose_one(struct replica *replica)
 {
     uint64_t stamp_ms = batch_stamp_ms(replica);
+    ASSERT(replica_leads(replica) && stamp_ms >= replica->stamp_ms);
     bool with_due = anything_due(replica, stamp_ms);
     struct collected collected = collect(replica);
     struct batch_parts parts = {.version = BATCH_FIRST,

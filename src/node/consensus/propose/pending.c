@@ -86,11 +86,13 @@ static void list_remove(struct pending_list *list, struct pending_record *record
 {
     ASSERT(list->count > 0);
     if (record->previous == NULL) {
+        ASSERT(list->first == record);
         list->first = record->next;
     } else {
         record->previous->next = record->next;
     }
     if (record->next == NULL) {
+        ASSERT(list->last == record);
         list->last = record->previous;
     } else {
         record->next->previous = record->previous;
@@ -201,6 +203,7 @@ void pending_remove(struct pending *pending, struct pending_record *record)
     }
     *link = record->bucket_next;
     list_remove(list_of(pending, record), record);
+    ASSERT(pending->bytes >= record->size);
     pending->bytes -= record->size;
     pending->approvals -= record->approval != UPGRADE_APPROVAL_NONE;
     pending->settings -= record->setting;

@@ -22,6 +22,14 @@ void cache_close(struct cache *cache)
     *cache = (struct cache){.first_index = 1};
 }
 
+/* Asserts that the entries fit the ring, and that `bytes` agrees with their number. */
+static void check(const struct cache *cache)
+{
+    ASSERT(cache->count <= cache->capacity);
+    ASSERT(cache->bytes >= cache->count * CACHE_ENTRY_OVERHEAD_BYTES);
+    ASSERT(cache->count > 0 || cache->bytes == 0);
+}
+
 static struct cache_entry **place_of(const struct cache *cache, size_t offset)
 {
     return &cache->ring[(cache->head + offset) & (cache->capacity - 1)];
@@ -63,6 +71,7 @@ enum conclave_code cache_push(struct cache *cache, const struct log_entry *entry
     cache->count++;
     cache->bytes += copy->size + CACHE_ENTRY_OVERHEAD_BYTES;
     cache->pushed_bytes += copy->size;
+    check(cache);
     return CONCLAVE_OK;
 }
 
@@ -78,6 +87,8 @@ void cache_truncate(struct cache *cache, uint64_t index)
     if (cache->count == 0) {
         cache->first_index = index;
     }
+    ASSERT(cache_next_index(cache) == index);
+    check(cache);
 }
 
 void cache_evict(struct cache *cache, uint64_t index, size_t bytes_max)
@@ -89,6 +100,7 @@ void cache_evict(struct cache *cache, uint64_t index, size_t bytes_max)
         cache->count--;
         cache->first_index++;
         cache_entry_release(first);
+        check(cache);
     }
 }
 

@@ -58,6 +58,8 @@ static void cache_new_entries(struct replica *replica, const struct raft_update 
     uint64_t first_index = update->entries.index;
     const struct raft_entry *entries = update->entries.batch;
     ASSERT(first_index >= 1 && update->entries.n >= 1);
+    /* A leader never replaces its own entries. */
+    ASSERT(!replica_leads(replica) || first_index == cache_next_index(&replica->cache));
     if (first_index <= replica->state.applied_index) {
         replica_fail(replica, CONCLAVE_INTERNAL, replica_contradicted);
         return;
@@ -185,24 +187,41 @@ static int step_core(struct replica *replica, struct raft_event *event, struct r
     return rv;
 }
 
+/* Asserts Raft's rules for term and vote after a step: the term never decreases, a node votes once
+ * in a term, and every change is about to be saved. */
+static void check_vote(const struct raft *raft, struct log_vote before, bool saves)
+{
+    /* Only the term of a restored backup can be so high that it wraps around. */
+    ASSERT(raft->current_term >= before.term || before.term == UINT64_MAX);
+    bool same_term = raft->current_term == before.term;
+    bool same_vote = raft->voted_for == before.voted_for;
+    ASSERT(!same_term || same_vote || before.voted_for == 0);
+    ASSERT(saves || (same_term && same_vote));
+}
+
 int driver_step(struct replica *replica, struct raft_event *event)
 {
     ASSERT(phase_allows(replica, PHASE_STEPS));
     struct raft_update update = {0};
-    uint64_t term = raft_current_term(&replica->raft);
+    const struct log_vote before = {.term = replica->raft.current_term,
+                                    .voted_for = replica->raft.voted_for};
     event->time = replica->now_ms;
     event->capacity = 0;
     int rv = step_core(replica, event, &update);
     if (rv != 0) {
         return rv;
     }
+    bool saves = (update.flags & (RAFT_UPDATE_CURRENT_TERM | RAFT_UPDATE_VOTED_FOR)) != 0;
+    if (event->type != RAFT_START) {
+        check_vote(&replica->raft, before, saves);
+    }
     /* Fault V of the core (docs/internals/CONSENSUS.md): a follower that learns a later term from a
      * candidate continues to follow the leader of the earlier term. */
-    if (raft_current_term(&replica->raft) != term && !is_append(event)) {
+    if (raft_current_term(&replica->raft) != before.term && !is_append(event)) {
         driver_forget_leader(replica);
     }
     ASSERT((update.flags & RAFT_UPDATE_SNAPSHOT) == 0); /* M5: snapshots are never received */
-    if ((update.flags & (RAFT_UPDATE_CURRENT_TERM | RAFT_UPDATE_VOTED_FOR)) != 0) {
+    if (saves) {
         driver_save_vote(replica); /* if this fails, replica_send sends no more messages */
     }
     if ((update.flags & RAFT_UPDATE_ENTRIES) != 0) {

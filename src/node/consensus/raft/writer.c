@@ -85,6 +85,7 @@ void writer_start(struct replica *replica)
         return;
     }
     uint64_t first = writer->next_index;
+    ASSERT(writer->write.entry_count == 0); /* the previous write has released its entries */
     size_t count = 0;
     size_t bytes = 0;
     while (first + count < end && (count == 0 || bytes < WRITE_BYTES)) {
@@ -115,7 +116,7 @@ void writer_start(struct replica *replica)
 
 void writer_again(struct replica *replica)
 {
-    ASSERT(replica->writer.active);
+    ASSERT(replica->writer.active && replica->writer.write.entry_count > 0);
     const struct replica_host *host = replica->config.host;
     host->persist(host->context, &replica->writer.write);
 }

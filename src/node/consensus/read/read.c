@@ -67,6 +67,8 @@ static void list_filter(struct replica *replica, struct read_list *list,
     while (request != NULL) {
         struct read_request *next = request->next;
         if (goes(replica, request)) {
+            ASSERT((request->node_id == 0 ? replica->reads.local_count
+                                          : replica->reads.remote_count) > 0);
             replica->reads.local_count -= request->node_id == 0;
             replica->reads.remote_count -= request->node_id != 0;
             memory_free(request);
@@ -165,6 +167,7 @@ static bool round_has_majority(const struct replica *replica)
 static void start_round(struct replica *replica)
 {
     struct reads *reads = &replica->reads;
+    ASSERT(replica_leads(replica) && !reads->active && reads->asked.first == NULL);
     list_move(&reads->asked, &reads->waiting);
     reads->active = true;
     reads->number++;
@@ -189,6 +192,7 @@ static void send_question(struct replica *replica)
 static void start_question(struct replica *replica)
 {
     struct reads *reads = &replica->reads;
+    ASSERT(!replica_leads(replica) && !reads->active && reads->asked.first == NULL);
     list_move(&reads->asked, &reads->waiting);
     reads->active = true;
     reads->commit_wanted = false;
@@ -270,6 +274,7 @@ static bool answer_peer(struct replica *replica, struct read_request *request)
 static void index_asked(struct replica *replica, uint64_t index)
 {
     struct reads *reads = &replica->reads;
+    ASSERT(reads->active);
     reads->active = false;
     for (struct read_request *request = reads->asked.first; request != NULL;
          request = request->next) {

@@ -24,6 +24,7 @@ static void proceed(struct replica *replica, struct signature_job *job)
     const struct replica_host *host = replica->config.host;
     struct auth_verification *verification = &job->verification;
     while (job->state == JOB_RUNNING) {
+        ASSERT(job->keys_tried < job->key_count);
         memcpy(verification->public_key, job->keys[job->keys_tried++], AUTH_PUBLIC_KEY_BYTES);
         if (host->verify != NULL) {
             host->verify(host->context, verification);
@@ -151,9 +152,11 @@ struct signature_job *job_list_pop(struct job_list *list)
     if (job == NULL || job->state == JOB_RUNNING) {
         return NULL;
     }
+    ASSERT(list->count > 0 && list->bytes >= job->forward.command.size);
     list->first = job->next;
     list->count--;
     list->bytes -= job->forward.command.size;
+    ASSERT((list->first == NULL) == (list->count == 0));
     return job;
 }
 
