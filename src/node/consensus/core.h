@@ -171,6 +171,13 @@ void replica_quarantine(struct replica *replica);
 /* Reads the clock at the beginning of an event. */
 void replica_advance(struct replica *replica);
 
+/* Returns true if the replica may do this in its present phase. Each event function asks it first,
+ * and again after a call that can end the phase. */
+static inline bool phase_allows(const struct replica *replica, enum phase_activity activity)
+{
+    return (phase_activities[replica->phase] & activity) != 0;
+}
+
 static inline bool replica_leads(struct replica *replica)
 {
     return raft_state(&replica->raft) == RAFT_LEADER;

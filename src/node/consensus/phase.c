@@ -5,16 +5,19 @@
 
 #define TO(phase_) (1u << (phase_))
 
-static const struct {
-    unsigned next;   /* phases that may follow */
-    unsigned allows; /* enum phase_activity */
-} phases[] = {
-    [PHASE_RUNNING] = {TO(PHASE_SUSPENDED) | TO(PHASE_QUARANTINED) | TO(PHASE_FAILED),
-                       PHASE_REPLIES | PHASE_STEPS | PHASE_MESSAGES},
-    [PHASE_SUSPENDED] = {TO(PHASE_RUNNING) | TO(PHASE_QUARANTINED) | TO(PHASE_FAILED),
-                         PHASE_REPLIES | PHASE_STEPS},
-    [PHASE_QUARANTINED] = {0, PHASE_REPLIES},
-    [PHASE_FAILED] = {0, 0},
+/* The phases that may follow each phase. */
+static const unsigned transitions[] = {
+    [PHASE_RUNNING] = TO(PHASE_SUSPENDED) | TO(PHASE_QUARANTINED) | TO(PHASE_FAILED),
+    [PHASE_SUSPENDED] = TO(PHASE_RUNNING) | TO(PHASE_QUARANTINED) | TO(PHASE_FAILED),
+    [PHASE_QUARANTINED] = 0,
+    [PHASE_FAILED] = 0,
+};
+
+const unsigned phase_activities[] = {
+    [PHASE_RUNNING] = PHASE_REPLIES | PHASE_STEPS | PHASE_MESSAGES,
+    [PHASE_SUSPENDED] = PHASE_REPLIES | PHASE_STEPS,
+    [PHASE_QUARANTINED] = PHASE_REPLIES,
+    [PHASE_FAILED] = 0,
 };
 
 /* Returns true if the rest of the replica agrees with its phase. */
@@ -34,14 +37,9 @@ static bool invariant(const struct replica *replica)
     return false;
 }
 
-bool phase_allows(const struct replica *replica, enum phase_activity activity)
-{
-    return (phases[replica->phase].allows & activity) != 0;
-}
-
 void phase_enter(struct replica *replica, enum replica_phase next)
 {
-    ASSERT((phases[replica->phase].next & TO(next)) != 0);
+    ASSERT((transitions[replica->phase] & TO(next)) != 0);
     replica->phase = next;
     ASSERT(invariant(replica));
 }

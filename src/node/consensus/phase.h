@@ -8,7 +8,7 @@
  *   failed       it cannot go on, and the host must stop the node
  *
  * A running or suspended replica can enter any other phase. The last two phases last until the
- * process ends. phase.c has the table.
+ * process ends. phase.c has the tables.
  */
 #ifndef CONSENSUS_PHASE_H
 #define CONSENSUS_PHASE_H
@@ -30,9 +30,8 @@ enum phase_activity {
     PHASE_MESSAGES = 4 /* exchanging messages, accepting requests and writing entries */
 };
 
-/* Returns true if the replica may do this in its present phase. Each event function asks it first,
- * and again after a call that can end the phase. */
-bool phase_allows(const struct replica *replica, enum phase_activity activity);
+/* The activities that each phase allows. Use phase_allows (core.h). */
+extern const unsigned phase_activities[];
 
 /* Enters another phase. The transition must be in the table. */
 void phase_enter(struct replica *replica, enum replica_phase next);
