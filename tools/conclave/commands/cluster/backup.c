@@ -107,6 +107,11 @@ static const struct command backup_commands[] = {
                 "`backup inspect` and `restore` take the directory, or a part to use the backup as "
                 "it was then. The command refuses to continue if a part is missing, or if the "
                 "cluster has another id or another history than the backup.",
+     .manual = "Exit status: 1 if nothing was written, a part is missing, or the cluster has "
+               "another history; 2 if the file exists; 4 if you may not read, or the directory "
+               "belongs to another cluster; 5 without a quorum, or while another backup is "
+               "written there. Only a crash on a file system like NFS can leave a file "
+               "NAME.*.partial, which the next run removes.",
      .examples = "conclave backup save hive.backup && conclave backup verify hive.backup\n"
                  "conclave backup save --incremental /var/backups/hive\n",
      .options = backup_save_options,
@@ -139,6 +144,8 @@ static const struct command backup_commands[] = {
          "wrong but no majority of the nodes is known to have signed the last entries, 9 if the "
          "proof holds but the auditor's second opinion on rights, steps or counts differs, or "
          "trustees have signed a false result.",
+     .manual = "The metrics are the exit status and the time at which the backup was saved. The "
+               "systemd unit conclave-backup.timer saves and verifies a backup every night.",
      .examples = "conclave backup verify hive.backup --cluster 59a7b4e3562e6d723599209c00ddf91e\n"
                  "conclave backup verify hive.backup ./receipts/*.tlog-proof\n",
      .options = verify_options,

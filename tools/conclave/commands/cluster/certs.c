@@ -406,6 +406,7 @@ static const struct command certs_commands[] = {
          "Then copy ca.pem to all nodes and clients and reload the nodes (SIGHUP), so that they "
          "trust both CAs. Then run `certs renew`, copy the certificates and reload the nodes. "
          "Last, run `certs retire`, copy ca.pem and reload the nodes. The cluster keeps running.",
+     .manual = "Interrupted commands can be run again.",
      .examples = "conclave certs rotate --dir ./certs\n",
      .options = rotate_options,
      .words_max = 0,

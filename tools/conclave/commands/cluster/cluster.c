@@ -211,6 +211,7 @@ static const struct command cluster_commands[] = {
      .run = run_show},
     {.verb = "status",
      .summary = "Show the nodes: voters and standbys, the leader, lag, and how many may fail",
+     .manual = "The exit status is 5 without a quorum.",
      .examples = "conclave cluster status\nconclave cluster status --json\n",
      .run = cluster_run_status},
     {.verb = "token",
@@ -220,6 +221,7 @@ static const struct command cluster_commands[] = {
          "Whoever has the token can add nodes with `conclave host join`, and so can read the "
          "whole log. It is shown only once. It ends early if its maker loses the power "
          "nodes. If the output is not a terminal, it has only the token.",
+     .manual = "A token is valid for at most 3650d.",
      .examples = "conclave cluster token --nodes 2 --for 1h\n"
                  "conclave cluster token | ssh host4 sudo conclave host join\n",
      .options = cluster_token_options,
@@ -245,6 +247,8 @@ static const struct command cluster_commands[] = {
                 "it to the node's machine and start the node with conclaved --join FILE. The "
                 "ticket's token admits one data directory only. Node ids are never reused. In a "
                 "cluster from `conclave host found`, use `conclave cluster token` instead.",
+     .manual = "With TLS it also makes the node's certificate, if the CA's key is beside the file "
+               "of --ca.",
      .examples = "conclave cluster add 4 --peer 127.0.0.1:7104 --client 127.0.0.1:7204\n"
                  "conclaved --config node4.ini --join node4.ticket\n",
      .options = cluster_add_options,
@@ -308,6 +312,9 @@ static const struct command cluster_commands[] = {
                 "nodes and the clients use the new addresses. Refused if the other voters that are "
                 "connected would not be a majority, unless --force is given. If all nodes have "
                 "moved and no majority can connect, use conclaved readdress.",
+     .manual = "Also refused if another node has one of the addresses. A host name needs state "
+               "machine version 5. A node with the settings advertise_peer and advertise_client "
+               "records its addresses itself, and undoes this command.",
      .examples = "conclave cluster address 3 --peer 127.0.0.1:7303 --client 127.0.0.1:7403\n",
      .options = cluster_address_options,
      .words_min = 1,
@@ -333,6 +340,7 @@ static const struct command cluster_commands[] = {
          "other. "
          "`conclave status` shows when all nodes are ready. Refused if a node is down, or does not "
          "support the version. Afterwards the nodes cannot go back to an older conclaved.",
+     .manual = "If a member already has a role named operator, version 5 needs --keep-operators.",
      .examples = "conclave cluster upgrade\nconclave cluster upgrade --to 3\n",
      .options = cluster_upgrade_options,
      .run = cluster_run_upgrade},
@@ -358,6 +366,9 @@ static const struct command cluster_commands[] = {
          "expired until the real time has caught up. This command can set log time back to the "
          "time of the nodes' clocks. The deadlines of polls do not change. Commands that "
          "were signed earlier must be signed again.",
+     .manual = "Without a terminal or --yes, the command only shows the times. It is refused "
+               "before state machine version 4, and if the node does not know the clocks of a "
+               "majority.",
      .examples = "conclave cluster time\nconclave cluster time --yes\n",
      .options = cluster_time_options,
      .run = cluster_run_time},
@@ -367,6 +378,7 @@ static const struct command cluster_commands[] = {
      .details = "The permission is recorded in the log. `conclaved archive`, run on a stopped "
                 "node, then moves the data of these entries to an archive file, which the node "
                 "still reads. Nothing is deleted. The permission cannot be revoked.",
+     .manual = "Refused if the log has no such entry yet, and under state machine version 2.",
      .examples = "conclave cluster archive --before 100000\n"
                  "conclaved archive --before 100000 /var/lib/conclave\n",
      .options = archive_options,
@@ -375,6 +387,7 @@ static const struct command cluster_commands[] = {
      .summary = "Change the group's name or logo (chair, or power nodes)",
      .usage = "[--name NAME] [--logo FILE | --no-logo]",
      .details = "The web pages show both. The cluster's id stays, and so do all receipts.",
+     .manual = "Hosts that join later serve the pages under --site.",
      .examples = "conclave cluster describe --name 'Riverside Garden Club' --logo logo.png\n",
      .options = cluster_describe_options,
      .run = cluster_run_describe},
@@ -388,6 +401,7 @@ static const struct command cluster_commands[] = {
                 "voters, unless it was demoted with --spare. With --ballot-checks receiver the "
                 "cluster takes more ballots a second, but a single node can forge them. Every node "
                 "checks all other commands in any case.",
+     .manual = "--ballot-checks needs state machine version 5.",
      .examples = "conclave cluster set --reads members\n"
                  "conclave cluster set --auto-replace 5m\n"
                  "conclave cluster set --auto-replace off\n"

@@ -609,6 +609,7 @@ static const struct command init_commands[] = {
          "least three, makes a trustee for sealed and secret polls in DIR/trusteeN, which joins "
          "the cluster at its first start. Then prints how to "
          "start the nodes. Needs no running cluster, and overwrites no files.",
+     .manual = "A trustee joins only if it is started within a day.",
      .examples = "conclave init --name hive --chair alice --key alice.key --out ./hive \\\n"
                  "  --node 1=127.0.0.1:7101,127.0.0.1:7201 \\\n"
                  "  --node 2=127.0.0.1:7102,127.0.0.1:7202 \\\n"

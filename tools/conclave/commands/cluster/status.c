@@ -118,6 +118,15 @@ static const struct command status_commands[] = {
                 "balancer, the nodes that answer report on the others. The first line says "
                 "healthy, degraded, halted or no quorum. Exit status: 0 if healthy or degraded, "
                 "otherwise 5.",
+     .manual = "A node's problem is refused, unauthorised, wrong cluster or timed out, or the "
+               "reason that the node itself reports. If only this machine cannot reach a node, "
+               "the table says that it is up or leads \"as other nodes say\". Nodes behind a "
+               "gateway or a forwarded port are listed as \"not asked directly\". A node whose "
+               "clock is more than half a second off is shown with the difference, and does not "
+               "lead. A node that has lost its log has the role `repairs`, and recovers by itself "
+               "after a majority of the voters has removed it from the configuration.\n\n"
+               "Further lines show the state machine version, the constitution in force, and with "
+               "one or two voters the failures that the cluster does not survive.",
      .examples = "conclave status\nconclave status --endpoint 127.0.0.1:7202\n"
                  "conclave status --json | jq -r .health\n",
      .run = run_status},

@@ -204,6 +204,7 @@ static const struct command top_commands[] = {
                 "turnout and time left. Press q to end. Also works without a quorum, because the "
                 "nodes answer from their own state. With --json, prints one object. Exit status "
                 "with --once or --json: 5 without a quorum.",
+     .manual = "The latencies are upper bounds.",
      .examples = "conclave top\nconclave top --interval 5s\nconclave top --once\n"
                  "conclave top --json | jq .ballots_per_second\n",
      .options = top_options,

@@ -261,6 +261,7 @@ static const struct command watch_commands[] = {
          "node without missing or repeating an event. Clusters before state machine version 4 do "
          "not store events; there it shows which log entries were missed. With --json, prints one "
          "object a line; `index` and `position` identify the event.",
+     .manual = "--mine also shows reminders a day, an hour and ten minutes before a deadline.",
      .examples = "conclave watch\nconclave watch --poll lunch --for 1h\nconclave watch --mine\n"
                  "conclave watch --json | jq -r .type\nconclave watch --from 1 --json\n",
      .options = watch_options,

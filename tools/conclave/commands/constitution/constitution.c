@@ -67,6 +67,7 @@ static const struct command constitution_commands[] = {
      .details = "Changes nothing. Checks FILE (YAML or JSON; - for standard input), and compares "
                 "it with the rules in force. Without FILE, analyses the constitution in force. The "
                 "figures are for the members of today.",
+     .manual = "Mistakes are reported with their lines, and exit status 2.",
      .examples = "conclave constitution plan constitution.yaml\nconclave constitution plan\n",
      .options = plan_options,
      .words_max = 1,

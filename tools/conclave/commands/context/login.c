@@ -283,6 +283,8 @@ static const struct command commands[] = {
          "gateway's URL or a node's HOST:PORT; separate several with commas.\n\n"
          "Later commands use the context, and refuse another cluster at its address. The key never "
          "leaves this machine. After an interruption, run the same command again.",
+     .manual = "If no known CA has signed the gateway's certificate, the command shows its "
+               "fingerprint and asks. --cluster also accepts the new id of a restored cluster.",
      .examples = "conclave login https://vote.example.org\n"
                  "conclave login --name aria --keep-current < aria.link\n"
                  "conclave login https://vote.example.org --key ada.key\n",

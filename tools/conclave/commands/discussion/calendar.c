@@ -132,6 +132,7 @@ static const struct command calendar_commands[] = {
          "meetings and discussions, the polls with you on their roll, your tasks and proposals, "
          "and the reviews that you may give. Cancelled events stay for a month. Programs that "
          "subscribe to the file show all changes.",
+     .manual = "See CALENDARS.",
      .examples = "conclave calendar --out ~/conclave.ics\n"
                  "conclave calendar --all --quiet --out /var/www/html/hive.ics\n",
      .options = calendar_options,

@@ -238,6 +238,7 @@ static const struct command comment_commands[] = {
      "The text is Markdown, with 16 KiB at most. @ID mentions a member, "
      "who then finds the comment in their to-do list. Questions and "
      "concerns are open until you, a chair or a manager resolve them. " TEXT_DETAILS,
+     .manual = "A mention that reaches nobody gets a warning.",
      .examples = "conclave comment add P-001 'I like it.'\n"
                  "conclave comment add P-001 --kind question 'Who pays for it, @bob?'\n"
                  "conclave comment add lunch --voter bob 'Why only on Mondays?'\n",

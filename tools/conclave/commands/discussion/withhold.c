@@ -322,6 +322,7 @@ static const struct command text_commands[] = {
                 "whole, wherever it is shown. The log keeps it, for members only: exports and "
                 "backups then need a member's key. Under a constitution, the constitution and "
                 "what an open vote asks stay visible.",
+     .manual = "Needs a chair, or the power moderate.",
      .examples = "conclave text withhold - --ground secret --yes < password.txt\n"
                  "conclave text withhold 'Mira Primer' --of mira --ground personal\n",
      .options = withhold_options,

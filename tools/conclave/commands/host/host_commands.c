@@ -104,6 +104,13 @@ static const struct command host_commands[] = {
                 "join. Until the officer has signed in, this machine has the officer's key. "
                 "Repeating the command changes only this host's addresses, ports and gateway. The "
                 "options for members, reads and the token count only the first time.",
+     .manual = "The link lasts 24 hours, and signing in ends the host's founding key. A repeated "
+               "command prints the same link and token, and never founds the assembly a second "
+               "time. --also passes the gateway's options on.\n\n"
+               "With --restore, the host must be new, or its node's data directory empty. The "
+               "command ends the backup's tokens, prints a new one, and upgrades a state machine "
+               "older than version 5. It moves the host's earlier backup aside, because that "
+               "belongs to the former cluster. See HOSTS.",
      .examples = "sudo conclave host found --name hive --officer alice --site "
                  "https://vote.example.org\n",
      .options = found_options,
@@ -118,6 +125,9 @@ static const struct command host_commands[] = {
                 "that its options change. If the node's data is lost, the host joins as a new "
                 "node and replaces its old one. That needs a token only if the node's key is lost "
                 "too.",
+     .manual = "Without --replace, the new node replaces a node that has its address, once that "
+               "node is unreachable. A host that has its node needs no network. If it gets a "
+               "token, it fails if the cluster has removed the node. See HOSTS.",
      .examples = "sudo conclave host join --token-file token\n",
      .options = join_options,
      .run = host_run_join},
@@ -125,6 +135,8 @@ static const struct command host_commands[] = {
      .summary = "Print a new link for the first officer, who has not signed in yet",
      .usage = "[NAME | --dir DIR]",
      .details = "Works only on the host that founded the assembly.",
+     .manual = "The earlier link ends. After the sign-in, the command fails and deletes the "
+               "founding key.",
      .examples = "sudo conclave host invitation\n",
      .options = invitation_options,
      .words_max = 1,
@@ -138,6 +150,7 @@ static const struct command host_commands[] = {
      .usage = "[NAME]",
      .details = "A machine with one assembly needs none, because commands without endpoints use "
                 "that assembly. Without a key of its own, root reads with the host's reader key.",
+     .manual = "The variables are CONCLAVE_ENDPOINTS, CONCLAVE_CA and CONCLAVE_CLUSTER.",
      .examples = "eval \"$(conclave host env hive)\"\n",
      .words_max = 1,
      .run = host_run_env},

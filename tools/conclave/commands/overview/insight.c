@@ -189,6 +189,7 @@ static const struct command insight_commands[] = {
                 "whether to the leading one. Of a secret poll it shows only the turnout.\n\n"
                 "With two members, shows their answers side by side. With one, shows them beside "
                 "those of all voters.",
+     .manual = "For an open poll, it also forecasts the turnout. See REPORTS AND INSIGHTS.",
      .examples = "conclave insight lunch\nconclave insight lunch bob cleo\n",
      .options = insight_options,
      .words_min = 1,

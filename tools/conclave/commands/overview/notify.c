@@ -233,6 +233,7 @@ static const struct command notify_commands[] = {
          "each notice. docs/guides/NOTIFICATIONS.md describes the messages, the file, and what is "
          "guaranteed. With --serve, members give their addresses and choices on "
          "the web pages: see docs/operating/MAIL.md.",
+     .manual = "See NOTIFICATIONS.",
      .examples = "conclave notify --command 'notify-send Conclave \"$CONCLAVE_TEXT\"'\n"
                  "conclave notify --mail ada@example.org --quiet-hours 22:00-07:00\n"
                  "conclave notify --webhook https://example.org/hook --secret hook.secret\n"

@@ -288,6 +288,7 @@ static const struct command report_commands[] = {
      .details = "The report begins with a summary, and compares the period with the one before. "
                 "The HTML is one file with charts, which can be sent by mail and printed. The same "
                 "log and the same period in the same time zone give the same report.",
+     .manual = "See REPORTS AND INSIGHTS.",
      .examples = "conclave report\n"
                  "conclave report --period 2026-Q4 --out q4.html\n"
                  "conclave report --period month --format markdown\n",

@@ -201,6 +201,8 @@ static const struct command commands[] = {
                 "interruption. With --site, the mailer there sends the links to those who have an "
                 "address. All other links are printed, only this once. Whoever has a link can join "
                 "as that member.",
+     .manual = "--kind and --status apply where the list has none. Links without a site name the "
+               "nodes and their CA.",
      .examples = "conclave invite people.csv --site https://vote.example.org\n"
                  "conclave invite --name Aria --id aria --kind model > aria.link\n",
      .options = options,

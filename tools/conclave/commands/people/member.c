@@ -525,6 +525,10 @@ static const struct command member_commands[] = {
                 "An applicant may submit proposals and comment, but not vote. A vote admits them: "
                 "on the track "
                 "`membership`, or on the track that a constitution has for applicants.",
+     .manual = "The columns of CSV may have usual synonyms, in any case and order. Without a "
+               "constitution, the groups chair and expert:DOMAIN have powers. --role accepts them "
+               "in any letter case, and warns of other names. An officer can also make an "
+               "applicant active.",
      .examples = "conclave member admit bob --public-key ed25519:...\n"
                  "conclave member admit bob --public-key ed25519:... --status applicant\n"
                  "conclave member admit gpt-5 --public-key gpt-5.key --group general --weight 2\n"
@@ -542,6 +546,8 @@ static const struct command member_commands[] = {
                 "older names of groups, and have options of their own. Every other option replaces "
                 "the old value. Polls that are already open do not change. Under a constitution, a "
                 "change of the group G needs the power group:G.",
+     .manual = "The options that change single groups need state machine version 4. Other groups "
+               "stay as they are, even if another chair changes them at the same time.",
      .examples = "conclave member update bob --status suspended\n"
                  "conclave member update bob --add-group chair --remove-group trial\n"
                  "conclave member update bob --group general --weight 3\n"

@@ -529,6 +529,8 @@ static const struct command audit_commands[] = {
                 "command then reports the receipt, the difference and the nodes that signed. Exit "
                 "status: 0 if all receipts are consistent with the log, 1 if one is not, 2 for "
                 "wrong usage, 3 if there are no receipts, 5 if no node answers.",
+     .manual = "A ballot must still count, unless a later one has replaced it. The exit status is "
+               "4 if the cluster has another id.",
      .examples = "conclave audit\n"
                  "conclave audit --receipts ./receipts --endpoint 127.0.0.1:7201 "
                  "--cluster 59a7b4e3562e6d723599209c00ddf91e\n",

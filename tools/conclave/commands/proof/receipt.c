@@ -301,6 +301,9 @@ static const struct command receipt_commands[] = {
          "not ready at once is pending. The next command gets it, or `conclave receipt --pending`. "
          "Exit status with --pending: 0 if none is pending any more, 1 if the log has another "
          "command than the signed one, 5 if a receipt is not ready yet.",
+     .manual = "`vote` waits at most 1.5 seconds for a receipt. Without --pending, the exit "
+               "status is 1 if the answer proves nothing or contradicts a stored receipt, and 4 "
+               "if the cluster has another id.",
      .examples = "conclave receipt lunch\n"
                  "conclave receipt lunch bob --out bob.tlog-proof\n"
                  "conclave receipt --index 17 --position 2 --out - | less\n"

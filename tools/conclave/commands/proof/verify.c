@@ -59,6 +59,9 @@ static const struct command verify_commands[] = {
          "9 if signatures, decisions and roots are proven, but the auditor's second opinion on "
          "rights, steps or counts differs, or trustees have signed a false result. "
          "With several receipts, the first one that is not proven determines the exit status.",
+     .manual = "Under a constitution, --export also checks that the rules were kept, and lists "
+               "the decisions of each version. It derives all readable fields from the signed "
+               "bytes again, and compares them.",
      .examples =
          "conclave verify ~/.local/share/conclave/receipts/*/lunch.bob.*.tlog-proof\n"
          "conclave verify lunch.bob.17-0.tlog-proof --public-key bob.key "

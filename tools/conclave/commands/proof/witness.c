@@ -282,6 +282,8 @@ static const struct command witness_commands[] = {
                 "in DIR/evidence. The witness follows the first cluster that it meets, or the one "
                 "in --cluster. Exit status: 0 if all checkpoints were consistent, 1 after a fork, "
                 "5 with --once if no node answers or the cluster has no final checkpoint.",
+     .manual = "The exit status is also 1 if a checkpoint is missing, 2 if the directory is "
+               "damaged, and 4 if the cluster has another id.",
      .examples = "conclave witness ./watching --once\n"
                  "conclave witness ./watching --name witness.example.org "
                  "--cluster 59a7b4e3562e6d723599209c00ddf91e\n",

@@ -123,6 +123,7 @@ static const struct command policy_commands[] = {
          "FILE (- for standard input) has the fields of a policy (docs/reference/PROTOCOL.md) in "
          "YAML or JSON, or the output of `conclave policy show --json`. Existing "
          "polls keep the version that was valid when they opened.",
+     .manual = "Warns if the group with the veto, or that of the experts, has no member.",
      .examples = "conclave policy put hive-60 policy.json\n"
                  "echo '{\"method\":\"score\",\"min\":1,\"max\":10,\"pass\":[60,100,\">=\"]}' | "
                  "conclave policy put hive-60 -\n",

@@ -285,6 +285,8 @@ static const struct command task_commands[] = {
      .usage = "N [--status STATUS] [--note TEXT] [--title TEXT] [--owner ID] [--due TIME]",
      .details = "The owner cannot give the task to another member. A task that is done or dropped "
                 "can only be opened again, with --status open or doing.",
+     .manual = "The proposal's author, chairs, managers and holders of the power moderate can "
+               "give tasks.",
      .examples = "conclave task update 3 --status done --note 'Published on the website'\n",
      .options = update_options,
      .words_min = 1,

@@ -295,6 +295,7 @@ static const struct command decision_commands[] = {
     {.verb = "list",
      .summary = "List the decisions, the newest first",
      .details = LISTING_DETAILS,
+     .manual = "With --in-force, the proposals that were enacted without a vote follow.",
      .examples = "conclave decision list --in-force\n"
                  "conclave decision list --since monday\n"
                  "conclave decision list --poll minutes-0004 --json\n",
@@ -338,6 +339,8 @@ static const struct command decision_commands[] = {
      .usage = "DIR",
      .details = "The records have the form of MADR 4, and are ready for a git repository. The next "
                 "export writes only the records that changed. Other files stay as they are.",
+     .manual = "The record of lunch/pizza is lunch~pizza.md. The command stops if another file "
+               "has the name of a record.",
      .examples = "conclave decision export docs/decisions\n",
      .words_min = 1,
      .words_max = 1,

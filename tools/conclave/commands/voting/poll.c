@@ -382,6 +382,9 @@ static const struct command poll_commands[] = {
          "The voters, their weights and the policies are fixed when the poll opens. Days "
          "and times of day in --until are in your time zone (TZ), except in the form '2026-12-31 "
          "17:00', which is UTC unless it has an offset. The output shows the closing time in both.",
+     .manual = "The command warns if a --group has no active member, if two options have the same "
+               "title, and if this machine's clock is more than a second off. The poll closes by "
+               "the cluster's time. See TIMES.",
      .examples = "conclave poll open lunch --title Lunch --question pizza,title='Pizza?' --for 1h\n"
                  "conclave poll open logo --title 'Which logo?' --option fox='A fox' \\\n"
                  "  --option owl='An owl' --policy ranked --for 2d\n"

@@ -168,6 +168,9 @@ static const struct command todo_commands[] = {
          "Each item has its deadline, and the command that settles it. Without MEMBER, shows "
          "the list of the member whose key is used. `conclave watch --mine` follows the list "
          "live.",
+     .manual = "On a terminal, `conclave` without a command shows the same list. `vote` and "
+               "`status` end with a line about your list. For another member, the table omits the "
+               "commands.",
      .examples = "conclave todo\nconclave todo bob\nconclave todo --json | jq -r "
                  "'.items[].command'\n",
      .words_max = 1,

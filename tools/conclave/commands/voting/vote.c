@@ -510,6 +510,16 @@ static const struct command vote_commands[] = {
          "(SEMANTICS, \"Quality of rationales\").\n\n"
          "The command keeps a receipt, which proves what was decided and when (`conclave receipt`, "
          "`conclave verify`).",
+     .manual = "On a terminal, a rationale ends with a line that has only a dot. The answer `e` "
+               "opens the editor, with the sections that the policy requires. Input that was "
+               "typed before a question is ignored. In --file, `veto` is true, false, the text "
+               "that justifies the veto, or an array of the options to veto.\n\n"
+               "Hints go to standard error, except with --json or --quiet. On a terminal they "
+               "come before the ballot is sent, and otherwise after it was accepted. In the JSON "
+               "of --check, each rationale has words, terms, sections_missing, sections_empty, "
+               "short, padded, vague and comparable (false if it cannot be vague), and these, "
+               "which may be null: similar ({member, percent}), problem (why it would be refused) "
+               "and hint.",
      .examples =
          "conclave vote lunch pizza=yes\n"
          "conclave vote lunch yes --why 'It can be divided exactly.'\n"

@@ -330,6 +330,7 @@ static const struct command import_commands[] = {
          "counted, and the message names the option that settles it.\n\n"
          "The report counts the ballots that are not a plain ranking, and says how they were read. "
          "Elections have different rules for them: see --overvotes and --gaps.",
+     .manual = "See ELECTION FILES.",
      .examples = "conclave import election glasgow.blt --check\n"
                  "conclave import election steering.csv --check --method ranked \\\n"
                  "  --unranked skip --seats 3\n"

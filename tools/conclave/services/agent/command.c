@@ -162,6 +162,12 @@ static const struct command agent_commands[] = {
          "input, and the variables CONCLAVE_MEMBER, CONCLAVE_ITEMS and CONCLAVE_MCP_CONFIG. The "
          "last names a file for the agent's client that starts `conclave mcp --confirm never` as "
          "this member. docs/guides/AGENTS.md says what is guaranteed.",
+     .manual = "CONCLAVE_ITEMS is a JSON array, or the path of a file with it. The output of "
+               "COMMAND goes to standard error, and standard output has a line for each run. At "
+               "--time-limit, the run's process group gets SIGTERM, and 5 s later SIGKILL. With "
+               "--once, the exit status is 1 if the run fails. Several members can share --state, "
+               "but only one process can serve a member. SIGTERM and Ctrl-C end the current run, "
+               "which the next start repeats.",
      .examples = "conclave agent -- claude -p --allowedTools mcp__conclave\n"
                  "conclave agent --budget 20/1d --time-limit 5m -- ./my-agent\n"
                  "conclave agent --once --kinds vote,reconsider -- ./my-agent\n",

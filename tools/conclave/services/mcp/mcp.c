@@ -260,6 +260,9 @@ static const struct command mcp_commands[] = {
      .details = "The agent's client starts this command, and talks to it on standard input and "
                 "output. Register it there; a key file needs an absolute path. The agent "
                 "signs with this key, but never sees it.",
+     .manual = "--confirm also applies to delegations. Clients that run without a person, such as "
+               "`claude -p` and `codex exec`, refuse every form by themselves, so they vote only "
+               "with `never`.",
      .examples = "claude mcp add -s user conclave -- conclave mcp\n"
                  "codex mcp add conclave -- conclave mcp --context ada --read-only\n"
                  "gemini mcp add -s user conclave conclave -- mcp --key ~/ada.key\n",

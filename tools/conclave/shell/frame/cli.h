@@ -26,6 +26,7 @@ struct command {
     const char *summary;  /* one line without a full stop */
     const char *usage;    /* the arguments after the command's names: "ID [--title TEXT]" */
     const char *details;  /* more paragraphs of help, or NULL */
+    const char *manual;   /* paragraphs that only conclave(1) adds to `details`, or NULL */
     const char *examples; /* one example a line */
     const struct args_option *options; /* ends with ARGS_END; NULL: no options of its own */
     /* the number of arguments that are not options; words_max may be 0 only if `usage` is NULL */
