@@ -68,7 +68,7 @@ target_link_libraries(conclaved-with-faults PRIVATE conclave_seeded_faults concl
 include(UnitTests)
 include(Mutants)
 
-# Checks that the generated tables of the documentation and the shell completions are up to date. `tools/dev/reference --update` generates them.
+# Checks that the generated tables of the documentation and the clients' types are up to date. `tools/dev/reference --update` generates them.
 file(GLOB REFERENCE_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/dev/conclave-reference/*.c")
 add_executable(conclave-reference ${REFERENCE_SOURCES})
 target_link_libraries(conclave-reference PRIVATE conclave_cli conclave_web conclave_schema)

@@ -32,14 +32,13 @@ for program in conclave conclaved conclave-web; do
         fail "$program --version does not say the version and the commit of tools/version"
 done
 
-for page in "$source_dir"/docs/man/*.[1-8]; do
+for page in "$source_dir"/docs/man/*.[1-8] "$build/conclave.1"; do
     installed=$prefix/share/man/man${page##*.}/${page##*/}
     cmp -s "$page" "$installed" || fail "$installed is not $page"
 done
-for pair in conclave.bash:bash-completion/completions/conclave _conclave:zsh/site-functions/_conclave \
-    conclave.fish:fish/vendor_completions.d/conclave.fish; do
-    cmp -s "$source_dir/tools/conclave/completions/${pair%%:*}" "$prefix/share/${pair#*:}" ||
-        fail "share/${pair#*:} is not tools/conclave/completions/${pair%%:*}"
+for pair in bash:bash-completion/completions/conclave zsh:zsh/site-functions/_conclave fish:fish/vendor_completions.d/conclave.fish; do
+    "$prefix/bin/conclave" completion "${pair%%:*}" | cmp -s - "$prefix/share/${pair#*:}" ||
+        fail "share/${pair#*:} is not the output of conclave completion ${pair%%:*}"
 done
 
 # Prints the completions of the last word. Pass the words as bash splits a line, which it also does at : and = (COMP_WORDBREAKS).

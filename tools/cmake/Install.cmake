@@ -1,4 +1,5 @@
-# `cmake --install`: programs, the client's headers and archive with its pkg-config file, man pages, shell completions, systemd unit.
+# `cmake --install`: programs, the client's headers and archive with its pkg-config file, man pages, systemd units. Manual.cmake adds
+# conclave(1) and the shell completions.
 # `cmake --install BUILD --component runtime` leaves out what only developers need.
 
 foreach(PROGRAM IN ITEMS conclaved conclave conclave-web)
@@ -41,18 +42,6 @@ foreach(SECTION IN ITEMS 1 5 7 8)
     file(GLOB PAGES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/docs/man/*.${SECTION}")
     install(FILES ${PAGES} DESTINATION "${CMAKE_INSTALL_MANDIR}/man${SECTION}" COMPONENT runtime)
 endforeach()
-
-# install_completion(SOURCE DIRECTORY NAME): if the file exists.
-function(install_completion SOURCE DIRECTORY NAME)
-    file(GLOB FOUND CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/conclave/completions/${SOURCE}")
-    if(FOUND)
-        install(FILES ${FOUND} DESTINATION "${CMAKE_INSTALL_DATADIR}/${DIRECTORY}" RENAME ${NAME}
-            COMPONENT runtime)
-    endif()
-endfunction()
-install_completion(conclave.bash bash-completion/completions conclave)
-install_completion(_conclave zsh/site-functions _conclave)
-install_completion(conclave.fish fish/vendor_completions.d conclave.fish)
 
 if(NOT CONCLAVE_SERVERS)
     return()

@@ -29,6 +29,7 @@ endif()
 if(CLI_MAIN)
     add_executable(conclave ${CLI_MAIN})
     target_link_libraries(conclave PRIVATE conclave_cli)
+    include(Manual) # conclave(1), shell completions
 endif()
 
 if(CONCLAVE_SERVERS)

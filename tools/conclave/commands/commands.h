@@ -28,10 +28,6 @@ void cli_help_command(const struct output *output, const struct command_group *g
 void cli_help(const struct output *output, const struct command_group *group,
               const struct command *command);
 
-/* completion.c: prints the completion of bash, zsh or fish. Returns false for another shell, or if
- * memory runs out. */
-bool completion_print(const struct output *output, const char *shell);
-
 /* Report an unknown group, or an unknown command in cli->group, and suggest a similar name. */
 int cli_unknown_group(struct cli *cli, const char *word);
 int cli_unknown_command(struct cli *cli, const char *word);

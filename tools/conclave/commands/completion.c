@@ -1,6 +1,5 @@
-/* conclave completion: generates shell completions from the table of commands.
- * tools/conclave/completions/ has copies of the output, which tools/dev/reference writes and a test
- * compares. */
+/* conclave completion: generates shell completions from the table of commands. The build runs
+ * it (tools/cmake/Manual.cmake). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -297,7 +296,8 @@ static bool print_fish(const struct output *output)
     return !scope.failed;
 }
 
-bool completion_print(const struct output *output, const char *shell)
+/* Returns false for an unknown shell, or if memory runs out. */
+static bool print_script(const struct output *output, const char *shell)
 {
     if (strcmp(shell, "bash") == 0) {
         print_bash(output);
@@ -320,7 +320,7 @@ static int print_json(struct cli *cli, const char *shell)
     if (memory.file == NULL) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, "", "out of memory");
     }
-    bool known = completion_print(&memory, shell);
+    bool known = print_script(&memory, shell);
     bool written = fclose(memory.file) == 0;
     if (known && written) {
         output_json(&cli->output, "completion",
@@ -339,7 +339,7 @@ static int run_completion(struct cli *cli)
     if (cli->output.json) {
         return print_json(cli, shell);
     }
-    return completion_print(&cli->output, shell) ? 0 : cli_no_memory(cli);
+    return print_script(&cli->output, shell) ? 0 : cli_no_memory(cli);
 }
 
 static const struct command completion_commands[] = {

@@ -1,4 +1,4 @@
-/* conclave-reference: compares the generated parts of the documentation, and the completions, with
+/* conclave-reference: compares the generated parts of the documentation and the clients with
  * the current sources, or rewrites them (--update). tools/dev/reference builds and runs it.
  *
  * A generated block stands between two comments of its file, `NAME: written by tools/dev/reference`
@@ -11,7 +11,6 @@
 
 #include "common/base/buffer.h"
 #include "common/base/whole_file.h"
-#include "commands/commands.h"
 #include "reference.h"
 
 #define PATH_BYTES 4096u
@@ -25,12 +24,6 @@ struct block {
     bool is_file; /* the block is the whole file */
 };
 
-static void print_completion(FILE *file, const char *shell)
-{
-    const struct output output = {.file = file};
-    (void)completion_print(&output, shell);
-}
-
 static const struct block blocks[] = {
     {"docs/reference/PROTOCOL.md", protocol_print, "commands", false},
     {"docs/reference/PROTOCOL.md", protocol_print, "methods", false},
@@ -43,15 +36,6 @@ static const struct block blocks[] = {
     {"tools/clients/python/src/conclave/answers.py", python_print, "types", true},
     {"docs/guides/AGENTS.md", agents_print, "tools", false},
     {"docs/guides/AGENTS.md", agents_print, "prompts", false},
-    {"docs/man/conclave.1", manual_print, "voting", false},
-    {"docs/man/conclave.1", manual_print, "proposals", false},
-    {"docs/man/conclave.1", manual_print, "discussion", false},
-    {"docs/man/conclave.1", manual_print, "people", false},
-    {"docs/man/conclave.1", manual_print, "cluster", false},
-    {"docs/man/conclave.1", manual_print, "proof", false},
-    {"tools/conclave/completions/conclave.bash", print_completion, "bash", true},
-    {"tools/conclave/completions/_conclave", print_completion, "zsh", true},
-    {"tools/conclave/completions/conclave.fish", print_completion, "fish", true},
 };
 
 /* Reads a file as text that ends with a NUL byte. */

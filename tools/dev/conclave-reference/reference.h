@@ -38,7 +38,4 @@ void templates_print(FILE *file, const char *name);
 /* Prints the tables "tools" and "prompts" of docs/guides/AGENTS.md. */
 void agents_print(FILE *file, const char *table);
 
-/* Prints the entries of docs/man/conclave.1 for one section of the help, such as "people". */
-void manual_print(FILE *file, const char *section);
-
 #endif

@@ -1,4 +1,4 @@
-/* Tests the output of the command line: tables, bars, counts, JSON, completions, and the ballot at
+/* Tests the output of the command line: tables, bars, counts, JSON, help, and the ballot at
  * the terminal. */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -11,7 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-#include <conclave_source_dir.h>
 
 #include "client/words/formula.h"
 #include "client/words/outcome.h"
@@ -512,41 +511,6 @@ static void an_early_end_of_a_poll_is_shown(void **state)
     }
 }
 
-/* Expects the installed completions to be equal to the output of `conclave completion SHELL`. */
-static void completions_are_up_to_date(void **state)
-{
-    (void)state;
-    static const char *const files[][2] = {
-        {"bash", "conclave.bash"}, {"zsh", "_conclave"}, {"fish", "conclave.fish"}};
-    for (size_t i = 0; i < COUNT(files); i++) {
-        char path[512];
-        snprintf(path, sizeof path, "%s/tools/conclave/completions/%s", CONCLAVE_SOURCE_DIR,
-                 files[i][1]);
-        FILE *file = fopen(path, "r");
-        assert_non_null(file);
-        static char installed[1024 * 1024];
-        installed[fread(installed, 1, sizeof installed - 1, file)] = '\0';
-        assert_true(feof(file));
-        (void)fclose(file);
-        struct captured captured;
-        struct cli cli = {0};
-        char *words[] = {(char *)(uintptr_t)files[i][0]};
-        const struct args_option *const tables[] = {cli_global_options};
-        capture(&captured, 0);
-        cli.output = captured.output;
-        assert_true(args_parse(&cli.args, words, 1, tables, 1));
-        assert_int_equal(cli_find_group("completion")->commands[0].run(&cli), 0);
-        if (strcmp(captured_text(&captured), installed) != 0) {
-            fail_msg("tools/conclave/completions/%s is not what the program prints: conclave "
-                     "completion %s "
-                     ">tools/conclave/completions/%s",
-                     files[i][1], files[i][0], files[i][1]);
-        }
-        args_close(&cli.args);
-        release(&captured);
-    }
-}
-
 /* Expects every command to have all texts that its help shows. */
 static void every_command_has_help(void **state)
 {
@@ -599,7 +563,6 @@ int main(void)
         cmocka_unit_test(vetoes_are_asked_of_the_class),
         cmocka_unit_test(ballots_may_leave_questions_out),
         cmocka_unit_test(nothing_is_sent_without_a_yes),
-        cmocka_unit_test(completions_are_up_to_date),
         cmocka_unit_test(every_command_has_help),
     };
     return cmocka_run_group_tests(tests, start, NULL);
