@@ -63,9 +63,9 @@ static enum conclave_code check_trustee(struct machine_context *context,
     }
     struct trustee trustee;
     TRY(trustee_load(context->transaction, author, &trustee));
-    return !trustee_in_service(&trustee)
-               ? refuse(context, REFUSAL_TRUSTEE_IDLE, .member = envelope->author)
-               : CONCLAVE_OK;
+    return trustee_in_service(&trustee)
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_TRUSTEE_IDLE, .member = envelope->author);
 }
 
 enum conclave_code author_status_check(struct machine_context *context,

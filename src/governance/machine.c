@@ -66,41 +66,41 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
     if (context->sink->begin != NULL) {
         context->sink->begin(context->sink->context, context->head.time_ms, batch);
     }
-    enum conclave_code code = set_aside_begin(context, batch);
-    if (code == CONCLAVE_OK) {
-        code = replies_drop_old(context);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->close_count; i++) {
+    TRY(set_aside_begin(context, batch));
+    TRY(replies_drop_old(context));
+    for (uint32_t i = 0; i < batch->close_count; i++) {
         struct slice id;
-        code = codec_get_string(&batch->closes[i], &id);
-        code = code == CONCLAVE_OK ? apply_closing(context, i, id) : CONCLAVE_CORRUPT;
+        if (codec_get_string(&batch->closes[i], &id) != CONCLAVE_OK) {
+            return CONCLAVE_CORRUPT;
+        }
+        TRY(apply_closing(context, i, id));
     }
-    if (code == CONCLAVE_OK && context->enactment_due) {
-        code = enact_closed(context, batch->close_count);
+    if (context->enactment_due) {
+        TRY(enact_closed(context, batch->close_count));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->internal_count; i++) {
+    for (uint32_t i = 0; i < batch->internal_count; i++) {
         struct slice bytes;
-        code = codec_get_bytes(&batch->internal_commands[i], &bytes);
-        code = code == CONCLAVE_OK ? internal_apply(context, i, bytes) : CONCLAVE_CORRUPT;
+        if (codec_get_bytes(&batch->internal_commands[i], &bytes) != CONCLAVE_OK) {
+            return CONCLAVE_CORRUPT;
+        }
+        TRY(internal_apply(context, i, bytes));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->command_count; i++) {
+    for (uint32_t i = 0; i < batch->command_count; i++) {
         struct slice bytes;
         context->position = i;
-        code = codec_get_bytes(&batch->commands[i], &bytes);
-        code = code == CONCLAVE_OK ? part_outside(context, bytes) : CONCLAVE_CORRUPT;
-        code = code == CONCLAVE_OK ? command_apply(context, bytes) : code;
-        if (code == CONCLAVE_OK && context->head.state_version > context->state_version_max) {
-            code = CONCLAVE_BAD_VERSION; /* a command switched to an unknown version */
+        if (codec_get_bytes(&batch->commands[i], &bytes) != CONCLAVE_OK) {
+            return CONCLAVE_CORRUPT;
+        }
+        TRY(part_outside(context, bytes));
+        TRY(command_apply(context, bytes));
+        if (context->head.state_version > context->state_version_max) {
+            return CONCLAVE_BAD_VERSION; /* a command switched to an unknown version */
         }
     }
-    if (code == CONCLAVE_OK) {
-        code = poll_flush(context);
-    }
-    if (code == CONCLAVE_OK) {
-        code = batch_save(context, batch->command_count);
-    }
+    TRY(poll_flush(context));
+    TRY(batch_save(context, batch->command_count));
     head->time_ms = head->stamp_ms - head->offset_ms; /* a cluster.time takes effect only now */
-    return code == CONCLAVE_OK ? head_save(context) : code;
+    return head_save(context);
 }
 
 enum conclave_code machine_apply(struct kv_transaction *transaction, uint64_t index,
@@ -194,23 +194,23 @@ enum conclave_code machine_author(struct kv_transaction *transaction, struct sli
     bool key_ended;
     struct member member;
     enum conclave_code code = member_find(transaction, author, &number, &key_ended);
-    if (code == CONCLAVE_OK) {
-        code = member_load(transaction, number, &member);
-    } else if (code == CONCLAVE_NOT_FOUND) {
-        code = CONCLAVE_UNKNOWN_AUTHOR;
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_UNKNOWN_AUTHOR : code;
     }
-    TRY(code);
+    TRY(member_load(transaction, number, &member));
     /* Most authors are no chairs, so their commands are spared this lookup. */
     bool bound = false;
-    code = member_is_active_chair(&member) ? groups_in_force(transaction, &bound) : CONCLAVE_OK;
+    if (member_is_active_chair(&member)) {
+        TRY(groups_in_force(transaction, &bound));
+    }
     out->number = number;
     out->roles = member_roles(&member, bound);
-    if (code == CONCLAVE_OK && member.status == MEMBER_TRUSTEE) {
+    if (member.status == MEMBER_TRUSTEE) {
         struct trustee trustee;
-        code = trustee_load(transaction, number, &trustee);
+        TRY(trustee_load(transaction, number, &trustee));
         out->roles = trustee_in_service(&trustee) ? ROLES_TRUSTEES : ROLE_SET(ROLE_IDLE);
     }
-    return code == CONCLAVE_OK ? member_keys_author(transaction, &member, out) : code;
+    return member_keys_author(transaction, &member, out);
 }
 
 enum conclave_code machine_reply(struct kv_transaction *transaction, struct slice author,

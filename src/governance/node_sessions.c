@@ -12,10 +12,9 @@ static enum conclave_code load_keys(struct kv_transaction *transaction, bool rea
 {
     struct node_list list;
     unsigned count = 0;
-    enum conclave_code code = node_list_load(transaction, &list);
+    TRY(node_list_load(transaction, &list));
     *out = (struct machine_author){.number = NODE_AUTHOR_NUMBER,
                                    .roles = ROLE_SET(readers ? ROLE_READER : ROLE_NODE)};
-    TRY(code);
     for (uint32_t i = 0; i < list.count && count < LIMIT_NODES; i++) {
         struct slice key = readers ? list.nodes[i].reader : list.nodes[i].identity;
         if (list.nodes[i].role != NODE_REMOVED && key.size == NODE_KEY_BYTES) {

@@ -58,12 +58,9 @@ enum conclave_code set_aside_signers(struct kv_transaction *transaction,
                                      struct set_aside_signers *signers)
 {
     uint32_t version;
-    enum conclave_code code = machine_state_version(transaction, &version);
-    if (code == CONCLAVE_OK) {
-        code = signers_load(transaction, &signers->in_force);
-    }
     signers->next.count = 0;
-    TRY(code);
+    TRY(machine_state_version(transaction, &version));
+    TRY(signers_load(transaction, &signers->in_force));
     if (version >= STATE_VERSION_4) {
         TRY(signers_wanted(transaction, &signers->next));
     }

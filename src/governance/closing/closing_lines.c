@@ -104,11 +104,10 @@ static enum conclave_code save_lines(struct machine_context *context, const stru
                                      const struct closing *closing, const struct carry_voter *lines)
 {
     struct buffer *record = record_begin(context, LINES_VERSION);
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < closing->voter_count; i++) {
+    for (uint32_t i = 0; i < closing->voter_count; i++) {
         bool revoked = false;
         if (lines[i].to < closing->voter_count) {
-            code = is_revoked(context, closing->voters[lines[i].to].member, &revoked);
+            TRY(is_revoked(context, closing->voters[lines[i].to].member, &revoked));
         }
         if (lines[i].to != CARRY_TO_NOBODY) {
             encode_u32(record, i);
@@ -118,7 +117,7 @@ static enum conclave_code save_lines(struct machine_context *context, const stru
     }
     struct key key;
     key_of_u32(&key, KEY_HIDDEN_LINES, poll->number);
-    return code == CONCLAVE_OK ? store_put(context->transaction, &key, record) : code;
+    return store_put(context->transaction, &key, record);
 }
 
 enum conclave_code closing_freeze_lines(struct machine_context *context, const struct poll *poll)

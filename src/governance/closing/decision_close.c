@@ -67,25 +67,22 @@ static enum conclave_code decide(struct machine_context *context, const struct p
     if (question->option_count > 0) {
         closing->result->verdict = verdict;
     }
-    enum conclave_code code = decision_save(context, poll, i, closing->result, &verdict);
-    if (code == CONCLAVE_OK && poll_has_slate(question)) {
-        code = slate_counted(context, poll, closing->result);
+    TRY(decision_save(context, poll, i, closing->result, &verdict));
+    if (poll_has_slate(question)) {
+        TRY(slate_counted(context, poll, closing->result));
     }
-    if (code == CONCLAVE_OK && question->supersedes.size > 0) {
-        code = supersede_settle(context, poll, question, verdict.outcome);
+    if (question->supersedes.size > 0) {
+        TRY(supersede_settle(context, poll, question, verdict.outcome));
     }
-    if (code == CONCLAVE_OK) {
-        code = settle_proposal(context, poll, question, verdict.outcome);
-    }
-    for (uint32_t option = 0;
-         code == CONCLAVE_OK && poll_next_option(poll, question, &option, &subject);) {
-        code = settle_proposal(context, poll, &subject,
-                               outcome_of_option(closing->result, option - 1));
+    TRY(settle_proposal(context, poll, question, verdict.outcome));
+    for (uint32_t option = 0; poll_next_option(poll, question, &option, &subject);) {
+        TRY(settle_proposal(context, poll, &subject,
+                            outcome_of_option(closing->result, option - 1)));
     }
     codec_write_array(decisions, 2);
     codec_write_string(decisions, question->id);
     codec_write_text(decisions, tally_outcome_name(verdict.outcome));
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Decides all questions. Writes a packed array of [question id, outcome] to `decisions`. */

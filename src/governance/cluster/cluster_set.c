@@ -45,10 +45,8 @@ static enum conclave_code parse(struct machine_context *context, const struct co
     /* The last three fields exist from version 5 on. */
     size_t count = sizeof fields / sizeof fields[0] -
                    (context->head.state_version < STATE_VERSION_5 ? 3 : 0);
-    enum conclave_code code =
-        codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
+    TRY(codec_decode_map(command->envelope->body, fields, count, true, body, &context->error));
     body->sets_joining = query_map_value(command->envelope->body, "confirm_joins") != NULL;
-    TRY(code);
     if (!body->sets_joining && body->reads.data == NULL && body->auto_replace_s == NOT_GIVEN &&
         body->ballot_checks.data == NULL && body->trustees == NULL) {
         return refuse(context, REFUSAL_SETTING_MISSING);

@@ -196,16 +196,15 @@ static enum conclave_code copy_addresses(struct change *change, struct node_reco
 {
     struct machine_context *context = change->context;
     const struct node_body *body = &change->body;
-    enum conclave_code code = CONCLAVE_OK;
     if (body->peer.data != NULL) {
-        code = check_text(context, "peer", body->peer, 1, LIMIT_ADDRESS_BYTES);
+        TRY(check_text(context, "peer", body->peer, 1, LIMIT_ADDRESS_BYTES));
         node->peer = body->peer;
     }
-    if (code == CONCLAVE_OK && body->client.data != NULL) {
-        code = check_text(context, "client", body->client, 1, LIMIT_ADDRESS_BYTES);
+    if (body->client.data != NULL) {
+        TRY(check_text(context, "client", body->client, 1, LIMIT_ADDRESS_BYTES));
         node->client = body->client;
     }
-    return code == CONCLAVE_OK ? check_addresses(context, &change->list, node, NULL) : code;
+    return check_addresses(context, &change->list, node, NULL);
 }
 
 static enum conclave_code change_role(struct change *change, struct node_record *node)

@@ -196,32 +196,39 @@ static enum conclave_code find_earliest(struct kv_transaction *transaction,
     return CONCLAVE_OK;
 }
 
-enum conclave_code signers_path(struct kv_transaction *transaction, uint64_t number,
-                                signers_on_link on_link, void *context)
+/* Passes on the links that lead to the set `number`, oldest first. `steps` has room for `number`
+ * items. */
+static enum conclave_code walk_path(struct kv_transaction *transaction, uint64_t number,
+                                    uint64_t *steps, signers_on_link on_link, void *context)
 {
-    ASSERT(on_link != NULL);
     struct cluster_record cluster;
     struct signers_link link;
     struct slice bytes;
     size_t count = 0;
-    enum conclave_code code = number == 0 ? CONCLAVE_OK : cluster_load(transaction, &cluster);
-    uint64_t *steps = number == 0 ? NULL : memory_allocate((size_t)number * sizeof *steps);
-    if (number == 0 || steps == NULL) {
-        return number == 0 ? CONCLAVE_OK : CONCLAVE_NO_MEMORY;
-    }
-    while (code == CONCLAVE_OK && number > 0) {
+    TRY(cluster_load(transaction, &cluster));
+    while (number > 0) {
         steps[count++] = number;
-        code = load_link(transaction, number, cluster.id, &link, &bytes);
-        if (code == CONCLAVE_OK) {
-            code = find_earliest(transaction, &link, &number);
-        }
+        TRY(load_link(transaction, number, cluster.id, &link, &bytes));
+        TRY(find_earliest(transaction, &link, &number));
     }
-    while (code == CONCLAVE_OK && count > 0) {
-        code = load_link(transaction, steps[--count], cluster.id, &link, &bytes);
-        if (code == CONCLAVE_OK) {
-            on_link(context, bytes);
-        }
+    while (count > 0) {
+        TRY(load_link(transaction, steps[--count], cluster.id, &link, &bytes));
+        on_link(context, bytes);
     }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code signers_path(struct kv_transaction *transaction, uint64_t number,
+                                signers_on_link on_link, void *context)
+{
+    ASSERT(on_link != NULL);
+    if (number == 0) {
+        return CONCLAVE_OK;
+    }
+    uint64_t *steps = memory_allocate((size_t)number * sizeof *steps);
+    enum conclave_code code = steps == NULL
+                                  ? CONCLAVE_NO_MEMORY
+                                  : walk_path(transaction, number, steps, on_link, context);
     memory_free(steps);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
@@ -374,35 +381,33 @@ static enum conclave_code check_wanted(struct machine_context *context,
     return signers_equal(set, &wanted) ? CONCLAVE_OK : refuse(context, REFUSAL_SIGNERS_OTHER);
 }
 
+/* Puts in force the link that `bytes` holds. */
+static enum conclave_code apply_link(struct machine_context *context, const struct command *command,
+                                     const struct buffer *bytes)
+{
+    struct signers_link link;
+    if (bytes->status == CONCLAVE_TOO_LARGE) {
+        return refuse(context, REFUSAL_SIGNERS_TOO_LARGE);
+    }
+    TRY(bytes->status);
+    enum conclave_code code =
+        signers_read_link(&link, buffer_slice(bytes), context->cluster_id, &context->error);
+    if (code != CONCLAVE_OK) {
+        return store_failed(code) ? code : refuse(context, REFUSAL_SIGNERS_FORM);
+    }
+    TRY(check_wanted(context, &link.set));
+    TRY(put_in_force(context, link.set.number, buffer_slice(bytes)));
+    return event_cluster_repaired(context, command);
+}
+
 enum conclave_code signers_apply_command(struct machine_context *context,
                                          const struct command *command)
 {
     const struct envelope *envelope = command->envelope;
-    struct signers_link link;
     struct buffer bytes;
     buffer_init(&bytes, SIGNERS_LINK_BYTES);
     envelope_write_command(&bytes, envelope->bytes, envelope->signature);
-    enum conclave_code code = bytes.status == CONCLAVE_TOO_LARGE
-                                  ? refuse(context, REFUSAL_SIGNERS_TOO_LARGE)
-                                  : bytes.status;
-    if (code != CONCLAVE_OK) {
-        goto out;
-    }
-    code = signers_read_link(&link, buffer_slice(&bytes), context->cluster_id, &context->error);
-    if (code != CONCLAVE_OK && !store_failed(code)) {
-        code = refuse(context, REFUSAL_SIGNERS_FORM);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_wanted(context, &link.set);
-    }
-    if (code == CONCLAVE_OK) {
-        code = put_in_force(context, link.set.number, buffer_slice(&bytes));
-    }
-    if (code == CONCLAVE_OK) {
-        code = event_cluster_repaired(context, command);
-    }
-
-out:
+    enum conclave_code code = apply_link(context, command, &bytes);
     buffer_close(&bytes);
     return code;
 }

@@ -241,8 +241,8 @@ enum conclave_code amendable_check_taken(struct machine_context *context, const 
     }
     bool decides;
     TRY(majority_decides(context, &track->steps[vote], taken, &decides));
-    return !decides ? refuse(context, REFUSAL_AMENDING_REWRITTEN, .step = step, .value = id)
-                    : CONCLAVE_OK;
+    return decides ? CONCLAVE_OK
+                   : refuse(context, REFUSAL_AMENDING_REWRITTEN, .step = step, .value = id);
 }
 
 /* --- The powers --- */

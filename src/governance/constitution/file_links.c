@@ -201,9 +201,8 @@ static enum conclave_code check_main_vote(struct linking *linking, uint32_t from
         return CONCLAVE_OK;
     }
     struct track_version found;
-    enum conclave_code code = load(context, id, &found);
+    TRY(load(context, id, &found));
     linking->measures[vote] |= taken->measures;
-    TRY(code);
     if (taken->measures != 0) {
         TRY(check_measures(context, &track->steps[vote], &found.track));
     }

@@ -181,11 +181,10 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
         file_place_step(file, step, "name");
         return refuse(context, REFUSAL_FILE_STEP_RESERVED, .step = step->name);
     }
-    enum conclave_code code = map == NULL ? CONCLAVE_OK
-                                          : codec_decode_map(map, fields, COUNT_OF(fields), false,
-                                                             &reading.keys, &context->error);
+    if (map != NULL) {
+        TRY(codec_decode_map(map, fields, COUNT_OF(fields), false, &reading.keys, &context->error));
+    }
     step->attempts = (uint32_t)reading.keys.attempts;
-    TRY(code);
     if (step->kind == STEP_REVIEW) {
         TRY(read_review(&reading));
     }
@@ -195,10 +194,10 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
     if (reading.keys.meeting != NULL) {
         TRY(read_meeting(&reading));
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(reading.keys.routes); i++) {
-        code = read_route(&reading, i);
+    for (uint32_t i = 0; i < file_count(reading.keys.routes); i++) {
+        TRY(read_route(&reading, i));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 struct labels file_step_groups(const struct track_step *step)

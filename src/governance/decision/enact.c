@@ -40,31 +40,30 @@ static enum conclave_code enact_without_vote(struct machine_context *context, st
     return replace_without_vote(context, proposal, revision);
 }
 
+/* Puts in force the proposal that the poll `id` has passed. Loads the poll into `poll`. */
+static enum conclave_code enact_voted(struct machine_context *context, struct slice id,
+                                      struct slice proposal, uint32_t revision, struct poll *poll)
+{
+    uint32_t number;
+    TRY(poll_find(context->transaction, id, &number));
+    TRY(poll_load(context->transaction, number, poll));
+    ASSERT(poll->constitution > 0 && !poll_is_straw(poll) && poll->question_count == 1);
+    poll->questions[0].proposal = proposal; /* a rival text may have won */
+    poll->questions[0].proposal_revision = revision;
+    TRY(in_force_decided(context, poll, &poll->questions[0], TALLY_PASSED));
+    TRY(note_enactment(context, poll->questions[0].proposal));
+    return replace_settle(context, poll, &poll->questions[0], TALLY_PASSED);
+}
+
 enum conclave_code decision_enact(struct machine_context *context, struct slice id,
                                   struct slice proposal, uint32_t revision)
 {
     if (id.size == 0) {
         return enact_without_vote(context, proposal, revision);
     }
-    uint32_t number;
     struct poll *poll = poll_new();
     enum conclave_code code = poll == NULL ? CONCLAVE_NO_MEMORY
-                                           : poll_find(context->transaction, id, &number);
-    if (code == CONCLAVE_OK) {
-        code = poll_load(context->transaction, number, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        ASSERT(poll->constitution > 0 && !poll_is_straw(poll) && poll->question_count == 1);
-        poll->questions[0].proposal = proposal; /* a rival text may have won */
-        poll->questions[0].proposal_revision = revision;
-        code = in_force_decided(context, poll, &poll->questions[0], TALLY_PASSED);
-    }
-    if (code == CONCLAVE_OK) {
-        code = note_enactment(context, poll->questions[0].proposal);
-    }
-    if (code == CONCLAVE_OK) {
-        code = replace_settle(context, poll, &poll->questions[0], TALLY_PASSED);
-    }
+                                           : enact_voted(context, id, proposal, revision, poll);
     poll_free(poll);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }

@@ -243,7 +243,7 @@ static enum conclave_code begin_question(struct machine_context *context, struct
         TRY(supersede_is_about(context->transaction, links.superseded_by, slice_of("", 0),
                                &superseded));
     }
-    return !superseded ? in_force_add(context, id) : CONCLAVE_OK;
+    return superseded ? CONCLAVE_OK : in_force_add(context, id);
 }
 
 static enum conclave_code begin_decision(struct machine_context *context, struct slice record,

@@ -144,12 +144,12 @@ enum conclave_code poll_may_ask_again(struct kv_transaction *transaction,
     if (proposal->stage != PROPOSAL_REJECTED || MUTANT(rejected_option_blocked)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = poll_find(transaction, proposal->poll, &number);
-    struct poll *poll = code == CONCLAVE_OK ? poll_new() : NULL;
-    if (poll == NULL) {
-        return code == CONCLAVE_OK ? CONCLAVE_NO_MEMORY : CONCLAVE_CORRUPT;
+    if (poll_find(transaction, proposal->poll, &number) != CONCLAVE_OK) {
+        return CONCLAVE_CORRUPT;
     }
-    code = poll_load(transaction, number, poll);
+    struct poll *poll = poll_new();
+    enum conclave_code code = poll == NULL ? CONCLAVE_NO_MEMORY
+                                           : poll_load(transaction, number, poll);
     if (code == CONCLAVE_OK) {
         code = was_rejected_as_option(transaction, poll, proposal->id, may);
     }

@@ -208,11 +208,10 @@ enum conclave_code delegation_save(struct machine_context *context,
     enum conclave_code code =
         delegation_load(context->transaction, scope, delegation->member, &earlier);
     if (code == CONCLAVE_OK) {
-        code = delegation_remove(context, scope, delegation->member);
-    } else if (code == CONCLAVE_NOT_FOUND) {
-        code = CONCLAVE_OK;
+        TRY(delegation_remove(context, scope, delegation->member));
+    } else if (code != CONCLAVE_NOT_FOUND) {
+        return code;
     }
-    TRY(code);
     struct buffer *record = record_begin(context, DELEGATION_VERSION);
     delegation_encode(record, delegation);
     delegation_key(&key, scope, delegation->member);

@@ -193,28 +193,21 @@ enum conclave_code delegation_apply_set(struct machine_context *context,
     struct delegation_scope scope;
     struct delegation delegation = {
         .member = command->author, .index = context->index, .time_ms = context->head.time_ms};
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields,
-                                               sizeof fields / sizeof fields[0], true, &body,
-                                               &context->error);
-    if (code == CONCLAVE_OK && body.to->type != MSGPACK_OBJECT_NIL &&
-        codec_get_string(body.to, &to) != CONCLAVE_OK) {
+    TRY(codec_decode_map(command->envelope->body, fields, sizeof fields / sizeof fields[0], true,
+                         &body, &context->error));
+    if (body.to->type != MSGPACK_OBJECT_NIL && codec_get_string(body.to, &to) != CONCLAVE_OK) {
         return refuse(context, REFUSAL_FIELD_NOT_TEXT, .field = slice_of_text("to"));
     }
-    if (code == CONCLAVE_OK) {
-        code = check_closing(context);
-    }
-    if (code == CONCLAVE_OK) {
-        code = read_scope(context, command, body.poll, body.category, &scope);
-    }
-    if (code == CONCLAVE_OK && body.until_ms != 0 && body.until_ms <= context->head.time_ms) {
+    TRY(check_closing(context));
+    TRY(read_scope(context, command, body.poll, body.category, &scope));
+    if (body.until_ms != 0 && body.until_ms <= context->head.time_ms) {
         return refuse(context, REFUSAL_DELEGATION_PAST, .time = body.until_ms,
                       .now = context->head.time_ms);
     }
-    if (code == CONCLAVE_OK && body.to->type != MSGPACK_OBJECT_NIL) {
-        code = find_delegate(context, command, to, &delegation.to);
+    if (body.to->type != MSGPACK_OBJECT_NIL) {
+        TRY(find_delegate(context, command, to, &delegation.to));
     }
     delegation.until_ms = body.until_ms;
-    TRY(code);
     TRY(make_room(context, &scope, command->author));
     TRY(delegation_save(context, &scope, &delegation));
     return emit(context, command, &scope, to);

@@ -63,9 +63,8 @@ enum conclave_code mentioned_find(struct machine_context *context, struct slice 
     size_t count = mentions_find(text, names);
     bool any_case = context->head.state_version >= STATE_VERSION_5;
     mentioned->size = 0;
-    enum conclave_code code = find_exact(context->transaction, voter, &found);
+    TRY(find_exact(context->transaction, voter, &found));
     add_mention(&found, author, mentioned);
-    TRY(code);
     for (size_t i = 0; i < count; i++) {
         TRY(mentioned_look_up(context->transaction, names[i], any_case, &found));
         add_mention(&found, author, mentioned);

@@ -200,7 +200,7 @@ static enum conclave_code add_mention(struct machine_context *context,
     bool full;
     TRY(charge_share(context, comment, member, &item, &full));
     waiting_key(&key, member, &subject, comment->number);
-    return !full ? store_put_u32(context->transaction, &key, comment->kind) : CONCLAVE_OK;
+    return full ? CONCLAVE_OK : store_put_u32(context->transaction, &key, comment->kind);
 }
 
 /* Puts the comment on the to-do list of each member who is in `mentions` but not in `but`. If

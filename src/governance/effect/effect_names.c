@@ -115,8 +115,5 @@ enum conclave_code effects_name(struct kv_transaction *transaction, struct slice
     if (!*named) {
         TRY(groups_include(transaction, &classes, member, now_ms, named));
     }
-    if (!*named) {
-        TRY(groups_include(transaction, &roles, member, now_ms, named));
-    }
-    return CONCLAVE_OK;
+    return *named ? CONCLAVE_OK : groups_include(transaction, &roles, member, now_ms, named);
 }

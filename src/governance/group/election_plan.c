@@ -94,10 +94,10 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
     if (plan->track[0] == '\0' || plan->running != 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = group_size(transaction, group_name(group), now_ms, &size);
-    if (code == CONCLAVE_OK && (!size.can_vote || plan->refills)) {
-        code = election_count_seats(transaction, group, seats, &(struct stake){.vacant = true},
-                                    &vacant);
+    TRY(group_size(transaction, group_name(group), now_ms, &size));
+    if (!size.can_vote || plan->refills) {
+        TRY(election_count_seats(transaction, group, seats, &(struct stake){.vacant = true},
+                                 &vacant));
     }
     uint64_t end_ms = first_end_ms(group, seats);
     if (vacant > 0 || end_ms <= plan->before_ms + earliest_ms(plan)) {
@@ -107,9 +107,7 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
     }
     /* A term whose own election would begin while this one runs is at stake, too. */
     due->stake = (struct stake){.vacant = vacant > 0, .until_ms = now_ms + 2 * plan->before_ms};
-    return code == CONCLAVE_OK
-               ? election_count_seats(transaction, group, seats, &due->stake, &due->seats)
-               : code;
+    return election_count_seats(transaction, group, seats, &due->stake, &due->seats);
 }
 
 static enum conclave_code move_timer(struct machine_context *context, const struct group *group,
@@ -117,17 +115,15 @@ static enum conclave_code move_timer(struct machine_context *context, const stru
 {
     const uint64_t now_ms = context->head.time_ms;
     struct election_due due;
-    enum conclave_code code =
-        election_plan_due(context->transaction, plan, group, seats, now_ms, &due);
+    TRY(election_plan_due(context->transaction, plan, group, seats, now_ms, &due));
     if (due.time_ms < now_ms) { /* further changes must not put off a timer that is due */
         due.time_ms = plan->timer_ms < now_ms ? plan->timer_ms : now_ms;
     }
-    if (code == CONCLAVE_OK && plan->timer_ms != SEATS_NEVER) {
-        code = timer_clear(context, plan->timer_ms, TIMER_ELECTION, group->number);
+    if (plan->timer_ms != SEATS_NEVER) {
+        TRY(timer_clear(context, plan->timer_ms, TIMER_ELECTION, group->number));
     }
     plan->timer_ms = due.time_ms;
     plan->refills = plan->refills && due.stake.vacant;
-    TRY(code);
     if (plan->timer_ms != SEATS_NEVER) {
         TRY(timer_set(context, plan->timer_ms, TIMER_ELECTION, group->number));
     }

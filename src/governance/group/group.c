@@ -110,25 +110,22 @@ static enum conclave_code count_holders(struct kv_transaction *transaction,
 {
     struct group_counts counts;
     struct seats seats;
-    enum conclave_code code = group_counts_load(transaction, group, &counts);
+    TRY(group_counts_load(transaction, group, &counts));
     *count = counts.active;
-    if (code == CONCLAVE_OK) {
-        code = load_overdue_seats(transaction, group, now_ms, &seats);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < seats.count; i++) {
+    TRY(load_overdue_seats(transaction, group, now_ms, &seats));
+    for (uint32_t i = 0; i < seats.count; i++) {
         if (!seat_lapsed(group, &seats.items[i], now_ms)) {
             continue;
         }
         bool is_counted = counts.active == counts.taken;
         if (!is_counted) {
             struct member holder;
-            code = member_load(transaction, seats.items[i].holder, &holder);
-            is_counted = code == CONCLAVE_OK && holder.status == MEMBER_ACTIVE &&
-                         group_has(group, &holder);
+            TRY(member_load(transaction, seats.items[i].holder, &holder));
+            is_counted = holder.status == MEMBER_ACTIVE && group_has(group, &holder);
         }
         *count -= is_counted;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code group_size(struct kv_transaction *transaction, struct slice name,

@@ -113,7 +113,7 @@ static enum conclave_code check_group(struct machine_context *context, struct sl
 {
     bool exists;
     TRY(group_exists(context->transaction, name, &exists));
-    return !exists ? refuse(context, REFUSAL_GROUP_UNKNOWN, .group = name) : CONCLAVE_OK;
+    return exists ? CONCLAVE_OK : refuse(context, REFUSAL_GROUP_UNKNOWN, .group = name);
 }
 
 static enum conclave_code adopt_power(struct machine_context *context, struct slice name,
@@ -349,9 +349,8 @@ static enum conclave_code find_powers(struct kv_transaction *transaction,
     while ((code = grant_next(transaction, &scan, &name, &grant)) == CONCLAVE_OK) {
         bool found = labels_have(&grant.groups, group);
         if (member != NULL) {
-            code = groups_include(transaction, &grant.groups, member, now_ms, &found);
+            TRY(groups_include(transaction, &grant.groups, member, now_ms, &found));
         }
-        TRY(code);
         if (found && names != NULL) {
             codec_write_string(names, name);
         }

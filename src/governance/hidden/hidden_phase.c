@@ -177,13 +177,12 @@ static enum conclave_code prepare_second_round(struct machine_context *context, 
 {
     struct poll_hidden *hidden = &poll->hidden;
     const struct poll_revealed_event event = {.poll = poll->id};
-    enum conclave_code code = first_count_save(context, poll);
+    TRY(first_count_save(context, poll));
     hidden->round++;
     hidden->phase = PHASE_PREPARING;
     hidden->ready_at_ms = 0;
     hidden->answered = 0;
     memset(hidden->key, 0, sizeof hidden->key);
-    TRY(code);
     TRY(await_trustees(context, poll));
     TRY(event_emit(context, "poll.revealed", &event));
     return begin_ceremony(context, poll);

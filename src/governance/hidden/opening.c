@@ -33,9 +33,9 @@ enum conclave_code opening_begin(struct machine_context *context, const struct c
     }
     opening->need = trustees_need(hidden->trustees.count);
     TRY(hidden_load_ceremony(context->transaction, opening->poll->number, &opening->ceremony));
-    return !ceremony_find_seated(&opening->ceremony, command->author, &opening->place)
-               ? opening_refuse(context, opening, REFUSAL_OPENING_NO_SEAT, 0)
-               : CONCLAVE_OK;
+    return ceremony_find_seated(&opening->ceremony, command->author, &opening->place)
+               ? CONCLAVE_OK
+               : opening_refuse(context, opening, REFUSAL_OPENING_NO_SEAT, 0);
 }
 
 enum conclave_code opening_check_once(struct machine_context *context,

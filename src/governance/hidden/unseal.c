@@ -88,15 +88,13 @@ static enum conclave_code check_share(struct machine_context *context,
     struct pedersen words;
     struct scalar share;
     memcpy(share.bytes, bytes.data, sizeof share.bytes);
-    enum conclave_code code = opening_check_once(context, opening, opening->poll->hidden.answered);
-    if (code == CONCLAVE_OK) {
-        code = ceremony_load_words(context->transaction, &opening->ceremony, &words);
-    }
+    TRY(opening_check_once(context, opening, opening->poll->hidden.answered));
+    TRY(ceremony_load_words(context->transaction, &opening->ceremony, &words));
     uint32_t seat = ceremony_seat_of(&opening->ceremony, opening->place);
-    return code == CONCLAVE_OK && !pedersen_share_valid(&words, seat, &share) &&
-                   !MUTANT(false_share_accepted)
-               ? opening_refuse(context, opening, REFUSAL_OPENING_SHARE, 0)
-               : code;
+    if (!pedersen_share_valid(&words, seat, &share) && !MUTANT(false_share_accepted)) {
+        return opening_refuse(context, opening, REFUSAL_OPENING_SHARE, 0);
+    }
+    return CONCLAVE_OK;
 }
 
 enum conclave_code unseal_apply_share(struct machine_context *context,

@@ -349,7 +349,7 @@ enum conclave_code meeting_scan_next(struct meeting_scan *scan, struct meeting_c
     }
     coming->id = slice_of(rest.data + 8, rest.size - 8);
     TRY(load_times(scan->transaction, coming->id, value, &times));
-    return !meeting_next(&times, scan->now_ms, &coming->next_ms) ? CONCLAVE_CORRUPT : CONCLAVE_OK;
+    return meeting_next(&times, scan->now_ms, &coming->next_ms) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code meeting_count_coming(struct kv_transaction *transaction, uint64_t now_ms,

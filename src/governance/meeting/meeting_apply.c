@@ -86,7 +86,7 @@ static enum conclave_code check_group(struct machine_context *context, struct sl
     if (!exists && has_constitution(context)) {
         TRY(group_exists(context->transaction, group, &exists));
     }
-    return !exists ? refuse(context, REFUSAL_MEETING_GROUP, .group = group) : CONCLAVE_OK;
+    return exists ? CONCLAVE_OK : refuse(context, REFUSAL_MEETING_GROUP, .group = group);
 }
 
 enum conclave_code meeting_check_beginning(struct machine_context *context, uint64_t at_ms)
@@ -153,27 +153,21 @@ enum conclave_code meeting_from_call(struct machine_context *context,
                                 .group = meeting_group_of(body)};
     /* A file stays valid when the first occurrences of its meetings have passed. */
     bool is_past = meeting->origin == MEETING_BY_CONSTITUTION && body->at <= context->head.time_ms;
-    enum conclave_code code = check_group(context, meeting->group);
-    if (code == CONCLAVE_OK && body->repeat.data != NULL) {
-        code = parse_repeat(context, body->repeat, &meeting->times.repeat);
+    TRY(check_group(context, meeting->group));
+    if (body->repeat.data != NULL) {
+        TRY(parse_repeat(context, body->repeat, &meeting->times.repeat));
     }
-    if (code == CONCLAVE_OK && !is_past) {
-        code = meeting_check_beginning(context, body->at);
+    if (!is_past) {
+        TRY(meeting_check_beginning(context, body->at));
     }
-    if (code == CONCLAVE_OK && body->zone != NULL) {
-        code = meeting_zone_parse(context, body->zone, &draft->offsets, &meeting->times.zone);
+    if (body->zone != NULL) {
+        TRY(meeting_zone_parse(context, body->zone, &draft->offsets, &meeting->times.zone));
     }
-    if (code == CONCLAVE_OK) {
-        code = set_first(context, body->at, body->local, &meeting->times);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_day(context, &meeting->times);
-    }
-    if (code == CONCLAVE_OK) {
-        code = pack_agenda(context, body->agenda, &draft->agenda);
-    }
+    TRY(set_first(context, body->at, body->local, &meeting->times));
+    TRY(check_day(context, &meeting->times));
+    TRY(pack_agenda(context, body->agenda, &draft->agenda));
     meeting->agenda = buffer_slice(&draft->agenda);
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code emit_changed(struct machine_context *context, struct slice author,
@@ -199,8 +193,8 @@ enum conclave_code meeting_call(struct machine_context *context, const struct me
         meeting->author = was->author; /* its open comments are indexed under this member */
     }
     meeting->set_ms = meeting_notice_set_at(was, meeting);
-    enum conclave_code code = meeting_save(context, was, meeting);
-    if (code == CONCLAVE_OK && was != NULL && was->status == MEETING_CALLED) {
+    TRY(meeting_save(context, was, meeting));
+    if (was != NULL && was->status == MEETING_CALLED) {
         return emit_changed(context, author, meeting);
     }
     const struct meeting_called_event event = {
@@ -210,7 +204,7 @@ enum conclave_code meeting_call(struct machine_context *context, const struct me
         .for_ms = meeting->times.for_ms,
         .repeat = slice_of_text(meeting_repeat_name(meeting->times.repeat)),
         .author = author};
-    return code == CONCLAVE_OK ? event_emit(context, "meeting.called", &event) : code;
+    return event_emit(context, "meeting.called", &event);
 }
 
 /* Refuses a new meeting while too many are not over. Effects have a higher limit, so that meetings

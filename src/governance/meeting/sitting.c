@@ -152,12 +152,12 @@ enum conclave_code sitting_note_member(struct machine_context *context, const st
     sitting.attended += is_new ? 1u : 0u;
     sitting.present = arrives ? sitting.present + 1u : sitting.present - 1u;
     *present = sitting.present;
-    code = save(context, id, &sitting);
+    TRY(save(context, id, &sitting));
     member.left_ms = arrives ? 0 : context->head.time_ms;
     sitting_member_encode(record_begin(context, SITTING_VERSION), &member);
     sitting_key(&key, SITTING_MEMBER, id);
     key_u32(&key, number);
-    return code == CONCLAVE_OK ? store_put(context->transaction, &key, &context->record) : code;
+    return store_put(context->transaction, &key, &context->record);
 }
 
 enum conclave_code sitting_add_item(struct machine_context *context, const struct sitting_id *id,

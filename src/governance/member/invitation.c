@@ -129,17 +129,17 @@ enum conclave_code invitation_save(struct machine_context *context,
     bool known;
     key_of_u32(&key, KEY_INVITATION, invitation->member);
     key_of_u32(&waiting, KEY_JOIN_WAITING, invitation->member);
-    enum conclave_code code = store_has(context->transaction, &key, &known);
-    if (code == CONCLAVE_OK && !known) {
-        code = count_invited(context, true);
+    TRY(store_has(context->transaction, &key, &known));
+    if (!known) {
+        TRY(count_invited(context, true));
     }
-    if (code == CONCLAVE_OK && invitation->waits) {
-        code = store_put_empty(context->transaction, &waiting);
+    if (invitation->waits) {
+        TRY(store_put_empty(context->transaction, &waiting));
     }
     struct buffer *record = record_begin(context, INVITATION_VERSION);
     invitation_encode(record, invitation);
     encode_slice(record, slice_of(invitation->name, invitation->name_size));
-    return code == CONCLAVE_OK ? store_put(context->transaction, &key, record) : code;
+    return store_put(context->transaction, &key, record);
 }
 
 static enum conclave_code end_key(struct machine_context *context,

@@ -141,13 +141,10 @@ static enum conclave_code plan_labels(struct machine_context *context, struct pl
 {
     const struct member_change *change = plan->change;
     struct named named = {0};
-    enum conclave_code code = read_named(context, "classes", &change->classes, &named);
-    if (code == CONCLAVE_OK) {
-        code = read_named(context, "roles", &change->roles, &named);
-    }
+    TRY(read_named(context, "classes", &change->classes, &named));
+    TRY(read_named(context, "roles", &change->roles, &named));
     add_omitted(&change->classes, &change->after.classes, &named);
     add_omitted(&change->roles, &change->after.roles, &named);
-    TRY(code);
     for (uint32_t i = 0; i < named.removed.count; i++) {
         TRY(plan_removal(context, named.removed.items[i], plan));
     }
@@ -206,10 +203,8 @@ static enum conclave_code require_membership(struct machine_context *context,
 {
     const struct slice all = slice_of("", 0);
     bool allowed;
-    enum conclave_code code =
-        power_allows(context, change->command, POWER_MEMBERSHIP, all, &allowed);
+    TRY(power_allows(context, change->command, POWER_MEMBERSHIP, all, &allowed));
     *registers = !allowed && concerns_register(change);
-    TRY(code);
     TRY(power_require(context, change->command, *registers ? POWER_REGISTER : POWER_MEMBERSHIP,
                       all));
     if (!*registers) {
@@ -251,8 +246,8 @@ static enum conclave_code plan_change(struct machine_context *context, struct pl
     if (!plan->is_own) {
         TRY(require_groups(context, plan, &plan->leaves));
     }
-    return !MUTANT(update_joins_without_power) ? require_groups(context, plan, &plan->joins)
-                                               : CONCLAVE_OK;
+    return MUTANT(update_joins_without_power) ? CONCLAVE_OK
+                                              : require_groups(context, plan, &plan->joins);
 }
 
 /* --- The change --- */

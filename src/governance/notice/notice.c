@@ -117,17 +117,15 @@ enum conclave_code notice_add(struct machine_context *context, const struct noti
     }
     struct key key;
     key_of_u32(&key, KEY_NOTICE, number);
-    enum conclave_code code = store_put(context->transaction, &key, record);
-    if (code == CONCLAVE_OK) {
-        key_begin(&key, KEY_NOTICE);
-        code = store_put_u32(context->transaction, &key, number);
-    }
+    TRY(store_put(context->transaction, &key, record));
+    key_begin(&key, KEY_NOTICE);
+    TRY(store_put_u32(context->transaction, &key, number));
     const struct notice_added_event event = {.notice = number,
                                              .kind = slice_of_text(notice_kind_name(notice->kind)),
                                              .by = stored.by,
                                              .proposal = stored.proposal,
                                              .command = stored.command};
-    return code == CONCLAVE_OK ? event_emit(context, "notice.added", &event) : code;
+    return event_emit(context, "notice.added", &event);
 }
 
 static enum conclave_code save_read(struct machine_context *context, uint32_t member,

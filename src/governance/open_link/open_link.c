@@ -123,9 +123,8 @@ enum conclave_code open_link_save(struct machine_context *context, const struct 
 enum conclave_code open_link_insert(struct machine_context *context, struct open_link *link)
 {
     struct key key;
-    enum conclave_code code = open_link_latest(context->transaction, &link->number);
+    TRY(open_link_latest(context->transaction, &link->number));
     link->number++;
-    TRY(code);
     key_begin(&key, KEY_OPEN_LINK);
     TRY(store_put_u32(context->transaction, &key, link->number));
     key_of_id(&key, KEY_OPEN_LINK_KEY, slice_of(link->key, sizeof link->key));

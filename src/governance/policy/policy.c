@@ -136,10 +136,9 @@ static enum conclave_code parse_ranking(struct machine_context *context,
     if (map->unranked.data == NULL) {
         return refuse(context, REFUSAL_POLICY_UNRANKED_MISSING);
     }
-    enum conclave_code code = policy_read_name(context, "unranked", unranked,
-                                               POLICY_COUNT_OF(unranked), map->unranked, &value);
+    TRY(policy_read_name(context, "unranked", unranked, POLICY_COUNT_OF(unranked), map->unranked,
+                         &value));
     policy->rule.unranked = (enum tally_unranked)value;
-    TRY(code);
     if (map->none != NULL && codec_get_bool(map->none, &policy->rule.has_none) != CONCLAVE_OK) {
         return refuse(context, REFUSAL_FIELD_NOT_BOOLEAN, .field = slice_of_text("none"));
     }
@@ -218,14 +217,13 @@ static enum conclave_code parse_gates(struct machine_context *context, const str
                                       struct policy *policy)
 {
     int quorum = TALLY_QUORUM_NONE;
-    enum conclave_code code = parse_pass(context, map, policy);
-    if (code == CONCLAVE_OK && map->quorum != NULL) {
-        code = policy_read_named_fraction(context, "quorum", map->quorum, quorums,
-                                          POLICY_COUNT_OF(quorums), &policy->rule.quorum_share,
-                                          &quorum);
+    TRY(parse_pass(context, map, policy));
+    if (map->quorum != NULL) {
+        TRY(policy_read_named_fraction(context, "quorum", map->quorum, quorums,
+                                       POLICY_COUNT_OF(quorums), &policy->rule.quorum_share,
+                                       &quorum));
     }
     policy->rule.quorum = (enum tally_quorum)quorum;
-    TRY(code);
     if (map->veto != NULL) {
         TRY(policy_read_veto(context, map->veto, policy));
     }
@@ -246,22 +244,21 @@ static enum conclave_code parse_conduct(struct machine_context *context,
         POLICY_FIELD(early_close_map, "min_open_ms", CODEC_U64, true, min_open_ms)};
     int revote_allowed = 1;
     int by_required = 0;
-    enum conclave_code code = CONCLAVE_OK;
     if (map->rationale != NULL) {
-        code = policy_read_rationale(context, map->rationale, policy);
+        TRY(policy_read_rationale(context, map->rationale, policy));
     }
-    if (code == CONCLAVE_OK && map->by.data != NULL) {
-        code = policy_read_name(context, "by", origins, POLICY_COUNT_OF(origins), map->by,
-                                &by_required);
+    if (map->by.data != NULL) {
+        TRY(policy_read_name(context, "by", origins, POLICY_COUNT_OF(origins), map->by,
+                             &by_required));
     }
     policy->by_required = by_required != 0;
-    if (code == CONCLAVE_OK && map->revote.data != NULL) {
-        code = policy_read_name(context, "revote", revotes, POLICY_COUNT_OF(revotes), map->revote,
-                                &revote_allowed);
+    if (map->revote.data != NULL) {
+        TRY(policy_read_name(context, "revote", revotes, POLICY_COUNT_OF(revotes), map->revote,
+                             &revote_allowed));
     }
     policy->revote_allowed = revote_allowed != 0;
-    if (code != CONCLAVE_OK || map->early_close == NULL) {
-        return code;
+    if (map->early_close == NULL) {
+        return CONCLAVE_OK;
     }
     struct early_close_map early = {0};
     TRY(codec_decode_map(map->early_close, fields, POLICY_COUNT_OF(fields), true, &early,

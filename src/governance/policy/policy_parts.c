@@ -75,25 +75,18 @@ enum conclave_code policy_read_veto(struct machine_context *context, const msgpa
         POLICY_FIELD(veto_map, "revise", CODEC_ARRAY, has_shares, revise),
     };
     struct veto_map veto = {0};
-    enum conclave_code code =
-        codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &veto, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = policy_read_label(context, "veto.class", veto.class);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_trigger(context, veto.trigger, policy);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_number(context, "veto.justification", veto.justification,
-                                  LIMIT_RATIONALE_BYTES, &policy->justification_min);
-    }
+    TRY(codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &veto, &context->error));
+    TRY(policy_read_label(context, "veto.class", veto.class));
+    TRY(parse_trigger(context, veto.trigger, policy));
+    TRY(policy_read_number(context, "veto.justification", veto.justification, LIMIT_RATIONALE_BYTES,
+                           &policy->justification_min));
     policy->rule.veto_share_of = TALLY_OF_ROLL;
-    if (code == CONCLAVE_OK && has_shares) {
-        code = parse_shares(context, &veto, &policy->rule);
+    if (has_shares) {
+        TRY(parse_shares(context, &veto, &policy->rule));
     }
-    policy->rule.has_veto = code == CONCLAVE_OK;
+    policy->rule.has_veto = true;
     policy->veto_class = veto.class;
-    return code;
+    return CONCLAVE_OK;
 }
 
 struct experts_map {
@@ -111,22 +104,15 @@ enum conclave_code policy_read_experts(struct machine_context *context, const ms
         POLICY_FIELD(experts_map, "objections", CODEC_U64, true, objections),
     };
     struct experts_map experts = {0};
-    enum conclave_code code =
-        codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &experts, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = policy_read_label(context, "experts.domain", experts.domain);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_number(context, "experts.approvals", experts.approvals, LIMIT_MEMBERS,
-                                  &policy->rule.expert_approvals);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_number(context, "experts.objections", experts.objections, LIMIT_MEMBERS,
-                                  &policy->rule.expert_objections);
-    }
-    policy->rule.has_experts = code == CONCLAVE_OK;
+    TRY(codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &experts, &context->error));
+    TRY(policy_read_label(context, "experts.domain", experts.domain));
+    TRY(policy_read_number(context, "experts.approvals", experts.approvals, LIMIT_MEMBERS,
+                           &policy->rule.expert_approvals));
+    TRY(policy_read_number(context, "experts.objections", experts.objections, LIMIT_MEMBERS,
+                           &policy->rule.expert_objections));
+    policy->rule.has_experts = true;
     policy->expert_domain = experts.domain;
-    return code;
+    return CONCLAVE_OK;
 }
 
 struct rationale_map {
@@ -169,27 +155,20 @@ enum conclave_code policy_read_rationale(struct machine_context *context, const 
     };
     struct rationale_map rationale = {.max = LIMIT_RATIONALE_BYTES};
     int mode = 0;
-    enum conclave_code code =
-        codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &rationale, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = policy_read_name(context, "rationale.mode", modes, POLICY_COUNT_OF(modes),
-                                rationale.mode, &mode);
+    TRY(codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &rationale, &context->error));
+    TRY(policy_read_name(context, "rationale.mode", modes, POLICY_COUNT_OF(modes), rationale.mode,
+                         &mode));
+    TRY(policy_read_number(context, "rationale.min", rationale.min, LIMIT_RATIONALE_BYTES,
+                           &policy->rationale_min));
+    TRY(policy_read_number(context, "rationale.max", rationale.max, LIMIT_RATIONALE_BYTES,
+                           &policy->rationale_max));
+    if (rationale.sections != NULL) {
+        TRY(parse_sections(context, rationale.sections, policy));
     }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_number(context, "rationale.min", rationale.min, LIMIT_RATIONALE_BYTES,
-                                  &policy->rationale_min);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_number(context, "rationale.max", rationale.max, LIMIT_RATIONALE_BYTES,
-                                  &policy->rationale_max);
-    }
-    if (code == CONCLAVE_OK && rationale.sections != NULL) {
-        code = parse_sections(context, rationale.sections, policy);
-    }
-    if (code == CONCLAVE_OK && policy->rationale_min > policy->rationale_max) {
+    if (policy->rationale_min > policy->rationale_max) {
         return refuse(context, REFUSAL_POLICY_RATIONALE_RANGE, .got = policy->rationale_min,
                       .limit = policy->rationale_max);
     }
     policy->rationale = (enum rationale_mode)mode;
-    return code;
+    return CONCLAVE_OK;
 }

@@ -390,18 +390,14 @@ enum conclave_code poll_load(struct kv_transaction *transaction, uint32_t number
     TRY(poll_decode(poll, value));
     TRY(load_hidden(transaction, value, poll));
     key_of_u32(&key, KEY_PROGRESS, number);
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code == CONCLAVE_OK) {
-        code = decode_progress(poll, value);
+    TRY(store_get_known(transaction, &key, &value));
+    TRY(decode_progress(poll, value));
+    TRY(poll_load_sums(transaction, poll));
+    if (poll->metered) {
+        TRY(meters_load(transaction, poll));
     }
-    if (code == CONCLAVE_OK) {
-        code = poll_load_sums(transaction, poll);
-    }
-    if (code == CONCLAVE_OK && poll->metered) {
-        code = meters_load(transaction, poll);
-    }
-    poll->held = code == CONCLAVE_OK;
-    return code;
+    poll->held = true;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code poll_load_head(struct kv_transaction *transaction, uint32_t number,

@@ -121,5 +121,5 @@ enum conclave_code poll_hidden_load(struct kv_transaction *transaction, struct s
     }
     key_of_id(&key, KEY_HIDDEN, id);
     TRY(store_get(transaction, &key, &value));
-    return !decode(value, hidden) ? CONCLAVE_CORRUPT : CONCLAVE_OK;
+    return decode(value, hidden) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }

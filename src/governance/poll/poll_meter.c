@@ -145,7 +145,7 @@ enum conclave_code poll_meter_attend(struct machine_context *context, struct pol
     key_of_u32_u32(&ballot, KEY_BALLOT, poll->number, member);
     TRY(store_has(context->transaction, &ballot, &has_voted));
     TRY(meter_set_attends(context->transaction, poll, member, attends));
-    return !has_voted ? change_present(context, poll, &voter, attends) : CONCLAVE_OK;
+    return has_voted ? CONCLAVE_OK : change_present(context, poll, &voter, attends);
 }
 
 /* --- Carried and secret votes --- */

@@ -29,16 +29,14 @@ enum conclave_code roll_voting_lapsed(const struct machine_context *context,
                                       const struct labels *electorate, const struct policy *policy,
                                       uint8_t bytes[EXPERT_GROUP_BYTES], struct slice *lapsed)
 {
-    enum conclave_code code = CONCLAVE_OK;
     *lapsed = slice_of("", 0);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < electorate->count; i++) {
-        code = note_lapsed(context, electorate->items[i], lapsed);
+    for (uint32_t i = 0; i < electorate->count; i++) {
+        TRY(note_lapsed(context, electorate->items[i], lapsed));
     }
-    if (code == CONCLAVE_OK && policy->rule.has_veto) {
-        code = note_lapsed(context, policy->veto_class, lapsed);
+    if (policy->rule.has_veto) {
+        TRY(note_lapsed(context, policy->veto_class, lapsed));
     }
     const struct policy_needs needs = policy_needs_of(policy);
-    TRY(code);
     for (uint32_t i = 0; i < needs.group_count; i++) {
         TRY(note_lapsed(context, needs.groups[i], lapsed));
     }

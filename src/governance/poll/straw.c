@@ -55,8 +55,6 @@ static enum conclave_code check_place(struct machine_context *context,
     TRY(poll_pool_has_place(context, pool, &has_place));
     if (command->enactment == NULL) {
         TRY(poll_pool_votes_wait(context->transaction, &votes_wait));
-    }
-    if (command->enactment == NULL) {
         TRY(share_is_full(context->transaction, &share, LIMIT_STRAW_POLLS, &full));
     }
     if (full) {
@@ -148,9 +146,9 @@ static enum conclave_code require_office(struct machine_context *context,
     for (uint32_t i = 0; !for_all && holds && i < count_scopes(poll); i++) {
         TRY(holds_office(context, &member, scope_of(poll, i), &holds));
     }
-    return !holds
-               ? refuse(context, REFUSAL_STRAW_OF_OTHER, .poll = poll->id, .member = poll->author)
-               : CONCLAVE_OK;
+    return holds
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_STRAW_OF_OTHER, .poll = poll->id, .member = poll->author);
 }
 
 enum conclave_code straw_check_end(struct machine_context *context, const struct command *command,

@@ -169,14 +169,14 @@ static enum conclave_code move_stage(struct machine_context *context,
     key_begin(&key, KEY_PROPOSAL_STAGE);
     key_u8(&key, (uint8_t)proposal->stage);
     key_bytes(&key, proposal->id);
-    enum conclave_code code = store_put_empty(context->transaction, &key);
-    if (code == CONCLAVE_OK && stage_was != 0) {
+    TRY(store_put_empty(context->transaction, &key));
+    if (stage_was != 0) {
         key.bytes[1] = (uint8_t)stage_was;
-        code = store_remove(context->transaction, &key);
+        TRY(store_remove(context->transaction, &key));
     }
     const struct recent_item was = recent_item_of(proposal, stage_was);
     const struct recent_item item = recent_item_of(proposal, proposal->stage);
-    return code == CONCLAVE_OK ? recent_put(context, stage_was == 0 ? NULL : &was, &item) : code;
+    return recent_put(context, stage_was == 0 ? NULL : &was, &item);
 }
 
 enum conclave_code proposal_save(struct machine_context *context, const struct proposal *proposal,

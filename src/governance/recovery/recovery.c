@@ -223,14 +223,12 @@ enum conclave_code recovery_count(struct kv_transaction *transaction,
 {
     uint32_t by_first[LIMIT_CONFIRMATIONS] = {0}; /* sums, at the first place of each key */
     *count = (struct recovery_count){0};
-    enum conclave_code code = load_rule(transaction, head, member, &count->rule);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < recovery->count; i++) {
+    TRY(load_rule(transaction, head, member, &count->rule));
+    for (uint32_t i = 0; i < recovery->count; i++) {
         const struct recovery_confirmation *confirmation = &recovery->confirmations[i];
         struct member officer;
-        code = member_load(transaction, confirmation->officer, &officer);
-        if (code == CONCLAVE_OK) {
-            code = recovery_may_confirm(transaction, &officer, now_ms, &count->counts[i]);
-        }
+        TRY(member_load(transaction, confirmation->officer, &officer));
+        TRY(recovery_may_confirm(transaction, &officer, now_ms, &count->counts[i]));
         uint32_t first = MUTANT(any_key_confirms) ? 0
                                                   : recovery_find_key(recovery, confirmation->key);
         by_first[first] += count->counts[i] ? 1 : 0;
@@ -239,5 +237,5 @@ enum conclave_code recovery_count(struct kv_transaction *transaction,
             count->confirmed = by_first[first];
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }

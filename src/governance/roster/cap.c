@@ -288,18 +288,19 @@ static enum conclave_code check(struct holders *holders, const struct member *me
     struct group_counts counts;
     uint32_t present = 0;
     uint32_t next = 0;
-    enum conclave_code code = group_counts_load(context->transaction, group, &counts);
-    if (code == CONCLAVE_OK && (stake == NULL || group->term_ms == 0)) {
-        code = count_holders(holders, own.number, moment, &present);
+    TRY(group_counts_load(context->transaction, group, &counts));
+    if (stake == NULL || group->term_ms == 0) {
+        TRY(count_holders(holders, own.number, moment, &present));
     }
-    if (code == CONCLAVE_OK && (stake != NULL || has_successor(&holders->seats))) {
-        code = count_next(holders, member, own.number, stake, moment, &next);
+    if (stake != NULL || has_successor(&holders->seats)) {
+        TRY(count_next(holders, member, own.number, stake, moment, &next));
     }
     uint32_t limit = cap_limit(group, counts.taken + 1) + (MUTANT(cap_one_too_high) ? 1u : 0u);
-    return code == CONCLAVE_OK && (present + alike >= limit || next + alike >= limit)
-               ? refuse(context, REFUSAL_GROUP_CAP_REACHED, .member = member->id,
-                        .group = group_name(group), .limit = limit)
-               : code;
+    if (present + alike >= limit || next + alike >= limit) {
+        return refuse(context, REFUSAL_GROUP_CAP_REACHED, .member = member->id,
+                      .group = group_name(group), .limit = limit);
+    }
+    return CONCLAVE_OK;
 }
 
 enum conclave_code cap_check_addition(struct holders *holders, const struct member *member)

@@ -89,14 +89,11 @@ static enum conclave_code read_fields(struct machine_context *context, const msg
     }
     TRY(codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true, group,
                          &context->error));
-    enum conclave_code code = CONCLAVE_OK;
     /* A group that exists ignores `initial`, but the file is stored and shown with it. */
-    for (uint32_t i = 0;
-         code == CONCLAVE_OK && group->initial != NULL && i < group->initial->via.array.size; i++) {
+    for (uint32_t i = 0; group->initial != NULL && i < group->initial->via.array.size; i++) {
         struct initial initial;
-        code = read_initial(context, &group->initial->via.array.ptr[i], &initial);
+        TRY(read_initial(context, &group->initial->via.array.ptr[i], &initial));
     }
-    TRY(code);
     if (group->term_ms > 0 && group->seats == 0) {
         return refuse(context, REFUSAL_GROUP_TERM_NEEDS_SEATS, .group = group->name);
     }
@@ -378,9 +375,8 @@ static enum conclave_code remove_omitted(struct adoption *adoption)
         struct holders holders;
         code = holders_begin(&holders, context, group_name(&group));
         holders.seats.count = 0;
-        code = holders_end(&holders, code);
+        TRY(holders_end(&holders, code));
         group.cap = 0;
-        TRY(code);
         TRY(cap_recount(context, &group));
         TRY(absences_clear(context, &group));
         TRY(group_delete(context, &group));
@@ -410,6 +406,27 @@ static enum conclave_code count_members(struct adoption *adoption)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+static enum conclave_code adopt_all(struct adoption *adoption, const msgpack_object *groups,
+                                    struct slice *refused)
+{
+    if (groups != NULL) {
+        TRY(read_groups(adoption, groups, refused));
+    }
+    TRY(count_members(adoption));
+    TRY(remove_omitted(adoption));
+    for (uint32_t i = 0; i < adoption->count; i++) {
+        *refused = adoption->groups[i].name;
+        TRY(define(adoption, &adoption->groups[i]));
+    }
+    /* All groups exist before the first member joins one, or the label of a later group could give
+     * way in a full list. */
+    for (uint32_t i = 0; i < adoption->count; i++) {
+        *refused = adoption->groups[i].name;
+        TRY(seat_all_initial(adoption, &adoption->groups[i]));
+    }
+    return group_totals_save(adoption->context, &adoption->totals);
+}
+
 enum conclave_code groups_adopt(struct machine_context *context, const msgpack_object *groups,
                                 struct slice *refused)
 {
@@ -418,24 +435,7 @@ enum conclave_code groups_adopt(struct machine_context *context, const msgpack_o
         .context = context,
         .census = {.transaction = context->transaction, .head = &context->head}};
     *refused = slice_of("", 0);
-    enum conclave_code code = groups == NULL ? CONCLAVE_OK
-                                             : read_groups(&adoption, groups, refused);
-    if (code == CONCLAVE_OK) {
-        code = count_members(&adoption);
-    }
-    if (code == CONCLAVE_OK) {
-        code = remove_omitted(&adoption);
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < adoption.count; i++) {
-        *refused = adoption.groups[i].name;
-        code = define(&adoption, &adoption.groups[i]);
-    }
-    /* All groups exist before the first member joins one, or the label of a later group could give
-     * way in a full list. */
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < adoption.count; i++) {
-        *refused = adoption.groups[i].name;
-        code = seat_all_initial(&adoption, &adoption.groups[i]);
-    }
+    enum conclave_code code = adopt_all(&adoption, groups, refused);
     census_close(&adoption.census);
-    return code == CONCLAVE_OK ? group_totals_save(context, &adoption.totals) : code;
+    return code;
 }

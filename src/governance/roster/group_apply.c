@@ -36,20 +36,18 @@ static enum conclave_code add(struct holders *holders, const struct change *chan
 static enum conclave_code elect(struct holders *holders, const struct change *change)
 {
     bool elected[LIMIT_NAMED_MEMBERS] = {false};
-    enum conclave_code code = CONCLAVE_OK;
     for (int pass = 0; pass < 2; pass++) {
-        for (uint32_t i = 0; code == CONCLAVE_OK && i < change->members->size; i++) {
+        for (uint32_t i = 0; i < change->members->size; i++) {
             struct member member;
-            code = holders_find(holders, id_at(change, i), &member);
-            if (code == CONCLAVE_OK && !elected[i] &&
-                (pass > 0 || group_has(&holders->group, &member) ||
-                 seats_held_by(&holders->seats, member.number) != NULL)) {
+            TRY(holders_find(holders, id_at(change, i), &member));
+            if (!elected[i] && (pass > 0 || group_has(&holders->group, &member) ||
+                                seats_held_by(&holders->seats, member.number) != NULL)) {
                 elected[i] = true;
-                code = holder_elect(holders, &member);
+                TRY(holder_elect(holders, &member));
             }
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code remove_named(struct holders *holders, const struct change *change)
@@ -160,13 +158,11 @@ enum conclave_code group_apply_remove(struct machine_context *context,
         return refuse(context, REFUSAL_GROUP_MEMBERS_OR_ALL);
     }
     struct change change = {.group = body.group, .function = remove_all};
-    enum conclave_code code = CONCLAVE_OK;
     if (body.members != NULL) {
         change.function = remove_named;
-        code = read_members(context, body.members, &change);
-        change.resigns = code == CONCLAVE_OK && command->enactment == NULL &&
-                         change.members->size == 1 &&
+        TRY(read_members(context, body.members, &change));
+        change.resigns = command->enactment == NULL && change.members->size == 1 &&
                          slice_equal(id_at(&change, 0), command->envelope->author);
     }
-    return code == CONCLAVE_OK ? apply(context, command, &change) : code;
+    return apply(context, command, &change);
 }

@@ -51,20 +51,19 @@ static enum conclave_code recount_groups(struct machine_context *context,
 {
     const struct labels *old[] = {&before->classes, &before->roles};
     const struct labels *new[] = {&after->classes, &after->roles};
-    enum conclave_code code = CONCLAVE_OK;
     for (size_t list = 0; list < sizeof old / sizeof old[0]; list++) {
-        for (uint32_t i = 0; code == CONCLAVE_OK && i < old[list]->count; i++) {
+        for (uint32_t i = 0; i < old[list]->count; i++) {
             if (before->status != after->status || !member_has_label(after, old[list]->items[i])) {
-                code = recount_group(context, old[list]->items[i], before, after);
+                TRY(recount_group(context, old[list]->items[i], before, after));
             }
         }
-        for (uint32_t i = 0; code == CONCLAVE_OK && i < new[list]->count; i++) {
+        for (uint32_t i = 0; i < new[list]->count; i++) {
             if (!member_has_label(before, new[list]->items[i])) {
-                code = recount_group(context, new[list]->items[i], before, after);
+                TRY(recount_group(context, new[list]->items[i], before, after));
             }
         }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Removes the labels that are groups. */

@@ -68,14 +68,13 @@ enum conclave_code holders_check_room(struct holders *holders)
 {
     const struct group *group = &holders->group;
     struct group_counts counts;
-    enum conclave_code code = group_counts_load(holders->context->transaction, group, &counts);
+    TRY(group_counts_load(holders->context->transaction, group, &counts));
     uint32_t taken = counts.taken;
     /* If the group has no terms, a new holder would never leave the seat to its elected
      * successor. So such a seat counts as taken. */
     for (uint32_t i = 0; group->term_ms == 0 && i < holders->seats.count; i++) {
         taken += holders->seats.items[i].holder == 0 && holders->seats.items[i].successor != 0;
     }
-    TRY(code);
     if (group->seats == 0 && group_is_small(group) && taken >= LIMIT_SEATS) {
         return refuse(holders->context, REFUSAL_GROUP_HOLDERS_FULL, .group = group_name(group),
                       .limit = LIMIT_SEATS);

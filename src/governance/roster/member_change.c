@@ -74,12 +74,10 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
     TRY(groups_follow(context, before, after));
     struct roll_change_set changes = {0};
     TRY(joining_follow(context, before, after));
-    enum conclave_code code = CONCLAVE_OK;
     if (!labels_equal(&before->classes, &after->classes)) {
-        code = class_set_number(context, &after->classes, &after->class_set);
+        TRY(class_set_number(context, &after->classes, &after->class_set));
         roll_change_add(&changes, ROLL_CHANGE_CLASSES);
     }
-    TRY(code);
     if (!labels_equal(&before->roles, &after->roles)) {
         roll_change_add(&changes, ROLL_CHANGE_ROLES);
     }

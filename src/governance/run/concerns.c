@@ -15,19 +15,19 @@ static enum conclave_code encode_groups(const struct machine_context *context, u
     const struct labels everybody = {.count = 1, .items = {slice_of_text(GROUP_MEMBERS)}};
     struct member member;
     const struct labels *lists[] = {&everybody, &member.classes, &member.roles};
-    enum conclave_code code = member_load(context->transaction, number, &member);
+    TRY(member_load(context->transaction, number, &member));
     for (size_t list = 0; list < sizeof lists / sizeof lists[0]; list++) {
-        for (uint32_t i = 0; code == CONCLAVE_OK && i < lists[list]->count; i++) {
+        for (uint32_t i = 0; i < lists[list]->count; i++) {
             const struct labels group = {.count = 1, .items = {lists[list]->items[i]}};
             bool holds = false;
-            code = groups_include(context->transaction, &group, &member, context->head.time_ms,
-                                  &holds);
+            TRY(groups_include(context->transaction, &group, &member, context->head.time_ms,
+                               &holds));
             if (holds) {
                 encode_slice(names, group.items[0]);
             }
         }
     }
-    return code == CONCLAVE_OK && names->status != CONCLAVE_OK ? store_buffer_failure(names) : code;
+    return names->status == CONCLAVE_OK ? CONCLAVE_OK : store_buffer_failure(names);
 }
 
 static bool names_one_of(struct slice names, const struct labels *groups)

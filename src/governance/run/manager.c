@@ -28,35 +28,40 @@ static enum conclave_code is_named(struct kv_transaction *transaction,
     return *named ? CONCLAVE_OK : groups_include(transaction, managers, member, now_ms, named);
 }
 
-enum conclave_code manager_relation(struct kv_transaction *transaction, struct slice id,
-                                    const struct member *member, uint64_t now_ms,
-                                    enum manager_relation *relation)
+/* Finds out whether the member is named as a manager, and whether the effects concern the member.
+ */
+static enum conclave_code find_relation(struct kv_transaction *transaction, struct slice id,
+                                        const struct member *member, uint64_t now_ms, bool *named,
+                                        bool *concerned)
 {
     struct proposal proposal;
     struct workflow_run run = {0};
     struct slice effects = slice_of("", 0);
-    bool named = false;
-    bool concerned = false;
-    enum conclave_code code = proposal_load(transaction, id, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = workflow_run_load(transaction, proposal.number, NULL, &run);
-    }
-    if (code == CONCLAVE_OK && run.constitution != 0) {
-        code = is_named(transaction, &run, run.version, member, now_ms, &named);
+    TRY(proposal_load(transaction, id, &proposal));
+    TRY(workflow_run_load(transaction, proposal.number, NULL, &run));
+    if (run.constitution != 0) {
+        TRY(is_named(transaction, &run, run.version, member, now_ms, named));
     }
     /* An amendment takes the office away at once. */
-    if (code == CONCLAVE_OK && (named || run.constitution == 0)) {
-        code = is_named(transaction, &run, 0, member, now_ms, &named);
+    if (*named || run.constitution == 0) {
+        TRY(is_named(transaction, &run, 0, member, now_ms, named));
     }
-    if (code == CONCLAVE_OK && named) {
-        code = slate_load_winner(transaction, proposal.number, id, NULL, &proposal);
+    if (!*named) {
+        return CONCLAVE_OK;
     }
-    if (code == CONCLAVE_OK && named) {
-        code = effects_load(transaction, proposal.id, proposal.revision, &effects);
-    }
-    if (code == CONCLAVE_OK && effects.size > 0) {
-        code = effects_name(transaction, effects, member, now_ms, &concerned);
-    }
+    TRY(slate_load_winner(transaction, proposal.number, id, NULL, &proposal));
+    TRY(effects_load(transaction, proposal.id, proposal.revision, &effects));
+    return effects.size > 0 ? effects_name(transaction, effects, member, now_ms, concerned)
+                            : CONCLAVE_OK;
+}
+
+enum conclave_code manager_relation(struct kv_transaction *transaction, struct slice id,
+                                    const struct member *member, uint64_t now_ms,
+                                    enum manager_relation *relation)
+{
+    bool named = false;
+    bool concerned = false;
+    enum conclave_code code = find_relation(transaction, id, member, now_ms, &named, &concerned);
     *relation = !named ? MANAGER_NOT : concerned ? MANAGER_CONCERNED : MANAGER_IS;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

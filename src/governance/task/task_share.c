@@ -15,18 +15,16 @@ static enum conclave_code check_added(struct machine_context *context,
     bool full = false;
     share_key(share, SHARE_SUBJECT_TASKS, command->author);
     key_bytes(share, task->on);
-    enum conclave_code code = task_count(context->transaction, task->on, &counts);
+    TRY(task_count(context->transaction, task->on, &counts));
     /* A constitution has no chairs, so the reserved tasks are for the author and the managers. */
     bool may_use_reserved = has_constitution(context) && !task->unplanned;
-    if (code == CONCLAVE_OK && counts.tasks >= unreserved && !may_use_reserved) {
+    if (counts.tasks >= unreserved && !may_use_reserved) {
         return refuse(context, REFUSAL_TASKS_FULL, .limit = unreserved);
     }
-    if (code == CONCLAVE_OK) {
-        code = share_is_full(context->transaction, share, LIMIT_SHARE_SUBJECT_TASKS, &full);
-    }
+    TRY(share_is_full(context->transaction, share, LIMIT_SHARE_SUBJECT_TASKS, &full));
     return full ? refuse(context, REFUSAL_SHARE_SUBJECT_TASKS, .member = command->envelope->author,
                          .limit = LIMIT_SHARE_SUBJECT_TASKS)
-                : code;
+                : CONCLAVE_OK;
 }
 
 /* Sets `share` to the key of the author's quota of changes to this task. Refuses the change if the

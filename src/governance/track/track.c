@@ -282,19 +282,17 @@ static enum conclave_code parse_review(struct machine_context *context, const st
                       .limit = LIMIT_LABEL_BYTES);
     }
     uint64_t least = map->groups != NULL ? 0 : 1; /* only a constitution has lazy consensus */
-    enum conclave_code code = check_number(context, step, "approvals", map->approvals, least);
-    if (code == CONCLAVE_OK && map->objections_or_ignore != NULL) {
-        code = parse_objections(context, map->objections_or_ignore, step, &objections);
+    TRY(check_number(context, step, "approvals", map->approvals, least));
+    if (map->objections_or_ignore != NULL) {
+        TRY(parse_objections(context, map->objections_or_ignore, step, &objections));
     }
-    if (code == CONCLAVE_OK) {
-        code = check_number(context, step, "objections", objections, 0);
-    }
+    TRY(check_number(context, step, "objections", objections, 0));
     step->by = map->by;
     step->approvals = (uint32_t)map->approvals;
     step->objections = (uint32_t)objections;
     step->keep_reviews = map->keep_reviews;
     step->at_least_ms = map->at_least_ms;
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code parse_discussion(struct machine_context *context,
@@ -371,18 +369,12 @@ static enum conclave_code parse_hiding(struct machine_context *context, const st
     uint64_t least = map->least;
     hiding->open_within_ms = map->open_within_ms;
     hiding->second_for_ms = map->second_ms;
-    enum conclave_code code = policy_read_hidden(context, map->hidden, &hiding->mode);
-    if (code == CONCLAVE_OK) {
-        code = read_optional(context, step, "open_within", LIMIT_OPEN_WITHIN_LEAST_MS,
-                             LIMIT_OPEN_WITHIN_MOST_MS, &hiding->open_within_ms);
-    }
-    if (code == CONCLAVE_OK) {
-        code = read_optional(context, step, "least", LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, &least);
-    }
+    TRY(policy_read_hidden(context, map->hidden, &hiding->mode));
+    TRY(read_optional(context, step, "open_within", LIMIT_OPEN_WITHIN_LEAST_MS,
+                      LIMIT_OPEN_WITHIN_MOST_MS, &hiding->open_within_ms));
+    TRY(read_optional(context, step, "least", LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, &least));
     hiding->least = (uint32_t)least;
-    return code == CONCLAVE_OK
-               ? read_optional(context, step, "second", 1, LIMIT_STEP_MS, &hiding->second_for_ms)
-               : code;
+    return read_optional(context, step, "second", 1, LIMIT_STEP_MS, &hiding->second_for_ms);
 }
 
 static enum conclave_code parse_vote(struct machine_context *context, const struct step_map *map,
@@ -392,10 +384,9 @@ static enum conclave_code parse_vote(struct machine_context *context, const stru
         return refuse(context, REFUSAL_FILE_VOTERS_TWICE, .field = slice_of_text("classes"),
                       .step = step->name);
     }
-    enum conclave_code code = check_policy(context, step, "policy", map->policy);
+    TRY(check_policy(context, step, "policy", map->policy));
     step->policy = map->policy;
     step->extend_ms = map->extend_ms;
-    TRY(code);
     if (map->extend_ms > 0) {
         TRY(check_time(context, step, "extend", map->extend_ms));
     }
@@ -595,22 +586,16 @@ enum conclave_code track_parse_head(struct machine_context *context, const msgpa
         {"steps", CODEC_ARRAY, true, offsetof(struct track_map, steps), steps_least, LIMIT_STEPS},
     };
     struct track_map found = {.title = slice_of("", 0), .purpose = slice_of("", 0)};
-    enum conclave_code code = codec_decode_map(map, fields, COUNT_OF(fields),
-                                               !track->of_constitution, &found, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "title", found.title, 0, LIMIT_TITLE_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "for", found.purpose, 0, LIMIT_TITLE_BYTES);
-    }
+    TRY(codec_decode_map(map, fields, COUNT_OF(fields), !track->of_constitution, &found,
+                         &context->error));
+    TRY(check_text(context, "title", found.title, 0, LIMIT_TITLE_BYTES));
+    TRY(check_text(context, "for", found.purpose, 0, LIMIT_TITLE_BYTES));
     track->title = found.title;
     track->purpose = found.purpose;
     track->admits = found.admits;
-    if (code == CONCLAVE_OK && found.categories != NULL) {
-        code = parse_categories(context, found.categories, track);
-    }
     *steps = found.steps;
-    return code;
+    return found.categories != NULL ? parse_categories(context, found.categories, track)
+                                    : CONCLAVE_OK;
 }
 
 enum conclave_code track_parse(struct machine_context *context, const msgpack_object *map,

@@ -192,11 +192,10 @@ enum conclave_code trustees_name(struct machine_context *context, const struct t
         memcmp(roster.named.members, list->members, list->count * sizeof list->members[0]) == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = change_each(context, &roster.named, CHANGE_UNNAME);
-    code = code == CONCLAVE_OK ? change_each(context, list, CHANGE_NAME) : code;
+    TRY(change_each(context, &roster.named, CHANGE_UNNAME));
+    TRY(change_each(context, list, CHANGE_NAME));
     roster.named.count = list->count;
     memcpy(roster.named.members, list->members, sizeof list->members);
-    TRY(code);
     TRY(roster_save(context, &roster));
     return event_emit(context, "trustees.changed", &event);
 }

@@ -49,8 +49,8 @@ static enum conclave_code attach_proposal(struct machine_context *context, const
         return refuse(context, REFUSAL_QUESTION_PROPOSAL_UNKNOWN, .question = question->id,
                       .proposal = option->proposal);
     }
-    bool may_be_put = false;
     TRY(code);
+    bool may_be_put = false;
     TRY(poll_may_ask_again(context->transaction, &proposal, &may_be_put));
     if (!may_be_put && !proposal_may_be_put(&proposal, false)) {
         return refuse(context, REFUSAL_QUESTION_PROPOSAL_STAGE, .question = question->id,
@@ -240,26 +240,18 @@ enum conclave_code draft_options(struct machine_context *context, struct poll *p
         return refuse(context, REFUSAL_OPTIONS_YESNO, .question = question->id,
                       .policy = question->policy_id);
     }
-    enum conclave_code code = CONCLAVE_OK;
     if (body->choice != NULL) {
         take_choice(poll, question, body->choice);
     } else if (question->proposal.size > 0) {
         return refuse(context, REFUSAL_OPTIONS_AND_PROPOSAL, .question = question->id);
     } else {
-        code = parse_options(context, poll, question, body->options);
+        TRY(parse_options(context, poll, question, body->options));
     }
-    if (code == CONCLAVE_OK) {
-        code = parse_seats(context, question,
-                           body->choice != NULL ? body->choice->seats : body->winners);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_presentation(context, question, body);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_links(context, poll, question);
-    }
+    TRY(parse_seats(context, question, body->choice != NULL ? body->choice->seats : body->winners));
+    TRY(parse_presentation(context, question, body));
+    TRY(check_links(context, poll, question));
     question->contest = poll->contest_count++;
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code draft_check_roll(struct machine_context *context, const struct poll *poll)

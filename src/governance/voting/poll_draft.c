@@ -112,8 +112,8 @@ static enum conclave_code attach_proposal(struct machine_context *context,
         return refuse(context, REFUSAL_QUESTION_PROPOSAL_UNKNOWN, .question = question->id,
                       .proposal = question->proposal);
     }
-    bool supersedes = false;
     TRY(code);
+    bool supersedes = false;
     if (question->supersedes.size > 0) {
         TRY(supersede_is_about(context->transaction, question->supersedes, question->proposal,
                                &supersedes));
@@ -223,18 +223,17 @@ static enum conclave_code check_affiliations(struct machine_context *context,
 enum conclave_code poll_draft_roll(struct machine_context *context, struct poll *poll,
                                    struct roll_draft *roll)
 {
-    enum conclave_code code = roll_draft_make(context, poll, roll);
-    if (code == CONCLAVE_OK && poll->roll_heads == 0) {
+    TRY(roll_draft_make(context, poll, roll));
+    if (poll->roll_heads == 0) {
         return refuse(context, REFUSAL_ROLL_EMPTY);
     }
-    if (code == CONCLAVE_OK && poll->recused != 0 && poll->roll_heads < VOTERS_BESIDE_RECUSED) {
+    if (poll->recused != 0 && poll->roll_heads < VOTERS_BESIDE_RECUSED) {
         return refuse(context, REFUSAL_ROLL_RECUSED_FEW, .least = VOTERS_BESIDE_RECUSED);
     }
     /* An amendment must always be possible, also where the roll is too large for delegations. */
     if (poll->pool == POLL_POOL_AMENDMENT && poll->roll_heads > LIMIT_READ_ROLL) {
         poll->delegation_steps = 0;
     }
-    TRY(code);
     TRY(check_affiliations(context, poll));
     return draft_check_roll(context, poll);
 }

@@ -138,8 +138,8 @@ static enum conclave_code check_place(struct machine_context *context,
     if (has_constitution(context)) {
         bool has_place;
         TRY(poll_pool_has_place(context, request->pool, &has_place));
-        return !has_place ? refuse(context, REFUSAL_POLLS_FULL, .limit = context->head.open_polls)
-                          : CONCLAVE_OK;
+        return has_place ? CONCLAVE_OK
+                         : refuse(context, REFUSAL_POLLS_FULL, .limit = context->head.open_polls);
     }
     ASSERT(request->pool == POLL_POOL_COMMON && request->recused == 0 && request->call <= 1);
     if (context->head.state_version >= STATE_VERSION_5 && !request->by_chair &&

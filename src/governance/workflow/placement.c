@@ -386,6 +386,23 @@ static enum conclave_code search_open(struct search *search)
                : code;
 }
 
+/* Chooses the track, checks the proposal against it, and completes the placement. */
+static enum conclave_code search_place(struct search *search, struct slice was_on, bool counted,
+                                       bool postponed)
+{
+    const struct placement *placement = search->placement;
+    if (placement->of_applicant && was_on.size == 0) {
+        TRY(check_only_application(search));
+    }
+    TRY(choose_track(search));
+    TRY(check_author(search));
+    if (counted && (postponed || !slice_is_text(was_on, placement->track))) {
+        TRY(check_max_open(search));
+    }
+    TRY(check_content(search));
+    return finish(search);
+}
+
 /* Places a proposal. `was_on` is its track so far, or empty if it is new. If `counted`, checks
  * `max_open` for a proposal that does not count on the chosen track yet, because it is new, was on
  * another track, or is postponed. */
@@ -395,23 +412,8 @@ static enum conclave_code place(struct machine_context *context,
 {
     struct search search = {.context = context, .request = request, .placement = placement};
     enum conclave_code code = search_open(&search);
-    if (code == CONCLAVE_OK && placement->of_applicant && was_on.size == 0) {
-        code = check_only_application(&search);
-    }
     if (code == CONCLAVE_OK) {
-        code = choose_track(&search);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_author(&search);
-    }
-    if (code == CONCLAVE_OK && counted && (postponed || !slice_is_text(was_on, placement->track))) {
-        code = check_max_open(&search);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_content(&search);
-    }
-    if (code == CONCLAVE_OK) {
-        code = finish(&search);
+        code = search_place(&search, was_on, counted, postponed);
     }
     buffer_close(&search.author_bytes);
     buffer_close(&search.track_bytes);
@@ -446,11 +448,10 @@ static enum conclave_code keep_attached(struct kv_transaction *transaction, uint
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
     COPY_TEXT(kept->main, run.id);
-    code = attached_carried(effects, &kept->effects);
+    TRY(attached_carried(effects, &kept->effects));
     if (kept->effects.size == 0) {
         codec_write_array(&kept->effects, 0);
     }
-    TRY(code);
     TRY(kept->effects.status);
     return codec_parse(&kept->tree, buffer_slice(&kept->effects));
 }

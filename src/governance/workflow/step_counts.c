@@ -24,27 +24,30 @@ static enum conclave_code add_tasks(struct kv_transaction *transaction, const ch
     return CONCLAVE_OK;
 }
 
-enum conclave_code step_count(struct kv_transaction *transaction, const struct proposal *proposal,
-                              const struct track_step *step, struct step_counts *counts)
+static enum conclave_code count_all(struct kv_transaction *transaction,
+                                    const struct proposal *proposal, const struct track_step *step,
+                                    struct step_counts *counts)
 {
     const struct subject subject = {.kind = SUBJECT_PROPOSAL, .id = proposal->id};
     struct discussion_counts discussion;
     struct standing standing;
-    enum conclave_code code = discussion_count(transaction, &subject, &discussion);
-    *counts = (struct step_counts){.concerns = code == CONCLAVE_OK ? discussion.concerns : 0};
-    if (code == CONCLAVE_OK && step != NULL && step->concerns.count > 0 &&
-        !MUTANT(outsiders_block)) {
-        code = concerns_count(transaction, proposal->number, &step->concerns, &counts->concerns);
+    *counts = (struct step_counts){0};
+    TRY(discussion_count(transaction, &subject, &discussion));
+    counts->concerns = discussion.concerns;
+    if (step != NULL && step->concerns.count > 0 && !MUTANT(outsiders_block)) {
+        TRY(concerns_count(transaction, proposal->number, &step->concerns, &counts->concerns));
     }
-    if (code == CONCLAVE_OK) {
-        code = add_tasks(transaction, "proposal", proposal->id, counts);
-    }
-    if (code == CONCLAVE_OK) {
-        code = standing_load(transaction, proposal->id, &standing);
-    }
-    if (code == CONCLAVE_OK && standing_has_decision(&standing)) {
-        code = add_tasks(transaction, "decision", slice_of_text(standing.decision), counts);
-    }
+    TRY(add_tasks(transaction, "proposal", proposal->id, counts));
+    TRY(standing_load(transaction, proposal->id, &standing));
+    return standing_has_decision(&standing)
+               ? add_tasks(transaction, "decision", slice_of_text(standing.decision), counts)
+               : CONCLAVE_OK;
+}
+
+enum conclave_code step_count(struct kv_transaction *transaction, const struct proposal *proposal,
+                              const struct track_step *step, struct step_counts *counts)
+{
+    enum conclave_code code = count_all(transaction, proposal, step, counts);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 

@@ -63,7 +63,7 @@ enum conclave_code workflow_try_in_time(struct workflow *workflow)
             TRY(handle_late(workflow, &moved));
         }
     }
-    return !moved ? workflow_try(workflow, &moved) : CONCLAVE_OK;
+    return moved ? CONCLAVE_OK : workflow_try(workflow, &moved);
 }
 
 /* Asks for a report on the work, and sets the time of the next one. Asks only once if several
@@ -104,10 +104,11 @@ static enum conclave_code handle(struct workflow *workflow)
     if (!moved && run->late == 0 && now_ms > run->due_ms) {
         TRY(handle_late(workflow, &moved));
     }
-    if (!moved) {
-        TRY(workflow_set_timer(workflow));
+    if (moved) {
+        return CONCLAVE_OK;
     }
-    return !moved ? workflow_run_save(workflow->context, run) : CONCLAVE_OK;
+    TRY(workflow_set_timer(workflow));
+    return workflow_run_save(workflow->context, run);
 }
 
 enum conclave_code track_timer_step(struct machine_context *context, uint32_t number)

@@ -17,34 +17,45 @@ enum conclave_code workflow_check_transfer(struct machine_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+static enum conclave_code check_new_author(const struct workflow *workflow,
+                                           const struct proposal *proposal,
+                                           const struct member *author)
+{
+    struct machine_context *context = workflow->context;
+    const struct track *track = &workflow->version.track;
+    bool has_reviewed = false;
+    bool may_submit = true;
+    TRY(review_given(context->transaction, proposal->number, author->number, &has_reviewed));
+    if (track->of_constitution) {
+        TRY(placement_may_submit(context->transaction, track, author, context->head.time_ms,
+                                 &may_submit));
+    }
+    if (track->effects.size > 0) {
+        return refuse(context, REFUSAL_TRANSFER_FIXED, .proposal = proposal->id,
+                      .track = workflow->run.track);
+    }
+    if (!may_submit) {
+        return refuse(context, REFUSAL_TRANSFER_FROM, .member = author->id,
+                      .track = workflow->run.track);
+    }
+    if (has_reviewed) {
+        return refuse(context, REFUSAL_TRANSFER_REVIEWER, .proposal = proposal->id,
+                      .member = author->id);
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code workflow_check_new_author(struct machine_context *context,
                                              const struct proposal *proposal,
                                              const struct member *author)
 {
     struct workflow workflow;
-    const struct track *track = &workflow.version.track;
-    bool has_reviewed = false;
-    bool may_submit = true;
     if (context->head.state_version < STATE_VERSION_5) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = workflow_open(&workflow, context, proposal->number);
     if (code == CONCLAVE_OK) {
-        code = review_given(context->transaction, proposal->number, author->number, &has_reviewed);
-    }
-    if (code == CONCLAVE_OK && track->of_constitution) {
-        code = placement_may_submit(context->transaction, track, author, context->head.time_ms,
-                                    &may_submit);
-    }
-    if (code == CONCLAVE_OK && track->effects.size > 0) {
-        code = refuse(context, REFUSAL_TRANSFER_FIXED, .proposal = proposal->id,
-                      .track = workflow.run.track);
-    } else if (code == CONCLAVE_OK && !may_submit) {
-        code = refuse(context, REFUSAL_TRANSFER_FROM, .member = author->id,
-                      .track = workflow.run.track);
-    } else if (code == CONCLAVE_OK && has_reviewed) {
-        code = refuse(context, REFUSAL_TRANSFER_REVIEWER, .proposal = proposal->id,
-                      .member = author->id);
+        code = check_new_author(&workflow, proposal, author);
     }
     workflow_close(&workflow);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;

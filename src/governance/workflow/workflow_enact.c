@@ -132,28 +132,24 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : workflow_send_back(workflow, &context->error.refusal);
     }
-    code = proposal_put_stage(context, proposal->id, PROPOSAL_ACCEPTED);
-    if (code == CONCLAVE_OK && !is_attached) {
-        code = decision_enact(context, poll, proposal->id, proposal->revision);
+    TRY(proposal_put_stage(context, proposal->id, PROPOSAL_ACCEPTED));
+    if (!is_attached) {
+        TRY(decision_enact(context, poll, proposal->id, proposal->revision));
     }
-    if (code == CONCLAVE_OK) {
-        code = share_release(context, &(struct share_item){.kind = SHARE_TRACK_PROPOSALS,
-                                                           .number = proposal->number});
+    TRY(share_release(
+        context, &(struct share_item){.kind = SHARE_TRACK_PROPOSALS, .number = proposal->number}));
+    TRY(event_emit(context, "proposal.enacted", &event));
+    if (is_attached) {
+        TRY(attached_enact(workflow, proposal));
     }
-    if (code == CONCLAVE_OK) {
-        code = event_emit(context, "proposal.enacted", &event);
-    }
-    if (code == CONCLAVE_OK && is_attached) {
-        code = attached_enact(workflow, proposal);
-    }
-    code = code == CONCLAVE_OK ? slate_end(workflow, true) : code;
-    if (code == CONCLAVE_OK && proposal->number != workflow->run.number) {
+    TRY(slate_end(workflow, true));
+    if (proposal->number != workflow->run.number) {
         return workflow_halt_for(workflow, RUN_REJECTED, REFUSAL_OPTION_OTHER_WON,
                                  .proposal = proposal->id);
     }
     workflow->run.admits = 0;
     workflow->run.attaches = ATTACHES_NONE;
-    return code == CONCLAVE_OK ? workflow_leave(workflow, ROUTE_DONE) : code;
+    return workflow_leave(workflow, ROUTE_DONE);
 }
 
 enum conclave_code workflow_wait_is_void(const struct workflow *workflow, bool *is_void)

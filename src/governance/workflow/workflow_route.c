@@ -144,7 +144,7 @@ enum conclave_code workflow_repeat(struct workflow *workflow, const struct depar
 {
     bool moved = false;
     TRY(workflow_follow_constitution(workflow, &moved));
-    return !moved ? workflow_enter(workflow, workflow->run.step, departure) : CONCLAVE_OK;
+    return moved ? CONCLAVE_OK : workflow_enter(workflow, workflow->run.step, departure);
 }
 
 enum conclave_code workflow_route(struct workflow *workflow, uint32_t target,
@@ -155,7 +155,7 @@ enum conclave_code workflow_route(struct workflow *workflow, uint32_t target,
         return workflow_to(workflow, target, departure);
     }
     TRY(workflow_follow_constitution(workflow, &moved));
-    return !moved ? stop_at(workflow, target, departure) : CONCLAVE_OK;
+    return moved ? CONCLAVE_OK : stop_at(workflow, target, departure);
 }
 
 enum conclave_code workflow_leave(struct workflow *workflow, enum route_end end)

@@ -70,19 +70,14 @@ enum conclave_code workflow_start(struct workflow *workflow, const struct placem
     struct workflow_run *run = &workflow->run;
     bool is_new = run->steps == 0;
     uint32_t last = run->steps + (by.size > 0 ? 1 : 0); /* the history gets an item for `by` */
-    enum conclave_code code = is_new ? CONCLAVE_OK : workflow_run_leave_track(context, run, last);
-    if (code == CONCLAVE_OK) {
-        code = workflow_release_share(workflow);
+    if (!is_new) {
+        TRY(workflow_run_leave_track(context, run, last));
     }
-    if (code == CONCLAVE_OK) {
-        code = take_track(workflow, slice_of_text(placement->track));
-    }
-    if (code == CONCLAVE_OK) {
-        code = take_placement(workflow, placement);
-    }
+    TRY(workflow_release_share(workflow));
+    TRY(take_track(workflow, slice_of_text(placement->track)));
+    TRY(take_placement(workflow, placement));
     run->done = 0;
     run->kept_round = 0;
-    TRY(code);
     TRY(hold_share(context, run));
     const struct departure departure = {.end = is_new ? END_NONE : END_RESTARTED, .by = by};
     return workflow_to(workflow, 0, &departure);
@@ -150,24 +145,26 @@ enum conclave_code workflow_begin_placed(struct machine_context *context,
     return code;
 }
 
-enum conclave_code workflow_resume(struct workflow *workflow, const struct command *command)
+static enum conclave_code resume(struct workflow *workflow, const struct command *command,
+                                 struct placement *placement)
 {
     struct machine_context *context = workflow->context;
+    TRY(workflow_copy_proposal(workflow));
+    TRY(workflow_place_again(workflow, true, placement));
+    if (placement->is_heavy) {
+        TRY(daily_check(context, command, DAILY_AMENDMENTS, 1));
+        TRY(daily_count(context, command, DAILY_AMENDMENTS, 1));
+    }
+    TRY(announce(context, &workflow->proposal, placement));
+    return workflow_start(workflow, placement, command->envelope->author);
+}
+
+enum conclave_code workflow_resume(struct workflow *workflow, const struct command *command)
+{
     struct placement placement;
     ASSERT(workflow->run.state == RUN_POSTPONED);
     placement_open(&placement);
-    enum conclave_code code = workflow_copy_proposal(workflow);
-    code = code == CONCLAVE_OK ? workflow_place_again(workflow, true, &placement) : code;
-    if (code == CONCLAVE_OK && placement.is_heavy) {
-        code = daily_check(context, command, DAILY_AMENDMENTS, 1);
-        code = code == CONCLAVE_OK ? daily_count(context, command, DAILY_AMENDMENTS, 1) : code;
-    }
-    if (code == CONCLAVE_OK) {
-        code = announce(context, &workflow->proposal, &placement);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_start(workflow, &placement, command->envelope->author);
-    }
+    enum conclave_code code = resume(workflow, command, &placement);
     placement_close(&placement);
     return code;
 }
@@ -291,33 +288,38 @@ enum conclave_code workflow_revised(struct machine_context *context, uint32_t pr
     return workflow_with_run(context, proposal, revised);
 }
 
+/* Continues on the same track after a revision, or starts again if the placement has changed. */
+static enum conclave_code follow_revision(struct workflow *workflow,
+                                          const struct proposal *proposal,
+                                          const struct placement *placement, bool recategorized)
+{
+    const struct workflow_run *run = &workflow->run;
+    TRY(announce(workflow->context, proposal, placement));
+    TRY(option_set_sponsors(workflow, 0));
+    /* Another recused member starts the track again, because that member may have reviewed. */
+    bool is_same = !recategorized && run->constitution != 0 && run->state != RUN_POSTPONED &&
+                   slice_is_text(run->track, placement->track) &&
+                   run->version == placement->version &&
+                   run->policy_version == placement->policy_version &&
+                   run->recused == placement->recused;
+    if (!is_same) {
+        return workflow_start(workflow, placement, slice_of("", 0));
+    }
+    TRY(take_placement(workflow, placement));
+    if (!(MUTANT(revision_keeps_reviews) && run->state == RUN_ACTIVE)) {
+        TRY(placement->by_amendment ? amended(workflow) : revised(workflow));
+    }
+    return attached_wake(workflow->context, proposal->number);
+}
+
 enum conclave_code workflow_revised_placed(struct machine_context *context,
                                            const struct proposal *proposal,
                                            const struct placement *placement, bool recategorized)
 {
     struct workflow workflow;
-    const struct workflow_run *run = &workflow.run;
     enum conclave_code code = workflow_open(&workflow, context, proposal->number);
     if (code == CONCLAVE_OK) {
-        code = announce(context, proposal, placement);
-    }
-    if (code == CONCLAVE_OK) {
-        code = option_set_sponsors(&workflow, 0);
-    }
-    /* Another recused member starts the track again, because that member may have reviewed. */
-    bool is_same = code == CONCLAVE_OK && !recategorized && run->constitution != 0 &&
-                   run->state != RUN_POSTPONED && slice_is_text(run->track, placement->track) &&
-                   run->version == placement->version &&
-                   run->policy_version == placement->policy_version &&
-                   run->recused == placement->recused;
-    if (is_same) {
-        code = take_placement(&workflow, placement);
-        if (code == CONCLAVE_OK && !(MUTANT(revision_keeps_reviews) && run->state == RUN_ACTIVE)) {
-            code = placement->by_amendment ? amended(&workflow) : revised(&workflow);
-        }
-        code = code == CONCLAVE_OK ? attached_wake(context, proposal->number) : code;
-    } else if (code == CONCLAVE_OK) {
-        code = workflow_start(&workflow, placement, slice_of("", 0));
+        code = follow_revision(&workflow, proposal, placement, recategorized);
     }
     workflow_close(&workflow);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;

@@ -118,12 +118,12 @@ static enum conclave_code queue_first(struct kv_transaction *transaction, enum p
     struct slice rest;
     queue_prefix(&prefix, pool);
     scan_begin(&scan, &prefix);
-    enum conclave_code code = scan_next(transaction, &scan, &rest, NULL);
-    if (code == CONCLAVE_OK && rest.size != 8 + 4) {
+    TRY(scan_next(transaction, &scan, &rest, NULL));
+    if (rest.size != 8 + 4) {
         return CONCLAVE_CORRUPT;
     }
-    *proposal = code == CONCLAVE_OK ? load_be32(rest.data + 8) : 0;
-    return code;
+    *proposal = load_be32(rest.data + 8);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code look_at_queue_soon(struct machine_context *context)
@@ -174,32 +174,36 @@ enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
 
 /* --- Under a constitution --- */
 
+/* Opens the poll, unless the vote must wait. */
+static enum conclave_code try_open(struct workflow *workflow, const struct track_step *step)
+{
+    struct workflow_vote *vote = &workflow->vote;
+    struct poll_request request;
+    TRY(workflow_copy_proposal(workflow));
+    TRY(make_request(workflow, step, &workflow->proposal, &request));
+    TRY(poll_request_waits(workflow->context, &request, &vote->waits));
+    if (!vote->waits) {
+        TRY(workflow_sweep_holds_vote(workflow, &vote->waits));
+    }
+    if (vote->waits) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = workflow_check_enact(workflow);
+    vote->returns = code != CONCLAVE_OK;
+    return vote->returns ? code : slate_open_vote(workflow, step, &request);
+}
+
 /* Opens the poll, unless the vote must wait or is refused. Sets workflow->vote. */
 static enum conclave_code open_bound(struct workflow *workflow, const struct track_step *step)
 {
     struct workflow_vote *vote = &workflow->vote;
-    struct poll_request request;
     enum conclave_code code =
         step->at_meeting ? workflow_meeting_find(workflow, step, &vote->sitting) : CONCLAVE_OK;
     vote->lacks_meeting = step->at_meeting && vote->sitting.meeting_size == 0;
     if (code != CONCLAVE_OK || vote->lacks_meeting) {
         return code;
     }
-    code = workflow_copy_proposal(workflow);
-    if (code == CONCLAVE_OK) {
-        code = make_request(workflow, step, &workflow->proposal, &request);
-    }
-    if (code == CONCLAVE_OK) {
-        code = poll_request_waits(workflow->context, &request, &vote->waits);
-    }
-    if (code == CONCLAVE_OK && !vote->waits) {
-        code = workflow_sweep_holds_vote(workflow, &vote->waits);
-    }
-    if (code == CONCLAVE_OK && !vote->waits) {
-        code = workflow_check_enact(workflow);
-        vote->returns = code != CONCLAVE_OK;
-        code = code == CONCLAVE_OK ? slate_open_vote(workflow, step, &request) : code;
-    }
+    code = try_open(workflow, step);
     if (code != CONCLAVE_OK && !store_failed(code)) {
         vote->why = workflow->context->error.refusal;
         return CONCLAVE_OK;

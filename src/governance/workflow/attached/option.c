@@ -323,9 +323,9 @@ enum conclave_code option_check_sponsor(const struct workflow *workflow,
     TRY(member_load(context->transaction, command->author, &member));
     TRY(placement_may_submit(context->transaction, &workflow->version.track, &member,
                              context->head.time_ms, &may));
-    return !may ? refuse(context, REFUSAL_OPTION_NOT_FOR_SPONSOR, .member = member.id,
-                         .track = run->track)
-                : CONCLAVE_OK;
+    return may ? CONCLAVE_OK
+               : refuse(context, REFUSAL_OPTION_NOT_FOR_SPONSOR, .member = member.id,
+                        .track = run->track);
 }
 
 enum conclave_code option_reviewed(struct workflow *workflow, uint32_t member, uint32_t revision,

@@ -94,20 +94,17 @@ static enum conclave_code move(struct workflow *workflow, const struct command *
     const struct track *track = &workflow->version.track;
     uint32_t to = track_find_step(track, body->to);
     bool bound = has_constitution(context);
-    enum conclave_code code = bound ? check_manager(workflow, command)
-                                    : check_chairs_move(context, proposal);
-    if (code == CONCLAVE_OK && to == track->step_count && !slice_is_text(body->to, TRACK_DONE)) {
+    TRY(bound ? check_manager(workflow, command) : check_chairs_move(context, proposal));
+    if (to == track->step_count && !slice_is_text(body->to, TRACK_DONE)) {
         return refuse(context, REFUSAL_MOVE_STEP_UNKNOWN, .track = run->track, .step = body->to);
     }
     if (to == track->step_count && bound && workflow_onward(workflow, run->step) > to) {
         /* `done` also stands for a route to `author`, `reject` or `postpone`. */
         to = workflow_onward(workflow, run->step);
     }
-    TRY(code);
     if (bound) {
         TRY(check_managers_move(workflow, proposal, to));
-    }
-    if (!bound) { /* after a chair's move, every review begins anew */
+    } else { /* after a chair's move, every review begins anew */
         run->done = 0;
         run->kept_round = 0;
     }
@@ -243,8 +240,8 @@ static enum conclave_code resume(struct workflow *workflow, const struct command
         TRY(check_manager(workflow, command));
     }
     TRY(workflow_resume(workflow, command));
-    return !is_author ? manager_acted(workflow->context, command, workflow->run.id, reason)
-                      : CONCLAVE_OK;
+    return is_author ? CONCLAVE_OK
+                     : manager_acted(workflow->context, command, workflow->run.id, reason);
 }
 
 static enum conclave_code repeat(struct workflow *workflow, const struct command *command,

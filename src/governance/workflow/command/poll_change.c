@@ -51,9 +51,9 @@ static enum conclave_code check_extender(struct machine_context *context,
     bool manages = false;
     TRY(member_load(context->transaction, command->author, &author));
     TRY(manager_is(context->transaction, proposal, &author, context->head.time_ms, &manages));
-    return !manages
-               ? refuse(context, REFUSAL_EXTEND_NOT_MANAGER, .poll = poll->id, .proposal = proposal)
-               : CONCLAVE_OK;
+    return manages ? CONCLAVE_OK
+                   : refuse(context, REFUSAL_EXTEND_NOT_MANAGER, .poll = poll->id,
+                            .proposal = proposal);
 }
 
 static enum conclave_code check_deadline(struct machine_context *context, const struct poll *poll,

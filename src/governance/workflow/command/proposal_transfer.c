@@ -54,54 +54,46 @@ static enum conclave_code check_manager(struct machine_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+/* `copy` and `record` receive the bytes of the proposal and of its new author. */
+static enum conclave_code transfer(struct machine_context *context, const struct command *command,
+                                   const struct proposal_transfer_body *body, struct buffer *copy,
+                                   struct buffer *record)
+{
+    struct proposal proposal = {0};
+    struct member author;
+    bool manages = false;
+    TRY(check_manager(context, command, body->id, &manages));
+    struct command acting = *command; /* a manager acts in place of the author */
+    acting.author_roles |= manages ? ROLE_SET(ROLE_AUTHOR) : 0u;
+    TRY(proposal_load_editable(context, &acting, body->id, copy, &proposal));
+    if (has_constitution(context)) {
+        TRY(workflow_check_in_time(context, proposal.number));
+    }
+    TRY(workflow_check_transfer(context, &proposal));
+    TRY(load_new_author(context, body->to, record, &author));
+    TRY(workflow_check_new_author(context, &proposal, &author));
+    if (manages) {
+        TRY(manager_acted(context, command, body->id, slice_of("", 0)));
+    }
+    const struct proposal_transferred_event event = {
+        .proposal = proposal.id, .from = proposal.author, .to = author.id};
+    proposal.author = author.id;
+    TRY(proposal_save(context, &proposal, proposal.stage));
+    TRY(discussion_transfer(context, proposal.id, event.from, event.to));
+    TRY(workflow_transferred(context, proposal.number, author.number));
+    return event_emit(context, "proposal.transferred", &event);
+}
+
 enum conclave_code proposal_apply_transfer(struct machine_context *context,
                                            const struct command *command)
 {
     struct proposal_transfer_body body = {0};
-    struct proposal proposal = {0};
-    struct member author;
     struct buffer copy;
     struct buffer record;
-    bool manages = false;
     TRY(body_decode(context, command, &body));
     buffer_init(&copy, KV_VALUE_BYTES);
     buffer_init(&record, KV_VALUE_BYTES);
-    enum conclave_code code = check_manager(context, command, body.id, &manages);
-    if (code == CONCLAVE_OK) {
-        struct command acting = *command; /* a manager acts in place of the author */
-        acting.author_roles |= manages ? ROLE_SET(ROLE_AUTHOR) : 0u;
-        code = proposal_load_editable(context, &acting, body.id, &copy, &proposal);
-    }
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = workflow_check_in_time(context, proposal.number);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_check_transfer(context, &proposal);
-    }
-    if (code == CONCLAVE_OK) {
-        code = load_new_author(context, body.to, &record, &author);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_check_new_author(context, &proposal, &author);
-    }
-    if (code == CONCLAVE_OK && manages) {
-        code = manager_acted(context, command, body.id, slice_of("", 0));
-    }
-    if (code == CONCLAVE_OK) {
-        const struct proposal_transferred_event event = {
-            .proposal = proposal.id, .from = proposal.author, .to = author.id};
-        proposal.author = author.id;
-        code = proposal_save(context, &proposal, proposal.stage);
-        if (code == CONCLAVE_OK) {
-            code = discussion_transfer(context, proposal.id, event.from, event.to);
-        }
-        if (code == CONCLAVE_OK) {
-            code = workflow_transferred(context, proposal.number, author.number);
-        }
-        if (code == CONCLAVE_OK) {
-            code = event_emit(context, "proposal.transferred", &event);
-        }
-    }
+    enum conclave_code code = transfer(context, command, &body, &copy, &record);
     buffer_close(&record);
     buffer_close(&copy);
     return code;

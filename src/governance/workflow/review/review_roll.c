@@ -89,21 +89,20 @@ static enum conclave_code make_row(struct kv_transaction *transaction, uint64_t 
                                    uint64_t moment, struct review_row *row)
 {
     struct affiliation affiliation;
-    enum conclave_code code = affiliation_load(transaction, member->number, moment, &affiliation);
-    *row = (struct review_row){.member = member->number,
-                               .weight = member->weight,
-                               .affiliation = code == CONCLAVE_OK ? affiliation.number : 0};
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < rule->group_count; i++) {
+    TRY(affiliation_load(transaction, member->number, moment, &affiliation));
+    *row = (struct review_row){
+        .member = member->number, .weight = member->weight, .affiliation = affiliation.number};
+    for (uint32_t i = 0; i < rule->group_count; i++) {
         const struct labels group = {.count = 1, .items = {rule->groups[i]}};
         struct group_size size = {.can_vote = false};
         bool holds = false;
-        code = groups_include(transaction, &group, member, now_ms, &holds);
-        if (code == CONCLAVE_OK && holds) {
-            code = group_size(transaction, rule->groups[i], now_ms, &size);
+        TRY(groups_include(transaction, &group, member, now_ms, &holds));
+        if (holds) {
+            TRY(group_size(transaction, rule->groups[i], now_ms, &size));
         }
         row->groups |= (uint64_t)size.can_vote << i;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static bool is_in_group(const struct review_row *row, uint32_t group)

@@ -284,12 +284,12 @@ static enum conclave_code count_one(const struct reviewers *reviewers, uint32_t 
 {
     struct member member;
     bool included = false;
-    enum conclave_code code = member_load(reviewers->transaction, number, &member);
-    if (code == CONCLAVE_OK && (!counts_joined(reviewers) || member_has_joined(&member))) {
-        code = reviewers_include(reviewers, &member, &included);
+    TRY(member_load(reviewers->transaction, number, &member));
+    if (!counts_joined(reviewers) || member_has_joined(&member)) {
+        TRY(reviewers_include(reviewers, &member, &included));
     }
     *count += included ? 1 : 0;
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Counts the reviewers who may not review this proposal. */
@@ -384,26 +384,21 @@ static enum conclave_code try_roll(const struct reviewers *reviewers,
     struct review_counts best = {.roll = &roll};
     struct review_result result;
     bool anybody = false;
-    enum conclave_code code =
-        review_roll_load(reviewers->transaction, run->number, run->step, &roll);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < roll.count; i++) {
+    TRY(review_roll_load(reviewers->transaction, run->number, run->step, &roll));
+    for (uint32_t i = 0; i < roll.count; i++) {
         struct review_row *row = &roll.rows[i];
         struct member member;
         bool eligible = false;
-        code = member_load(reviewers->transaction, row->member, &member);
-        if (code == CONCLAVE_OK) {
-            code = is_eligible(reviewers, run, &member, &eligible);
-            row->verdict = member.status == MEMBER_REVOKED ? 0 : row->verdict;
-        }
+        TRY(member_load(reviewers->transaction, row->member, &member));
+        TRY(is_eligible(reviewers, run, &member, &eligible));
+        row->verdict = member.status == MEMBER_REVOKED ? 0 : row->verdict;
         row->verdict = eligible ? REVIEW_APPROVE : row->verdict;
         best.approvals += row->verdict == REVIEW_APPROVE;
         anybody = anybody || (eligible && member_has_joined(&member));
     }
-    if (code == CONCLAVE_OK) {
-        review_rule_test(&reviewers->rule, &best, &result);
-        *can_end = result.met && (anybody || !reviewers->timed);
-    }
-    return code;
+    review_rule_test(&reviewers->rule, &best, &result);
+    *can_end = result.met && (anybody || !reviewers->timed);
+    return CONCLAVE_OK;
 }
 
 /* Sets `needed` and `can_end` from the number of reviewers, without reading a roll. `final` are the
