@@ -79,7 +79,9 @@ static enum codec_scan_result head_of(enum scan_shape shape, size_t head_bytes, 
     return CODEC_SCAN_COMPLETE;
 }
 
-static enum codec_scan_result read_head(struct slice at, struct scan_head *head)
+/* Inlined into both callers, because a call would cost more than the work. */
+static inline __attribute__((always_inline)) enum codec_scan_result read_head(
+    struct slice at, struct scan_head *head)
 {
     ASSERT(at.size > 0);
     uint8_t first = at.data[0];
@@ -110,15 +112,20 @@ static enum codec_scan_result read_head(struct slice at, struct scan_head *head)
     return head_of(shape, 1 + argument_bytes, declared, head);
 }
 
-/* Returns the size of a small number, or of a text with at most 31 bytes. Most values are of these
- * kinds. Returns 0 for any other value. */
-static inline size_t short_value_bytes(uint8_t first)
-{
-    if (first < 0x80 || first >= 0xe0) {
-        return 1;
-    }
-    return first >= 0xa0 && first < 0xc0 ? 1u + (first & 0x1fu) : 0;
-}
+/* The sizes of the values whose first byte tells their size: nil, booleans, numbers, and texts with
+ * at most 31 bytes. Most values are of these kinds. Any other value has 0. */
+#define TIMES_8(n_)  n_, n_, n_, n_, n_, n_, n_, n_
+#define TIMES_32(n_) TIMES_8(n_), TIMES_8(n_), TIMES_8(n_), TIMES_8(n_)
+#define FROM_8(n_)   n_, n_ + 1, n_ + 2, n_ + 3, n_ + 4, n_ + 5, n_ + 6, n_ + 7
+/* clang-format off */
+static const uint8_t short_value_bytes[256] = {
+    [0x00] = TIMES_32(1), TIMES_32(1), TIMES_32(1), TIMES_32(1), /* positive fixint */
+    [0xa0] = FROM_8(1), FROM_8(9), FROM_8(17), FROM_8(25),       /* fixstr */
+    [0xc0] = 1, 0, 1, 1,                                         /* nil, unused, false, true */
+    [0xca] = 5, 9, 2, 3, 5, 9, 2, 3, 5, 9,                       /* float, uint, int */
+    [0xe0] = TIMES_32(1),                                        /* negative fixint */
+};
+/* clang-format on */
 
 /* Skips the short values that follow at the current depth. */
 static void pass_short_values(struct codec_scan *scan, struct slice input)
@@ -129,7 +136,7 @@ static void pass_short_values(struct codec_scan *scan, struct slice input)
     const uint8_t *at = input.data + scan->offset, *end = input.data + input.size;
     uint32_t left = scan->remaining[scan->depth];
     while (left > 0 && at < end) {
-        size_t bytes = short_value_bytes(*at);
+        size_t bytes = short_value_bytes[*at];
         if (bytes == 0 || bytes > (size_t)(end - at)) {
             break;
         }
@@ -193,25 +200,22 @@ enum codec_scan_result codec_scan(struct codec_scan *scan, struct slice input)
 
 bool codec_count_values(struct slice input, size_t *count)
 {
-    size_t offset = 0, values = 0, nested = 0;
-    while (offset < input.size) {
-        size_t bytes = short_value_bytes(input.data[offset]);
-        struct scan_head head = {.children = 0};
+    size_t offset = 0, heads = 0, nested = 0;
+    size_t complete_at = 0; /* the value of `heads` at which all containers so far are complete */
+    for (; offset < input.size; heads++) {
+        size_t bytes = short_value_bytes[input.data[offset]];
         if (bytes == 0) {
+            struct scan_head head;
             struct slice rest = slice_of(input.data + offset, input.size - offset);
             if (read_head(rest, &head) != CODEC_SCAN_COMPLETE) {
                 return false;
             }
             bytes = head.head_bytes + head.payload_bytes;
+            nested += head.children;
+            complete_at = (complete_at > heads ? complete_at : heads + 1) + head.children;
         }
-        if (nested > 0) {
-            nested--;
-        } else {
-            values++;
-        }
-        nested += head.children;
         offset += bytes;
     }
-    *count = values;
-    return offset == input.size && nested == 0;
+    *count = heads - nested;
+    return offset == input.size && complete_at <= heads;
 }

@@ -145,31 +145,55 @@ void codec_write_map(struct buffer *buffer, uint32_t count)
 
 struct codec_map codec_map_begin(struct buffer *buffer)
 {
-    struct codec_map map = {buffer, buffer->size};
+    struct codec_map map = {
+        .buffer = buffer, .start = buffer->size, .counted_end = buffer->size + 1};
     write_byte(buffer, formats_map.fixed);
     return map;
+}
+
+/* Counts the keys and values up to the offset `end`. Returns false if the buffer has failed. */
+static inline bool count_up_to(struct codec_map *map, size_t end)
+{
+    struct buffer *buffer = map->buffer;
+    size_t values;
+    if (buffer->status != CONCLAVE_OK) {
+        return false;
+    }
+    ASSERT(map->counted_end <= end && buffer->data[map->start] == formats_map.fixed);
+    if (!codec_count_values(slice_of(buffer->data + map->counted_end, end - map->counted_end),
+                            &values)) {
+        buffer->status = CONCLAVE_CORRUPT;
+        return false;
+    }
+    map->values += values;
+    return true;
+}
+
+void codec_map_skip(struct codec_map *map, size_t value_start)
+{
+    if (count_up_to(map, value_start)) {
+        map->values++;
+        map->counted_end = map->buffer->size;
+    }
 }
 
 void codec_map_end(struct codec_map map)
 {
     struct buffer *buffer = map.buffer;
-    if (buffer->status != CONCLAVE_OK) {
+    if (!count_up_to(&map, buffer->size)) {
         return;
     }
-    ASSERT(map.start < buffer->size && buffer->data[map.start] == formats_map.fixed);
-    size_t pairs_bytes = buffer->size - map.start - 1, values;
-    if (!codec_count_values(slice_of(buffer->data + map.start + 1, pairs_bytes), &values) ||
-        values % 2 != 0) {
+    if (map.values % 2 != 0) {
         buffer->status = CONCLAVE_CORRUPT;
         return;
     }
     uint8_t head[HEAD_BYTES];
-    size_t head_bytes = put_head(head, &formats_map, values / 2);
+    size_t head_bytes = put_head(head, &formats_map, map.values / 2);
     if (head_bytes == 1) {
         buffer->data[map.start] = head[0];
     } else if (buffer_reserve(buffer, head_bytes - 1) != NULL) {
         uint8_t *at = buffer->data + map.start;
-        memmove(at + head_bytes, at + 1, pairs_bytes);
+        memmove(at + head_bytes, at + 1, buffer->size - map.start - 1);
         memcpy(at, head, head_bytes);
         buffer->size += head_bytes - 1;
     }

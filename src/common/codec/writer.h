@@ -30,10 +30,16 @@ void codec_write_map(struct buffer *buffer, uint32_t count);
  */
 struct codec_map {
     struct buffer *buffer;
-    size_t start; /* offset of the header */
+    size_t start;       /* offset of the header */
+    size_t counted_end; /* the keys and values before this offset are counted in `values` */
+    size_t values;
 };
 
 struct codec_map codec_map_begin(struct buffer *buffer) MUST_USE;
+
+/* Counts all that was written from the offset `value_start` on as one value, so that codec_map_end
+ * does not scan it. Only saves time, for a large value. */
+void codec_map_skip(struct codec_map *map, size_t value_start);
 
 /* Counts the pairs written since codec_map_begin, and completes the header. The bytes are the same
  * as with codec_write_map, because replies are stored and hashed. So the pairs move if there are

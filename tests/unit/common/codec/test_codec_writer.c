@@ -280,6 +280,21 @@ static void test_map_of_nested_values(void **state)
                  0x01, 0x90, 0x02, 0xff);
 }
 
+/* Expects a skipped value to count once, whatever its bytes are. */
+static void test_map_with_a_skipped_value(void **state)
+{
+    (void)state;
+    struct codec_map map = codec_map_begin(&buffer);
+    codec_write_text(&buffer, "a");
+    size_t value_start = buffer.size;
+    codec_write_raw(&buffer, slice_of("\xc1\xc1", 2));
+    codec_map_skip(&map, value_start);
+    codec_write_text(&buffer, "b");
+    codec_write_nil(&buffer);
+    codec_map_end(map);
+    EXPECT_BYTES(0x82, 0xa1, 'a', 0xc1, 0xc1, 0xa1, 'b', 0xc0);
+}
+
 static void test_map_with_an_incomplete_pair(void **state)
 {
     (void)state;
@@ -321,6 +336,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_example, setup, teardown),
         cmocka_unit_test_setup_teardown(test_map_counts_its_pairs, setup, teardown),
         cmocka_unit_test_setup_teardown(test_map_of_nested_values, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_map_with_a_skipped_value, setup, teardown),
         cmocka_unit_test_setup_teardown(test_map_with_an_incomplete_pair, setup, teardown),
         cmocka_unit_test(test_map_at_the_limit),
         cmocka_unit_test(test_limit),
