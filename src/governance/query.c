@@ -51,6 +51,8 @@ enum conclave_code machine_query(struct kv_transaction *transaction, const struc
     }
     ASSERT(query.schema != NULL);
     size_t size_before = answer->size;
+    struct codec_map map = codec_map_begin(answer);
+    query.map = &map;
     enum conclave_code code = log == NULL || log->withholds_nothing
                                   ? CONCLAVE_OK
                                   : withheld_any(transaction, &query.withholds);
@@ -58,6 +60,7 @@ enum conclave_code machine_query(struct kv_transaction *transaction, const struc
         code = queries[place].answer(&query);
     }
     if (code == CONCLAVE_OK) {
+        codec_map_end(map);
         code = answer->status;
     }
     if (code == CONCLAVE_OK && query.withholds) {

@@ -182,6 +182,29 @@ static enum conclave_code enter_version(struct machine_context *context, struct 
     return policy_begin_presets(context, author);
 }
 
+/* `nodes` is an empty buffer for the packed list of nodes. */
+static enum conclave_code found_cluster(struct machine_context *context, struct command *command,
+                                        const struct genesis_body *body, struct buffer *nodes)
+{
+    enum cluster_reads reads = CLUSTER_READS_PUBLIC;
+    struct member chair;
+    if (body->name.size < 1 || body->name.size > LIMIT_NAME_BYTES) {
+        return refuse(context, REFUSAL_CLUSTER_NAME_SIZE, .got = body->name.size,
+                      .limit = LIMIT_NAME_BYTES);
+    }
+    if (body->reads.data != NULL) {
+        TRY(cluster_parse_reads(context, body->reads, &reads));
+    }
+    TRY(pack_nodes(context, body->nodes, nodes));
+    TRY(parse_chair(context, command, body->chair, &chair));
+    enum conclave_code code =
+        write_cluster(context, command, body, buffer_slice(nodes), reads, &chair);
+    command->author = chair.number;
+    context->head.checks_ballots = body->rules >= STATE_VERSION_5;
+    TRY(code);
+    return enter_version(context, chair.id, (uint32_t)body->rules);
+}
+
 enum conclave_code cluster_apply_genesis(struct machine_context *context, struct command *command)
 {
     static const struct codec_field fields[] = {
@@ -199,31 +222,11 @@ enum conclave_code cluster_apply_genesis(struct machine_context *context, struct
                          (context->batch_version < BATCH_WITH_INTERNAL_COMMANDS);
     ASSERT(!context->has_cluster && context->head.members == 0);
     struct genesis_body body = {.rules = STATE_VERSION_2};
-    enum cluster_reads reads = CLUSTER_READS_PUBLIC;
-    struct member chair;
+    TRY(codec_decode_map(command->envelope->body, fields, field_count, true, &body,
+                         &context->error));
     struct buffer nodes;
     buffer_init(&nodes, UINT16_MAX);
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields, field_count, true,
-                                               &body, &context->error);
-    if (code == CONCLAVE_OK && (body.name.size < 1 || body.name.size > LIMIT_NAME_BYTES)) {
-        code = refuse(context, REFUSAL_CLUSTER_NAME_SIZE, .got = body.name.size,
-                      .limit = LIMIT_NAME_BYTES);
-    }
-    if (code == CONCLAVE_OK && body.reads.data != NULL) {
-        code = cluster_parse_reads(context, body.reads, &reads);
-    }
-    if (code == CONCLAVE_OK) {
-        code = pack_nodes(context, body.nodes, &nodes);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_chair(context, command, body.chair, &chair);
-    }
-    if (code == CONCLAVE_OK) {
-        code = write_cluster(context, command, &body, buffer_slice(&nodes), reads, &chair);
-        command->author = chair.number;
-        context->head.checks_ballots = body.rules >= STATE_VERSION_5;
-        code = code == CONCLAVE_OK ? enter_version(context, chair.id, (uint32_t)body.rules) : code;
-    }
+    enum conclave_code code = found_cluster(context, command, &body, &nodes);
     buffer_close(&nodes);
     return code;
 }
@@ -248,9 +251,7 @@ enum conclave_code cluster_apply_upgrade(struct machine_context *context,
     if (!had_repairs && body.rules >= STATE_VERSION_5) {
         TRY(events_begin_repairs(context));
     }
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "rules");
-    codec_write_u64(&context->result, body.rules);
+    context_set_result(context, "rules", body.rules);
     return event_cluster_upgraded(context, context->head.state_version);
 }
 

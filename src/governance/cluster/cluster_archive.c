@@ -47,8 +47,6 @@ enum conclave_code cluster_apply_archive(struct machine_context *context,
                    : refuse(context, REFUSAL_ARCHIVE_BEHIND, .entry = former);
     }
     TRY(save(context, body.before));
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "before");
-    codec_write_u64(&context->result, body.before);
+    context_set_result(context, "before", body.before);
     return event_archive_allowed(context, body.before);
 }

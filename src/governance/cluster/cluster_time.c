@@ -48,10 +48,11 @@ enum conclave_code cluster_apply_time(struct machine_context *context,
     head->epoch_until_ms = until_ms > head->epoch_until_ms ? until_ms : head->epoch_until_ms;
     epoch_begin(context);
     head->offset_ms = head->stamp_ms - body.time_ms;
-    codec_write_map(&context->result, 2);
+    struct codec_map map = codec_map_begin(&context->result);
     codec_write_text(&context->result, "back_ms");
     codec_write_u64(&context->result, time_ms - body.time_ms);
     codec_write_text(&context->result, "epoch");
     codec_write_bytes(&context->result, slice_of(head->epoch, sizeof head->epoch));
+    codec_map_end(map);
     return event_time_set(context, body.time_ms);
 }

@@ -143,7 +143,7 @@ enum conclave_code query_cluster_logo(const struct query *query)
     struct logo logo;
     TRY(logo_load_shown(query, &logo));
     const char *type = media_type(logo.picture);
-    query_begin(query, 2);
+    query_begin(query);
     pair_string_or_nil(query->answer, "type", slice_of_text(type == NULL ? "" : type));
     pair_bytes(query->answer, "picture", logo.picture);
     return CONCLAVE_OK;

@@ -46,11 +46,12 @@ static struct command charged_to(const struct command *command, uint64_t node_id
 
 static void write_result(struct machine_context *context, uint64_t node_id, uint64_t old_id)
 {
-    codec_write_map(&context->result, old_id != 0 ? 2 : 1);
+    struct codec_map map = codec_map_begin(&context->result);
     pair_u64(&context->result, "node", node_id);
     if (old_id != 0) {
         pair_u64(&context->result, "replaces", old_id);
     }
+    codec_map_end(map);
 }
 
 static bool is_repeated(const struct join *join, const struct node_record *node)

@@ -223,12 +223,13 @@ static enum conclave_code write_token(const struct query *query, const struct no
     struct member maker;
     enum token_state state;
     TRY(state_of(query->transaction, token, now_ms, &maker, &state));
-    codec_write_map(query->answer, 5);
+    struct codec_map map = codec_map_begin(query->answer);
     pair_bytes(query->answer, "key", slice_of(token->key, sizeof token->key));
     pair_string(query->answer, "by", maker.id);
     pair_u64(query->answer, "nodes", token->nodes_left);
     pair_u64(query->answer, "expires", token->expires_ms);
     pair_text(query->answer, "state", STATE_NAMES[state]);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -240,7 +241,7 @@ enum conclave_code query_node_tokens(const struct query *query)
     TRY(query_decode(query, &params));
     TRY(query_now(query, &now_ms));
     TRY(load_all(query->transaction, &tokens));
-    query_begin(query, 1);
+    query_begin(query);
     codec_write_text(query->answer, "items");
     codec_write_array(query->answer, tokens.count);
     for (uint32_t i = 0; i < tokens.count; i++) {

@@ -268,6 +268,15 @@ static enum conclave_code publish(struct machine_context *context, struct adopti
     return workflow_constitution_changed(context);
 }
 
+static enum conclave_code read_and_adopt(struct machine_context *context, struct adoption *adoption)
+{
+    TRY(body_check_numbers(context, adoption->map));
+    TRY(file_read(context, adoption->map, &adoption->file));
+    adoption->constitution.version = ++context->head.constitution;
+    TRY(adopt_trustees(context, &adoption->file));
+    return adopt_sections(context, adoption);
+}
+
 static enum conclave_code adopt_packed(struct machine_context *context, struct adoption *adoption,
                                        struct slice packed)
 {
@@ -279,19 +288,8 @@ static enum conclave_code adopt_packed(struct machine_context *context, struct a
     if (context->head.state_version < STATE_VERSION_5) {
         return refuse(context, REFUSAL_FILE_NEEDS_UPGRADE, .current = context->head.state_version);
     }
-    enum conclave_code code = body_check_numbers(context, adoption->map);
-    if (code == CONCLAVE_OK) {
-        code = file_read(context, adoption->map, &adoption->file);
-    }
-    if (code == CONCLAVE_OK) {
-        adoption->constitution.version = ++context->head.constitution;
-        code = adopt_trustees(context, &adoption->file);
-    }
-    if (code == CONCLAVE_OK) {
-        code = adopt_sections(context, adoption);
-    }
-    code = file_explain(context, &adoption->file, code);
-    return code == CONCLAVE_OK ? publish(context, adoption, packed) : code;
+    TRY(file_explain(context, &adoption->file, read_and_adopt(context, adoption)));
+    return publish(context, adoption, packed);
 }
 
 enum conclave_code constitution_adopt(struct machine_context *context, void *argument)
@@ -339,8 +337,9 @@ enum conclave_code constitution_apply(struct machine_context *context,
                                 .enactment = command->enactment};
     TRY(trial_all_or_none(context, constitution_adopt, &adoption));
     const struct constitution *adopted = &adoption.constitution;
-    codec_write_map(&context->result, 2);
+    struct codec_map map = codec_map_begin(&context->result);
     pair_u64(&context->result, "version", adopted->version);
     pair_bytes(&context->result, "sha256", slice_of(adopted->sha256, sizeof adopted->sha256));
+    codec_map_end(map);
     return CONCLAVE_OK;
 }

@@ -187,13 +187,15 @@ static bool admits_author(const msgpack_object *effect)
 /* Writes the effect for which `admits` is short. */
 static void write_admission(struct buffer *packed)
 {
-    codec_write_map(packed, 1);
+    struct codec_map map = codec_map_begin(packed);
     codec_write_text(packed, "member.update");
-    codec_write_map(packed, 2);
+    struct codec_map member_update_map = codec_map_begin(packed);
     codec_write_text(packed, "id");
     codec_write_text(packed, "$author");
     codec_write_text(packed, "status");
     codec_write_text(packed, "active");
+    codec_map_end(member_update_map);
+    codec_map_end(map);
 }
 
 static enum conclave_code check_effects(struct reading *reading)
@@ -485,31 +487,23 @@ enum conclave_code file_track_read(struct machine_context *context, struct file 
     const msgpack_object *steps = NULL;
     *track = (struct track){.of_constitution = true};
     place_entry(&file->place, "tracks", reading.id);
-    enum conclave_code code = decode(&reading, map);
-    if (code == CONCLAVE_OK) {
-        code = track_parse_head(context, map, track, &steps);
+    TRY(decode(&reading, map));
+    TRY(track_parse_head(context, map, track, &steps));
+    TRY(read_lists(&reading));
+    TRY(check_effects(&reading));
+    TRY(pack_effects(&reading, effects));
+    if (reading.map.elects != NULL) {
+        TRY(read_elects(&reading));
     }
-    if (code == CONCLAVE_OK) {
-        code = read_lists(&reading);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_effects(&reading);
-    }
-    if (code == CONCLAVE_OK) {
-        code = pack_effects(&reading, effects);
-    }
-    if (code == CONCLAVE_OK && reading.map.elects != NULL) {
-        code = read_elects(&reading);
-    }
-    if (code == CONCLAVE_OK && reading.map.conditions != NULL) {
+    if (reading.map.conditions != NULL) {
         enter(&reading, "conditions");
-        code = file_conditions_read(context, file, reading.map.conditions, CONDITION_OF_VOTE,
-                                    track->conditions, &track->condition_count);
+        TRY(file_conditions_read(context, file, reading.map.conditions, CONDITION_OF_VOTE,
+                                 track->conditions, &track->condition_count));
     }
     track->attaches = file_track_attaches(map, &track->move_to);
     track->min_weight = reading.map.min_weight;
     track->recuse = reading.map.recuse;
     track->max_open = (uint32_t)reading.map.max_open;
     track->amends = labels_have(&track->may, slice_of_text("rules"));
-    return code == CONCLAVE_OK ? read_steps(&reading, steps) : code;
+    return read_steps(&reading, steps);
 }

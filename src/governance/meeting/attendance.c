@@ -152,8 +152,7 @@ static enum conclave_code attend(struct machine_context *context, const struct c
     if (is_present == body->leave) {
         TRY(change(context, command, &meeting, &id, !body->leave));
     }
-    codec_write_map(&context->result, 1);
-    pair_u64(&context->result, "at", id.at_ms);
+    context_set_result(context, "at", id.at_ms);
     return CONCLAVE_OK;
 }
 

@@ -165,7 +165,7 @@ void meeting_zone_write(const struct meeting_zone *zone, struct buffer *buffer)
         codec_write_nil(buffer);
         return;
     }
-    codec_write_map(buffer, 3);
+    struct codec_map map = codec_map_begin(buffer);
     codec_write_text(buffer, "name");
     codec_write_string(buffer, zone->name);
     codec_write_text(buffer, "offset");
@@ -177,4 +177,5 @@ void meeting_zone_write(const struct meeting_zone *zone, struct buffer *buffer)
         codec_write_u64(buffer, begin_ms(zone, period));
         codec_write_i64(buffer, offset_s(zone, period));
     }
+    codec_map_end(map);
 }

@@ -191,16 +191,18 @@ static bool renews_voter(const struct invitee *invitee)
 
 static void write_renewals(const struct invite *invite, uint32_t count, struct buffer *body)
 {
-    codec_write_map(body, 1);
+    struct codec_map map = codec_map_begin(body);
     codec_write_text(body, "people");
     codec_write_array(body, count);
     for (uint32_t i = 0; i < invite->count; i++) {
         if (renews_voter(&invite->people[i])) {
-            codec_write_map(body, 2);
+            struct codec_map inner = codec_map_begin(body);
             pair_string(body, "id", invite->people[i].id);
             pair_bytes(body, "link", invite->people[i].link);
+            codec_map_end(inner);
         }
     }
+    codec_map_end(map);
 }
 
 /* Tells all members which voters were invited again, because the officer could now take their

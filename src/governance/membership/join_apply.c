@@ -253,8 +253,9 @@ enum conclave_code member_apply_join(struct machine_context *context, const stru
                    : join(context, &entrance, &body, &waits);
     }
     if (code == CONCLAVE_OK) {
-        codec_write_map(&context->result, 1);
+        struct codec_map map = codec_map_begin(&context->result);
         pair_bool(&context->result, "waits", waits);
+        codec_map_end(map);
     }
     buffer_close(&entrance.record);
     return code;
@@ -351,6 +352,17 @@ static enum conclave_code mark_disputed(struct machine_context *context, struct 
     return notice_add(context, &notice);
 }
 
+static enum conclave_code dispute(struct machine_context *context, struct entrance *entrance)
+{
+    TRY(check_dispute(context, entrance));
+    entrance->by.disputed = 1;
+    TRY(access_key_save(context, &entrance->by));
+    if (!entrance->member.disputed) {
+        TRY(mark_disputed(context, &entrance->member));
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code member_apply_dispute(struct machine_context *context,
                                         const struct command *command)
 {
@@ -360,14 +372,7 @@ enum conclave_code member_apply_dispute(struct machine_context *context,
     TRY(body_decode(context, command, &body));
     enum conclave_code code = entrance_open(context, command, body.by, true, &entrance);
     if (code == CONCLAVE_OK) {
-        code = check_dispute(context, &entrance);
-    }
-    if (code == CONCLAVE_OK) {
-        entrance.by.disputed = 1;
-        code = access_key_save(context, &entrance.by);
-    }
-    if (code == CONCLAVE_OK && !entrance.member.disputed) {
-        code = mark_disputed(context, &entrance.member);
+        code = dispute(context, &entrance);
     }
     buffer_close(&entrance.record);
     return code == CONCLAVE_OK ? event_emit(context, "member.disputed", &event) : code;

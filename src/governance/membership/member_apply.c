@@ -27,23 +27,22 @@ struct member_body {
 static enum conclave_code fill_member(struct machine_context *context,
                                       const struct member_body *body, struct member *member)
 {
-    enum conclave_code code = CONCLAVE_OK;
     if (body->name.data != NULL) {
-        code = check_text(context, "name", body->name, 1, LIMIT_NAME_BYTES);
+        TRY(check_text(context, "name", body->name, 1, LIMIT_NAME_BYTES));
         member->name = body->name;
     }
-    if (code == CONCLAVE_OK && body->model.data != NULL) {
-        code = check_text(context, "model", body->model, 1, LIMIT_MODEL_BYTES);
+    if (body->model.data != NULL) {
+        TRY(check_text(context, "model", body->model, 1, LIMIT_MODEL_BYTES));
         member->model = body->model;
     }
-    if (code == CONCLAVE_OK && body->kind.data != NULL) {
+    if (body->kind.data != NULL) {
         int kind = member_kind_from_name(body->kind);
         if (kind == 0) {
             return refuse(context, REFUSAL_MEMBER_KIND, .value = body->kind);
         }
         member->kind = (enum member_kind)kind;
     }
-    if (code == CONCLAVE_OK && body->status.data != NULL) {
+    if (body->status.data != NULL) {
         int status = member_status_from_name(body->status);
         bool later = status > MEMBER_REVOKED && context->head.state_version < STATE_VERSION_4;
         /* Only member.revoke revokes, and only trustee.add makes a trustee. */
@@ -52,7 +51,7 @@ static enum conclave_code fill_member(struct machine_context *context,
         }
         member->status = (enum member_status)status;
     }
-    if (code == CONCLAVE_OK && body->weight != UINT64_MAX) {
+    if (body->weight != UINT64_MAX) {
         if (body->weight < 1 || body->weight > LIMIT_WEIGHT) {
             return refuse(context, REFUSAL_MEMBER_WEIGHT, .got = body->weight,
                           .limit = LIMIT_WEIGHT);
@@ -60,9 +59,8 @@ static enum conclave_code fill_member(struct machine_context *context,
         member->weight = (uint32_t)body->weight;
     }
     if (has_constitution(context)) {
-        return code;
+        return CONCLAVE_OK;
     }
-    TRY(code);
     if (body->classes != NULL) {
         TRY(labels_parse(context, "classes", body->classes, LIMIT_CLASSES, &member->classes));
     }
@@ -100,6 +98,31 @@ static enum conclave_code change_bound(struct machine_context *context,
     return member_change_apply(context, &change);
 }
 
+/* The steps of admit_known. `record` receives the stored member. */
+static enum conclave_code complete_known(struct machine_context *context,
+                                         const struct command *command,
+                                         const struct member_body *body,
+                                         const struct member *wanted, struct buffer *record)
+{
+    struct member before;
+    struct member_keys keys;
+    TRY(member_named(context, wanted->id, record, &before));
+    TRY(member_keys_load(context->transaction, &before, &keys));
+    if (member_keys_find(&keys, wanted->public_key) == keys.count ||
+        (before.status != wanted->status && before.status != MEMBER_APPLICANT)) {
+        return refuse(context, REFUSAL_MEMBER_EXISTS, .member = wanted->id);
+    }
+    const struct member_body additions = {
+        .add_classes = body->classes,
+        .add_roles = body->roles,
+        .status = slice_of_text(member_status_name(wanted->status)),
+        .weight = UINT64_MAX};
+    struct member after = before;
+    after.status = wanted->status;
+    TRY(fill_member(context, body, &after));
+    return change_bound(context, command, &additions, &before, &after);
+}
+
 /* Runs member.admit as an effect for an id that is taken. An applicant with the same key gets the
  * rest of what was decided, or an officer could void the decision by registering the newcomer
  * first. Any other member must have all of it already (member_change_apply). */
@@ -108,31 +131,8 @@ static enum conclave_code admit_known(struct machine_context *context,
                                       const struct member *wanted)
 {
     struct buffer record;
-    struct member before;
-    struct member_keys keys;
     buffer_init(&record, KV_VALUE_BYTES);
-    enum conclave_code code = member_named(context, wanted->id, &record, &before);
-    if (code == CONCLAVE_OK) {
-        code = member_keys_load(context->transaction, &before, &keys);
-    }
-    if (code == CONCLAVE_OK &&
-        (member_keys_find(&keys, wanted->public_key) == keys.count ||
-         (before.status != wanted->status && before.status != MEMBER_APPLICANT))) {
-        code = refuse(context, REFUSAL_MEMBER_EXISTS, .member = wanted->id);
-    }
-    if (code == CONCLAVE_OK) {
-        const struct member_body additions = {
-            .add_classes = body->classes,
-            .add_roles = body->roles,
-            .status = slice_of_text(member_status_name(wanted->status)),
-            .weight = UINT64_MAX};
-        struct member after = before;
-        after.status = wanted->status;
-        code = fill_member(context, body, &after);
-        if (code == CONCLAVE_OK) {
-            code = change_bound(context, command, &additions, &before, &after);
-        }
-    }
+    enum conclave_code code = complete_known(context, command, body, wanted, &record);
     buffer_close(&record);
     return code;
 }
@@ -174,9 +174,7 @@ enum conclave_code member_apply_admit(struct machine_context *context,
     TRY(code);
     TRY(has_constitution(context) ? change_bound(context, command, &body, NULL, &member)
                                   : member_insert(context, &member));
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "number");
-    codec_write_u64(&context->result, context->head.members);
+    context_set_result(context, "number", context->head.members);
     return CONCLAVE_OK;
 }
 

@@ -419,6 +419,26 @@ static enum conclave_code load_owner(struct machine_context *context, const stru
     return member_named(context, id, record, owner);
 }
 
+static enum conclave_code remove_from_owner(struct machine_context *context,
+                                            const struct command *command,
+                                            const struct member_remove_key_body *body,
+                                            struct buffer *record)
+{
+    struct member owner = {0};
+    bool reached = false;
+    TRY(load_owner(context, command, body->id, record, &owner));
+    if (command->enactment != NULL) {
+        TRY(key_is_gone(context, &owner, body->key, &reached));
+    }
+    if (!reached) {
+        TRY(remove_key(context, &owner, body->key, MEMBER_KEY_REMOVED, body->reason));
+    }
+    if (command->enactment == NULL && owner.number != command->author) {
+        TRY(recovery_key_taken(context, &owner, body->key));
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code member_apply_remove_key(struct machine_context *context,
                                            const struct command *command)
 {
@@ -426,18 +446,7 @@ enum conclave_code member_apply_remove_key(struct machine_context *context,
     TRY(body_decode(context, command, &body));
     struct buffer record;
     buffer_init(&record, KV_VALUE_BYTES);
-    struct member owner = {0};
-    bool reached = false;
-    enum conclave_code code = load_owner(context, command, body.id, &record, &owner);
-    if (code == CONCLAVE_OK && command->enactment != NULL) {
-        code = key_is_gone(context, &owner, body.key, &reached);
-    }
-    if (code == CONCLAVE_OK && !reached) {
-        code = remove_key(context, &owner, body.key, MEMBER_KEY_REMOVED, body.reason);
-    }
-    if (code == CONCLAVE_OK && command->enactment == NULL && owner.number != command->author) {
-        code = recovery_key_taken(context, &owner, body.key);
-    }
+    enum conclave_code code = remove_from_owner(context, command, &body, &record);
     buffer_close(&record);
     return code;
 }
@@ -481,21 +490,11 @@ static enum conclave_code rotate(struct machine_context *context, const struct c
     const struct member_key old = end_key(&keys, place);
     const struct member_key *key =
         append_key(context, &keys, &after, body->key, member_key_name(&old));
-    enum conclave_code code =
-        member_key_end(context, after.number, &old, MEMBER_KEY_REPLACED, slice_of_text(""));
-    if (code == CONCLAVE_OK) {
-        code = member_save_key(context, after.number, key->public_key);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_save_id(context, &after, true);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_keys_save(context, &keys, &after);
-    }
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "keys");
-    codec_write_u64(&context->result, after.keys);
-    TRY(code);
+    TRY(member_key_end(context, after.number, &old, MEMBER_KEY_REPLACED, slice_of_text("")));
+    TRY(member_save_key(context, after.number, key->public_key));
+    TRY(member_save_id(context, &after, true));
+    TRY(member_keys_save(context, &keys, &after));
+    context_set_result(context, "keys", after.keys);
     TRY(member_replace(context, before, &after));
     return emit_rotation(context, &after, &old, key);
 }

@@ -82,12 +82,11 @@ enum conclave_code link_apply_open(struct machine_context *context, const struct
     if (body.name.size > 0) {
         memcpy(link.name, body.name.data, body.name.size);
     }
-    enum conclave_code code = open_link_insert(context, &link);
+    TRY(open_link_insert(context, &link));
     /* The key may then name itself as the signer of this author's commands (command.c). */
-    code = code == CONCLAVE_OK ? member_save_key(context, command->author, link.key) : code;
-    codec_write_map(&context->result, 1);
-    pair_u64(&context->result, "link", link.number);
-    return code == CONCLAVE_OK ? emit_link(context, command, &link, "opened") : code;
+    TRY(member_save_key(context, command->author, link.key));
+    context_set_result(context, "link", link.number);
+    return emit_link(context, command, &link, "opened");
 }
 
 static enum conclave_code refuse_all(struct machine_context *context, const struct open_link *link)

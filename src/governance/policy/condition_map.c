@@ -3,9 +3,6 @@
 
 #include "governance/state/query.h"
 
-#define CONDITION_PAIRS 6u
-#define FIGURE_PAIRS    4u
-
 enum conclave_code condition_read(struct machine_context *context, const char *field,
                                   struct slice text, enum condition_scope scope,
                                   struct condition *condition)
@@ -83,23 +80,23 @@ static void write_sum(struct buffer *buffer, const char *key, const struct condi
     codec_write_array(buffer, sum->count);
     for (uint32_t i = 0; i < sum->count; i++) {
         const struct condition_term *term = &sum->terms[i];
-        codec_write_map(buffer, term->group.size > 0 ? 2 : 1);
+        struct codec_map map = codec_map_begin(buffer);
         pair_text(buffer, "measure", condition_measure_name(term->measure));
         if (term->group.size > 0) {
             pair_string(buffer, "group", term->group);
         }
+        codec_map_end(map);
     }
 }
 
 void condition_write(struct buffer *buffer, const struct condition *condition,
                      const struct condition_figures *figures)
 {
-    bool has_fraction = condition->fraction.denominator > 0;
-    codec_write_map(buffer, CONDITION_PAIRS + has_fraction + (figures != NULL ? FIGURE_PAIRS : 0));
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "text", condition->text);
     write_sum(buffer, "left", &condition->left);
     pair_text(buffer, "comparison", condition_comparison_name(condition->comparison));
-    if (has_fraction) {
+    if (condition->fraction.denominator > 0) {
         pair_two(buffer, "fraction", condition->fraction.numerator,
                  condition->fraction.denominator);
     }
@@ -116,6 +113,7 @@ void condition_write(struct buffer *buffer, const struct condition *condition,
         pair_u64(buffer, "needs", figures->needs);
         pair_bool(buffer, "met", figures->met);
     }
+    codec_map_end(map);
 }
 
 void condition_list_write(struct buffer *buffer, const struct condition_list *list,

@@ -137,8 +137,6 @@ enum conclave_code policy_apply_put(struct machine_context *context, const struc
     TRY(policy_parse(context, body.policy, &policy));
     TRY(policy_check_feasibility(context, body.id, &policy));
     TRY(policy_insert(context, body.id, command->envelope->author, &policy, &version));
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "version");
-    codec_write_u64(&context->result, version);
+    context_set_result(context, "version", version);
     return CONCLAVE_OK;
 }

@@ -29,7 +29,7 @@ static void write_veto(struct buffer *buffer, const struct policy *policy)
 {
     const struct tally_rule *rule = &policy->rule;
     codec_write_text(buffer, "veto");
-    codec_write_map(buffer, tally_has_veto_shares(rule) ? 6 : 3);
+    struct codec_map map = codec_map_begin(buffer);
     codec_write_text(buffer, "class");
     codec_write_string(buffer, policy->veto_class);
     codec_write_text(buffer, "trigger");
@@ -41,19 +41,19 @@ static void write_veto(struct buffer *buffer, const struct policy *policy)
         codec_write_u64(buffer, rule->trigger_score);
     }
     write_number(buffer, "justification", policy->justification_min);
-    if (!tally_has_veto_shares(rule)) {
-        return;
+    if (tally_has_veto_shares(rule)) {
+        write_name(buffer, "share_of", rule->veto_share_of == TALLY_OF_ROLL ? "roll" : "answered");
+        write_fraction(buffer, "reject", rule->veto_reject, NULL);
+        write_fraction(buffer, "revise", rule->veto_revise, NULL);
     }
-    write_name(buffer, "share_of", rule->veto_share_of == TALLY_OF_ROLL ? "roll" : "answered");
-    write_fraction(buffer, "reject", rule->veto_reject, NULL);
-    write_fraction(buffer, "revise", rule->veto_revise, NULL);
+    codec_map_end(map);
 }
 
 static void write_rationale(struct buffer *buffer, const struct policy *policy)
 {
     static const char *const names[] = {"none", "optional", "required"};
     codec_write_text(buffer, "rationale");
-    codec_write_map(buffer, 4);
+    struct codec_map map = codec_map_begin(buffer);
     write_name(buffer, "mode", names[policy->rationale - RATIONALE_NONE]);
     write_number(buffer, "min", policy->rationale_min);
     write_number(buffer, "max", policy->rationale_max);
@@ -62,6 +62,7 @@ static void write_rationale(struct buffer *buffer, const struct policy *policy)
     for (uint32_t i = 0; i < policy->section_count; i++) {
         codec_write_string(buffer, policy->sections[i]);
     }
+    codec_map_end(map);
 }
 
 static const char *const method_names[] = {"yesno", "score", "approval", "ranked", "stv"};
@@ -84,16 +85,6 @@ static bool has_pass(const struct policy *policy)
 static bool has_tie(const struct tally_rule *rule)
 {
     return rule->method >= TALLY_APPROVAL || rule->tie != TALLY_TIE_SAID;
-}
-
-static uint32_t count_method_pairs(const struct policy *policy)
-{
-    const struct tally_rule *rule = &policy->rule;
-    static const uint32_t own_pairs[] = {
-        [TALLY_YESNO] = 1, [TALLY_SCORE] = 2, [TALLY_APPROVAL] = 1, [TALLY_RANKED] = 2};
-    uint32_t own = rule->method == TALLY_STV ? 0 : own_pairs[rule->method];
-    return 1 + own + (rule->most > 0 ? 1 : 0) + (has_pass(policy) ? 1 : 0) +
-           (has_tie(rule) ? 1 : 0);
 }
 
 /* Writes the pairs that depend on the method. */
@@ -140,16 +131,7 @@ static void write_conditions(struct buffer *buffer, const struct policy *policy)
 void policy_write(struct buffer *buffer, const struct policy *policy)
 {
     const struct tally_rule *rule = &policy->rule;
-    uint32_t pairs = 4 + count_method_pairs(policy); /* 4: title, for, rationale, revote */
-    pairs += policy->by_required ? 1 : 0;
-    pairs += rule->quorum != TALLY_QUORUM_NONE ? 1 : 0;
-    pairs += rule->has_veto ? 1 : 0;
-    pairs += rule->has_experts ? 1 : 0;
-    pairs += policy->hidden != HIDING_NONE ? 1 : 0;
-    pairs += policy->early_close ? 1 : 0;
-    pairs += policy->conditions.count > 0 ? 1 : 0;
-    pairs += policy->close_when.size > 0 ? 2 : 0;
-    codec_write_map(buffer, pairs);
+    struct codec_map map = codec_map_begin(buffer);
     codec_write_text(buffer, "title");
     codec_write_string(buffer, policy->title);
     codec_write_text(buffer, "for");
@@ -164,18 +146,20 @@ void policy_write(struct buffer *buffer, const struct policy *policy)
     }
     if (rule->has_experts) {
         codec_write_text(buffer, "experts");
-        codec_write_map(buffer, 3);
+        struct codec_map experts_map = codec_map_begin(buffer);
         codec_write_text(buffer, "domain");
         codec_write_string(buffer, policy->expert_domain);
         write_number(buffer, "approvals", rule->expert_approvals);
         write_number(buffer, "objections", rule->expert_objections);
+        codec_map_end(experts_map);
     }
     write_rationale(buffer, policy);
     write_name(buffer, "revote", policy->revote_allowed ? "allowed" : "final");
     if (policy->early_close) {
         codec_write_text(buffer, "early_close");
-        codec_write_map(buffer, 1);
+        struct codec_map early_close_map = codec_map_begin(buffer);
         write_number(buffer, "min_open_ms", policy->min_open_ms);
+        codec_map_end(early_close_map);
     }
     if (policy->by_required) {
         write_name(buffer, "by", "required");
@@ -184,6 +168,7 @@ void policy_write(struct buffer *buffer, const struct policy *policy)
         write_name(buffer, "hidden", hiding_name(policy->hidden));
     }
     write_conditions(buffer, policy);
+    codec_map_end(map);
 }
 
 /* --- Records. The fields of an absent gate are stored as zeros. --- */

@@ -261,12 +261,6 @@ bool poll_conditions_explain(const struct poll *poll, uint32_t question,
     return true;
 }
 
-bool poll_conditions_have_pair(const struct poll *poll, uint32_t question)
-{
-    const struct poll_question *asked = &poll->questions[question];
-    return poll->metered && (asked->option_count > 0 || asked->policy.conditions.count > 0);
-}
-
 static void write_dropped(struct buffer *buffer, const struct poll *poll, uint32_t question,
                           struct meter_reading reading)
 {
@@ -285,12 +279,13 @@ static void write_dropped(struct buffer *buffer, const struct poll *poll, uint32
 
 void poll_conditions_write(struct buffer *buffer, const struct poll *poll, uint32_t question)
 {
-    if (!poll_conditions_have_pair(poll, question)) {
+    const struct poll_question *asked = &poll->questions[question];
+    if (!poll->metered || (asked->option_count == 0 && asked->policy.conditions.count == 0)) {
         return;
     }
-    const struct condition_list *list = &poll->questions[question].policy.conditions;
+    const struct condition_list *list = &asked->policy.conditions;
     const struct meter_reading reading = reading_of(poll, question, halvings_of(poll, question));
-    if (poll->questions[question].option_count > 0) {
+    if (asked->option_count > 0) {
         write_dropped(buffer, poll, question, reading);
         return;
     }

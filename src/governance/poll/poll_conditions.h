@@ -28,8 +28,7 @@ bool poll_conditions_explain(const struct poll *poll, uint32_t question,
                              const struct tally_verdict *verdict, char text[CONTEST_TEXT_BYTES]);
 
 /* The map "tally" of a question with conditions has one more pair: `dropped` if the question has
- * options, and otherwise `conditions`. poll_conditions_write writes that pair if it exists. */
-bool poll_conditions_have_pair(const struct poll *poll, uint32_t question);
+ * options, and otherwise `conditions`. Writes that pair if it exists. */
 void poll_conditions_write(struct buffer *buffer, const struct poll *poll, uint32_t question);
 
 #endif

@@ -182,10 +182,11 @@ void roll_groups_pack(const struct roll_groups *groups, struct buffer *packed)
     qsort(sorted, count, sizeof sorted[0], compare_names);
     codec_write_array(packed, count);
     for (uint32_t i = 0; i < count; i++) {
-        codec_write_map(packed, 3);
+        struct codec_map map = codec_map_begin(packed);
         pair_string(packed, "group", sorted[i].name);
         pair_u64(packed, "heads", sorted[i].heads);
         pair_u64(packed, "weight", sorted[i].weight);
+        codec_map_end(map);
     }
 }
 

@@ -49,7 +49,7 @@ static void write_restored(struct buffer *answer, const struct restore_record *r
         codec_write_nil(answer);
         return;
     }
-    codec_write_map(answer, restored->recovered ? 3 : 2);
+    struct codec_map map = codec_map_begin(answer);
     pair_u64(answer, "index", restored->index);
     codec_write_text(answer, "clusters");
     codec_write_array(answer, restored->count);
@@ -58,11 +58,13 @@ static void write_restored(struct buffer *answer, const struct restore_record *r
     }
     if (restored->recovered) {
         codec_write_text(answer, "recovery");
-        codec_write_map(answer, 3);
+        struct codec_map recovery_map = codec_map_begin(answer);
         pair_u64(answer, "node", restored->recovered_node);
         pair_u64(answer, "decided", restored->decided_index);
         pair_u64(answer, "signed", restored->signed_leaves);
+        codec_map_end(recovery_map);
     }
+    codec_map_end(map);
 }
 
 static enum conclave_code write_constitution(const struct query *query)
@@ -74,10 +76,11 @@ static enum conclave_code write_constitution(const struct query *query)
         codec_write_nil(query->answer);
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    codec_write_map(query->answer, 3);
+    struct codec_map map = codec_map_begin(query->answer);
     pair_u64(query->answer, "version", constitution.version);
     pair_bytes(query->answer, "sha256", slice_of(constitution.sha256, sizeof constitution.sha256));
     pair_string(query->answer, "title", constitution.title);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -114,7 +117,7 @@ enum conclave_code query_cluster_get(const struct query *query)
     uint32_t trustees = 0;
     TRY(trustees_added(query->transaction, &trustees));
     struct buffer *answer = query->answer;
-    query_begin(query, 17u + (logo.picture.size > 0) + (site.size > 0) + (off_by.number != 0));
+    query_begin(query);
     pair_string(answer, "name", cluster.name);
     if (logo.picture.size > 0) {
         pair_bytes(answer, "logo", slice_of(logo.sha256, sizeof logo.sha256));
@@ -139,7 +142,7 @@ enum conclave_code query_cluster_get(const struct query *query)
     pair_u64(answer, "time", head.time_ms);
     pair_u64(answer, "rules", head.state_version);
     codec_write_text(answer, "counts");
-    codec_write_map(answer, 8);
+    struct codec_map map = codec_map_begin(answer);
     pair_u64(answer, "members", head.members - trustees);
     pair_u64(answer, "invited", joining.invited);
     pair_u64(answer, "proposals", head.proposals);
@@ -148,10 +151,12 @@ enum conclave_code query_cluster_get(const struct query *query)
     pair_u64(answer, "commands", head.commands);
     pair_u64(answer, "refused", head.refused);
     pair_u64(answer, "seats_taken", replacement.taken);
+    codec_map_end(map);
     codec_write_text(answer, "notices");
-    codec_write_map(answer, 2);
+    struct codec_map notices_map = codec_map_begin(answer);
     pair_u64(answer, "found", head.internal_commands);
     pair_u64(answer, "ignored", head.internal_commands_ignored);
+    codec_map_end(notices_map);
     return write_constitution(query);
 }
 
@@ -193,7 +198,7 @@ enum conclave_code query_request(const struct query *query)
         code = author_reply_load(query->transaction, params.author, params.nonce, &reply);
     }
     if (code == CONCLAVE_OK) {
-        query_begin(query, 2);
+        query_begin(query);
         pair_text(query->answer, "state", "committed");
         codec_write_text(query->answer, "reply");
         (void)reply_write_answer(query->answer, reply.packed);
@@ -202,7 +207,7 @@ enum conclave_code query_request(const struct query *query)
     if (code != CONCLAVE_NOT_FOUND) {
         return code;
     }
-    query_begin(query, 1);
+    query_begin(query);
     pair_text(query->answer, "state", table_reaches(&head, params.nonce) ? "absent" : "unknown");
     return CONCLAVE_OK;
 }

@@ -5,8 +5,6 @@
 #include "governance/state/head.h"
 #include "governance/state/query.h"
 
-#define COMMENT_PAIRS 15u
-
 /* Reads the subject that the params name. */
 static enum conclave_code load_subject(const struct query *query, struct slice on,
                                        struct subject *subject)
@@ -74,9 +72,10 @@ static void write_resolved(struct buffer *buffer, const struct comment *comment)
         codec_write_nil(buffer);
         return;
     }
-    codec_write_map(buffer, 2);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "by", comment->resolved_by);
     pair_u64(buffer, "time", comment->resolved_ms);
+    codec_map_end(map);
 }
 
 static enum conclave_code write_hidden(const struct query *query, struct buffer *buffer,
@@ -87,14 +86,16 @@ static enum conclave_code write_hidden(const struct query *query, struct buffer 
         codec_write_nil(buffer);
         return CONCLAVE_OK;
     }
-    codec_write_map(buffer, 3);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "by", comment->hidden_by);
     pair_u64(buffer, "time", comment->hidden_ms);
-    return write_text(query, buffer, "reason", "reason", comment->hidden_index,
-                      comment->hidden_position);
+    TRY(write_text(query, buffer, "reason", "reason", comment->hidden_index,
+                   comment->hidden_position));
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }
 
-/* Writes COMMENT_PAIRS pairs. The text of a hidden comment is nil, unless `show_hidden`. */
+/* Writes a comment's pairs. The text of a hidden comment is nil, unless `show_hidden`. */
 static enum conclave_code write_comment(const struct query *query, struct buffer *buffer,
                                         const struct comment *comment, bool show_hidden)
 {
@@ -139,7 +140,7 @@ static enum conclave_code write_versions(const struct query *query, const struct
         if (version != comment->versions) {
             TRY(comment_text_load(query->transaction, comment->number, version, &text));
         }
-        codec_write_map(query->answer, 4);
+        struct codec_map map = codec_map_begin(query->answer);
         pair_u64(query->answer, "version", version);
         pair_u64(query->answer, "time", text.time_ms);
         pair_u64(query->answer, "index", text.index);
@@ -149,6 +150,7 @@ static enum conclave_code write_versions(const struct query *query, const struct
             codec_write_text(query->answer, "body");
             codec_write_nil(query->answer);
         }
+        codec_map_end(map);
     }
     return CONCLAVE_OK;
 }
@@ -184,7 +186,7 @@ enum conclave_code query_comment_get(const struct query *query)
     }
     TRY(code);
     bool show = params.hidden || comment.hidden_by.size == 0;
-    query_begin_shape(query, COMMENT_PAIRS + 1 + (params.warnings ? 1 : 0));
+    query_begin_shape(query);
     TRY(write_comment(query, query->answer, &comment, params.hidden));
     TRY(write_versions(query, &comment, show));
     return params.warnings ? write_warnings(query, &comment, show) : CONCLAVE_OK;
@@ -199,7 +201,6 @@ static enum conclave_code load_place(const struct query *query, const struct sub
     struct key key;
     struct slice value;
     uint64_t number;
-    comment->number = 0;
     thread_key(&key, KEY_THREAD_COMMENT, subject);
     thread_key_number(&key, place);
     enum conclave_code code = store_get_known(query->transaction, &key, &value);
@@ -223,12 +224,11 @@ static enum conclave_code first_place(const struct query *query, const struct su
     uint64_t low = 1;
     uint64_t high = count + 1;
     struct machine_head head;
-    enum conclave_code code = head_load(query->transaction, &head);
-    while (code == CONCLAVE_OK && low < high && (params->after > 0 || params->since > 0)) {
+    TRY(head_load(query->transaction, &head));
+    while (low < high && (params->after > 0 || params->since > 0)) {
         uint64_t middle = low + (high - low) / 2;
         struct comment comment;
-        code = load_place(query, subject, middle, &comment);
-        TRY(code);
+        TRY(load_place(query, subject, middle, &comment));
         if (comment.number > params->after && comment.time_ms + head.offset_ms >= params->since) {
             high = middle;
         } else {
@@ -239,7 +239,7 @@ static enum conclave_code first_place(const struct query *query, const struct su
     if (params->last > 0 && params->last < count && *place <= count - params->last) {
         *place = count - params->last + 1;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Writes one comment, or nothing if it is older than `since`. */
@@ -254,7 +254,6 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     if (comment.time_ms < params->since) {
         return CONCLAVE_OK;
     }
-    codec_write_map(item, COMMENT_PAIRS);
     return write_comment(query, item, &comment, params->hidden);
 }
 
@@ -270,10 +269,9 @@ static enum conclave_code begin_scan(const struct query *query, const struct sub
     /* The scan starts after the thread position `before`. The index THREAD_OPEN is sorted by
      * comment number, so for open comments the position is converted to a number. */
     uint64_t before = place - 1;
-    enum conclave_code code = CONCLAVE_OK;
     if (params->open && before > 0) {
         struct comment comment;
-        code = load_place(query, subject, before, &comment);
+        TRY(load_place(query, subject, before, &comment));
         before = comment.number;
     }
     thread_key(&prefix, params->open ? KEY_THREAD_OPEN : KEY_THREAD_COMMENT, subject);
@@ -282,7 +280,7 @@ static enum conclave_code begin_scan(const struct query *query, const struct sub
     thread_key_number(&from, before);
     scan_begin(scan, &prefix);
     scan_after(scan, &from);
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_comment_list(const struct query *query)
@@ -305,7 +303,7 @@ enum conclave_code query_comment_count(const struct query *query)
     TRY(query_decode(query, &params));
     TRY(load_subject(query, params.on, &subject));
     TRY(discussion_count(query->transaction, &subject, &counts));
-    query_begin(query, 4);
+    query_begin(query);
     pair_u64(query->answer, "comments", counts.comments);
     pair_u64(query->answer, "hidden", counts.hidden);
     pair_u64(query->answer, "questions", counts.questions);

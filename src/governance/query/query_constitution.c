@@ -6,8 +6,6 @@
 #include "governance/constitution/adopt.h"
 #include "governance/trial/trial.h"
 
-#define VERSION_PAIRS 10u
-
 /* --- constitution.check --- */
 
 static void write_place(struct buffer *buffer, const struct place *place)
@@ -33,12 +31,13 @@ static enum conclave_code write_refusal(struct buffer *buffer, const struct refu
     ASSERT(code == CONCLAVE_OK); /* refusal_pack has packed the details */
     refusal_write_sentence(sentence, sizeof sentence, refusal->reason, &details);
     codec_tree_close(&tree);
-    codec_write_map(buffer, 4);
+    struct codec_map map = codec_map_begin(buffer);
     codec_write_text(buffer, "place");
     write_place(buffer, place);
     pair_text(buffer, "code", conclave_code_name(refusal_code(refusal->reason)));
     pair_text(buffer, "reason", refusal_name(refusal->reason));
     pair_text(buffer, "message", sentence);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -56,7 +55,7 @@ enum conclave_code query_constitution_check(const struct query *query)
         return query_refuse(query, code, "the file cannot be checked: %s",
                             conclave_code_text(code));
     }
-    query_begin(query, 2);
+    query_begin(query);
     pair_bytes(query->answer, "sha256",
                slice_of(adoption.constitution.sha256, sizeof adoption.constitution.sha256));
     codec_write_text(query->answer, "refusal");
@@ -118,7 +117,7 @@ enum conclave_code query_constitution_get(const struct query *query)
     TRY(constitution_load_part(query->transaction, constitution.version, CONSTITUTION_FILE, &file));
     TRY(constitution_load_part(query->transaction, constitution.version, CONSTITUTION_SOURCE,
                                &source));
-    query_begin_shape(query, VERSION_PAIRS + 2);
+    query_begin_shape(query);
     code = write_pairs(query, &constitution, query->answer);
     codec_write_text(query->answer, "file");
     codec_write_raw(query->answer, file);
@@ -135,7 +134,6 @@ static enum conclave_code fill_page(const struct query *query, uint32_t after, s
         if (code != CONCLAVE_OK || page_full(page)) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
         }
-        codec_write_map(&page->item, VERSION_PAIRS);
         TRY(write_pairs(query, &constitution, &page->item));
         if (!page_claim_item(page)) {
             return CONCLAVE_OK;

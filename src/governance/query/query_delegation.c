@@ -5,8 +5,7 @@
 #include "governance/query/query_member.h"
 #include "governance/state/query.h"
 
-#define DELEGATION_PAIRS 8u
-#define PLACE_BYTES      (LIMIT_ID_BYTES + 1u + DELEGATION_SCOPE_BYTES)
+#define PLACE_BYTES (LIMIT_ID_BYTES + 1u + DELEGATION_SCOPE_BYTES)
 
 struct listing {
     enum key_space space;
@@ -47,7 +46,6 @@ static enum conclave_code write_delegation(const struct query *query, void *cont
     if (!has_effect) {
         return CONCLAVE_OK;
     }
-    codec_write_map(item, DELEGATION_PAIRS);
     pair_string(item, "place", buffer_slice(&listing->place));
     pair_string(item, "member", member.id);
     enum conclave_code code = CONCLAVE_OK;

@@ -78,7 +78,7 @@ static enum conclave_code add_record(const struct query *query, struct slice rec
             return CONCLAVE_OK;
         }
         code = write_event(query, next->index, reader.time_ms, &event, &page->item);
-        if (code == CONCLAVE_OK && !page_claim_item(page)) {
+        if (code == CONCLAVE_OK && !page_claim_map(page)) {
             return page->items.status;
         }
         next->position = event.position + 1;
@@ -180,7 +180,7 @@ enum conclave_code query_event_list(const struct query *query)
     enum conclave_code code = fill_page(query, end, &page, &next);
     page.more = next.index < end;
     if (code == CONCLAVE_OK) {
-        code = page_write(&page, query, 3);
+        code = page_finish(&page, query);
     }
     if (code == CONCLAVE_OK) {
         pair_two(query->answer, "next", next.index, next.position);

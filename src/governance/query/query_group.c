@@ -15,9 +15,6 @@
 #include "governance/roster/cap.h"
 #include "governance/state/head.h"
 
-#define GROUP_PAIRS  14u
-#define HOLDER_PAIRS 9u
-
 /* What the three queries read. */
 struct view {
     const struct query *query;
@@ -113,12 +110,13 @@ static enum conclave_code write_election(struct kv_transaction *transaction,
         codec_write_nil(buffer);
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    codec_write_map(buffer, 3);
+    struct codec_map map = codec_map_begin(buffer);
     pair_text(buffer, "track", plan.track);
     pair_string_or_nil(buffer, "proposal",
                        plan.running == 0 ? slice_of("", 0)
                                          : election_id(id, group->name, plan.count));
     pair_u64_or_nil(buffer, "next", plan.timer_ms == SEATS_NEVER ? 0 : plan.timer_ms);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -128,9 +126,8 @@ static enum conclave_code write_pairs(struct view *view, const struct group *gro
     struct kv_transaction *transaction = view->query->transaction;
     const struct census_label *label = census_find(&view->census, group_name(group));
     struct group_size size = {0};
-    enum conclave_code code = CONCLAVE_OK;
     if (label == NULL) {
-        code = group_size(transaction, group_name(group), view->now_ms, &size);
+        TRY(group_size(transaction, group_name(group), view->now_ms, &size));
     } else {
         size.holders = label->counts.active;
         size.can_vote = size.holders > 0;
@@ -141,13 +138,13 @@ static enum conclave_code write_pairs(struct view *view, const struct group *gro
     pair_u64_or_nil(buffer, "seats", group->seats);
     pair_u64_or_nil(buffer, "term", group->term_ms);
     pair_u64_or_nil(buffer, "holdover", group->holdover_ms);
-    code = code == CONCLAVE_OK ? write_cap(transaction, group, buffer) : code;
+    TRY(write_cap(transaction, group, buffer));
     pair_bool(buffer, "pause", group->pause);
     pair_u64_or_nil(buffer, "inactive_after", group->inactive_after);
-    code = code == CONCLAVE_OK ? write_election(transaction, group, buffer) : code;
+    TRY(write_election(transaction, group, buffer));
     pair_bool(buffer, "can_vote", size.can_vote);
     codec_write_text(buffer, "powers");
-    return code == CONCLAVE_OK ? powers_write_given(transaction, group_name(group), buffer) : code;
+    return powers_write_given(transaction, group_name(group), buffer);
 }
 
 enum conclave_code query_group_get(const struct query *query)
@@ -160,7 +157,7 @@ enum conclave_code query_group_get(const struct query *query)
         code = find_group(&view, params.group, &group);
     }
     if (code == CONCLAVE_OK) {
-        query_begin(query, GROUP_PAIRS);
+        query_begin(query);
         code = write_pairs(&view, &group, query->answer);
     }
     census_close(&view.census);
@@ -172,9 +169,8 @@ static enum conclave_code write_group(const struct query *query, void *view, str
 {
     (void)value;
     struct group group;
-    enum conclave_code code = group_load(query->transaction, name, &group);
-    codec_write_map(item, GROUP_PAIRS);
-    return code == CONCLAVE_OK ? write_pairs(view, &group, item) : code;
+    TRY(group_load(query->transaction, name, &group));
+    return write_pairs(view, &group, item);
 }
 
 static enum conclave_code list_groups(struct view *view, const struct group_list_params *params)
@@ -203,7 +199,6 @@ static enum conclave_code list_labels(struct view *view, const struct group_list
             break;
         }
         const struct group group = group_of_label(&census->labels[i]);
-        codec_write_map(&page.item, GROUP_PAIRS);
         code = write_pairs(view, &group, &page.item);
         if (!page_claim_item(&page)) {
             break;
@@ -248,7 +243,6 @@ static enum conclave_code write_holder(const struct query *query, const struct g
     if (seat != NULL && seat->successor != 0) {
         TRY(member_load(query->transaction, seat->successor, &successor));
     }
-    codec_write_map(item, HOLDER_PAIRS);
     pair_string(item, "id", holder.id);
     pair_string(item, "name", holder.name);
     pair_u64(item, "weight", holder.weight);
@@ -293,25 +287,29 @@ static enum conclave_code fill_holders(const struct view *view, const struct gro
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+static enum conclave_code list_holders(struct view *view, const struct group_holders_params *params)
+{
+    struct group group;
+    struct page page;
+    uint32_t after = 0;
+    TRY(find_group(view, params->group, &group));
+    if (params->after.size > 0) {
+        TRY(query_member_number(view->query, params->after, &after));
+    }
+    page_open(&page, params->limit);
+    enum conclave_code code = fill_holders(view, &group, after, &page);
+    code = code == CONCLAVE_OK ? page_finish(&page, view->query) : code;
+    page_close(&page);
+    return code;
+}
+
 enum conclave_code query_group_holders(const struct query *query)
 {
     struct group_holders_params params;
     struct view view;
-    struct group group;
-    uint32_t after = 0;
     enum conclave_code code = view_open(&view, query, &params);
     if (code == CONCLAVE_OK) {
-        code = find_group(&view, params.group, &group);
-    }
-    if (code == CONCLAVE_OK && params.after.size > 0) {
-        code = query_member_number(query, params.after, &after);
-    }
-    if (code == CONCLAVE_OK) {
-        struct page page;
-        page_open(&page, params.limit);
-        code = fill_holders(&view, &group, after, &page);
-        code = code == CONCLAVE_OK ? page_finish(&page, query) : code;
-        page_close(&page);
+        code = list_holders(&view, &params);
     }
     census_close(&view.census);
     return code;

@@ -13,7 +13,6 @@
 #include "governance/state/head.h"
 #include "governance/state/query.h"
 
-#define WHOSE_PAIRS     14u
 #define STATEMENT_BYTES 128u
 #define POLLS_SEARCHED  32u /* the open polls that end first */
 
@@ -151,9 +150,10 @@ static enum conclave_code write_inviter(const struct query *query, uint32_t numb
     }
     struct member inviter;
     TRY(member_load(query->transaction, number, &inviter));
-    codec_write_map(query->answer, 2);
+    struct codec_map map = codec_map_begin(query->answer);
     pair_string(query->answer, "id", inviter.id);
     pair_string(query->answer, "name", inviter.name);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -197,10 +197,11 @@ static enum conclave_code write_poll(const struct query *query, const struct who
                                        : CONCLAVE_NOT_FOUND;
     codec_write_text(query->answer, "poll");
     if (code == CONCLAVE_OK) {
-        codec_write_map(query->answer, 3);
+        struct codec_map map = codec_map_begin(query->answer);
         pair_string(query->answer, "id", poll->id);
         pair_string(query->answer, "title", poll->title);
         pair_u64(query->answer, "closes_at", poll->closes_at_ms);
+        codec_map_end(map);
     } else {
         codec_write_nil(query->answer);
     }
@@ -237,7 +238,7 @@ static enum conclave_code write_answer(const struct query *query, const struct w
         TRY(member_load(query->transaction, whose->member, &member));
     }
     struct buffer *answer = query->answer;
-    query_begin(query, WHOSE_PAIRS);
+    query_begin(query);
     pair_text(answer, "purpose", whose->purpose);
     pair_text(answer, "state", whose->state);
     pair_string(answer, "member", member.id);
@@ -248,11 +249,11 @@ static enum conclave_code write_answer(const struct query *query, const struct w
     pair_bool(answer, "joined", whose->member != 0 && member_has_joined(&member));
     pair_string(answer, "assembly", cluster->name);
     pair_u64(answer, "members", members);
-    enum conclave_code code = write_inviter(query, whose->inviter);
+    TRY(write_inviter(query, whose->inviter));
     pair_time_or_nil(answer, "until", whose->until_ms);
     pair_time_or_nil(answer, "since", whose->since_ms);
     pair_bool(answer, "disputed", whose->disputed);
-    return code == CONCLAVE_OK ? write_poll(query, whose, &member, now_ms) : code;
+    return write_poll(query, whose, &member, now_ms);
 }
 
 enum conclave_code query_key_whose(const struct query *query)
@@ -261,9 +262,9 @@ enum conclave_code query_key_whose(const struct query *query)
     struct cluster_record cluster;
     struct whose whose;
     uint64_t now_ms = 0;
-    enum conclave_code code = query_decode(query, &params);
-    code = code == CONCLAVE_OK ? query_now(query, &now_ms) : code;
-    code = code == CONCLAVE_OK ? cluster_load(query->transaction, &cluster) : code;
+    TRY(query_decode(query, &params));
+    TRY(query_now(query, &now_ms));
+    enum conclave_code code = cluster_load(query->transaction, &cluster);
     if (code == CONCLAVE_OK) {
         code = check_request(query, &params, &cluster, now_ms);
     }

@@ -8,8 +8,6 @@
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
 
-#define MEETING_PAIRS 21u
-
 static const char *const origin_names[] = {[MEETING_BY_HAND] = "hand",
                                            [MEETING_BY_EFFECT] = "effect",
                                            [MEETING_BY_CONSTITUTION] = "constitution"};
@@ -18,7 +16,6 @@ static void write_occurrence(struct buffer *buffer, const struct meeting_times *
                              const struct meeting_occurrence *occurrence)
 {
     char day[MEETING_DATE_BYTES];
-    codec_write_map(buffer, 5);
     pair_string(buffer, "day", meeting_date_text(occurrence->day, day));
     pair_text(buffer, "status", meeting_occurrence_status_name(occurrence->status));
     pair_u64(buffer, "at", occurrence->at_ms);
@@ -37,7 +34,9 @@ static void write_exceptions(struct buffer *buffer, const struct meeting_times *
     codec_write_array(buffer, count);
     decoder = decoder_of(times->exceptions);
     while (meeting_exception_read(times, &decoder, &exception)) {
+        struct codec_map map = codec_map_begin(buffer);
         write_occurrence(buffer, times, &exception);
+        codec_map_end(map);
     }
 }
 
@@ -82,7 +81,7 @@ enum conclave_code query_meeting_get(const struct query *query)
     TRY(query_decode(query, &params));
     TRY(meeting_load_named(query, params.id, &meeting));
     TRY(query_now(query, &now_ms));
-    query_begin_shape(query, MEETING_PAIRS);
+    query_begin_shape(query);
     write_meeting(query->answer, &meeting, now_ms);
     return CONCLAVE_OK;
 }
@@ -133,7 +132,6 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     struct meeting meeting;
     (void)value;
     TRY(meeting_load(query->transaction, rest, &meeting));
-    codec_write_map(item, MEETING_PAIRS);
     write_meeting(item, &meeting, *(const uint64_t *)context);
     return CONCLAVE_OK;
 }
@@ -193,7 +191,6 @@ static enum conclave_code fill(const struct query *query, const struct meeting_c
         if (code != CONCLAVE_OK) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
         }
-        codec_write_map(&page->item, MEETING_PAIRS);
         write_meeting(&page->item, &meeting, now_ms);
         if (!page_claim_item(page)) {
             break;

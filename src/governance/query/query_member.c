@@ -11,9 +11,6 @@
 #include "governance/query/member_filter.h"
 #include "governance/trustee/trustee.h"
 
-#define MEMBER_PAIRS 16u
-#define KEY_PAIRS    7u
-
 static void pair_key_or_nil(struct buffer *buffer, const char *name, bool has, const uint8_t *key)
 {
     codec_write_text(buffer, name);
@@ -41,10 +38,11 @@ static enum conclave_code write_invitation(const struct query *query, struct buf
         codec_write_nil(buffer);
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    codec_write_map(buffer, 3);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "by", inviter.id);
     pair_u64(buffer, "until", invitation.until_ms);
     pair_key_or_nil(buffer, "waiting", invitation.waits != 0, invitation.device);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -73,7 +71,7 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
 
 static void write_old_key(struct buffer *buffer, const struct member_old_key *key)
 {
-    codec_write_map(buffer, KEY_PAIRS);
+    struct codec_map map = codec_map_begin(buffer);
     pair_bytes(buffer, "key", slice_of(key->public_key, MEMBER_KEY_BYTES));
     pair_u64(buffer, "from", key->from_index);
     pair_u64(buffer, "until", key->until_index);
@@ -81,12 +79,13 @@ static void write_old_key(struct buffer *buffer, const struct member_old_key *ke
     pair_text(buffer, "ended", member_key_end_name(key->how));
     pair_string_or_nil(buffer, "reason", key->reason);
     pair_string_or_nil(buffer, "name", key->name);
+    codec_map_end(map);
 }
 
 static void write_key(struct buffer *buffer, const struct member_key *key)
 {
     static const char *const none[] = {"until", "until_time", "ended", "reason"};
-    codec_write_map(buffer, KEY_PAIRS);
+    struct codec_map map = codec_map_begin(buffer);
     pair_bytes(buffer, "key", slice_of(key->public_key, MEMBER_KEY_BYTES));
     pair_u64(buffer, "from", key->from_index);
     for (size_t i = 0; i < sizeof none / sizeof none[0]; i++) {
@@ -94,6 +93,7 @@ static void write_key(struct buffer *buffer, const struct member_key *key)
         codec_write_nil(buffer);
     }
     pair_string_or_nil(buffer, "name", member_key_name(key));
+    codec_map_end(map);
 }
 
 /* Writes all keys that the member has or has had, in order. */
@@ -125,20 +125,21 @@ static enum conclave_code write_spares(const struct query *query, const struct m
 {
     struct buffer *answer = query->answer;
     struct spare_keys spares;
-    enum conclave_code code = spare_keys_load(query->transaction, member->number, &spares);
+    TRY(spare_keys_load(query->transaction, member->number, &spares));
     codec_write_text(answer, "spares");
     codec_write_array(answer, spares.count);
     for (uint32_t i = 0; i < spares.count; i++) {
         const struct access_key *key = &spares.items[i];
-        codec_write_map(answer, 6);
+        struct codec_map map = codec_map_begin(answer);
         pair_bytes(answer, "key", slice_of(key->public_key, MEMBER_KEY_BYTES));
         pair_text(answer, "purpose", key_purpose_name(key->purpose));
         pair_string_or_nil(answer, "name", slice_of(key->name, key->name_size));
         pair_u64(answer, "from", key->from_index);
         pair_u64(answer, "time", key->from_ms);
         pair_time_or_nil(answer, "expires", key->expires_ms);
+        codec_map_end(map);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Writes the affiliation, the groups and the powers that the member has now. */
@@ -166,15 +167,13 @@ enum conclave_code query_member_get(const struct query *query)
     TRY(query_member_number(query, params.id, &number));
     TRY(member_load(query->transaction, number, &member));
     bool bound;
-    enum conclave_code code = groups_in_force(query->transaction, &bound);
-    bool is_trustee = member.status == MEMBER_TRUSTEE;
-    query_begin_shape(query, MEMBER_PAIRS + (bound ? 6u : 2u) + (is_trustee ? 1u : 0u));
-    if (code == CONCLAVE_OK && is_trustee) {
+    TRY(groups_in_force(query->transaction, &bound));
+    query_begin_shape(query);
+    if (member.status == MEMBER_TRUSTEE) {
         struct trustee trustee;
-        code = trustee_load(query->transaction, number, &trustee);
+        TRY(trustee_load(query->transaction, number, &trustee));
         pair_bool(query->answer, "in_service", trustee_in_service(&trustee));
     }
-    TRY(code);
     TRY(write_pairs(query, query->answer, &member));
     TRY(write_keys(query, &member));
     TRY(write_spares(query, &member));
@@ -186,7 +185,6 @@ static enum conclave_code write_numbered(const struct query *query, uint32_t num
 {
     struct member member;
     TRY(member_load(query->transaction, number, &member));
-    codec_write_map(item, MEMBER_PAIRS);
     return write_pairs(query, item, &member);
 }
 
@@ -221,7 +219,6 @@ static enum conclave_code write_listed(const struct query *query, void *context,
     if (!selected) {
         return CONCLAVE_OK;
     }
-    codec_write_map(item, MEMBER_PAIRS);
     return write_pairs(query, item, &member);
 }
 

@@ -64,7 +64,6 @@ static void write_totals(const struct totals *totals, struct page *page)
         if (total->members == 0 || page_full(page)) {
             continue;
         }
-        codec_write_map(&page->item, 7);
         pair_text(&page->item, "status", member_status_name(status));
         pair_text(&page->item, "kind", member_kind_name(kind));
         pair_text(&page->item, "invitation", invitation_state_name(invitation));
@@ -80,12 +79,9 @@ enum conclave_code query_member_count(const struct query *query)
 {
     struct member_count_params given;
     uint32_t after = 0;
-    enum conclave_code code = query_decode(query, &given);
-    if (code == CONCLAVE_OK && given.after.size > 0) {
-        code = query_member_number(query, given.after, &after);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
+    TRY(query_decode(query, &given));
+    if (given.after.size > 0) {
+        TRY(query_member_number(query, given.after, &after));
     }
 #define COPY(name, ...) .name = given.name,
     const struct member_list_params params = {MEMBER_FILTER(COPY)};
@@ -94,7 +90,7 @@ enum conclave_code query_member_count(const struct query *query)
     struct totals totals = {0};
     struct page page;
     page_open(&page, LIMIT_PAGE_ITEMS);
-    code = member_filter_open(&filter, query, &params);
+    enum conclave_code code = member_filter_open(&filter, query, &params);
     code = code == CONCLAVE_OK ? count_page(&filter, after, &totals, &page) : code;
     if (code == CONCLAVE_OK) {
         write_totals(&totals, &page);

@@ -5,12 +5,9 @@
 #include "governance/cluster/replacement.h"
 #include "governance/state/query.h"
 
-#define NODE_PAIRS 7u
-
 static void write_node(struct buffer *buffer, const struct node_record *node)
 {
-    codec_write_map(buffer, NODE_PAIRS + (node->pinned ? 2u : 0u) + (node->reader.size > 0) +
-                                (node->trustee.size > 0));
+    struct codec_map map = codec_map_begin(buffer);
     pair_u64(buffer, "id", node->id);
     pair_string(buffer, "peer", node->peer);
     pair_string(buffer, "client", node->client);
@@ -34,6 +31,7 @@ static void write_node(struct buffer *buffer, const struct node_record *node)
     if (node->trustee.size > 0) {
         pair_bytes(buffer, "trustee", node->trustee);
     }
+    codec_map_end(map);
 }
 
 enum conclave_code query_node_list(const struct query *query)
@@ -46,7 +44,7 @@ enum conclave_code query_node_list(const struct query *query)
     TRY(replacement_load(query->transaction, &replacement));
     uint64_t archive_before = 0;
     TRY(cluster_archive_before(query->transaction, &archive_before));
-    query_begin(query, 3);
+    query_begin(query);
     pair_u64(query->answer, "auto_replace_s", replacement.auto_replace_s);
     pair_u64(query->answer, "archive_before", archive_before);
     codec_write_text(query->answer, "items");

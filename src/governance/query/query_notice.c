@@ -7,7 +7,6 @@
 #include "governance/query/query_member.h"
 #include "governance/query/todo/todo.h"
 
-#define NOTICE_PAIRS 11u
 #define NUMBER_BYTES sizeof "4294967295"
 
 static struct slice number_text(char text[NUMBER_BYTES], uint32_t number)
@@ -18,7 +17,6 @@ static struct slice number_text(char text[NUMBER_BYTES], uint32_t number)
 static void write_notice(struct buffer *item, uint32_t number, const struct notice_record *notice)
 {
     char id[NUMBER_BYTES];
-    codec_write_map(item, NOTICE_PAIRS + (notice->group.size > 0 ? 1u : 0u));
     if (notice->group.size > 0) {
         pair_string(item, "group", notice->group);
     }
@@ -32,13 +30,14 @@ static void write_notice(struct buffer *item, uint32_t number, const struct noti
     if (notice->command.size == 0) {
         codec_write_nil(item);
     } else {
-        codec_write_map(item, 1);
+        struct codec_map map = codec_map_begin(item);
         codec_write_string(item, notice->command);
         if (notice->body.size > 0) {
             codec_write_raw(item, notice->body);
         } else {
             codec_write_map(item, 0);
         }
+        codec_map_end(map);
     }
     codec_write_text(item, "version");
     if (notice->version > 0) {

@@ -20,7 +20,6 @@ static enum conclave_code write_link(struct kv_transaction *transaction, uint32_
     TRY(open_link_state(transaction, &link, now_ms, &state));
     TRY(member_load(transaction, link.officer, &officer));
     (void)snprintf(id, sizeof id, "%u", number);
-    codec_write_map(item, 9);
     pair_text(item, "id", id);
     pair_bytes(item, "key", slice_of(link.key, sizeof link.key));
     pair_string_or_nil(item, "name", slice_of(link.name, link.name_size));
@@ -66,7 +65,6 @@ enum conclave_code query_link_list(const struct query *query)
 
 static void write_ask(const struct ask *ask, struct buffer *item)
 {
-    codec_write_map(item, 6);
     pair_string(item, "id", ask_id(ask));
     pair_string(item, "name", slice_of(ask->name, ask->name_size));
     pair_bytes(item, "key", slice_of(ask->key, sizeof ask->key));

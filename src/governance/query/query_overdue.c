@@ -11,7 +11,6 @@
 #include "governance/query/query_task.h"
 #include "governance/task/task_record.h"
 
-#define OVERDUE_PAIRS   12u
 #define DUE_PLACE_BYTES 12u
 
 /* Writes the pairs of the decision "poll/question". `poll` is space to load its poll into. */
@@ -74,7 +73,6 @@ static enum conclave_code write_subject(const struct query *query, struct slice 
     }
     TRY(code);
     TRY(task_subject_load(query->transaction, on, &tasks));
-    codec_write_map(item, OVERDUE_PAIRS);
     query_write_place(item, place);
     pair_string(item, "on", on);
     pair_u64(item, "tasks", tasks.tasks);

@@ -4,8 +4,6 @@
 #include "governance/state/in_file.h"
 #include "governance/state/query.h"
 
-#define POLICY_PAIRS 6u
-
 static void write_pairs(struct buffer *buffer, struct slice id,
                         const struct policy_version *version)
 {
@@ -35,7 +33,7 @@ enum conclave_code query_policy_get(const struct query *query)
                             TEXT_ARGUMENTS(params.id));
     }
     TRY(code);
-    query_begin_shape(query, POLICY_PAIRS);
+    query_begin_shape(query);
     write_pairs(query->answer, params.id, &version);
     return CONCLAVE_OK;
 }
@@ -47,7 +45,6 @@ static enum conclave_code write_policy(const struct query *query, void *context,
     (void)value;
     struct policy_version version;
     TRY(policy_load(query->transaction, id, 0, &version));
-    codec_write_map(item, POLICY_PAIRS);
     write_pairs(item, id, &version);
     return CONCLAVE_OK;
 }

@@ -68,7 +68,6 @@ static enum conclave_code write_recovery(struct kv_transaction *transaction,
 {
     const struct recovery *recovery = &found->recovery;
     const struct recovery_confirmation *leading = &recovery->confirmations[found->count.leading];
-    codec_write_map(item, 9);
     pair_string(item, "id", found->member.id);
     pair_text(item, "state", recovery_state_name(recovery->state));
     pair_bytes(item, "key", slice_of(leading->key, sizeof leading->key));
@@ -81,11 +80,12 @@ static enum conclave_code write_recovery(struct kv_transaction *transaction,
         const struct recovery_confirmation *confirmation = &recovery->confirmations[i];
         struct member officer;
         TRY(member_load(transaction, confirmation->officer, &officer));
-        codec_write_map(item, 4);
+        struct codec_map map = codec_map_begin(item);
         pair_string(item, "by", officer.id);
         pair_bytes(item, "key", slice_of(confirmation->key, sizeof confirmation->key));
         pair_u64(item, "time", confirmation->time_ms);
         pair_bool(item, "counts", found->count.counts[i]);
+        codec_map_end(map);
     }
     pair_u64(item, "since", recovery->since_ms);
     pair_u64(item, "until", recovery->until_ms);

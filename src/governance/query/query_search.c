@@ -95,7 +95,6 @@ static void finish(struct search *search, const char *kind, struct slice id, str
     if (!match_is_complete(&search->match)) {
         return;
     }
-    codec_write_map(item, on.size > 0 ? 5 : 4);
     pair_text(item, "kind", kind);
     pair_string(item, "id", id);
     pair_string(item, "title", title);
@@ -398,7 +397,7 @@ static enum conclave_code answer(struct search *search, struct slice after)
         (void)snprintf(next, sizeof next, "%c%s", KINDS[kind].letter, search->place);
         search->page.next = slice_of_text(next);
     }
-    enum conclave_code code = page_write(&search->page, query, 1);
+    enum conclave_code code = page_finish(&search->page, query);
     search->page.next = slice_of("", 0);
     pair_bool(query->answer, "archived", search->archived);
     return code;

@@ -10,8 +10,7 @@
 #include "governance/query/proposal/query_meeting_steps.h"
 #include "governance/query/query_member.h"
 
-#define SITTING_PAIRS 13u
-#define DIGITS_BYTES  sizeof "18446744073709551615"
+#define DIGITS_BYTES sizeof "18446744073709551615"
 
 /* The occurrence that a query names. The slices point into the store. */
 struct named {
@@ -122,7 +121,7 @@ enum conclave_code query_meeting_sitting(const struct query *query)
     asked.has_notice = code == CONCLAVE_OK;
     asked.sitting = named.is_current && is_bound ? &named.sitting : NULL;
     asked.now_ms = named.now_ms;
-    query_begin(query, SITTING_PAIRS + MEETING_STEPS_PAIRS);
+    query_begin(query);
     write_sitting(query->answer, &named, is_bound);
     return meeting_steps_write(query, &asked);
 }

@@ -8,9 +8,6 @@
 #include "governance/state/recent.h"
 #include "governance/task/task_record.h"
 
-#define TASK_PAIRS    11u
-#define HISTORY_PAIRS 8u
-
 /* --- Places --- */
 
 void query_write_place(struct buffer *buffer, struct slice place)
@@ -89,7 +86,7 @@ enum conclave_code query_task_get(const struct query *query)
     struct task task;
     TRY(query_decode(query, &params));
     TRY(load_task(query, params.task, &task));
-    query_begin_shape(query, TASK_PAIRS);
+    query_begin_shape(query);
     return write_task(query, query->answer, &task);
 }
 
@@ -119,7 +116,6 @@ static enum conclave_code write_recent(const struct query *query, void *context,
         (params->on.size > 0 && !slice_equal(params->on, task.on))) {
         return CONCLAVE_OK;
     }
-    codec_write_map(item, TASK_PAIRS);
     return write_task(query, item, &task);
 }
 
@@ -139,7 +135,6 @@ static enum conclave_code list_tasks(const struct query *query, struct scan *sca
         if (code != CONCLAVE_OK) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
         }
-        codec_write_map(&page->item, TASK_PAIRS);
         TRY(write_task(query, &page->item, &task));
         if (!page_claim_item(page)) {
             return CONCLAVE_OK;
@@ -243,7 +238,6 @@ static enum conclave_code write_texts(const struct query *query, struct buffer *
 static enum conclave_code write_change(const struct query *query, struct buffer *buffer,
                                        uint32_t number, const struct task_change *change)
 {
-    codec_write_map(buffer, HISTORY_PAIRS);
     pair_u64(buffer, "change", number);
     pair_u64(buffer, "time", change->time_ms);
     pair_text(buffer, "status", task_status_name(change->status));

@@ -4,8 +4,6 @@
 #include "governance/state/query.h"
 #include "governance/track/track_store.h"
 
-#define TRACK_PAIRS 6u
-
 static void write_pairs(struct buffer *buffer, struct slice id, const struct track_version *version)
 {
     pair_string(buffer, "id", id);
@@ -34,7 +32,7 @@ enum conclave_code query_track_get(const struct query *query)
                             TEXT_ARGUMENTS(params.id));
     }
     TRY(code);
-    query_begin_shape(query, TRACK_PAIRS);
+    query_begin_shape(query);
     write_pairs(query->answer, params.id, &version);
     return CONCLAVE_OK;
 }
@@ -46,7 +44,6 @@ static enum conclave_code write_track(const struct query *query, void *context, 
     (void)value;
     struct track_version version;
     TRY(track_load(query->transaction, id, 0, NULL, &version));
-    codec_write_map(item, TRACK_PAIRS);
     write_pairs(item, id, &version);
     return CONCLAVE_OK;
 }

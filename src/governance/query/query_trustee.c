@@ -23,7 +23,6 @@ static enum conclave_code add_item(const struct query *query, const struct hoste
     TRY(member_load(query->transaction, number, &member));
     TRY(member_load(query->transaction, trustee.operator_member, &runs_it));
     uint32_t place = trustee_list_place(&hosted->list, number);
-    codec_write_map(&page->item, place < hosted->list.count ? 6 : 5);
     pair_string(&page->item, "id", member.id);
     pair_bytes(&page->item, "key", slice_of(member.public_key, MEMBER_KEY_BYTES));
     pair_string(&page->item, "operator", runs_it.id);
@@ -80,7 +79,7 @@ enum conclave_code query_trustee_list(const struct query *query)
         code = store_buffer_failure(&page.items);
     }
     if (code == CONCLAVE_OK) {
-        query_begin(query, 4);
+        query_begin(query);
         pair_u64(query->answer, "need", trustees_need(named.count));
         pair_bool(query->answer, "follows_nodes", named.follows_nodes);
         pair_bool(query->answer, "more", page.more);

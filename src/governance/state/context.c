@@ -53,3 +53,11 @@ struct buffer *record_begin(struct machine_context *context, uint8_t version)
     encode_u8(&context->record, version);
     return &context->record;
 }
+
+void context_set_result(struct machine_context *context, const char *key, uint64_t value)
+{
+    struct codec_map map = codec_map_begin(&context->result);
+    codec_write_text(&context->result, key);
+    codec_write_u64(&context->result, value);
+    codec_map_end(map);
+}

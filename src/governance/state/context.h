@@ -169,4 +169,7 @@ enum conclave_code check_text(struct machine_context *context, const char *field
 /* Starts a new record in context->record, and writes its version byte. */
 struct buffer *record_begin(struct machine_context *context, uint8_t version);
 
+/* Sets the result of the current command to a map with one number. */
+void context_set_result(struct machine_context *context, const char *key, uint64_t value);
+
 #endif

@@ -4,14 +4,12 @@
 #include "common/base/state_version.h"
 #include "common/schema/all.h"
 
-#define COMMON_PAIRS 4u /* map pairs in every event: type, index, time, position */
-#define BALLOT_PAIRS 4u
+/* The map of ballot.in cannot count its own pairs, because the next ballot reuses its header. */
+#define BALLOT_PAIRS 8u
 
-/* Writes the pairs that all events of an entry have in common. `pairs` more follow them. */
-static void write_head(struct buffer *event, const char *type, uint64_t index, uint64_t time_ms,
-                       uint32_t pairs)
+/* Writes the pairs that all events of an entry have in common. */
+static void write_head(struct buffer *event, const char *type, uint64_t index, uint64_t time_ms)
 {
-    codec_write_map(event, COMMON_PAIRS + pairs);
     codec_write_text(event, "type"); /* must be the first pair: node/rpc/access.c relies on it */
     codec_write_text(event, type);
     codec_write_text(event, "index");
@@ -20,16 +18,17 @@ static void write_head(struct buffer *event, const char *type, uint64_t index, u
     codec_write_u64(event, time_ms);
 }
 
-/* Starts an event with the pairs that all events have. The caller adds `pairs` more. */
-static struct buffer *begin(struct machine_context *context, const char *type, uint32_t pairs)
+/* Starts an event in context->event with the pairs that all events have. */
+static struct codec_map begin(struct machine_context *context, const char *type)
 {
     struct buffer *event = &context->event;
     buffer_clear(event);
     context->ballot_head_bytes = 0;
-    write_head(event, type, context->index, context->head.time_ms, pairs);
+    struct codec_map map = codec_map_begin(event);
+    write_head(event, type, context->index, context->head.time_ms);
     codec_write_text(event, "position");
     codec_write_u64(event, context->events.count);
-    return event;
+    return map;
 }
 
 static void pair_string(struct buffer *event, const char *key, struct slice value)
@@ -54,8 +53,9 @@ static enum conclave_code emit(struct machine_context *context)
     return CONCLAVE_OK;
 }
 
-static enum conclave_code end(struct machine_context *context)
+static enum conclave_code end(struct machine_context *context, struct codec_map map)
 {
+    codec_map_end(map);
     TRY(emit(context));
     event_list_add(&context->events, buffer_slice(&context->event));
     return CONCLAVE_OK;
@@ -115,9 +115,9 @@ enum conclave_code event_emit(struct machine_context *context, const char *type,
 {
     const struct schema_event *schema = schema_find_event(slice_of_text(type));
     ASSERT(schema != NULL);
-    const struct schema_field *fields = schema->fields();
-    schema_write(fields, event, begin(context, type, schema_count(fields)));
-    return end(context);
+    struct codec_map map = begin(context, type);
+    schema_write(schema->fields(), event, &context->event);
+    return end(context, map);
 }
 
 enum conclave_code event_emit_list(struct machine_context *context, const char *type,
@@ -132,10 +132,11 @@ enum conclave_code event_emit_list(struct machine_context *context, const char *
     ASSERT(fields[count - 1].type == SCHEMA_LIST);
     const char *last = fields[count - 1].name;
     fields[count - 1].name = NULL;
-    schema_write(fields, event, begin(context, type, count));
+    struct codec_map map = begin(context, type);
+    schema_write(fields, event, &context->event);
     codec_write_text(&context->event, last);
     codec_write_raw(&context->event, list);
-    return end(context);
+    return end(context, map);
 }
 
 enum conclave_code events_pass_on(struct machine_context *context, const struct event_list *list)
@@ -256,7 +257,8 @@ static void write_ballot(struct buffer *event, uint32_t position, const struct e
 void event_write_ballot(struct buffer *event, uint64_t index, uint64_t time_ms, uint32_t position,
                         const struct event_ballot *ballot)
 {
-    write_head(event, "ballot.in", index, time_ms, BALLOT_PAIRS);
+    codec_write_map(event, BALLOT_PAIRS);
+    write_head(event, "ballot.in", index, time_ms);
     write_ballot(event, position, ballot);
 }
 
@@ -266,7 +268,8 @@ enum conclave_code event_ballot_in(struct machine_context *context,
     struct buffer *event = &context->event;
     if (context->ballot_head_bytes == 0) {
         buffer_clear(event);
-        write_head(event, "ballot.in", context->index, context->head.time_ms, BALLOT_PAIRS);
+        codec_write_map(event, BALLOT_PAIRS);
+        write_head(event, "ballot.in", context->index, context->head.time_ms);
         context->ballot_head_bytes = event->size;
     }
     event->size = context->ballot_head_bytes; /* reuse the common fields of the previous ballot */
@@ -278,10 +281,11 @@ enum conclave_code event_ballot_in(struct machine_context *context,
 enum conclave_code event_poll_closed(struct machine_context *context, struct slice poll,
                                      const char *by, struct slice decisions)
 {
-    struct buffer *event = begin(context, "poll.closed", 3);
+    struct buffer *event = &context->event;
+    struct codec_map map = begin(context, "poll.closed");
     pair_string(event, "poll", poll);
     pair_text(event, "by", by);
     codec_write_text(event, "decisions");
     codec_write_raw(event, decisions);
-    return end(context);
+    return end(context, map);
 }

@@ -65,15 +65,13 @@ enum conclave_code query_now(const struct query *query, uint64_t *now_ms)
     return code;
 }
 
-void query_begin(const struct query *query, uint32_t pairs)
+void query_begin(const struct query *query)
 {
-    codec_write_map(query->answer, 1 + pairs);
     pair_u64(query->answer, "index", query->applied_index);
 }
 
-void query_begin_shape(const struct query *query, uint32_t pairs)
+void query_begin_shape(const struct query *query)
 {
-    codec_write_map(query->answer, 1 + pairs);
     pair_u64(query->answer, "applied", query->applied_index);
 }
 
@@ -119,14 +117,23 @@ bool page_full(struct page *page)
     return false;
 }
 
-bool page_claim_item(struct page *page)
+/* Returns true if page->item fits into the page after a header of `head_bytes`. */
+static bool item_fits(struct page *page, size_t head_bytes)
 {
     if (page->item.status != CONCLAVE_OK) {
         page->items.status = page->item.status;
         return false;
     }
-    if (page->items.size + page->item.size > LIMIT_PAGE_BYTES) {
+    if (page->items.size + head_bytes + page->item.size > LIMIT_PAGE_BYTES) {
         page->more = true;
+        return false;
+    }
+    return true;
+}
+
+bool page_claim_map(struct page *page)
+{
+    if (!item_fits(page, 0)) {
         return false;
     }
     buffer_append(&page->items, page->item.data, page->item.size);
@@ -134,25 +141,33 @@ bool page_claim_item(struct page *page)
     return true;
 }
 
-enum conclave_code page_finish(struct page *page, const struct query *query)
+bool page_claim_item(struct page *page)
 {
-    return page_write(page, query, 0);
+    size_t values = 0;
+    if (page->item.status == CONCLAVE_OK &&
+        (!codec_count_values(buffer_slice(&page->item), &values) || values % 2 != 0)) {
+        page->item.status = CONCLAVE_CORRUPT;
+    }
+    uint32_t pairs = (uint32_t)(values / 2);
+    ASSERT(pairs <= UINT16_MAX);
+    if (!item_fits(page, pairs < 16 ? 1 : 3)) { /* the header is fixmap or map 16 */
+        return false;
+    }
+    codec_write_map(&page->items, pairs);
+    return page_claim_map(page);
 }
 
-enum conclave_code page_write(struct page *page, const struct query *query, uint32_t pairs)
+enum conclave_code page_finish(struct page *page, const struct query *query)
 {
-    if (page->items.status != CONCLAVE_OK) {
-        return page->items.status;
-    }
-    bool has_next = page->next.size > 0;
-    query_begin(query, 2 + has_next + pairs);
+    TRY(page->items.status);
+    query_begin(query);
     codec_write_text(query->answer, "items");
+    size_t items_start = query->answer->size;
     codec_write_array(query->answer, page->count);
-    if (page->items.size > 0) {
-        codec_write_raw(query->answer, buffer_slice(&page->items));
-    }
+    buffer_append(query->answer, page->items.data, page->items.size);
+    codec_map_skip(query->map, items_start);
     pair_bool(query->answer, "more", page->more);
-    if (has_next) {
+    if (page->next.size > 0) {
         pair_string(query->answer, "next", page->next);
     }
     return CONCLAVE_OK;
@@ -206,7 +221,7 @@ enum conclave_code query_list_matching(const struct query *query, uint64_t limit
     page_open(&page, limit);
     enum conclave_code code = fill_page(query, scan, &page, write, context, seen);
     if (code == CONCLAVE_OK) {
-        code = page_write(&page, query, 0);
+        code = page_finish(&page, query);
     }
     page_close(&page);
     return code;
@@ -214,9 +229,7 @@ enum conclave_code query_list_matching(const struct query *query, uint64_t limit
 
 void query_put_item(const struct query *query, const void *item, struct buffer *buffer)
 {
-    const struct schema_field *fields = query->schema->items();
-    codec_write_map(buffer, schema_count(fields));
-    schema_write(fields, item, buffer);
+    schema_write(query->schema->items(), item, buffer);
 }
 
 /* --- The log --- */

@@ -1,7 +1,8 @@
 /* Functions that the queries of all areas share (query_*.c).
  *
- * A query function reads its parameters and appends its answer. If it refuses the query (UNKNOWN_*,
- * NOT_FOUND, BAD_REQUEST), it sets `error`, and the caller drops the partial answer.
+ * A query function reads its parameters and appends the pairs of its answer. The caller opens and
+ * closes the map around them. If the function refuses the query (UNKNOWN_*, NOT_FOUND,
+ * BAD_REQUEST), it sets `error`, and the caller drops the partial answer.
  */
 #ifndef GOVERNANCE_QUERY_H
 #define GOVERNANCE_QUERY_H
@@ -18,6 +19,7 @@ struct query {
     uint64_t applied_index;
     struct slice digest;
     struct buffer *answer;
+    struct codec_map *map; /* the open map in `answer` */
     struct codec_error *error;
     bool withholds;               /* the answer will be filtered (text/withheld.h) */
     enum contest_wording wording; /* of the texts that explain a count */
@@ -36,11 +38,10 @@ MUST_USE;
 /* Sets `now_ms` to the present log time, which also advances while no commands are decided. */
 enum conclave_code query_now(const struct query *query, uint64_t *now_ms) MUST_USE;
 
-/* Start the answer's map, in which the caller writes `pairs` more pairs. The first pair is the log
- * index that the answer reflects. query_begin calls it `index`. query_begin_shape calls it
- * `applied`, for objects that have an `index` of their own. */
-void query_begin(const struct query *query, uint32_t pairs);
-void query_begin_shape(const struct query *query, uint32_t pairs);
+/* Write the first pair of the answer: the log index that it reflects. query_begin calls it `index`.
+ * query_begin_shape calls it `applied`, for objects that have an `index` of their own. */
+void query_begin(const struct query *query);
+void query_begin_shape(const struct query *query);
 
 /* Continues a scan after the key that ends with `after`, the parameter of that name. Does nothing
  * if `after` is empty. */
@@ -59,7 +60,7 @@ enum conclave_code query_read_after(const struct query *query, struct slice afte
  * reached. */
 struct page {
     struct buffer items;
-    struct buffer item; /* the item that is being packed */
+    struct buffer item; /* the pairs of the item that is being packed */
     uint32_t count;
     uint32_t limit;
     bool more;
@@ -74,19 +75,19 @@ void page_close(struct page *page);
  * next item. */
 bool page_full(struct page *page);
 
-/* Adds page->item to the page. Returns false if it does not fit; the page is then full. */
+/* Adds a map with the pairs in page->item to the page. Returns false if it does not fit; the page
+ * is then full. */
 bool page_claim_item(struct page *page);
 
-/* Writes the whole answer {index, items, more}. */
+/* Like page_claim_item, if page->item is a complete map. */
+bool page_claim_map(struct page *page);
+
+/* Writes the pairs `index`, `items` and `more` of the answer, and `next` if the page has one. */
 enum conclave_code page_finish(struct page *page, const struct query *query) MUST_USE;
 
-/* Writes the answer as page_finish does. The caller writes `pairs` more pairs after it. */
-enum conclave_code page_write(struct page *page, const struct query *query, uint32_t pairs)
-    MUST_USE;
-
-/* Writes one item of a list as a map, or writes nothing to omit the item. The scan has found a key
- * with `value`; `rest` is the key without its prefix. Returning NOT_FOUND means that a record which
- * must exist is missing, so the state is corrupt.
+/* Writes the pairs of one item of a list, or writes nothing to omit the item. The scan has found a
+ * key with `value`; `rest` is the key without its prefix. Returning NOT_FOUND means that a record
+ * which must exist is missing, so the state is corrupt.
  */
 typedef enum conclave_code query_write_item(const struct query *query, void *context,
                                             struct slice rest, struct slice value,
@@ -103,8 +104,8 @@ enum conclave_code query_list_matching(const struct query *query, uint64_t limit
                                        query_write_item *write, void *context,
                                        const struct buffer *seen) MUST_USE;
 
-/* Writes one item of a list, with the fields that the query's schema names. `item` is the struct of
- * these fields, such as `struct poll_waiting_item`. */
+/* Writes the pairs of one item of a list: the fields that the query's schema names. `item` is the
+ * struct of these fields, such as `struct poll_waiting_item`. */
 void query_put_item(const struct query *query, const void *item, struct buffer *buffer);
 
 /* Write one pair of a map. */

@@ -177,7 +177,7 @@ enum conclave_code recent_answer(const struct query *query, const struct recent_
     enum conclave_code code = fill_page(query, &scan, range, write, context, &page, &last);
     if (code == CONCLAVE_OK) {
         page.next = slice_of(last.text, page.more ? last.size : 0);
-        code = page_write(&page, query, 1);
+        code = page_finish(&page, query);
         pair_bool(query->answer, "recent", true);
     }
     page_close(&page);

@@ -51,14 +51,13 @@ static enum conclave_code write_sentence_3(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* Writes the head of a refused command's reply, its code, and its sentence or details. */
+/* Writes the code of a refused command's reply, and its sentence or details. */
 static enum conclave_code write_refusal(struct machine_context *context, enum conclave_code decided)
 {
     char sentence[CODEC_ERROR_BYTES];
     struct buffer *reply = &context->reply;
     const struct refusal *refusal = &context->error.refusal;
     bool is_data = context->head.state_version >= STATE_VERSION_4;
-    codec_write_map(reply, !is_data ? 6 : refusal->reason == REFUSAL_NONE ? 5 : 7);
     codec_write_text(reply, "code");
     codec_write_text(reply, conclave_code_name(decided));
     if (!is_data) {
@@ -84,8 +83,8 @@ enum conclave_code reply_pack(struct machine_context *context, enum conclave_cod
         return store_buffer_failure(&context->result);
     }
     buffer_clear(reply);
+    struct codec_map map = codec_map_begin(reply);
     if (decided == CONCLAVE_OK) {
-        codec_write_map(reply, 6);
         codec_write_text(reply, "code");
         codec_write_text(reply, "ok");
         codec_write_text(reply, "message"); /* always empty; needed because the reply is hashed */
@@ -100,11 +99,14 @@ enum conclave_code reply_pack(struct machine_context *context, enum conclave_cod
     codec_write_text(reply, "time");
     codec_write_u64(reply, context->head.time_ms);
     codec_write_text(reply, "result");
+    size_t result_start = reply->size;
     if (decided == CONCLAVE_OK && context->result.size > 0) {
         codec_write_raw(reply, buffer_slice(&context->result));
     } else {
         codec_write_map(reply, 0);
     }
+    codec_map_skip(&map, result_start);
+    codec_map_end(map);
     return code == CONCLAVE_OK && reply->status != CONCLAVE_OK ? store_buffer_failure(reply) : code;
 }
 

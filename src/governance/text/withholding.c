@@ -237,13 +237,11 @@ enum conclave_code text_apply_withhold(struct machine_context *context,
         .digests = body.digests};
     counts.latest++;
     counts.in_force++;
-    enum conclave_code code = save(context, counts.latest, &withholding, &counts);
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "withholding");
-    codec_write_u64(&context->result, counts.latest);
+    TRY(save(context, counts.latest, &withholding, &counts));
+    context_set_result(context, "withholding", counts.latest);
     const struct text_withheld_event event = {
         .withholding = counts.latest, .ground = body.ground, .by = withholding.by};
-    return code == CONCLAVE_OK ? event_emit(context, "text.withheld", &event) : code;
+    return event_emit(context, "text.withheld", &event);
 }
 
 /* Records that a vote wants these texts shown, whatever officers have withheld or will withhold. */

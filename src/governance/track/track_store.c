@@ -126,6 +126,22 @@ static enum conclave_code write_version(struct machine_context *context, struct 
     return event_emit(context, "track.changed", &event);
 }
 
+/* Stores `version` as the successor of `before`, which is zeroed for a new track. */
+static enum conclave_code store_successor(struct machine_context *context, struct slice id,
+                                          const struct track_version *before,
+                                          struct track_version *version)
+{
+    if (before->version == UINT32_MAX) {
+        return refuse(context, REFUSAL_TRACK_VERSIONS_FULL, .track = id);
+    }
+    TRY(check_categories(context, id, &version->track));
+    TRY(write_categories(context, id, &before->track, &version->track));
+    version->version = before->version + 1;
+    version->index = context->index;
+    version->time_ms = context->head.time_ms;
+    return write_version(context, id, version);
+}
+
 /* Stores the next version of a track. */
 static enum conclave_code insert(struct machine_context *context, struct slice id,
                                  struct track_version *version)
@@ -134,23 +150,8 @@ static enum conclave_code insert(struct machine_context *context, struct slice i
     struct buffer copy;
     buffer_init(&copy, KV_VALUE_BYTES);
     enum conclave_code code = track_load(context->transaction, id, 0, &copy, &before);
-    if (code == CONCLAVE_NOT_FOUND) {
-        code = CONCLAVE_OK;
-    }
-    if (code == CONCLAVE_OK && before.version == UINT32_MAX) {
-        code = refuse(context, REFUSAL_TRACK_VERSIONS_FULL, .track = id);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_categories(context, id, &version->track);
-    }
-    if (code == CONCLAVE_OK) {
-        code = write_categories(context, id, &before.track, &version->track);
-    }
-    if (code == CONCLAVE_OK) {
-        version->version = before.version + 1;
-        version->index = context->index;
-        version->time_ms = context->head.time_ms;
-        code = write_version(context, id, version);
+    if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) {
+        code = store_successor(context, id, &before, version);
     }
     buffer_close(&copy);
     return code;
@@ -166,9 +167,7 @@ enum conclave_code track_apply_put(struct machine_context *context, const struct
     }
     TRY(track_parse(context, body.track, &version.track));
     TRY(insert(context, body.id, &version));
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "version");
-    codec_write_u64(&context->result, version.version);
+    context_set_result(context, "version", version.version);
     return CONCLAVE_OK;
 }
 

@@ -34,12 +34,6 @@ static void write_review(struct buffer *buffer, const struct track *track,
     pair_bool(buffer, "keep_reviews", step->keep_reviews);
 }
 
-static uint32_t count_hiding_pairs(const struct hiding *hiding)
-{
-    return (hiding->mode != HIDING_NONE ? 1u : 0u) + (hiding->open_within_ms > 0 ? 1u : 0u) +
-           (hiding->least > 0 ? 1u : 0u) + (hiding->second_for_ms > 0 ? 1u : 0u);
-}
-
 static void write_hiding(struct buffer *buffer, const struct hiding *hiding)
 {
     if (hiding->mode != HIDING_NONE) {
@@ -74,9 +68,10 @@ static void write_vote(struct buffer *buffer, const struct track_step *step)
     }
     if (step->delegation_steps > 0) {
         codec_write_text(buffer, "delegation");
-        codec_write_map(buffer, 2);
+        struct codec_map map = codec_map_begin(buffer);
         pair_u64(buffer, "steps", step->delegation_steps);
         pair_bool(buffer, "quorum", step->delegation_quorum);
+        codec_map_end(map);
     }
     write_hiding(buffer, &step->hiding);
 }
@@ -123,13 +118,6 @@ static bool is_timed_review(const struct track_step *step)
     return step->kind == STEP_REVIEW && step->at_least_ms > 0;
 }
 
-static uint32_t count_file_pairs(const struct track_step *step)
-{
-    return (uint32_t)((count_routes(step) > 0) + has_attempts(step) + (step->condition_count > 0) +
-                      step->self_review + is_timed_review(step) + (step->concerns.count > 0) +
-                      (step->quiet_ms > 0) + (step->takes.count > 0) + step->at_meeting);
-}
-
 /* Writes the keys that only the steps of a constitution have, unless they have their default. */
 static void write_file_pairs(struct buffer *buffer, const struct track *track,
                              const struct track_step *step)
@@ -160,26 +148,16 @@ static void write_file_pairs(struct buffer *buffer, const struct track *track,
     }
     if (step->at_meeting) {
         codec_write_text(buffer, "meeting");
-        codec_write_map(buffer, 1);
+        struct codec_map map = codec_map_begin(buffer);
         pair_u64(buffer, "notice", step->meeting_notice_ms);
+        codec_map_end(map);
     }
 }
 
 static void write_step(struct buffer *buffer, const struct track *track,
                        const struct track_step *step)
 {
-    static const uint32_t pairs[] = {[STEP_REVIEW] = 8,
-                                     [STEP_DISCUSSION] = 5,
-                                     [STEP_VOTE] = 5,
-                                     [STEP_WORK] = 4,
-                                     [STEP_ENACT] = 3};
-    uint32_t optional = (step->classes.count > 0 ? 1u : 0u) + (step->report_ms > 0 ? 1u : 0u) +
-                        (step->delegation_steps > 0 ? 1u : 0u) + (step->extend_ms > 0 ? 1u : 0u) +
-                        count_hiding_pairs(&step->hiding);
-    if (step->kind == STEP_REVIEW) {
-        optional = track->of_constitution ? 2 : 0;
-    }
-    codec_write_map(buffer, pairs[step->kind] + optional + count_file_pairs(step));
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "name", step->name);
     pair_text(buffer, "kind", step_kind_name(step->kind));
     switch (step->kind) {
@@ -206,12 +184,7 @@ static void write_step(struct buffer *buffer, const struct track *track,
         break;
     }
     write_file_pairs(buffer, track, step);
-}
-
-static uint32_t count_constitution_pairs(const struct track *track)
-{
-    return (uint32_t)(8 + (track->min_weight > 0) + (track->elects_group.size > 0) +
-                      (track->condition_count > 0));
+    codec_map_end(map);
 }
 
 static void write_constitution_pairs(struct buffer *buffer, const struct track *track)
@@ -234,9 +207,10 @@ static void write_constitution_pairs(struct buffer *buffer, const struct track *
     }
     if (track->elects_group.size > 0) {
         codec_write_text(buffer, "elects");
-        codec_write_map(buffer, 2);
+        struct codec_map map = codec_map_begin(buffer);
         pair_string(buffer, "group", track->elects_group);
         pair_u64(buffer, "before", track->elects_before_ms);
+        codec_map_end(map);
     }
     if (track->condition_count > 0) {
         pair_texts(buffer, "conditions", track->conditions, track->condition_count);
@@ -245,7 +219,7 @@ static void write_constitution_pairs(struct buffer *buffer, const struct track *
 
 void track_write(struct buffer *buffer, const struct track *track)
 {
-    codec_write_map(buffer, 5 + (track->of_constitution ? count_constitution_pairs(track) : 0));
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "title", track->title);
     pair_string(buffer, "for", track->purpose);
     pair_bool(buffer, "admits", track->admits);
@@ -262,6 +236,7 @@ void track_write(struct buffer *buffer, const struct track *track)
     if (track->of_constitution) {
         write_constitution_pairs(buffer, track);
     }
+    codec_map_end(map);
 }
 
 /* --- Records. The fields that a kind of step does not have are stored as zeros. --- */
@@ -313,12 +288,14 @@ static void encode_step(struct buffer *buffer, const struct track *track,
     }
     labels_encode(buffer, &step->classes);
     encode_u8(buffer, (uint8_t)step->delegation_steps);
-    bool hides = count_hiding_pairs(&step->hiding) > 0;
+    const struct hiding *hiding = &step->hiding;
+    bool hides = hiding->mode != HIDING_NONE || hiding->open_within_ms > 0 || hiding->least > 0 ||
+                 hiding->second_for_ms > 0;
     encode_u8(buffer,
               (step->delegation_quorum ? STEP_QUORUM_CARRIED : 0) | (hides ? STEP_HIDES : 0));
     if (hides) {
-        encode_u8(buffer, (uint8_t)step->hiding.mode);
-        hiding_encode(buffer, &step->hiding);
+        encode_u8(buffer, (uint8_t)hiding->mode);
+        hiding_encode(buffer, hiding);
     }
 }
 

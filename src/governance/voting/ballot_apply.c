@@ -100,11 +100,12 @@ static enum conclave_code announce(struct machine_context *context, const struct
                                    const struct poll *poll, uint32_t number, uint32_t answered)
 {
     context->head.ballots++;
-    codec_write_map(&context->result, 2);
+    struct codec_map map = codec_map_begin(&context->result);
     codec_write_text(&context->result, "ballot");
     codec_write_u64(&context->result, number);
     codec_write_text(&context->result, "answered");
     codec_write_u64(&context->result, answered);
+    codec_map_end(map);
     const struct event_ballot event = {.poll = poll->id,
                                        .member = command->envelope->author,
                                        .member_number = command->author,
@@ -122,17 +123,14 @@ static enum conclave_code accept_ballot(struct machine_context *context,
                                                                      MUTANT(revote_counted_twice))
                                               : ballot_count_voter(context, poll, voter, true);
     poll->dirty = true;
-    if (code == CONCLAVE_OK) {
-        code = ballot_count_answers(context, poll, voter, ballot, true);
-    }
-    if (code == CONCLAVE_OK) {
-        code = ballot_save(context, poll->number, voter->member, ballot);
-    }
+    TRY(code);
+    TRY(ballot_count_answers(context, poll, voter, ballot, true));
+    TRY(ballot_save(context, poll->number, voter->member, ballot));
     uint32_t answered = 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
         answered += ballot_answers(&ballot->answers[i]) ? 1 : 0;
     }
-    return code == CONCLAVE_OK ? announce(context, command, poll, ballot->number, answered) : code;
+    return announce(context, command, poll, ballot->number, answered);
 }
 
 static enum conclave_code parse_cast(struct machine_context *context, const struct command *command,

@@ -77,11 +77,11 @@ enum conclave_code poll_apply_close(struct machine_context *context, const struc
     bool reached = false;
     TRY(body_decode(context, command, &body));
     TRY(hold_open(context, command, body.id, &poll, &reached));
-    if (!reached && poll_is_hidden(poll)) {
-        TRY(hidden_check_close(context, poll));
-    }
     if (reached) {
         return CONCLAVE_OK;
+    }
+    if (poll_is_hidden(poll)) {
+        TRY(hidden_check_close(context, poll));
     }
     /* After the deadline, the leader is about to close the poll anyway. So it counts as closed by
      * its deadline, not by the chair. */
@@ -92,9 +92,10 @@ enum conclave_code poll_apply_close(struct machine_context *context, const struc
                                      .author = past ? slice_of("", 0) : command->envelope->author};
     enum conclave_code code = close_poll(context, poll, &end, &decisions);
     if (code == CONCLAVE_OK) {
-        codec_write_map(&context->result, 1);
+        struct codec_map map = codec_map_begin(&context->result);
         codec_write_text(&context->result, "decisions");
         codec_write_raw(&context->result, buffer_slice(&decisions));
+        codec_map_end(map);
     }
     buffer_close(&decisions);
     return code;

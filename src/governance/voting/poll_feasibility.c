@@ -97,7 +97,7 @@ static void write_answer(struct buffer *ballot, const struct poll *poll,
     const struct tally_rule *rule = &question->policy.rule;
     uint32_t why_bytes = least_rationale_bytes(&question->policy);
     bool has_veto = rule->has_veto && rule->trigger == TALLY_TRIGGER_EXPLICIT;
-    codec_write_map(ballot, 2u + (why_bytes > 0) + has_veto + rule->has_experts);
+    struct codec_map map = codec_map_begin(ballot);
     codec_write_text(ballot, "q");
     codec_write_string(ballot, question->id);
     if (why_bytes > 0) {
@@ -106,18 +106,19 @@ static void write_answer(struct buffer *ballot, const struct poll *poll,
     }
     if (question->option_count > 0) {
         write_option_answer(ballot, poll, question);
-        return;
+    } else {
+        codec_write_text(ballot, "a");
+        codec_write_text(ballot, "abstain");
+        if (has_veto) {
+            codec_write_text(ballot, "veto");
+            codec_write_bool(ballot, true);
+        }
+        if (rule->has_experts) {
+            codec_write_text(ballot, "review");
+            codec_write_text(ballot, "approve");
+        }
     }
-    codec_write_text(ballot, "a");
-    codec_write_text(ballot, "abstain");
-    if (has_veto) {
-        codec_write_text(ballot, "veto");
-        codec_write_bool(ballot, true);
-    }
-    if (rule->has_experts) {
-        codec_write_text(ballot, "review");
-        codec_write_text(ballot, "approve");
-    }
+    codec_map_end(map);
 }
 
 /* Writes the envelope of a ballot that answers every question, by a member with the longest id. */
@@ -130,7 +131,7 @@ static void write_ballot(struct buffer *ballot, const struct poll *poll)
                                   .not_after_ms = UINT64_MAX,
                                   .kind = slice_of_text("ballot.cast")};
     envelope_write_head(ballot, &head);
-    codec_write_map(ballot, 3);
+    struct codec_map map = codec_map_begin(ballot);
     codec_write_text(ballot, "poll");
     codec_write_string(ballot, poll->id);
     codec_write_text(ballot, "claimed_at");
@@ -140,6 +141,7 @@ static void write_ballot(struct buffer *ballot, const struct poll *poll)
     for (uint32_t i = 0; i < poll->question_count; i++) {
         write_answer(ballot, poll, &poll->questions[i]);
     }
+    codec_map_end(map);
 }
 
 static enum conclave_code check_ballot(struct machine_context *context, const struct poll *poll)

@@ -180,23 +180,16 @@ static enum conclave_code parse_hiding(struct machine_context *context,
     static const struct codec_field for_ms = {"for_ms", CODEC_U64, true, 0, 0, 0};
     uint64_t second_ms = UINT64_MAX;
     uint64_t least = 0;
-    enum conclave_code code = policy_read_hidden(context, body->hidden, &hiding->mode);
-    if (code == CONCLAVE_OK) {
-        code = parse_number(context, "open_within_ms", body->open_within_ms,
-                            LIMIT_OPEN_WITHIN_LEAST_MS, LIMIT_OPEN_WITHIN_MOST_MS,
-                            &hiding->open_within_ms);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_number(context, "least", body->least, LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL,
-                            &least);
-    }
-    if (code == CONCLAVE_OK && body->second != NULL) {
-        code = codec_decode_map(body->second, &for_ms, 1, true, &second_ms, &context->error);
+    TRY(policy_read_hidden(context, body->hidden, &hiding->mode));
+    TRY(parse_number(context, "open_within_ms", body->open_within_ms, LIMIT_OPEN_WITHIN_LEAST_MS,
+                     LIMIT_OPEN_WITHIN_MOST_MS, &hiding->open_within_ms));
+    TRY(parse_number(context, "least", body->least, LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, &least));
+    if (body->second != NULL) {
+        TRY(codec_decode_map(body->second, &for_ms, 1, true, &second_ms, &context->error));
     }
     hiding->least = (uint32_t)least;
-    return code == CONCLAVE_OK ? parse_number(context, "second.for_ms", second_ms, 1,
-                                              LIMIT_POLL_DURATION_MS, &hiding->second_for_ms)
-                               : code;
+    return parse_number(context, "second.for_ms", second_ms, 1, LIMIT_POLL_DURATION_MS,
+                        &hiding->second_for_ms);
 }
 
 /* Checks the right to open a straw poll. This comes first, so that a member without the power
@@ -248,69 +241,48 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
 {
     struct open_body body;
     struct hiding hiding = {0};
-    enum conclave_code code = parse_body(context, command, &body);
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = check_straw(context, command, &body, poll);
+    TRY(parse_body(context, command, &body));
+    if (has_constitution(context)) {
+        TRY(check_straw(context, command, &body, poll));
     }
-    if (code == CONCLAVE_OK) {
-        code = check_id(context, "id", body.id);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "title", body.title, 1, LIMIT_TITLE_BYTES);
-    }
-    if (code == CONCLAVE_OK && body.description.size > LIMIT_DESCRIPTION_BYTES) {
-        code = refuse(context, REFUSAL_TEXT_LONG, .field = slice_of_text("description"),
+    TRY(check_id(context, "id", body.id));
+    TRY(check_text(context, "title", body.title, 1, LIMIT_TITLE_BYTES));
+    if (body.description.size > LIMIT_DESCRIPTION_BYTES) {
+        return refuse(context, REFUSAL_TEXT_LONG, .field = slice_of_text("description"),
                       .got = body.description.size, .limit = LIMIT_DESCRIPTION_BYTES);
     }
-    if (code == CONCLAVE_OK) {
-        code = poll_draft_place(context, body.id);
+    TRY(poll_draft_place(context, body.id));
+    TRY(parse_times(context, &body, poll));
+    if (body.imported != NULL) {
+        TRY(parse_imported(context, body.imported, poll));
     }
-    if (code == CONCLAVE_OK) {
-        code = parse_times(context, &body, poll);
+    TRY(parse_delegation(context, &body, poll));
+    TRY(parse_hiding(context, &body, &hiding));
+    TRY(parse_questions(context, body.questions, poll));
+    TRY(replace_check(context, poll));
+    if (!has_constitution(context)) {
+        TRY(parse_electorate(context, body.classes, poll));
     }
-    if (code == CONCLAVE_OK && body.imported != NULL) {
-        code = parse_imported(context, body.imported, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_delegation(context, &body, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_hiding(context, &body, &hiding);
-    }
-    if (code == CONCLAVE_OK) {
-        code = parse_questions(context, body.questions, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = replace_check(context, poll);
-    }
-    if (code == CONCLAVE_OK && !has_constitution(context)) {
-        code = parse_electorate(context, body.classes, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = straw_check_day(context, command, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = poll_draft_roll(context, poll, roll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = hidden_draft(context, poll, roll, &hiding);
-    }
+    TRY(straw_check_day(context, command, poll));
+    TRY(poll_draft_roll(context, poll, roll));
+    TRY(hidden_draft(context, poll, roll, &hiding));
     poll->id = body.id;
     poll->title = body.title;
     poll->author = command->envelope->author;
-    return code == CONCLAVE_OK ? poll_check_feasibility(context, poll) : code;
+    return poll_check_feasibility(context, poll);
 }
 
 static void write_result(struct machine_context *context, const struct poll *poll)
 {
     struct buffer *result = &context->result;
-    codec_write_map(result, 3);
+    struct codec_map map = codec_map_begin(result);
     codec_write_text(result, "roll");
     codec_write_u64(result, poll->roll_heads);
     codec_write_text(result, "weight");
     codec_write_u64(result, poll->roll_weight);
     codec_write_text(result, "closes_at");
     codec_write_u64(result, poll->closes_at_ms);
+    codec_map_end(map);
 }
 
 enum conclave_code poll_apply_open(struct machine_context *context, const struct command *command)

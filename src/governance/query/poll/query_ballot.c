@@ -10,8 +10,6 @@
 #include "governance/query/poll/query_poll.h"
 #include "governance/query/query_member.h"
 
-#define BALLOT_PAIRS 11u
-
 /* The most ballots on a page that needs their sealed texts, because each takes a decryption. */
 #define SEALED_PAGE_ITEMS 100u
 
@@ -179,7 +177,7 @@ static void write_answers(struct buffer *buffer, const char *key, const struct p
         if (!ballot_answers(answer)) {
             continue;
         }
-        codec_write_map(buffer, 5);
+        struct codec_map map = codec_map_begin(buffer);
         pair_string(buffer, "q", poll->questions[i].id);
         write_choice(buffer, poll, i, ballot);
         if (poll->questions[i].option_count > 0) {
@@ -189,6 +187,7 @@ static void write_answers(struct buffer *buffer, const char *key, const struct p
             pair_string_or_nil(buffer, "review", slice_of_text(reviews[answer->review]));
         }
         pair_string_or_nil(buffer, "why", find_why(answers, poll->questions[i].id));
+        codec_map_end(map);
     }
 }
 
@@ -209,10 +208,11 @@ static void write_imported(struct buffer *buffer, const msgpack_object *imported
     value = query_map_value(imported, "sha256");
     bool has_hash = value != NULL && codec_get_bytes(value, &sha256) == CONCLAVE_OK;
     ASSERT(has_file && has_hash); /* it was checked when the ballot was accepted */
-    codec_write_map(buffer, 3);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "file", file);
     pair_bytes(buffer, "sha256", sha256);
     pair_string_or_nil(buffer, "timestamp", has_time ? timestamp : slice_of("", 0));
+    codec_map_end(map);
 }
 
 /* Writes the pair `by`: which model voted, according to the ballot, or nil. */
@@ -225,7 +225,7 @@ static void write_by(struct buffer *buffer, const msgpack_object *by)
         codec_write_nil(buffer);
         return;
     }
-    codec_write_map(buffer, 4);
+    struct codec_map map = codec_map_begin(buffer);
     const msgpack_object *text = query_map_value(by, "model");
     bool known = text != NULL && codec_get_string(text, &value) == CONCLAVE_OK;
     ASSERT(known); /* it was checked when the ballot was accepted */
@@ -239,6 +239,7 @@ static void write_by(struct buffer *buffer, const msgpack_object *by)
         ASSERT(known);
         pair_bytes(buffer, hashes[i], value);
     }
+    codec_map_end(map);
 }
 
 static void write_pairs(struct buffer *buffer, const struct poll *poll, struct slice member,
@@ -327,12 +328,6 @@ static bool shows_first(const struct poll *poll, const struct rounds *rounds)
     return rounds->revised || (poll->hidden.round > 1 && poll->state != POLL_STATE_OPEN);
 }
 
-static uint32_t count_rounds(const struct poll *poll, const struct rounds *rounds)
-{
-    return 2u + shows_revision(poll, rounds) + (rounds->why_void.size > 0) +
-           (shows_first(poll, rounds) ? 2u : 0u);
-}
-
 /* Writes `first` and `changed` for a ballot that has been revised. */
 static enum conclave_code write_first(const struct query *query, struct buffer *buffer,
                                       const struct poll *poll, const struct ballot *first,
@@ -360,10 +355,11 @@ static enum conclave_code write_rounds(const struct query *query, struct buffer 
     pair_u64(buffer, "next_number", rounds->pending ? rounds->boxed.number + 1u : 1u);
     if (shows_revision(poll, rounds)) {
         codec_write_text(buffer, "revision");
-        codec_write_map(buffer, 3);
+        struct codec_map map = codec_map_begin(buffer);
         pair_u64(buffer, "index", rounds->boxed.index);
         pair_u64(buffer, "position", rounds->boxed.position);
         pair_u64(buffer, "time", rounds->boxed.time_ms);
+        codec_map_end(map);
     }
     if (rounds->why_void.size > 0) {
         pair_string(buffer, "void_revision", rounds->why_void);
@@ -380,7 +376,6 @@ static enum conclave_code write_rounds(const struct query *query, struct buffer 
 
 /* --- The queries --- */
 
-/* Writes one ballot: as the whole answer if `buffer` is that, and otherwise as an item. */
 static enum conclave_code write_ballot(const struct query *query, struct buffer *buffer,
                                        const struct poll *poll, uint32_t member_number,
                                        const struct ballot *ballot)
@@ -402,12 +397,6 @@ static enum conclave_code write_ballot(const struct query *query, struct buffer 
     }
     if (code != CONCLAVE_OK || ballot->answer_count != poll->question_count) {
         return code == CONCLAVE_NOT_FOUND || code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
-    }
-    uint32_t pairs = BALLOT_PAIRS + (hidden ? count_rounds(poll, &rounds) : 0);
-    if (buffer == query->answer) {
-        query_begin_shape(query, pairs);
-    } else {
-        codec_write_map(buffer, pairs);
     }
     code = texts_open(query, poll, ballot, rounds.revised ? 2 : 1, &texts);
     if (code == CONCLAVE_OK) {
@@ -468,6 +457,7 @@ static enum conclave_code get_ballot(const struct query *query,
         return refuse_missing(query, params, poll, member);
     }
     TRY(code);
+    query_begin_shape(query);
     return write_ballot(query, query->answer, poll, member, &ballot);
 }
 

@@ -21,7 +21,6 @@ static enum conclave_code write_boxed(const struct query *query, void *context, 
     }
     TRY(box_decode(value, &boxed));
     TRY(member_load(query->transaction, load_be32(number.data), &member));
-    codec_write_map(item, 4);
     pair_string(item, "member", member.id);
     pair_u64(item, "index", boxed.index);
     pair_u64(item, "position", boxed.position);
@@ -36,15 +35,13 @@ enum conclave_code query_poll_box(const struct query *query)
     struct scan scan;
     uint32_t poll = 0;
     uint32_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = query_poll_number(query, params.id, &poll);
-    }
-    if (code == CONCLAVE_OK && params.after.size > 0) {
-        code = query_member_number(query, params.after, &after);
+    TRY(query_decode(query, &params));
+    TRY(query_poll_number(query, params.id, &poll));
+    if (params.after.size > 0) {
+        TRY(query_member_number(query, params.after, &after));
     }
     box_scan(&scan, poll, after);
-    return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_boxed, NULL) : code;
+    return query_list(query, params.limit, &scan, write_boxed, NULL);
 }
 
 /* --- Lists whose items are numbered from 1 --- */
@@ -90,7 +87,6 @@ static enum conclave_code write_step(const struct query *query, const struct pol
     struct member trustee;
     TRY(counting_step_load(query->transaction, poll->number, number, &step));
     TRY(member_load(query->transaction, step.trustee, &trustee));
-    codec_write_map(item, 5);
     pair_id(item, number);
     pair_string(item, "trustee", trustee.id);
     pair_text(item, "kind", counting_kind_name(step.kind));
@@ -103,27 +99,24 @@ static enum conclave_code answer_steps(const struct query *query, const struct p
                                        uint32_t after, struct page *page)
 {
     struct counting_step result = {0};
-    enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = after; i < poll->hidden.step_count && !page_full(page); i++) {
-        code = write_step(query, poll, i + 1, &page->item);
-        if (code != CONCLAVE_OK || !page_claim_item(page)) {
+        TRY(write_step(query, poll, i + 1, &page->item));
+        if (!page_claim_item(page)) {
             break;
         }
     }
-    if (code == CONCLAVE_OK && poll->hidden.result_step != 0) {
-        code =
-            counting_step_load(query->transaction, poll->number, poll->hidden.result_step, &result);
+    if (poll->hidden.result_step != 0) {
+        TRY(counting_step_load(query->transaction, poll->number, poll->hidden.result_step,
+                               &result));
     }
-    if (code == CONCLAVE_OK) {
-        code = page_write(page, query, 1);
-    }
+    TRY(page_finish(page, query));
     codec_write_text(query->answer, "result");
     if (poll->hidden.result_step == 0) {
         codec_write_nil(query->answer);
     } else {
         codec_write_bytes(query->answer, result.data);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_poll_steps(const struct query *query)
@@ -140,7 +133,6 @@ static void write_ranking(const struct poll *poll, const struct secret_tally *ta
     struct contest_answer answer;
     bool illegal;
     enum tally_choice choice = secret_tally_ranking(tally, index, &answer, &illegal);
-    codec_write_map(item, 5);
     pair_id(item, index + 1);
     pair_string(item, "q", question->id);
     codec_write_text(item, "a");

@@ -54,12 +54,13 @@ static enum conclave_code write_words(const struct query *query, uint32_t truste
 {
     struct member member;
     TRY(member_load(query->transaction, trustee, &member));
-    codec_write_map(query->answer, 2 + CEREMONY_DONE);
+    struct codec_map map = codec_map_begin(query->answer);
     pair_string(query->answer, "trustee", member.id);
     pair_bytes_or_nil(query->answer, "salt", seat->salt);
     for (enum ceremony_stage stage = CEREMONY_JOIN; stage < CEREMONY_DONE; stage++) {
         pair_bytes_or_nil(query->answer, ceremony_stage_name(stage), seat->words[stage]);
     }
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -73,7 +74,7 @@ enum conclave_code query_poll_ceremony(const struct query *query)
     if (ceremony.stage == CEREMONY_CONFIRM || ceremony.stage == CEREMONY_DONE) {
         TRY(ceremony_terms(query->transaction, &ceremony, &terms));
     }
-    query_begin(query, 7);
+    query_begin(query);
     pair_text(query->answer, "mode", ceremony.secret ? "secret" : "sealed");
     pair_u64(query->answer, "need", trustees_need(ceremony.trustees.count));
     pair_u64(query->answer, "round", ceremony.round);
@@ -87,10 +88,11 @@ static enum conclave_code write_confirm(const struct query *query, uint32_t trus
                                         const struct ceremony_seat *seat)
 {
     (void)trustee;
-    codec_write_map(query->answer, 3);
+    struct codec_map map = codec_map_begin(query->answer);
     pair_bytes(query->answer, "command", seat->confirm);
     pair_u64(query->answer, "index", seat->confirm_index);
     pair_u64(query->answer, "position", seat->confirm_position);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -112,7 +114,7 @@ enum conclave_code query_poll_key(const struct query *query)
                             TEXT_ARGUMENTS(params.id));
     }
     TRY(ceremony_terms(query->transaction, &ceremony, &terms));
-    query_begin(query, 2);
+    query_begin(query);
     pair_bytes(query->answer, "terms", terms);
     return write_seats(query, &ceremony, "confirms", write_confirm);
 }

@@ -86,7 +86,7 @@ static void write_seat_tie(const struct writing *writing, const struct contest_t
     if (tie->stage > 0) {
         snprintf(where, sizeof where, "stage %u", tie->stage);
     }
-    codec_write_map(writing->buffer, tie->stage > 0 ? 4 : 5);
+    struct codec_map map = codec_map_begin(writing->buffer);
     pair_text(writing->buffer, "where", where);
     write_set(writing, "options", tie->options);
     if (tie->stage == 0) {
@@ -94,6 +94,7 @@ static void write_seat_tie(const struct writing *writing, const struct contest_t
     }
     pair_text(writing->buffer, "by", by[tie->by]);
     write_set(writing, tie->out ? "out" : "to", tie->chosen);
+    codec_map_end(map);
 }
 
 /* Returns the set of options that have this place in the ranked result. */
@@ -120,10 +121,11 @@ static void write_ties(const struct writing *writing)
     for (uint32_t place = 1; options_at(result, place) != 0; place++) {
         uint32_t options = options_at(result, place);
         if (__builtin_popcount(options) > 1) {
-            codec_write_map(writing->buffer, 3);
+            struct codec_map map = codec_map_begin(writing->buffer);
             pair_text(writing->buffer, "where", "order");
             write_set(writing, "options", options);
             pair_u64(writing->buffer, "place", place);
+            codec_map_end(map);
         }
     }
     for (uint32_t i = 0; i < result->tie_count; i++) {
@@ -202,12 +204,13 @@ static void write_stage(const struct writing *writing, const struct contest_stag
     struct slice id = stage->kind == CONTEST_FIRST ? slice_of("", 0)
                                                    : writing->options[stage->option].id;
     snprintf(what, sizeof what, "%s%.*s", kinds[stage->kind], (int)id.size, (const char *)id.data);
-    codec_write_map(writing->buffer, 5);
+    struct codec_map map = codec_map_begin(writing->buffer);
     pair_text(writing->buffer, "what", what);
     write_figures(writing, "votes", writing->result->passes, stage->votes);
     pair_u64(writing->buffer, "spent", stage->spent);
     pair_u64(writing->buffer, "lost", stage->lost);
     write_leaders(writing, "elected", stage->elected);
+    codec_map_end(map);
 }
 
 static void write_stages(const struct writing *writing)
@@ -221,19 +224,15 @@ static void write_stages(const struct writing *writing)
 
 /* --- The question --- */
 
-#define RESULT_PAIRS 5u
-
 static void write_result(const struct writing *writing)
 {
-    static const uint32_t own_pairs[] = {
-        [TALLY_SCORE] = 2, [TALLY_APPROVAL] = 2, [TALLY_RANKED] = 3, [TALLY_STV] = 4};
     const struct contest_result *result = writing->result;
     struct buffer *buffer = writing->buffer;
     enum tally_method method = writing->question->policy.rule.method;
     enum tally_outcome outcome = result->verdict.outcome;
     uint32_t all = all_options(writing);
     codec_write_text(buffer, "result");
-    codec_write_map(buffer, RESULT_PAIRS + own_pairs[method]);
+    struct codec_map map = codec_map_begin(buffer);
     write_leaders(writing, "winners", outcome == TALLY_PASSED ? all : 0);
     write_leaders(writing, "sure", outcome == TALLY_TIED ? all : 0);
     write_leaders(writing, "leading", all);
@@ -253,6 +252,7 @@ static void write_result(const struct writing *writing)
                       writing->sums.votes);
         pair_u64(buffer, "of", result->of);
     }
+    codec_map_end(map);
 }
 
 static void write_tiebreaks(const struct writing *writing, struct contest contest)
@@ -301,7 +301,7 @@ void query_write_carried(struct buffer *buffer, const struct poll *poll, uint32_
         codec_write_nil(buffer);
         return;
     }
-    codec_write_map(buffer, asked->option_count > 0 ? 6 : 5);
+    struct codec_map map = codec_map_begin(buffer);
     pair_two(buffer, "yes", tally->yes_heads, tally->yes_weight);
     pair_two(buffer, "no", tally->no_heads, tally->no_weight);
     pair_two(buffer, "abstain", tally->abstain_heads, tally->abstain_weight);
@@ -313,6 +313,7 @@ void query_write_carried(struct buffer *buffer, const struct poll *poll, uint32_
         write_figures(&writing, "votes", all_options(&writing),
                       poll->sums[asked->contest].carried.votes);
     }
+    codec_map_end(map);
 }
 
 static enum conclave_code write_carriers(const struct query *query, struct buffer *buffer,
@@ -320,20 +321,19 @@ static enum conclave_code write_carriers(const struct query *query, struct buffe
 {
     struct carrier carriers[CARRIERS_MAX];
     uint32_t count = 0;
-    enum conclave_code code = CONCLAVE_OK;
     if (poll->state == POLL_STATE_CLOSED) {
-        code = carriers_load(query->transaction, poll->number, carriers, &count);
+        TRY(carriers_load(query->transaction, poll->number, carriers, &count));
     }
     codec_write_text(buffer, "carriers");
     codec_write_array(buffer, count);
-    TRY(code);
     for (uint32_t i = 0; i < count; i++) {
         struct member member;
         TRY(member_load(query->transaction, carriers[i].member, &member));
-        codec_write_map(buffer, 3);
+        struct codec_map map = codec_map_begin(buffer);
         pair_string(buffer, "member", member.id);
         pair_u64(buffer, "heads", carriers[i].heads);
         pair_u64(buffer, "weight", carriers[i].weight);
+        codec_map_end(map);
     }
     return CONCLAVE_OK;
 }
@@ -347,7 +347,7 @@ enum conclave_code query_write_delegation(const struct query *query, struct buff
         return CONCLAVE_OK;
     }
     bool closed = poll->state == POLL_STATE_CLOSED;
-    codec_write_map(buffer, 5);
+    struct codec_map map = codec_map_begin(buffer);
     pair_u64(buffer, "steps", poll->delegation_steps);
     pair_bool(buffer, "quorum", poll->delegation_quorum);
     pair_two(buffer, "carried", closed ? poll->carried.heads : 0,
@@ -358,5 +358,7 @@ enum conclave_code query_write_delegation(const struct query *query, struct buff
         pair_u64(buffer, carry_result_name((enum carry_result)i),
                  closed ? poll->carried.lost[i] : 0);
     }
-    return write_carriers(query, buffer, poll);
+    TRY(write_carriers(query, buffer, poll));
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }

@@ -5,9 +5,7 @@
 #include "governance/poll/poll.h"
 #include "governance/state/query.h"
 
-/* Writes the pairs of a question with options: `seats`, `none`, `order`, `result` and `tiebreaks`.
- * The count includes the pair of poll_options_write. */
-#define CONTEST_PAIRS 6u
+/* Writes `seats`, `none`, `order`, `result` and `tiebreaks` of a question with options. */
 void query_write_contest(struct buffer *buffer, const struct poll *poll, uint32_t question,
                          const struct contest_result *result);
 

@@ -17,8 +17,6 @@
 #include "governance/state/head.h"
 #include "governance/state/recent.h"
 
-#define DECISION_PAIRS 15u
-
 static enum conclave_code write_changes(const struct query *query, struct buffer *buffer,
                                         const struct poll *poll)
 {
@@ -39,10 +37,11 @@ static enum conclave_code write_changes(const struct query *query, struct buffer
     for (uint32_t i = 0; i < count; i++) {
         struct member member;
         TRY(member_load(query->transaction, changes[i].member, &member));
-        codec_write_map(buffer, 3);
+        struct codec_map map = codec_map_begin(buffer);
         pair_string(buffer, "member", member.id);
         pair_text(buffer, "what", roll_change_name(changes[i].kind));
         pair_u64(buffer, "index", changes[i].index);
+        codec_map_end(map);
     }
     return CONCLAVE_OK;
 }
@@ -91,12 +90,6 @@ static enum conclave_code write_links(const struct query *query, struct buffer *
         codec_write_string(buffer, links.upheld_by[i]);
     }
     return write_replaced_by(query, buffer, id, proposal);
-}
-
-static uint32_t count_pairs(const struct poll *poll)
-{
-    return DECISION_PAIRS + query_count_binding(poll) + (poll->constitution > 0) +
-           (poll->recused != 0) + poll_is_hidden(poll);
 }
 
 /* Writes the pairs for a poll under a constitution, whose decision can pass and not be in force. */
@@ -194,17 +187,14 @@ static enum conclave_code get_decision(const struct query *query,
     TRY(find_enactment(query, poll, params->poll, &enacted_index));
     uint32_t statements = 0;
     TRY(poll_statement_count(query->transaction, poll->number, decision.question, &statements));
-    query_begin_shape(query,
-                      count_pairs(poll) + 1 + (enacted_index != 0) + (statements > 0 ? 2 : 0));
-    code = write_pairs(query, query->answer, &decision, poll);
-    if (code == CONCLAVE_OK) {
-        code = poll_statements_write(query, poll->number, decision.question, statements, true,
-                                     query->answer);
-    }
+    query_begin_shape(query);
+    TRY(write_pairs(query, query->answer, &decision, poll));
+    TRY(poll_statements_write(query, poll->number, decision.question, statements, true,
+                              query->answer));
     if (enacted_index != 0) {
         pair_u64(query->answer, "enacted_index", enacted_index);
     }
-    return code == CONCLAVE_OK ? roll_groups_write(query->transaction, poll, query->answer) : code;
+    return roll_groups_write(query->transaction, poll, query->answer);
 }
 
 enum conclave_code query_decision_get(const struct query *query)
@@ -250,7 +240,6 @@ static enum conclave_code write_decision(const struct query *query, struct decis
     TRY(load_poll(query, decision->poll, items->poll));
     uint32_t statements = 0;
     TRY(poll_statement_count(query->transaction, decision->poll, decision->question, &statements));
-    codec_write_map(item, count_pairs(items->poll) + (statements > 0));
     TRY(write_pairs(query, item, decision, items->poll));
     return poll_statements_write(query, decision->poll, decision->question, statements, false,
                                  item);

@@ -8,9 +8,6 @@
 #include "governance/query/query_member.h"
 #include "governance/trustee/ceremony.h"
 
-#define HIDDEN_PAIRS 17u
-#define WORK_PAIRS   9u
-
 static bool has_place(uint32_t set, uint32_t place)
 {
     return (set >> place & 1u) != 0;
@@ -36,11 +33,12 @@ static enum conclave_code write_trustee(const struct query *query, struct buffer
     TRY(trustee_load(query->transaction, number, &trustee));
     TRY(member_load(query->transaction, trustee.operator_member, &runner));
     *operator_id = runner.id;
-    codec_write_map(buffer, 4);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "id", member.id);
     pair_string(buffer, "operator", runner.id);
     pair_bool(buffer, "seated", has_place(ceremony->seated, place));
     pair_bool(buffer, "answered", has_place(answered_of(hidden, ceremony), place));
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -90,13 +88,13 @@ enum conclave_code query_write_hidden(const struct query *query, struct buffer *
     uint32_t need = trustees_need(hidden->trustees.count);
     uint32_t seats = ceremony_count(ceremony.seated);
     codec_write_text(buffer, "hidden");
-    codec_write_map(buffer, HIDDEN_PAIRS);
+    struct codec_map map = codec_map_begin(buffer);
     pair_text(buffer, "mode", hiding_name(hidden->hiding.mode));
     pair_text(buffer, "phase", poll_phase_name(hidden->phase));
     pair_u64(buffer, "round", hidden->round);
     pair_u64(buffer, "attempt", ceremony.attempt);
     pair_u64(buffer, "need", need);
-    enum conclave_code code = write_trustees(query, buffer, hidden, &ceremony);
+    TRY(write_trustees(query, buffer, hidden, &ceremony));
     pair_u64(buffer, "may_lose", seats > need ? seats - need : 0);
     pair_u64(buffer, "least", hidden->hiding.least);
     pair_u64(buffer, "open_within_ms", hidden->hiding.open_within_ms);
@@ -106,7 +104,8 @@ enum conclave_code query_write_hidden(const struct query *query, struct buffer *
     pair_u64(buffer, "revisions", hidden->revisions);
     write_keys(buffer, hidden);
     pair_u64(buffer, "void", hidden->void_count);
-    return code;
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_write_hidden_decision(const struct query *query, struct buffer *buffer,
@@ -115,7 +114,7 @@ enum conclave_code query_write_hidden_decision(const struct query *query, struct
     const struct poll_hidden *hidden = &poll->hidden;
     bool ranked = poll->questions[question].policy.rule.method >= TALLY_RANKED;
     codec_write_text(buffer, "hidden");
-    codec_write_map(buffer, 5);
+    struct codec_map map = codec_map_begin(buffer);
     pair_text(buffer, "mode", hiding_name(hidden->hiding.mode));
     pair_u64(buffer, "void", hidden->void_count);
     pair_u64(buffer, "illegal", ranked ? hidden->illegal : 0);
@@ -123,9 +122,11 @@ enum conclave_code query_write_hidden_decision(const struct query *query, struct
     codec_write_text(buffer, "first");
     if (hidden->round == 1) {
         codec_write_nil(buffer);
-        return CONCLAVE_OK;
+    } else {
+        TRY(query_write_first_tally(query, buffer, poll, question));
     }
-    return query_write_first_tally(query, buffer, poll, question);
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }
 
 /* --- trustee.work --- */
@@ -166,7 +167,6 @@ static enum conclave_code write_work(const struct query *query, void *context, s
     }
     TRY(hidden_load_ceremony(query->transaction, items->poll->number, &ceremony));
     const char *closed_by = hidden->closer_size > 0 ? "chair" : "deadline";
-    codec_write_map(item, WORK_PAIRS);
     pair_string(item, "poll", id);
     pair_text(item, "mode", hiding_name(hidden->hiding.mode));
     pair_text(item, "phase", poll_phase_name(hidden->phase));

@@ -11,7 +11,7 @@ static enum conclave_code write_note(const struct query *query, uint32_t poll,
 {
     struct poll_note note;
     enum conclave_code code = poll_note_load(query->transaction, poll, kind, item, &note);
-    codec_write_map(buffer, kind == NOTE_EXTENSION ? 5 : 3);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "by", note.member);
     pair_u64(buffer, "time", note.time_ms);
     if (kind == NOTE_EXTENSION) {
@@ -19,34 +19,29 @@ static enum conclave_code write_note(const struct query *query, uint32_t poll,
         pair_u64(buffer, "to", note.to_ms);
     }
     pair_string(buffer, text_key, note.text);
+    codec_map_end(map);
     return code == CONCLAVE_OK && note.member.size == 0 ? CONCLAVE_CORRUPT : code;
 }
 
 enum conclave_code poll_notes_write(const struct query *query, const struct poll *poll,
-                                    struct buffer *pairs, uint32_t *count)
+                                    struct buffer *buffer)
 {
     struct poll_note note;
-    enum conclave_code code =
-        poll_note_load(query->transaction, poll->number, NOTE_DESCRIPTION, 0, &note);
-    *count = 0;
+    TRY(poll_note_load(query->transaction, poll->number, NOTE_DESCRIPTION, 0, &note));
     if (note.text.size > 0) {
-        pair_string(pairs, "description", note.text);
-        ++*count;
+        pair_string(buffer, "description", note.text);
     }
     if (poll->extend_ms > 0 && poll->extensions == 0) {
-        pair_u64(pairs, "extend_until", poll_latest_deadline(poll));
-        ++*count;
+        pair_u64(buffer, "extend_until", poll_latest_deadline(poll));
     }
     if (poll->extensions > 0) {
-        codec_write_text(pairs, "extensions");
-        codec_write_array(pairs, poll->extensions);
-        ++*count;
+        codec_write_text(buffer, "extensions");
+        codec_write_array(buffer, poll->extensions);
     }
-    TRY(code);
     for (uint32_t i = 0; i < poll->extensions; i++) {
-        TRY(write_note(query, poll->number, NOTE_EXTENSION, i, "reason", pairs));
+        TRY(write_note(query, poll->number, NOTE_EXTENSION, i, "reason", buffer));
     }
-    return pairs->status;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code poll_options_write(const struct query *query, const struct poll *poll,
@@ -59,14 +54,12 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
         uint32_t item = question->first_option + i;
         bool withdrawn = contest_set_has(&question->withdrawn, i);
         struct poll_note note;
-        enum conclave_code code =
-            poll_note_load(query->transaction, poll->number, NOTE_OPTION, item, &note);
+        TRY(poll_note_load(query->transaction, poll->number, NOTE_OPTION, item, &note));
         /* Only an open poll shows these, because many decisions must fit into one page. */
         bool has_effects = poll_has_slate(question) && poll->state == POLL_STATE_OPEN &&
                            note.member.size == 0;
         bool has_conditions = option->conditions.count > 0 && poll->state == POLL_STATE_OPEN;
-        codec_write_map(buffer, (has_effects ? 2u : 0u) + 4u + (note.text.size > 0) +
-                                    (note.member.size > 0) + withdrawn + has_conditions);
+        struct codec_map map = codec_map_begin(buffer);
         pair_string(buffer, "id", option->id);
         pair_string(buffer, "title", option->title);
         pair_string_or_nil(buffer, "proposal", option->proposal);
@@ -81,7 +74,6 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
             codec_write_text(buffer, "conditions");
             condition_list_write(buffer, &option->conditions, CONDITION_OF_VOTE);
         }
-        TRY(code);
         if (has_effects) {
             TRY(option_write_effects(query, option, question->proposal, buffer));
         }
@@ -89,6 +81,7 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
             codec_write_text(buffer, "withdrawn");
             TRY(write_note(query, poll->number, NOTE_WITHDRAWAL, item, "reason", buffer));
         }
+        codec_map_end(map);
     }
     return CONCLAVE_OK;
 }

@@ -4,9 +4,9 @@
 
 #include "governance/poll/poll_note.h"
 
-/* Packs the pairs `description`, `extensions` and `extend_until` of a poll, and counts them. */
+/* Writes the pairs `description`, `extensions` and `extend_until` of a poll, if it has them. */
 enum conclave_code poll_notes_write(const struct query *query, const struct poll *poll,
-                                    struct buffer *pairs, uint32_t *count) MUST_USE;
+                                    struct buffer *buffer) MUST_USE;
 
 /* Writes the pair `options` of a question. */
 enum conclave_code poll_options_write(const struct query *query, const struct poll *poll,

@@ -16,9 +16,6 @@
 #include "governance/state/head.h"
 #include "governance/state/recent.h"
 
-#define POLL_PAIRS 20u
-#define ROLL_PAIRS 8u
-
 void query_write_early(struct buffer *buffer, const struct poll *poll)
 {
     codec_write_text(buffer, "closed_early");
@@ -27,9 +24,10 @@ void query_write_early(struct buffer *buffer, const struct poll *poll)
         return;
     }
     ASSERT(poll_close_time(poll) <= poll->closes_at_ms);
-    codec_write_map(buffer, 2);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "by", poll->ended_by);
     pair_u64(buffer, "before_end", poll->closes_at_ms - poll_close_time(poll));
+    codec_map_end(map);
 }
 
 /* Returns how many answers, or how much weight, an open poll still needs for its quorums. This is
@@ -44,11 +42,6 @@ static uint64_t quorum_missing(const struct poll *poll)
     return most;
 }
 
-uint32_t query_count_binding(const struct poll *poll)
-{
-    return poll->constitution > 0 ? 3 : 0;
-}
-
 void query_write_binding(struct buffer *buffer, const struct poll *poll)
 {
     if (poll->constitution > 0) {
@@ -56,11 +49,6 @@ void query_write_binding(struct buffer *buffer, const struct poll *poll)
         pair_bool(buffer, "straw", poll_is_straw(poll));
         pair_u64(buffer, "call", poll->call);
     }
-}
-
-static uint32_t count_pairs(const struct poll *poll)
-{
-    return POLL_PAIRS + query_count_binding(poll) + (poll->extensions > 0) + poll_is_hidden(poll);
 }
 
 static enum conclave_code write_pairs(const struct query *query, struct buffer *buffer,
@@ -87,9 +75,10 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     query_write_early(buffer, poll);
     pair_u64(buffer, "index", poll->index);
     codec_write_text(buffer, "roll");
-    codec_write_map(buffer, 2);
+    struct codec_map map = codec_map_begin(buffer);
     pair_u64(buffer, "heads", poll->roll_heads);
     pair_u64(buffer, "weight", poll->roll_weight);
+    codec_map_end(map);
     pair_u64(buffer, "ballots", poll->voters);
     pair_u64(buffer, "voted", poll->cast_heads);
     pair_u64(buffer, "quorum_missing", quorum_missing(poll));
@@ -98,9 +87,10 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     labels_write(buffer, &poll->electorate);
     codec_write_text(buffer, "imported");
     if (poll->imported) {
-        codec_write_map(buffer, 2);
+        struct codec_map inner = codec_map_begin(buffer);
         pair_string(buffer, "source", poll->imported_source);
         pair_bytes(buffer, "sha256", slice_of(poll->imported_sha256, POLL_SHA256_BYTES));
+        codec_map_end(inner);
     } else {
         codec_write_nil(buffer);
     }
@@ -145,36 +135,22 @@ static enum conclave_code find_casting(struct kv_transaction *transaction, const
 
 static enum conclave_code write_poll(const struct query *query, const struct poll *poll)
 {
-    struct buffer notes;
-    uint32_t note_count;
-    buffer_init(&notes, LIMIT_PAGE_BYTES);
-    enum conclave_code code = poll_notes_write(query, poll, &notes, &note_count);
     bool is_casting = false;
-    code = code == CONCLAVE_OK ? find_casting(query->transaction, poll, &is_casting) : code;
-    query_begin_shape(query,
-                      count_pairs(poll) + 2 + (poll->recused != 0) + note_count + is_casting);
-    if (code == CONCLAVE_OK) {
-        code = write_pairs(query, query->answer, poll);
-    }
+    TRY(find_casting(query->transaction, poll, &is_casting));
+    query_begin_shape(query);
+    TRY(write_pairs(query, query->answer, poll));
     if (is_casting) {
         pair_bool(query->answer, "casting", true);
     }
-    if (code == CONCLAVE_OK && note_count > 0) {
-        codec_write_raw(query->answer, buffer_slice(&notes));
-    }
-    buffer_close(&notes);
-    if (code == CONCLAVE_OK) {
-        code = query_write_delegation(query, query->answer, poll);
-    }
-    if (code == CONCLAVE_OK) {
-        code = query_write_recused(query, query->answer, poll);
-    }
+    TRY(poll_notes_write(query, poll, query->answer));
+    TRY(query_write_delegation(query, query->answer, poll));
+    TRY(query_write_recused(query, query->answer, poll));
     codec_write_text(query->answer, "questions");
     codec_write_array(query->answer, poll->question_count);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
-        code = query_write_tally(query, query->answer, poll, i);
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        TRY(query_write_tally(query, query->answer, poll, i));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_poll_get(const struct query *query)
@@ -238,7 +214,6 @@ static enum conclave_code write_matching(const struct query *query, struct poll_
         wanted = items->on_roll;
     }
     if (wanted) {
-        codec_write_map(item, count_pairs(poll));
         TRY(write_pairs(query, item, items->poll));
     }
     return CONCLAVE_OK;
@@ -328,7 +303,7 @@ static enum conclave_code list_newest(const struct query *query,
     page_open(&page, params->limit);
     enum conclave_code code = fill_newest(query, items, before, &page);
     if (code == CONCLAVE_OK) {
-        code = page_write(&page, query, 0);
+        code = page_finish(&page, query);
     }
     page_close(&page);
     return code;
@@ -424,7 +399,6 @@ static enum conclave_code write_voter(const struct query *query, struct buffer *
     if (poll->hidden.void_count > 0) {
         TRY(box_load_void(query->transaction, poll->number, voter->member, &why_void));
     }
-    codec_write_map(buffer, ROLL_PAIRS + sealed + (why_void.size > 0));
     pair_string(buffer, "member", member.id);
     pair_u64(buffer, "weight", voter->weight);
     codec_write_text(buffer, "classes");

@@ -21,9 +21,7 @@ void query_write_ranking(struct buffer *buffer, const struct poll *poll,
 /* Writes the pair "closed_early": the chair who ended the poll and the remaining time, or nil. */
 void query_write_early(struct buffer *buffer, const struct poll *poll);
 
-/* Count and write the pairs that only a poll under a constitution has: "constitution", "straw" and
- * "call". */
-uint32_t query_count_binding(const struct poll *poll);
+/* Writes `constitution`, `straw` and `call`, which only a poll under a constitution has. */
 void query_write_binding(struct buffer *buffer, const struct poll *poll);
 
 /* Writes the pair "recused" if the poll has a recused member. */

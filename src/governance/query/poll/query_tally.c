@@ -13,9 +13,6 @@
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/election/election.h"
 
-#define TALLY_PAIRS   21u
-#define VERDICT_PAIRS 12u
-
 enum conclave_code query_load_poll(const struct query *query, struct slice id, struct poll *poll)
 {
     uint32_t number;
@@ -27,7 +24,7 @@ static void write_verdict(struct buffer *buffer, const struct tally_verdict *ver
                           struct slice text)
 {
     codec_write_text(buffer, "verdict");
-    codec_write_map(buffer, VERDICT_PAIRS);
+    struct codec_map map = codec_map_begin(buffer);
     pair_text(buffer, "outcome",
               verdict->outcome == 0 ? "hidden" : tally_outcome_name(verdict->outcome));
     pair_string(buffer, "text", text);
@@ -41,6 +38,7 @@ static void write_verdict(struct buffer *buffer, const struct tally_verdict *ver
     pair_u64(buffer, "approvals", verdict->approvals);
     pair_u64(buffer, "objections", verdict->objections);
     pair_bool(buffer, "experts_met", verdict->experts_met);
+    codec_map_end(map);
 }
 
 /* Loads the decision on a question of a closed poll. */
@@ -148,10 +146,10 @@ static enum conclave_code write_election(const struct query *query, struct buffe
     return election_write(query->transaction, proposal.number, buffer);
 }
 
-/* Begins the map "tally", and writes all pairs but those of write_result. `is_final` is false for
- * the first of two rounds, which chooses no text and seats nobody. */
-static enum conclave_code begin_tally(const struct query *query, struct buffer *buffer,
-                                      const struct poll *poll, uint32_t question, bool is_final)
+/* Writes all pairs of the map "tally" but those of write_result. `is_final` is false for the first
+ * of two rounds, which chooses no text and seats nobody. */
+static enum conclave_code write_question(const struct query *query, struct buffer *buffer,
+                                         const struct poll *poll, uint32_t question, bool is_final)
 {
     struct poll_question subject = poll->questions[question];
     const struct poll_question *asked = &subject;
@@ -170,10 +168,6 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
         was_tied = code == CONCLAVE_OK;
         code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    codec_write_map(buffer, TALLY_PAIRS + may_elect + was_tied + query_count_binding(poll) +
-                                (poll->constitution > 0) + is_uncounted + is_chosen +
-                                poll_conditions_have_pair(poll, question) +
-                                (asked->option_count > 0 ? CONTEST_PAIRS : 0));
     pair_string(buffer, "question", asked->id);
     pair_string(buffer, "title", asked->title);
     pair_string_or_nil(buffer, "proposal", asked->proposal);
@@ -188,19 +182,21 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
         pair_bool(buffer, "uncounted", true);
     }
     codec_write_text(buffer, "roll");
-    codec_write_map(buffer, 4);
+    struct codec_map map = codec_map_begin(buffer);
     pair_u64(buffer, "heads", roll.heads);
     pair_u64(buffer, "weight", roll.weight);
     pair_u64(buffer, "veto_class", roll.veto_heads);
     pair_u64(buffer, "experts", roll.expert_heads);
+    codec_map_end(map);
     poll_conditions_write(buffer, poll, question);
     query_write_carried(buffer, poll, question);
     pair_string_or_nil(buffer, "supersedes", asked->supersedes);
     if (was_tied) {
         codec_write_text(buffer, "after_tie");
-        codec_write_map(buffer, 2);
+        struct codec_map after_tie_map = codec_map_begin(buffer);
         pair_string(buffer, "next", tie.next);
         pair_string(buffer, "step", tie.step);
+        codec_map_end(after_tie_map);
     }
     TRY(code);
     if (may_elect) {
@@ -228,6 +224,16 @@ static void fill_view(struct view *view, const struct poll *poll, uint32_t quest
     copy->questions[question].contest = 0;
 }
 
+static enum conclave_code write_view(const struct query *query, struct buffer *buffer,
+                                     struct view *view, uint32_t question)
+{
+    struct codec_map map = codec_map_begin(buffer);
+    TRY(write_question(query, buffer, &view->poll, question, false));
+    TRY(write_result(query, buffer, &view->poll, question, &view->count.result, slice_of("", 0)));
+    codec_map_end(map);
+    return CONCLAVE_OK;
+}
+
 /* Shows only the turnout, also while the timers have opened some of the ballots. */
 static enum conclave_code write_masked(const struct query *query, struct buffer *buffer,
                                        const struct poll *poll, uint32_t question)
@@ -238,11 +244,7 @@ static enum conclave_code write_masked(const struct query *query, struct buffer 
     }
     fill_view(view, poll, question);
     poll_judge_quorum(poll, question, &view->count.result.verdict);
-    enum conclave_code code = begin_tally(query, buffer, &view->poll, question, false);
-    if (code == CONCLAVE_OK) {
-        code = write_result(query, buffer, &view->poll, question, &view->count.result,
-                            slice_of("", 0));
-    }
+    enum conclave_code code = write_view(query, buffer, view, question);
     memory_free(view);
     return code;
 }
@@ -260,11 +262,7 @@ enum conclave_code query_write_first_tally(const struct query *query, struct buf
         view->poll.first_meter = &view->count.meter;
         view->poll.state = POLL_STATE_CLOSED; /* so that the carried votes are shown */
         view->poll.questions[question].withdrawn = view->count.withdrawn;
-        code = begin_tally(query, buffer, &view->poll, question, false);
-    }
-    if (code == CONCLAVE_OK) {
-        code = write_result(query, buffer, &view->poll, question, &view->count.result,
-                            slice_of("", 0));
+        code = write_view(query, buffer, view, question);
     }
     memory_free(view);
     return code;
@@ -277,8 +275,11 @@ enum conclave_code query_write_tally(const struct query *query, struct buffer *b
         return (poll->hidden.round > 1 ? query_write_first_tally : write_masked)(query, buffer,
                                                                                  poll, question);
     }
-    TRY(begin_tally(query, buffer, poll, question, true));
-    return write_verdict_of(query, buffer, poll, question);
+    struct codec_map map = codec_map_begin(buffer);
+    TRY(write_question(query, buffer, poll, question, true));
+    TRY(write_verdict_of(query, buffer, poll, question));
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }
 
 /* --- The query --- */
@@ -296,7 +297,7 @@ static enum conclave_code write_tallies(const struct query *query,
                                 TEXT_ARGUMENTS(params->poll), TEXT_ARGUMENTS(params->question));
         }
     }
-    query_begin(query, 4);
+    query_begin(query);
     pair_string(query->answer, "poll", poll->id);
     pair_text(query->answer, "state", poll_state_name(poll->state));
     query_write_early(query->answer, poll);

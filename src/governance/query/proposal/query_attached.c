@@ -32,13 +32,15 @@ static enum conclave_code write_attachment(struct kv_transaction *transaction,
 {
     struct workflow_view view;
     TRY(workflow_view_load(transaction, run->main, &view));
-    codec_write_map(buffer, 7);
+    struct codec_map map = codec_map_begin(buffer);
     pair_bool(buffer, "keeps_effects", view.version.track.effects.size > 0);
     pair_string(buffer, "main", view.run.id);
     pair_u64(buffer, "revision", run->main_revision);
     pair_bool(buffer, "queued", attached_is_in(run, ATTACHED_QUEUE));
     pair_bool(buffer, "qualified", attached_is_in(run, ATTACHED_OPTIONS));
-    return write_kind(buffer, track);
+    TRY(write_kind(buffer, track));
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code write_takes(struct kv_transaction *transaction,
@@ -49,12 +51,13 @@ static enum conclave_code write_takes(struct kv_transaction *transaction,
     for (uint32_t i = 0; i < takes->count; i++) {
         struct track_version version;
         TRY(track_load(transaction, takes->items[i], 0, NULL, &version));
-        codec_write_map(buffer, 5);
+        struct codec_map map = codec_map_begin(buffer);
         pair_string(buffer, "track", takes->items[i]);
         pair_string(buffer, "title", version.track.title);
         codec_write_text(buffer, "from");
         labels_write(buffer, &version.track.from);
         TRY(write_kind(buffer, &version.track));
+        codec_map_end(map);
     }
     return CONCLAVE_OK;
 }
@@ -101,23 +104,21 @@ static enum conclave_code write_debate(const struct query *query, const struct w
     bool has_any = false;
     bool has_options = false;
     bool discusses = run->state == RUN_ACTIVE && run->kind == STEP_DISCUSSION;
-    enum conclave_code code = find_takes(query, run, track, &takes);
-    if (code == CONCLAVE_OK) {
-        code = attached_any(transaction, run->number, ATTACHED_ALL, &has_any);
-    }
-    if (code != CONCLAVE_OK || (takes.count == 0 && !has_any)) {
+    TRY(find_takes(query, run, track, &takes));
+    TRY(attached_any(transaction, run->number, ATTACHED_ALL, &has_any));
+    if (takes.count == 0 && !has_any) {
         codec_write_nil(buffer);
-        return code;
+        return CONCLAVE_OK;
     }
-    code = find_awaited(transaction, run->number, &awaited);
-    if (code == CONCLAVE_OK) {
-        code = attached_any(transaction, run->number, ATTACHED_OPTIONS, &has_options);
-    }
-    codec_write_map(buffer, 3);
+    TRY(find_awaited(transaction, run->number, &awaited));
+    TRY(attached_any(transaction, run->number, ATTACHED_OPTIONS, &has_options));
+    struct codec_map map = codec_map_begin(buffer);
     pair_string_or_nil(buffer, "waits_for", discusses ? awaited : slice_of("", 0));
     pair_bool(buffer, "locked",
               (discusses && awaited.size > 0) || (has_options && attached_can_lock(run)));
-    return code == CONCLAVE_OK ? write_takes(transaction, &takes, buffer) : code;
+    TRY(write_takes(transaction, &takes, buffer));
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code attached_write(const struct query *query, const struct proposal *proposal,

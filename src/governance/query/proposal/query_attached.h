@@ -6,7 +6,6 @@
 #include "governance/state/query.h"
 
 /* Writes the pairs `attachment` and `debate` of a proposal. */
-#define ATTACHED_PAIRS 2u
 enum conclave_code attached_write(const struct query *query, const struct proposal *proposal,
                                   struct buffer *buffer) MUST_USE;
 

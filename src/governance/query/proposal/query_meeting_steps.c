@@ -28,7 +28,7 @@ static enum conclave_code write_one_waiting(const struct query *query, uint32_t 
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    codec_write_map(buffer, 7);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "proposal", run.id);
     pair_string(buffer, "title", proposal.title);
     pair_string(buffer, "author", proposal.author);
@@ -36,6 +36,7 @@ static enum conclave_code write_one_waiting(const struct query *query, uint32_t 
     pair_text(buffer, "kind", step_kind_name(run.kind));
     pair_u64(buffer, "notice_ms", needed_ms);
     pair_bool(buffer, "has_notice", is_ready);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -197,10 +198,11 @@ static enum conclave_code write_next(const struct query *query, const struct mee
         return code;
     }
     TRY(meeting_load(query->transaction, sitting_meeting(&id), &meeting));
-    codec_write_map(buffer, 3);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string(buffer, "id", meeting.id);
     pair_string(buffer, "title", meeting.title);
     pair_u64(buffer, "at", id.at_ms);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 
@@ -210,8 +212,12 @@ enum conclave_code meeting_steps_write_awaited(const struct query *query, const 
 {
     const struct meeting_need need = workflow_meeting_need(track, step);
     codec_write_text(buffer, "meeting");
-    codec_write_map(buffer, finds_time ? 3 : 2);
+    struct codec_map map = codec_map_begin(buffer);
     pair_string_or_nil(buffer, "group", need.group);
     pair_u64(buffer, "notice_ms", need.notice_ms);
-    return finds_time ? write_next(query, &need, buffer) : CONCLAVE_OK;
+    if (finds_time) {
+        TRY(write_next(query, &need, buffer));
+    }
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }

@@ -15,7 +15,6 @@ struct meeting_steps_asked {
 };
 
 /* Writes the pairs `waiting`, `more_waiting` and `quorum` of meeting.sitting. */
-#define MEETING_STEPS_PAIRS 3u
 enum conclave_code meeting_steps_write(const struct query *query,
                                        const struct meeting_steps_asked *asked) MUST_USE;
 

@@ -75,14 +75,15 @@ static enum conclave_code write_option(struct kv_transaction *transaction,
 {
     char candidate[LIMIT_ID_BYTES + 1];
     const char *place = "";
-    enum conclave_code code = option_candidate(transaction, run->id, candidate);
-    code = code == CONCLAVE_OK ? find_place(transaction, run, &place) : code;
+    TRY(option_candidate(transaction, run->id, candidate));
+    TRY(find_place(transaction, run, &place));
     codec_write_text(pairs, "option");
-    codec_write_map(pairs, 3);
+    struct codec_map map = codec_map_begin(pairs);
     pair_string_or_nil(pairs, "member", slice_of_text(candidate));
     pair_u64(pairs, "sponsors", run->sponsors);
     pair_string_or_nil(pairs, "place", slice_of_text(place));
-    return code;
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }
 
 static void write_range(struct buffer *pairs, const char *key, const struct slate *slate,
@@ -91,19 +92,18 @@ static void write_range(struct buffer *pairs, const char *key, const struct slat
     codec_write_text(pairs, key);
     codec_write_array(pairs, to - from);
     for (uint32_t i = from; i < to; i++) {
-        codec_write_map(pairs, 2);
+        struct codec_map map = codec_map_begin(pairs);
         pair_text(pairs, "proposal", slate->options[i].proposal);
         pair_string_or_nil(pairs, "member", slice_of_text(slate->options[i].candidate));
+        codec_map_end(map);
     }
 }
 
 enum conclave_code option_write_step(struct kv_transaction *transaction,
-                                     const struct workflow_run *run, struct buffer *pairs,
-                                     uint32_t *count)
+                                     const struct workflow_run *run, struct buffer *pairs)
 {
     struct slate slate;
     if (run->attaches == ATTACHES_OPTION) {
-        ++*count;
         return write_option(transaction, run, pairs);
     }
     enum conclave_code code = run->constitution != 0 && run->kind == STEP_VOTE
@@ -112,11 +112,11 @@ enum conclave_code option_write_step(struct kv_transaction *transaction,
     if (code != CONCLAVE_OK || slate.casting == 0) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    ++*count;
     codec_write_text(pairs, "casting");
-    codec_write_map(pairs, 3);
+    struct codec_map map = codec_map_begin(pairs);
     write_range(pairs, "won", &slate, 0, slate.from);
     write_range(pairs, "tied", &slate, slate.from, slate.to);
     pair_u64(pairs, "seats", slate.seats);
+    codec_map_end(map);
     return CONCLAVE_OK;
 }

@@ -9,9 +9,8 @@
 enum conclave_code option_write_effects(const struct query *query, const struct poll_option *option,
                                         struct slice main_id, struct buffer *buffer) MUST_USE;
 
-/* Packs the pairs `option` and `casting` of a proposal's step if it has them, and counts them. */
+/* Writes the pairs `option` and `casting` of a proposal's step if it has them. */
 enum conclave_code option_write_step(struct kv_transaction *transaction,
-                                     const struct workflow_run *run, struct buffer *pairs,
-                                     uint32_t *count) MUST_USE;
+                                     const struct workflow_run *run, struct buffer *pairs) MUST_USE;
 
 #endif

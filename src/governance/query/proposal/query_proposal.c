@@ -12,8 +12,6 @@
 #include "governance/text/withheld.h"
 #include "governance/workflow/election/election.h"
 
-#define PROPOSAL_PAIRS (15u + STANDING_PAIRS + ATTACHED_PAIRS + WORKFLOW_PAIRS)
-
 static enum conclave_code load_revision(const struct query *query, const struct proposal *proposal,
                                         uint32_t number, struct proposal_revision *revision)
 {
@@ -90,7 +88,7 @@ static enum conclave_code write_history(const struct query *query, const struct 
     for (uint32_t i = 1; i <= proposal->revision; i++) {
         struct proposal_revision revision;
         TRY(load_revision(query, proposal, i, &revision));
-        codec_write_map(answer, 7);
+        struct codec_map map = codec_map_begin(answer);
         pair_u64(answer, "revision", i);
         pair_string(answer, "title", revision.title);
         pair_string(answer, "category", revision.category);
@@ -98,6 +96,7 @@ static enum conclave_code write_history(const struct query *query, const struct 
         pair_string(answer, "author", revision.author);
         pair_u64(answer, "index", revision.index);
         pair_u64(answer, "time", revision.time_ms);
+        codec_map_end(map);
     }
     return CONCLAVE_OK;
 }
@@ -136,7 +135,7 @@ enum conclave_code query_proposal_get(const struct query *query)
     TRY(load_shown(query, params.revision, &proposal, &revision));
     uint32_t newest = proposal.revision;
     proposal.revision = params.revision == 0 ? newest : (uint32_t)params.revision;
-    query_begin_shape(query, PROPOSAL_PAIRS + 2);
+    query_begin_shape(query);
     TRY(write_pairs(query, NULL, query->answer, &proposal));
     TRY(write_body(query, &revision, params.brief));
     proposal.revision = newest;
@@ -219,7 +218,6 @@ static enum conclave_code write_proposal(const struct query *query, void *contex
         TRY(is_found(query, &proposal, items->search, &wanted));
     }
     if (wanted && proposal.time_ms >= items->since_ms && proposal.time_ms < items->until_ms) {
-        codec_write_map(item, PROPOSAL_PAIRS);
         TRY(write_pairs(query, &items->reviewers, item, &proposal));
     }
     return CONCLAVE_OK;

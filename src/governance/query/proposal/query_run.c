@@ -9,9 +9,6 @@
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/step_counts.h"
 
-#define STEP_PAIRS       19u
-#define STEP_BOUND_PAIRS 6u /* only on the track of a constitution */
-
 /* Writes the sentence of the check that stopped the proposal, or nil. Also writes its reason and
  * details, so that a client can translate the sentence. */
 static enum conclave_code write_why(struct buffer *buffer, const struct refusal *why)
@@ -47,13 +44,7 @@ static uint64_t earliest_ms(const struct workflow_run *run, const struct track_s
     return run->least_ms > least_ms ? run->least_ms : least_ms;
 }
 
-static uint32_t count_demands(const struct workflow_run *run, const struct track_step *step)
-{
-    return (earliest_ms(run, step) != 0 ? 1u : 0u) + (step->self_review ? 1u : 0u) +
-           (step->condition_count > 0 ? 1u : 0u);
-}
-
-/* Writes the pairs that count_demands counts. */
+/* Writes the pairs `earliest`, `self_review` and `conditions`, if the step has them. */
 static enum conclave_code write_demands(struct kv_transaction *transaction, struct buffer *buffer,
                                         const struct workflow_run *run,
                                         const struct track_step *step)
@@ -123,13 +114,9 @@ static bool has_why(const struct workflow_run *run)
 }
 
 static void write_step(struct buffer *buffer, const struct workflow_run *run,
-                       const struct step_counts *counts, uint32_t more_pairs)
+                       const struct step_counts *counts)
 {
     const char *stuck = workflow_run_stuck_name(run->stuck);
-    codec_write_map(buffer, STEP_PAIRS + more_pairs + (has_why(run) ? 1u : 0u) +
-                                (run->why.reason != REFUSAL_NONE ? 2u : 0u) +
-                                (run->open_ballots != 0 ? 1u : 0u) +
-                                (run->awaits_meeting != 0 ? 1u : 0u));
     pair_u64(buffer, "version", run->version);
     pair_string(buffer, "name", run->name);
     pair_text(buffer, "kind", step_kind_name(run->kind));
@@ -207,36 +194,28 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
         run.stuck = STUCK_NOT;
         run.poll = proposal->poll;
     }
-    struct buffer option;
-    uint32_t option_count = 0;
-    buffer_init(&option, LIMIT_PAGE_BYTES);
-    code = option_write_step(transaction, &run, &option, &option_count);
     pair_string(buffer, "track", run.track);
     codec_write_text(buffer, "step");
-    write_step(buffer, &run, &counts,
-               step != NULL ? option_count + STEP_BOUND_PAIRS + count_demands(&run, step)
-               : is_older   ? 1
-                            : 0);
-    if (option_count > 0) {
-        codec_write_raw(buffer, buffer_slice(&option));
+    struct codec_map map = codec_map_begin(buffer);
+    write_step(buffer, &run, &counts);
+    TRY(option_write_step(transaction, &run, buffer));
+    if (step != NULL) {
+        TRY(write_bound(transaction, buffer, &run, &version.track));
+    } else if (is_older) {
+        TRY(write_new_managers(transaction, buffer, &run));
     }
-    buffer_close(&option);
-    if (code == CONCLAVE_OK && step != NULL) {
-        code = write_bound(transaction, buffer, &run, &version.track);
-    } else if (code == CONCLAVE_OK && is_older) {
-        code = write_new_managers(transaction, buffer, &run);
+    if (run.awaits_meeting != 0) {
+        TRY(meeting_steps_write_awaited(query, &version.track, run.step, known == NULL, buffer));
     }
-    if (code == CONCLAVE_OK && run.awaits_meeting != 0) {
-        code = meeting_steps_write_awaited(query, &version.track, run.step, known == NULL, buffer);
+    if (has_why(&run)) {
+        TRY(write_why(buffer, &run.why));
     }
-    if (code == CONCLAVE_OK && has_why(&run)) {
-        code = write_why(buffer, &run.why);
-    }
+    codec_map_end(map);
     codec_write_text(buffer, "constitution");
     if (run.constitution != 0) {
         codec_write_u64(buffer, run.constitution);
     } else {
         codec_write_nil(buffer);
     }
-    return code;
+    return CONCLAVE_OK;
 }

@@ -7,7 +7,6 @@
 
 /* Writes the pairs `track`, `step` and `constitution` of a proposal in an answer. `known` is a
  * cache for a list of proposals (workflow/review/reviewers.h), or NULL. */
-#define WORKFLOW_PAIRS 3u
 enum conclave_code workflow_write(const struct query *query, struct reviewers_known *known,
                                   const struct proposal *proposal, struct buffer *buffer) MUST_USE;
 

@@ -33,7 +33,7 @@ enum conclave_code query_write_standing(const struct query *query, struct buffer
         codec_write_nil(buffer);
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    codec_write_map(buffer, standing_has_decision(&standing) ? 5 : 7);
+    struct codec_map map = codec_map_begin(buffer);
     pair_text(buffer, "state", standing.replaced_by[0] == '\0' ? "in_force" : "superseded");
     pair_text(buffer, "decision", standing.decision);
     pair_string_or_nil(buffer, "superseded_by", slice_of_text(standing.replaced_by));
@@ -43,5 +43,6 @@ enum conclave_code query_write_standing(const struct query *query, struct buffer
         pair_u64(buffer, "enacted", standing.enacted_ms);
         pair_u64(buffer, "enacted_index", standing.enacted_index);
     }
+    codec_map_end(map);
     return CONCLAVE_OK;
 }

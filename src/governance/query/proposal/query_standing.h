@@ -5,8 +5,6 @@
 #include "governance/proposal/proposal.h"
 #include "governance/state/query.h"
 
-#define STANDING_PAIRS 2u
-
 /* Writes the pair `replaces` of a revision. The list is empty if `proposal` is empty. */
 enum conclave_code query_write_replaces(const struct query *query, struct buffer *buffer,
                                         struct slice proposal, uint32_t revision) MUST_USE;

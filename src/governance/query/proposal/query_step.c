@@ -89,21 +89,16 @@ static enum conclave_code write_past(const struct query *query, struct history *
     struct envelope envelope;
     struct slice why = slice_of("", 0);
     bool is_present = number == run->steps && run->state == RUN_ACTIVE;
-    enum conclave_code code =
-        is_present ? CONCLAVE_OK
-                   : past_step_load(query->transaction, history->proposal, number, &past);
-    if (code == CONCLAVE_OK) {
-        code = workflow_run_track_at(query->transaction, run, number, &history->version);
+    if (!is_present) {
+        TRY(past_step_load(query->transaction, history->proposal, number, &past));
     }
+    TRY(workflow_run_track_at(query->transaction, run, number, &history->version));
     struct slice next = slice_of("", 0);
-    if (code == CONCLAVE_OK) {
-        code = find_next(query, history, number, &past, &next);
-    }
-    bool has_reason = code == CONCLAVE_OK && past.why_index != 0 && query->log != NULL;
+    TRY(find_next(query, history, number, &past, &next));
+    bool has_reason = past.why_index != 0 && query->log != NULL;
     if (has_reason) {
-        code = read_reason(query, history, past.why_index, past.why_position, &envelope, &why);
+        TRY(read_reason(query, history, past.why_index, past.why_position, &envelope, &why));
     }
-    TRY(code);
     snprintf(id, sizeof id, "%u", number);
     if (past.step >= history->version.track.step_count) {
         return CONCLAVE_CORRUPT;

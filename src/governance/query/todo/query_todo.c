@@ -203,7 +203,9 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
         .detail = slice_of_text(item->detail == NULL ? "" : item->detail),
         .since = item->since_ms,
         .due = item->due_ms};
+    struct codec_map map = codec_map_begin(&list->items);
     query_put_item(todo->query, &packed, &list->items);
+    codec_map_end(map);
     entry.size = list->items.size - entry.offset;
     list->entries[list->count++] = entry;
     return list->items.status;
@@ -221,7 +223,7 @@ static enum conclave_code answer(const struct query *query, struct todo_list *li
     for (size_t i = 0; i < list->count && !page_full(page); i++) {
         const struct entry *entry = &list->entries[i];
         codec_write_raw(&page->item, slice_of(list->items.data + entry->offset, entry->size));
-        if (!page_claim_item(page)) {
+        if (!page_claim_map(page)) {
             break;
         }
     }
@@ -234,22 +236,17 @@ static enum conclave_code collect(const struct query *query, uint32_t number,
     struct member member;
     struct machine_head head = {0};
     struct todo todo = {.query = query, .member = &member, .list = list};
-    enum conclave_code code = member_load(query->transaction, number, &member);
-    if (code == CONCLAVE_OK) {
-        code = query_now(query, &todo.now_ms);
-    }
-    if (code == CONCLAVE_OK) {
-        code = head_load(query->transaction, &head);
-    }
+    TRY(member_load(query->transaction, number, &member));
+    TRY(query_now(query, &todo.now_ms));
+    TRY(head_load(query->transaction, &head));
     todo.state_version = head.state_version;
     todo.has_constitution = head.constitution > 0;
-    todo.is_chair = code == CONCLAVE_OK && !todo.has_constitution &&
-                    member_is_active_chair(&member);
-    for (size_t i = 0; code == CONCLAVE_OK && i < sizeof sources / sizeof sources[0]; i++) {
+    todo.is_chair = !todo.has_constitution && member_is_active_chair(&member);
+    for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++) {
         list->source++;
-        code = sources[i](&todo);
+        TRY(sources[i](&todo));
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code query_todo(const struct query *query)

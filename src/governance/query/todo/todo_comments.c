@@ -143,19 +143,16 @@ static enum conclave_code add_open(struct source *source, struct slice subject)
            (code = scan_next(source->todo->query->transaction, &scan, &rest, &value)) !=
                CONCLAVE_NOT_FOUND) {
         struct comment comment;
-        if (code == CONCLAVE_OK && value.size != 4) {
-            code = CONCLAVE_CORRUPT;
+        TRY(code);
+        if (value.size != 4) {
+            return CONCLAVE_CORRUPT;
         }
-        if (code == CONCLAVE_OK &&
-            (load_be32(value.data) & (OPEN_ADDRESSED | OPEN_ANSWERED | OPEN_UNLISTED)) != 0) {
+        if ((load_be32(value.data) & (OPEN_ADDRESSED | OPEN_ANSWERED | OPEN_UNLISTED)) != 0) {
             continue;
         }
-        code = code == CONCLAVE_OK ? load(source, rest, &comment) : code;
-        if (code == CONCLAVE_OK && !slice_equal(comment.author, source->todo->member->id)) {
-            code = add(source, comment_kind_name(comment.kind), &comment);
-        }
-        if (code != CONCLAVE_OK) {
-            return code;
+        TRY(load(source, rest, &comment));
+        if (!slice_equal(comment.author, source->todo->member->id)) {
+            TRY(add(source, comment_kind_name(comment.kind), &comment));
         }
     }
     return CONCLAVE_OK;

@@ -167,9 +167,9 @@ static void write_attaching(struct buffer *packed, const msgpack_object *fixed,
 {
     const msgpack_object_kv *effect = &fixed->via.map.ptr[0];
     const msgpack_object_map *fields = &effect->val.via.map;
-    codec_write_map(packed, 1);
+    struct codec_map map = codec_map_begin(packed);
     codec_write_object(packed, &effect->key);
-    codec_write_map(packed, fields->size + (amends ? 2u : 1u));
+    struct codec_map inner = codec_map_begin(packed);
     codec_write_text(packed, "id");
     codec_write_string(packed, proposal->id);
     if (amends) {
@@ -180,6 +180,8 @@ static void write_attaching(struct buffer *packed, const msgpack_object *fixed,
         codec_write_object(packed, &fields->ptr[i].key);
         codec_write_object(packed, &fields->ptr[i].val);
     }
+    codec_map_end(inner);
+    codec_map_end(map);
 }
 
 /* Packs the fixed effect, followed by the carried effects. */

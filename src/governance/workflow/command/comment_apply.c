@@ -142,9 +142,7 @@ enum conclave_code comment_apply_add(struct machine_context *context, const stru
     if (subject.kind == SUBJECT_PROPOSAL && comment.kind == COMMENT_CONCERN) {
         TRY(workflow_concern_raised(context, subject.id, comment.number, command->author));
     }
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "comment");
-    codec_write_u64(&context->result, comment.number);
+    context_set_result(context, "comment", comment.number);
     return send_added(context, &comment);
 }
 
@@ -155,52 +153,48 @@ static enum conclave_code edit(struct machine_context *context, const struct com
 {
     struct mentioned mentioned;
     struct comment edited = *comment;
-    enum conclave_code code =
-        mentioned_find(context, text, comment->voter, command->author, &mentioned);
-    if (code == CONCLAVE_OK) {
-        const struct comment_text before = {.index = comment->text_index,
-                                            .position = comment->text_position,
-                                            .time_ms = comment->text_ms};
-        code = comment_text_save(context, comment->number, comment->versions, &before);
-    }
-    if (code == CONCLAVE_OK) {
-        code = waiting_change(context, comment, mentioned_slice(&mentioned));
-    }
+    TRY(mentioned_find(context, text, comment->voter, command->author, &mentioned));
+    const struct comment_text before = {.index = comment->text_index,
+                                        .position = comment->text_position,
+                                        .time_ms = comment->text_ms};
+    TRY(comment_text_save(context, comment->number, comment->versions, &before));
+    TRY(waiting_change(context, comment, mentioned_slice(&mentioned)));
     edited.mentions = mentioned_slice(&mentioned);
     edited.versions++;
     edited.text_index = context->index;
     edited.text_position = context->position;
     edited.text_ms = context->head.time_ms;
-    TRY(code);
     TRY(comment_save(context, &edited));
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "version");
-    codec_write_u64(&context->result, edited.versions);
+    context_set_result(context, "version", edited.versions);
     return comment_send_changed(context, command, &edited, "edited");
+}
+
+static enum conclave_code check_and_edit(struct machine_context *context,
+                                         const struct command *command,
+                                         const struct comment_edit_body *body, struct buffer *copy)
+{
+    struct comment comment;
+    TRY(comment_named(context, body->comment, copy, &comment));
+    if (!slice_equal(comment.author, command->envelope->author) && !MUTANT(anybody_edits_comment)) {
+        return refuse(context, REFUSAL_COMMENT_EDIT_BY_OTHER, .comment = comment.number,
+                      .member = comment.author);
+    }
+    if (comment.versions >= LIMIT_COMMENT_VERSIONS) {
+        return refuse(context, REFUSAL_COMMENT_VERSIONS_FULL, .comment = comment.number,
+                      .limit = LIMIT_COMMENT_VERSIONS);
+    }
+    return edit(context, command, body->body, &comment);
 }
 
 enum conclave_code comment_apply_edit(struct machine_context *context,
                                       const struct command *command)
 {
     struct comment_edit_body body = {0};
-    struct comment comment;
     struct buffer copy;
     TRY(body_decode(context, command, &body));
     TRY(comment_check_text(context, "body", body.body));
     buffer_init(&copy, KV_VALUE_BYTES);
-    enum conclave_code code = comment_named(context, body.comment, &copy, &comment);
-    if (code == CONCLAVE_OK && !slice_equal(comment.author, command->envelope->author) &&
-        !MUTANT(anybody_edits_comment)) {
-        code = refuse(context, REFUSAL_COMMENT_EDIT_BY_OTHER, .comment = comment.number,
-                      .member = comment.author);
-    }
-    if (code == CONCLAVE_OK && comment.versions >= LIMIT_COMMENT_VERSIONS) {
-        code = refuse(context, REFUSAL_COMMENT_VERSIONS_FULL, .comment = comment.number,
-                      .limit = LIMIT_COMMENT_VERSIONS);
-    }
-    if (code == CONCLAVE_OK) {
-        code = edit(context, command, body.body, &comment);
-    }
+    enum conclave_code code = check_and_edit(context, command, &body, &copy);
     buffer_close(&copy);
     return code;
 }

@@ -105,11 +105,12 @@ static enum conclave_code write_revision(struct machine_context *context,
 
 static void write_result(struct machine_context *context, const struct proposal *proposal)
 {
-    codec_write_map(&context->result, 2);
+    struct codec_map map = codec_map_begin(&context->result);
     codec_write_text(&context->result, "revision");
     codec_write_u64(&context->result, proposal->revision);
     codec_write_text(&context->result, "sha256");
     codec_write_bytes(&context->result, slice_of(proposal->sha256, PROPOSAL_SHA256_BYTES));
+    codec_map_end(map);
 }
 
 static enum conclave_code insert(struct machine_context *context, const struct command *command,
@@ -120,21 +121,38 @@ static enum conclave_code insert(struct machine_context *context, const struct c
     proposal.author = command->envelope->author;
     proposal.category = body->category;
     struct proposal_revision revision = {.index = 0};
-    enum conclave_code code =
-        write_revision(context, command, body, replaces, placement, &proposal, &revision);
-    if (code == CONCLAVE_OK) {
-        code = proposal_save(context, &proposal, 0);
+    TRY(write_revision(context, command, body, replaces, placement, &proposal, &revision));
+    TRY(proposal_save(context, &proposal, 0));
+    if (has_constitution(context)) {
+        TRY(workflow_begin_placed(context, &proposal, command->author, placement));
+    } else if (context->head.state_version >= STATE_VERSION_4) {
+        TRY(workflow_begin(context, &proposal, command->author, body->track));
     }
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = workflow_begin_placed(context, &proposal, command->author, placement);
-    } else if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_4) {
-        code = workflow_begin(context, &proposal, command->author, body->track);
-    }
-    if (code == CONCLAVE_OK && (command->author_roles & ROLE_SET(ROLE_APPLICANT)) != 0) {
-        code = applicant_submitted(context, command->author, proposal.id);
+    if ((command->author_roles & ROLE_SET(ROLE_APPLICANT)) != 0) {
+        TRY(applicant_submitted(context, command->author, proposal.id));
     }
     write_result(context, &proposal);
-    return code;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code place_and_insert(struct machine_context *context,
+                                           const struct command *command,
+                                           const struct proposal_body *body,
+                                           struct placement *placement)
+{
+    struct replaces replaces;
+    TRY(check_replaces(context, body, &replaces));
+    if (has_constitution(context)) {
+        const struct placement_request request = request_of(command, body, &replaces);
+        TRY(placement_for_submit(context, &request, placement));
+    } else if (context->head.state_version >= STATE_VERSION_4) {
+        TRY(workflow_check_submit(context, command, body->category, body->track,
+                                  replaces.count > 0));
+    }
+    if (placement->is_heavy) {
+        TRY(daily_check(context, command, DAILY_AMENDMENTS, 1));
+    }
+    return insert(context, command, body, &replaces, placement);
 }
 
 enum conclave_code proposal_apply_submit(struct machine_context *context,
@@ -167,23 +185,9 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
     if (taken) {
         return refuse(context, REFUSAL_PROPOSAL_EXISTS, .proposal = body.id);
     }
-    struct replaces replaces;
     struct placement placement;
     placement_open(&placement);
-    enum conclave_code code = check_replaces(context, &body, &replaces);
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        const struct placement_request request = request_of(command, &body, &replaces);
-        code = placement_for_submit(context, &request, &placement);
-    } else if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_4) {
-        code =
-            workflow_check_submit(context, command, body.category, body.track, replaces.count > 0);
-    }
-    if (code == CONCLAVE_OK && placement.is_heavy) {
-        code = daily_check(context, command, DAILY_AMENDMENTS, 1);
-    }
-    if (code == CONCLAVE_OK) {
-        code = insert(context, command, &body, &replaces, &placement);
-    }
+    enum conclave_code code = place_and_insert(context, command, &body, &placement);
     placement_close(&placement);
     return code;
 }
@@ -322,6 +326,22 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
     return code;
 }
 
+static enum conclave_code withdraw(struct machine_context *context, const struct command *command,
+                                   struct slice id, struct buffer *copy)
+{
+    struct proposal proposal;
+    TRY(proposal_load_editable(context, command, id, copy, &proposal));
+    if (has_constitution(context)) {
+        TRY(check_changeable(context, proposal.number));
+    }
+    enum proposal_stage was = proposal.stage;
+    ASSERT(proposal_may_move(was, PROPOSAL_WITHDRAWN));
+    proposal.stage = PROPOSAL_WITHDRAWN;
+    TRY(proposal_save(context, &proposal, was));
+    TRY(option_withdrawn(context, command, &proposal));
+    return workflow_withdrawn(context, proposal.number);
+}
+
 enum conclave_code proposal_apply_withdraw(struct machine_context *context,
                                            const struct command *command)
 {
@@ -329,23 +349,7 @@ enum conclave_code proposal_apply_withdraw(struct machine_context *context,
     TRY(body_decode(context, command, &body));
     struct buffer copy;
     buffer_init(&copy, KV_VALUE_BYTES);
-    struct proposal proposal;
-    enum conclave_code code = proposal_load_editable(context, command, body.id, &copy, &proposal);
-    if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = check_changeable(context, proposal.number);
-    }
-    if (code == CONCLAVE_OK) {
-        enum proposal_stage was = proposal.stage;
-        ASSERT(proposal_may_move(was, PROPOSAL_WITHDRAWN));
-        proposal.stage = PROPOSAL_WITHDRAWN;
-        code = proposal_save(context, &proposal, was);
-    }
-    if (code == CONCLAVE_OK) {
-        code = option_withdrawn(context, command, &proposal);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_withdrawn(context, proposal.number);
-    }
+    enum conclave_code code = withdraw(context, command, body.id, &copy);
     buffer_close(&copy);
     return code;
 }

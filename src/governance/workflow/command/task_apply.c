@@ -134,9 +134,7 @@ static enum conclave_code insert(struct machine_context *context, const struct c
     if (rights->manages && !rights->is_author) {
         TRY(note_manager(context, command, rights));
     }
-    codec_write_map(&context->result, 1);
-    codec_write_text(&context->result, "task");
-    codec_write_u64(&context->result, task.number);
+    context_set_result(context, "task", task.number);
     const struct task_added_event event = {.task = task.number,
                                            .on = task.on,
                                            .title = task.title,

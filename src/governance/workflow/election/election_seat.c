@@ -75,6 +75,26 @@ static enum conclave_code count_alike(struct seating *seating, const uint32_t *w
     return code;
 }
 
+/* Refuses a candidate who cannot take a seat beside the `count` winners so far. */
+static enum conclave_code check_winner(struct seating *seating, const struct member *member,
+                                       const uint32_t *winners, uint32_t count)
+{
+    struct election *election = &seating->election;
+    struct holders *holders = &seating->holders;
+    uint32_t alike = 0;
+    TRY(check_member(holders, election, member));
+    TRY(holder_check_labels(holders, member));
+    if (holders->group.cap > 0) {
+        /* The check of the cap reads the affiliations of all holders. */
+        timer_add_load(holders->context, holders->group.seats / SEATS_A_LOAD);
+        TRY(count_alike(seating, winners, count, member->number, &alike));
+    }
+    if (!MUTANT(election_ignores_cap)) {
+        TRY(cap_check_election(holders, member, &election->stake, seating->slate.moment, alike));
+    }
+    return CONCLAVE_OK;
+}
+
 /* Goes down the ranking until the seats are filled, and marks each candidate as seated or skipped.
  * Writes nothing to the store. */
 static enum conclave_code choose(struct seating *seating, uint32_t seats)
@@ -85,21 +105,8 @@ static enum conclave_code choose(struct seating *seating, uint32_t seats)
     uint32_t count = 0;
     for (uint32_t i = 0; i < seating->slate.ranked && count < seats; i++) {
         struct member member;
-        uint32_t alike = 0;
         TRY(holders_find(holders, slice_of_text(seating->slate.options[i].candidate), &member));
-        enum conclave_code code = check_member(holders, election, &member);
-        if (code == CONCLAVE_OK) {
-            code = holder_check_labels(holders, &member);
-        }
-        if (code == CONCLAVE_OK && holders->group.cap > 0) {
-            /* The check of the cap reads the affiliations of all holders. */
-            timer_add_load(holders->context, holders->group.seats / SEATS_A_LOAD);
-            code = count_alike(seating, winners, count, member.number, &alike);
-        }
-        if (code == CONCLAVE_OK && !MUTANT(election_ignores_cap)) {
-            code = cap_check_election(holders, &member, &election->stake, seating->slate.moment,
-                                      alike);
-        }
+        enum conclave_code code = check_winner(seating, &member, winners, count);
         if (store_failed(code)) {
             return code;
         }
@@ -228,10 +235,12 @@ enum conclave_code election_write(struct kv_transaction *transaction, uint32_t p
         codec_write_nil(buffer);
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    codec_write_map(buffer, 5);
+    struct codec_map map = codec_map_begin(buffer);
     pair_text(buffer, "group", election.group);
     pair_u64(buffer, "seats", election.seats);
     pair_bool(buffer, "vacant", election.stake.vacant);
     TRY(write_members(transaction, buffer, "seated", election.members, election.seated));
-    return write_members(transaction, buffer, "skipped", election.members, election.skipped);
+    TRY(write_members(transaction, buffer, "skipped", election.members, election.skipped));
+    codec_map_end(map);
+    return CONCLAVE_OK;
 }

@@ -484,7 +484,7 @@ static void write_result(struct workflow *workflow, const struct workflow_run *c
 {
     const struct workflow_run *run = &workflow->run;
     struct buffer *result = &workflow->context->result;
-    codec_write_map(result, 5);
+    struct codec_map map = codec_map_begin(result);
     pair_u64(result, "approvals", counted->approvals);
     pair_u64(result, "needed", counted->needed);
     pair_u64(result, "objections", counted->objections);
@@ -495,6 +495,7 @@ static void write_result(struct workflow *workflow, const struct workflow_run *c
     } else {
         codec_write_nil(result);
     }
+    codec_map_end(map);
 }
 
 /* Sets `gained` if the step may have gained a reviewer since its last count. Only a new member can
@@ -570,23 +571,18 @@ static enum conclave_code apply_review(struct workflow *workflow, const struct c
     review->position = context->position;
     bool can_end = workflow->run.stuck != STUCK_NO_REVIEWERS;
     bool outdated = false;
-    enum conclave_code code = store_review(workflow, command->author, review);
-    if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_5 &&
-        is_counted(workflow, review->verdict)) {
-        code = is_count_outdated(workflow, &outdated);
+    TRY(store_review(workflow, command->author, review));
+    if (context->head.state_version >= STATE_VERSION_5 && is_counted(workflow, review->verdict)) {
+        TRY(is_count_outdated(workflow, &outdated));
     }
-    if (code == CONCLAVE_OK && outdated) {
-        code = count(workflow, &can_end);
+    if (outdated) {
+        TRY(count(workflow, &can_end));
     }
-    if (code == CONCLAVE_OK) {
-        code = emit_review(workflow, command->envelope->author, review);
-    }
+    TRY(emit_review(workflow, command->envelope->author, review));
     const struct workflow_run counted = workflow->run;
-    if (code == CONCLAVE_OK) {
-        code = settle(workflow, review->verdict, can_end);
-    }
+    TRY(settle(workflow, review->verdict, can_end));
     write_result(workflow, &counted);
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Applies the review of an option that has qualified. It only changes the number of sponsors. */
@@ -600,33 +596,35 @@ static enum conclave_code sponsor(struct workflow *workflow, const struct comman
     return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
 }
 
+static enum conclave_code review_or_sponsor(struct workflow *workflow,
+                                            const struct command *command,
+                                            const struct proposal_review_body *body,
+                                            const struct proposal *proposal)
+{
+    struct review review = {0};
+    bool sponsors = option_is_qualified(&workflow->run);
+    TRY(sponsors ? option_check_sponsor(workflow, command)
+                 : check_reviewer(workflow, command, proposal));
+    TRY(check_review(workflow->context, body, proposal, &review));
+    if (!sponsors) {
+        TRY(mark_on_roll(workflow, command->author, review.verdict));
+    }
+    TRY(option_reviewed(workflow, command->author, review.revision,
+                        review.verdict == REVIEW_APPROVE));
+    return sponsors ? sponsor(workflow, command, &review)
+                    : apply_review(workflow, command, &review);
+}
+
 enum conclave_code proposal_apply_review(struct machine_context *context,
                                          const struct command *command)
 {
     struct proposal_review_body body = {0};
     struct workflow workflow;
     struct proposal proposal;
-    struct review review = {0};
     TRY(body_decode(context, command, &body));
     enum conclave_code code = workflow_open_named(&workflow, context, body.id, &proposal);
-    bool sponsors = code == CONCLAVE_OK && option_is_qualified(&workflow.run);
     if (code == CONCLAVE_OK) {
-        code = sponsors ? option_check_sponsor(&workflow, command)
-                        : check_reviewer(&workflow, command, &proposal);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_review(context, &body, &proposal, &review);
-    }
-    if (code == CONCLAVE_OK && !sponsors) {
-        code = mark_on_roll(&workflow, command->author, review.verdict);
-    }
-    if (code == CONCLAVE_OK) {
-        code = option_reviewed(&workflow, command->author, review.revision,
-                               review.verdict == REVIEW_APPROVE);
-    }
-    if (code == CONCLAVE_OK) {
-        code = sponsors ? sponsor(&workflow, command, &review)
-                        : apply_review(&workflow, command, &review);
+        code = review_or_sponsor(&workflow, command, &body, &proposal);
     }
     workflow_close(&workflow);
     return code;
