@@ -14,6 +14,9 @@ _Static_assert(sizeof((struct codec_scan *)0)->remaining / sizeof(uint32_t) == L
 /* Limit of a declared length. No input is longer, so no value can have more bytes or elements. */
 #define SCAN_DECLARED_MAX LIMIT_PEER_FRAME_BYTES
 
+/* For the functions that read a head, where a call would cost more than the work. */
+#define ALWAYS_INLINE inline __attribute__((always_inline))
+
 /* The head of a value. After its `head_bytes` come `payload_bytes` of data, and then `children`
  * values. */
 struct scan_head {
@@ -61,8 +64,8 @@ static const struct {
     [0x1f] = {SHAPE_MAP, 4},     /* map 32 */
 };
 
-static enum codec_scan_result head_of(enum scan_shape shape, size_t head_bytes, uint64_t declared,
-                                      struct scan_head *head)
+static ALWAYS_INLINE enum codec_scan_result head_of(enum scan_shape shape, size_t head_bytes,
+                                                    uint64_t declared, struct scan_head *head)
 {
     ASSERT(shape != SHAPE_NONE);
     uint64_t children = shape == SHAPE_MAP ? declared * 2 : declared;
@@ -79,9 +82,7 @@ static enum codec_scan_result head_of(enum scan_shape shape, size_t head_bytes, 
     return CODEC_SCAN_COMPLETE;
 }
 
-/* Inlined into both callers, because a call would cost more than the work. */
-static inline __attribute__((always_inline)) enum codec_scan_result read_head(
-    struct slice at, struct scan_head *head)
+static ALWAYS_INLINE enum codec_scan_result read_head(struct slice at, struct scan_head *head)
 {
     ASSERT(at.size > 0);
     uint8_t first = at.data[0];
@@ -96,6 +97,9 @@ static inline __attribute__((always_inline)) enum codec_scan_result read_head(
     }
     if (first < 0xc0) {
         return head_of(SHAPE_PAYLOAD, 1, first & 0x1fu, head);
+    }
+    if ((first == 0xc4 || first == 0xd9) && at.size > 1) { /* frequent: keys, hashes, titles */
+        return head_of(SHAPE_PAYLOAD, 2, at.data[1], head);
     }
     enum scan_shape shape = scan_formats[first - 0xc0].shape;
     size_t argument_bytes = scan_formats[first - 0xc0].argument_bytes;
@@ -112,17 +116,22 @@ static inline __attribute__((always_inline)) enum codec_scan_result read_head(
     return head_of(shape, 1 + argument_bytes, declared, head);
 }
 
-/* The sizes of the values whose first byte tells their size: nil, booleans, numbers, and texts with
- * at most 31 bytes. Most values are of these kinds. Any other value has 0. */
+/* The size of each value whose first byte tells it: nil, booleans, numbers, and texts with at most
+ * 31 bytes. Most values are of these kinds. Any other value has LONG, which exceeds every input, so
+ * that one comparison finds both such a value and the end of the input. */
+#define LONG         (SIZE_MAX / 2)
 #define TIMES_8(n_)  n_, n_, n_, n_, n_, n_, n_, n_
 #define TIMES_32(n_) TIMES_8(n_), TIMES_8(n_), TIMES_8(n_), TIMES_8(n_)
 #define FROM_8(n_)   n_, n_ + 1, n_ + 2, n_ + 3, n_ + 4, n_ + 5, n_ + 6, n_ + 7
 /* clang-format off */
-static const uint8_t short_value_bytes[256] = {
+static const size_t short_value_bytes[256] = {
     [0x00] = TIMES_32(1), TIMES_32(1), TIMES_32(1), TIMES_32(1), /* positive fixint */
+    [0x80] = TIMES_32(LONG),                                     /* fixmap, fixarray */
     [0xa0] = FROM_8(1), FROM_8(9), FROM_8(17), FROM_8(25),       /* fixstr */
-    [0xc0] = 1, 0, 1, 1,                                         /* nil, unused, false, true */
+    [0xc0] = 1, LONG, 1, 1,                                      /* nil, unused, false, true */
+    [0xc4] = LONG, LONG, LONG, LONG, LONG, LONG,                 /* bin, ext */
     [0xca] = 5, 9, 2, 3, 5, 9, 2, 3, 5, 9,                       /* float, uint, int */
+    [0xd4] = TIMES_8(LONG), LONG, LONG, LONG, LONG,              /* fixext, str, array, map */
     [0xe0] = TIMES_32(1),                                        /* negative fixint */
 };
 /* clang-format on */
@@ -137,7 +146,7 @@ static void pass_short_values(struct codec_scan *scan, struct slice input)
     uint32_t left = scan->remaining[scan->depth];
     while (left > 0 && at < end) {
         size_t bytes = short_value_bytes[*at];
-        if (bytes == 0 || bytes > (size_t)(end - at)) {
+        if (bytes > (size_t)(end - at)) {
             break;
         }
         at += bytes;
@@ -202,19 +211,23 @@ bool codec_count_values(struct slice input, size_t *count)
 {
     size_t offset = 0, heads = 0, nested = 0;
     size_t complete_at = 0; /* the value of `heads` at which all containers so far are complete */
-    for (; offset < input.size; heads++) {
-        size_t bytes = short_value_bytes[input.data[offset]];
-        if (bytes == 0) {
-            struct scan_head head;
-            struct slice rest = slice_of(input.data + offset, input.size - offset);
-            if (read_head(rest, &head) != CODEC_SCAN_COMPLETE) {
-                return false;
-            }
-            bytes = head.head_bytes + head.payload_bytes;
-            nested += head.children;
-            complete_at = (complete_at > heads ? complete_at : heads + 1) + head.children;
+    while (offset < input.size) {
+        do {
+            offset += short_value_bytes[input.data[offset]];
+            heads++;
+        } while (offset < input.size);
+        if (offset < LONG) {
+            break;
         }
-        offset += bytes;
+        offset -= LONG;
+        struct scan_head head;
+        if (read_head(slice_of(input.data + offset, input.size - offset), &head) !=
+            CODEC_SCAN_COMPLETE) {
+            return false;
+        }
+        offset += head.head_bytes + head.payload_bytes;
+        nested += head.children;
+        complete_at = (complete_at > heads ? complete_at : heads) + head.children;
     }
     *count = heads - nested;
     return offset == input.size && complete_at <= heads;

@@ -118,11 +118,13 @@ enum conclave_code query_constitution_get(const struct query *query)
     TRY(constitution_load_part(query->transaction, constitution.version, CONSTITUTION_SOURCE,
                                &source));
     query_begin_shape(query);
-    code = write_pairs(query, &constitution, query->answer);
+    TRY(write_pairs(query, &constitution, query->answer));
     codec_write_text(query->answer, "file");
+    size_t file_start = query->answer->size;
     codec_write_raw(query->answer, file);
+    codec_map_skip(query->map, file_start);
     pair_string_or_nil(query->answer, "source", source);
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Adds the versions after `after` to the page, until it is full. */

@@ -118,7 +118,7 @@ bool page_full(struct page *page)
 }
 
 /* Returns true if page->item fits into the page after a header of `head_bytes`. */
-static bool item_fits(struct page *page, size_t head_bytes)
+static inline bool item_fits(struct page *page, size_t head_bytes)
 {
     if (page->item.status != CONCLAVE_OK) {
         page->items.status = page->item.status;
@@ -154,7 +154,9 @@ bool page_claim_item(struct page *page)
         return false;
     }
     codec_write_map(&page->items, pairs);
-    return page_claim_map(page);
+    buffer_append(&page->items, page->item.data, page->item.size);
+    page->count++;
+    return true;
 }
 
 enum conclave_code page_finish(struct page *page, const struct query *query)
