@@ -152,11 +152,16 @@ enum conclave_code member_filter_test(struct member_filter *filter, const struct
     if (filter->name_count > 0) {
         TRY(match_status(filter->names));
     }
-    enum conclave_code code = CONCLAVE_OK;
-    if (*selected) {
-        code = load_state(filter, member, invitation);
-        *selected = (!filter->invited || *invitation != INVITATION_NONE) &&
-                    (filter->invitation == INVITATION_STATES || filter->invitation == *invitation);
+    bool tests_invitation = filter->invited || filter->invitation != INVITATION_STATES;
+    if (!*selected || (!tests_invitation && invitation == NULL)) {
+        return CONCLAVE_OK;
     }
-    return code;
+    enum invitation_state state;
+    TRY(load_state(filter, member, &state));
+    *selected = (!filter->invited || state != INVITATION_NONE) &&
+                (filter->invitation == INVITATION_STATES || filter->invitation == state);
+    if (invitation != NULL) {
+        *invitation = state;
+    }
+    return CONCLAVE_OK;
 }

@@ -40,7 +40,7 @@ void member_filter_close(struct member_filter *filter);
 bool member_filter_is_set(const struct member_filter *filter);
 
 /* Sets `selected`, which is never true for a trustee. For a selected member, sets `invitation`
- * too. */
+ * too, unless it is NULL. */
 enum conclave_code member_filter_test(struct member_filter *filter, const struct member *member,
                                       bool *selected, enum invitation_state *invitation) MUST_USE;
 

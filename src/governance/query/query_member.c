@@ -202,7 +202,6 @@ static enum conclave_code write_listed(const struct query *query, void *context,
     uint32_t number = 0;
     bool key_ended;
     bool selected = false;
-    enum invitation_state invitation;
     struct member member;
     enum conclave_code code = CONCLAVE_CORRUPT;
     if (!listing->by_number) {
@@ -215,7 +214,7 @@ static enum conclave_code write_listed(const struct query *query, void *context,
     TRY(member_load(query->transaction, number, &member));
     buffer_clear(&listing->seen);
     buffer_append(&listing->seen, member.id.data, member.id.size);
-    TRY(member_filter_test(&listing->filter, &member, &selected, &invitation));
+    TRY(member_filter_test(&listing->filter, &member, &selected, NULL));
     if (!selected) {
         return CONCLAVE_OK;
     }

@@ -8,6 +8,7 @@
 #include "governance/state/head.h"
 
 #define PAGE_ITEMS_DEFAULT 100u
+#define PAGE_FIRST_BYTES   4096u /* reserved at once, so that a short page does not grow in steps */
 #define AFTER_BYTES_MAX    (2u * LIMIT_ID_BYTES + 1u) /* the longest `after`: "poll/question" */
 
 enum conclave_code query_refuse(const struct query *query, enum conclave_code code,
@@ -117,7 +118,8 @@ bool page_full(struct page *page)
     return false;
 }
 
-/* Returns true if page->item fits into the page after a header of `head_bytes`. */
+/* Returns true if page->item fits into the page after a header of `head_bytes`. A failure is
+ * recorded in the status of page->items. */
 static inline bool item_fits(struct page *page, size_t head_bytes)
 {
     if (page->item.status != CONCLAVE_OK) {
@@ -128,7 +130,7 @@ static inline bool item_fits(struct page *page, size_t head_bytes)
         page->more = true;
         return false;
     }
-    return true;
+    return page->count > 0 || buffer_reserve(&page->items, PAGE_FIRST_BYTES) != NULL;
 }
 
 bool page_claim_map(struct page *page)
