@@ -65,12 +65,9 @@ static enum conclave_code read_tls_file(const struct conclave_options *options, 
 static enum conclave_code read_trust(const struct conclave_options *options,
                                      struct client_http_trust *trust)
 {
-    enum conclave_code rv = read_tls_file(options, options->ca_file, &trust->ca);
-    if (rv == CONCLAVE_OK) {
-        rv = read_tls_file(options, options->certificate_file, &trust->certificate);
-    }
-    return rv == CONCLAVE_OK ? read_tls_file(options, options->certificate_key_file, &trust->key)
-                             : rv;
+    TRY(read_tls_file(options, options->ca_file, &trust->ca));
+    TRY(read_tls_file(options, options->certificate_file, &trust->certificate));
+    return read_tls_file(options, options->certificate_key_file, &trust->key);
 }
 
 /* Reads the TLS files. Nodes need a CA; gateways also accept a self-signed certificate. */
@@ -274,16 +271,11 @@ enum conclave_code conclave_query(struct conclave_client *client, const char *me
     struct client_call call = {.method = method,
                                .deadline_ms = client_now_ms() + client->timeout_ms};
     struct slice packed;
-    enum conclave_code rv = read_params(client, params, params_size, &call.params);
-    rv = rv == CONCLAVE_OK ? client_confirm_cluster(client, call.deadline_ms) : rv;
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = client_run(client, &call, &packed);
-    if (rv == CONCLAVE_OK) {
-        *result = (struct conclave_bytes){packed.data, packed.size};
-    }
-    return rv;
+    TRY(read_params(client, params, params_size, &call.params));
+    TRY(client_confirm_cluster(client, call.deadline_ms));
+    TRY(client_run(client, &call, &packed));
+    *result = (struct conclave_bytes){packed.data, packed.size};
+    return CONCLAVE_OK;
 }
 
 enum conclave_code conclave_ask(struct conclave_client *client, size_t endpoint, const char *method,
@@ -297,10 +289,7 @@ enum conclave_code conclave_ask(struct conclave_client *client, size_t endpoint,
     struct client_endpoint *asked = &client->endpoints[endpoint];
     struct client_call call = {.method = method, .deadline_ms = client_now_ms() + timeout_ms};
     struct client_rpc_outcome outcome;
-    enum conclave_code rv = read_params(client, params, params_size, &call.params);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(read_params(client, params, params_size, &call.params));
     client_try(client, asked, &asked->connection, &call, timeout_ms, &outcome);
     if (outcome.code != CONCLAVE_OK) {
         return client_fail(client, outcome.code, asked->address.text, outcome.message);

@@ -317,9 +317,9 @@ static enum conclave_code run_handshake(struct client_connection *connection, ui
     uint8_t bytes[RECEIVE_BYTES];
     for (;;) {
         bool done;
-        enum conclave_code rv = handshake_step(connection, deadline_ms, &done);
-        if (rv != CONCLAVE_OK || done) {
-            return rv;
+        TRY(handshake_step(connection, deadline_ms, &done));
+        if (done) {
+            return CONCLAVE_OK;
         }
         if (!wait_for(connection, POLLIN, deadline_ms)) {
             set_why(connection, "timed out: no answer to the TLS handshake");
@@ -346,11 +346,12 @@ enum conclave_code client_connection_open(struct client_connection *connection,
     ASSERT(connection->fd < 0);
     ASSERT(address != NULL && address->host[0] != '\0');
     connection->distrusted = connection->unread = false;
-    enum conclave_code rv = connect_any(connection, address, context != NULL, deadline_ms);
-    if (rv != CONCLAVE_OK || context == NULL) {
-        return rv;
+    TRY(connect_any(connection, address, context != NULL, deadline_ms));
+    if (context == NULL) {
+        return CONCLAVE_OK;
     }
     connection->tls = tls_open(context, TLS_CLIENT, &connection->output);
+    enum conclave_code rv;
     if (connection->tls == NULL) {
         set_why(connection, conclave_code_text(CONCLAVE_NO_MEMORY));
         rv = CONCLAVE_NO_MEMORY;

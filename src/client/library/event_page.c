@@ -44,11 +44,8 @@ static enum conclave_code read_place(struct slice packed, struct conclave_place 
     const msgpack_object *numbers;
     uint32_t count;
     struct codec_tree tree;
-    enum conclave_code rv = codec_parse(&tree, packed);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = codec_get_array(&tree.root, 2, 2, &numbers, &count);
+    TRY(codec_parse(&tree, packed));
+    enum conclave_code rv = codec_get_array(&tree.root, 2, 2, &numbers, &count);
     if (rv == CONCLAVE_OK) {
         rv = codec_get_u64(&numbers[0], &place->index);
     }

@@ -41,9 +41,7 @@ static enum conclave_code fetch_page(struct conclave_client *client, uint64_t de
         return client_fail(client, CONCLAVE_NOT_FOUND, client->failure.endpoint,
                            "the cluster stores no events: its release is too old");
     }
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(rv);
     rv = client_page_read(&follow->page, answer);
     if (rv != CONCLAVE_OK) {
         return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
@@ -69,12 +67,9 @@ static enum conclave_code read_event(const struct client_follow *follow, struct 
     };
     struct codec_tree tree;
     struct codec_error error;
-    enum conclave_code rv = codec_parse(&tree, packed);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = codec_decode_map(&tree.root, fields, sizeof fields / sizeof fields[0], false, &head,
-                          &error);
+    TRY(codec_parse(&tree, packed));
+    enum conclave_code rv = codec_decode_map(&tree.root, fields, sizeof fields / sizeof fields[0],
+                                             false, &head, &error);
     *event = (struct conclave_event){.place = {head.index, head.position},
                                      .logged = !slice_is_text(head.type, "leader.changed"),
                                      .packed = {packed.data, packed.size}};
@@ -121,17 +116,15 @@ static enum conclave_code next_live(struct conclave_client *client, uint64_t dea
     for (;;) {
         uint64_t now_ms = client_now_ms();
         struct conclave_bytes packed;
+        TRY(conclave_next_event(client, deadline_ms > now_ms ? deadline_ms - now_ms : 0, &packed));
         enum conclave_code rv =
-            conclave_next_event(client, deadline_ms > now_ms ? deadline_ms - now_ms : 0, &packed);
-        if (rv == CONCLAVE_OK) {
-            rv = read_event(&client->follow, slice_of(packed.data, packed.size), event);
-            if (rv != CONCLAVE_OK) {
-                return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
-                                   "an event was not understood");
-            }
+            read_event(&client->follow, slice_of(packed.data, packed.size), event);
+        if (rv != CONCLAVE_OK) {
+            return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
+                               "an event was not understood");
         }
-        if (rv != CONCLAVE_OK || accept_event(&client->follow, event)) {
-            return rv;
+        if (accept_event(&client->follow, event)) {
+            return CONCLAVE_OK;
         }
     }
 }
@@ -175,11 +168,9 @@ enum conclave_code conclave_follow(struct conclave_client *client,
         follow->next = follow->page.end = *from;
         return fetch_page(client, client_now_ms() + client->timeout_ms);
     }
-    enum conclave_code rv = conclave_watch(client, &follow->watch_index);
-    if (rv == CONCLAVE_OK) {
-        follow->next = follow->page.end = (struct conclave_place){follow->watch_index + 1, 0};
-    }
-    return rv;
+    TRY(conclave_watch(client, &follow->watch_index));
+    follow->next = follow->page.end = (struct conclave_place){follow->watch_index + 1, 0};
+    return CONCLAVE_OK;
 }
 
 enum conclave_code conclave_follow_next(struct conclave_client *client, uint64_t timeout_ms,
@@ -201,9 +192,8 @@ enum conclave_code conclave_follow_next(struct conclave_client *client, uint64_t
         if (is_before(follow->next, follow->page.end)) {
             follow->next = follow->page.end;
         }
-        enum conclave_code rv;
         if (follow->live) {
-            rv = next_live(client, start_ms + timeout_ms, event);
+            enum conclave_code rv = next_live(client, start_ms + timeout_ms, event);
             if (rv != CONCLAVE_UNREACHABLE) {
                 return rv;
             }
@@ -212,13 +202,9 @@ enum conclave_code conclave_follow_next(struct conclave_client *client, uint64_t
         } else {
             uint64_t deadline_ms = start_ms +
                                    (timeout_ms > RESUME_MIN_MS ? timeout_ms : RESUME_MIN_MS);
-            rv = catch_up(client, deadline_ms);
-            if (rv == CONCLAVE_OK && follow->page.events.size == 0 &&
-                client_now_ms() > deadline_ms) {
-                rv = client_fail(client, CONCLAVE_UNKNOWN_OUTCOME, NULL, "no event came in time");
-            }
-            if (rv != CONCLAVE_OK) {
-                return rv;
+            TRY(catch_up(client, deadline_ms));
+            if (follow->page.events.size == 0 && client_now_ms() > deadline_ms) {
+                TRY(client_fail(client, CONCLAVE_UNKNOWN_OUTCOME, NULL, "no event came in time"));
             }
         }
     }

@@ -19,12 +19,10 @@ enum conclave_code client_read_hello(struct slice answer, struct client_hello *h
     struct codec_tree tree;
     struct codec_error error;
     *hello = (struct client_hello){.time_ms = 0};
-    enum conclave_code rv = codec_parse(&tree, answer);
-    if (rv == CONCLAVE_OK) {
-        rv = codec_decode_map(&tree.root, fields, sizeof fields / sizeof fields[0], false, hello,
-                              &error);
-        codec_tree_close(&tree);
-    }
+    TRY(codec_parse(&tree, answer));
+    enum conclave_code rv = codec_decode_map(&tree.root, fields, sizeof fields / sizeof fields[0],
+                                             false, hello, &error);
+    codec_tree_close(&tree);
     return rv;
 }
 
@@ -63,12 +61,9 @@ static enum conclave_code ask_hello(struct conclave_client *client, uint64_t dea
         .method = "hello", .params = client_no_params, .deadline_ms = deadline_ms};
     struct slice result;
     struct client_hello hello;
-    enum conclave_code rv = client_run(client, &call, &result);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(client_run(client, &call, &result));
     const char *endpoint = client->endpoints[client->current].address.text;
-    rv = client_read_hello(result, &hello);
+    enum conclave_code rv = client_read_hello(result, &hello);
     if (rv != CONCLAVE_OK) {
         return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, endpoint,
                            "the node's answer to hello has no cluster id");
@@ -130,13 +125,11 @@ enum conclave_code conclave_cluster_id(struct conclave_client *client,
 {
     ASSERT(client != NULL && cluster_id != NULL);
     client_clear_failure(client);
-    enum conclave_code rv = client->cluster_known && !client->cluster_unconfirmed
-                                ? CONCLAVE_OK
-                                : ask_hello(client, client_now_ms() + client->timeout_ms);
-    if (rv == CONCLAVE_OK) {
-        memcpy(cluster_id, client->cluster_id, CONCLAVE_CLUSTER_ID_BYTES);
+    if (!client->cluster_known || client->cluster_unconfirmed) {
+        TRY(ask_hello(client, client_now_ms() + client->timeout_ms));
     }
-    return rv;
+    memcpy(cluster_id, client->cluster_id, CONCLAVE_CLUSTER_ID_BYTES);
+    return CONCLAVE_OK;
 }
 
 void conclave_time(const struct conclave_client *client, struct conclave_time *time)

@@ -211,13 +211,10 @@ enum conclave_code client_rpc_call(struct client_connection *connection, uint32_
     ASSERT(method != NULL && outcome != NULL && params.size > 0);
     *outcome = (struct client_rpc_outcome){.code = CONCLAVE_INTERNAL};
     uint64_t sent_ms = client_now_ms();
-    enum conclave_code rv = send_request(connection, msgid, method, params, deadline_ms, outcome);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(send_request(connection, msgid, method, params, deadline_ms, outcome));
     for (;;) {
         struct slice value;
-        rv = client_connection_receive(connection, deadline_ms, &value);
+        enum conclave_code rv = client_connection_receive(connection, deadline_ms, &value);
         if (rv != CONCLAVE_OK) {
             outcome->sent_any = outcome->sent_any && !connection->unread;
             return client_rpc_fail(outcome, rv, connection->why);
@@ -247,12 +244,9 @@ enum conclave_code client_rpc_next_notification(struct client_connection *connec
     ASSERT(method != NULL && params != NULL);
     for (;;) {
         struct slice value;
-        enum conclave_code rv = client_connection_receive(connection, deadline_ms, &value);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(client_connection_receive(connection, deadline_ms, &value));
         struct codec_tree tree;
-        rv = codec_parse(&tree, value);
+        enum conclave_code rv = codec_parse(&tree, value);
         if (rv != CONCLAVE_OK) {
             client_connection_close(connection);
             return rv;

@@ -150,10 +150,7 @@ static enum conclave_code sign_until(struct conclave_client *client, const char 
     client_clear_failure(client);
     memset(nonce, 0, CONCLAVE_NONCE_BYTES);
     buffer_clear(&client->command);
-    enum conclave_code rv = client_need_time(client, deadline_ms);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(client_need_time(client, deadline_ms));
     uint64_t now_ms = client_time_now(&client->time, client->clock);
     uint64_t ahead_ms = client->timeout_ms > NOT_AFTER_AHEAD_MS ? client->timeout_ms
                                                                 : NOT_AFTER_AHEAD_MS;
@@ -191,11 +188,9 @@ enum conclave_code conclave_submit(struct conclave_client *client, const char *a
     ASSERT(body != NULL && body_size > 0 && nonce != NULL && reply != NULL);
     *reply = (struct conclave_bytes){0};
     uint64_t deadline_ms = client_now_ms() + client->timeout_ms;
-    enum conclave_code rv =
-        sign_until(client, author, secret_key, kind, slice_of(body, body_size), nonce, deadline_ms);
-    return rv == CONCLAVE_OK
-               ? submit_until(client, buffer_slice(&client->command), deadline_ms, reply)
-               : rv;
+    TRY(sign_until(client, author, secret_key, kind, slice_of(body, body_size), nonce,
+                   deadline_ms));
+    return submit_until(client, buffer_slice(&client->command), deadline_ms, reply);
 }
 
 enum conclave_code conclave_submit_signed(struct conclave_client *client, const void *command,

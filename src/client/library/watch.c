@@ -11,11 +11,8 @@ static enum conclave_code read_index(struct slice result, uint64_t *index)
     };
     struct codec_tree tree;
     struct codec_error error;
-    enum conclave_code rv = codec_parse(&tree, result);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = codec_decode_map(&tree.root, fields, 1, false, &answer, &error);
+    TRY(codec_parse(&tree, result));
+    enum conclave_code rv = codec_decode_map(&tree.root, fields, 1, false, &answer, &error);
     codec_tree_close(&tree);
     *index = answer.index;
     return rv;
@@ -25,10 +22,7 @@ enum conclave_code conclave_watch(struct conclave_client *client, uint64_t *inde
 {
     ASSERT(client != NULL && index != NULL);
     client_clear_failure(client);
-    enum conclave_code rv = client_confirm_cluster(client, client_now_ms() + client->timeout_ms);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(client_confirm_cluster(client, client_now_ms() + client->timeout_ms));
     const struct client_call call = {.method = "watch", .params = client_no_params};
     struct client_rpc_outcome outcome = {.code = CONCLAVE_UNREACHABLE};
     /* Try each endpoint once. The caller repeats the call if all fail. */
