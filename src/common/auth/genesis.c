@@ -150,12 +150,9 @@ static enum conclave_code decode_former(struct genesis_former *former, const msg
 {
     struct former_body body = {0};
     const msgpack_object *clusters;
-    enum conclave_code rv =
-        codec_decode_map(object, former_fields, COUNT_OF(former_fields), true, &body, error);
-    if (rv == CONCLAVE_OK) {
-        rv = codec_get_array(body.clusters, 1, GENESIS_FORMER_MAX, &clusters, &former->count);
-    }
-    for (uint32_t i = 0; rv == CONCLAVE_OK && i < former->count; i++) {
+    TRY(codec_decode_map(object, former_fields, COUNT_OF(former_fields), true, &body, error));
+    TRY(codec_get_array(body.clusters, 1, GENESIS_FORMER_MAX, &clusters, &former->count));
+    for (uint32_t i = 0; i < former->count; i++) {
         struct slice id;
         if (codec_get_bytes(&clusters[i], &id) != CONCLAVE_OK || id.size != AUTH_CLUSTER_ID_BYTES) {
             codec_error_set(error, "cluster.restore: a former cluster is not an id of %u bytes",
@@ -163,9 +160,6 @@ static enum conclave_code decode_former(struct genesis_former *former, const msg
             return CONCLAVE_BAD_REQUEST;
         }
         memcpy(former->clusters[i], id.data, id.size);
-    }
-    if (rv != CONCLAVE_OK) {
-        return rv;
     }
     former->index = body.index;
     former->leaves = body.leaves;
@@ -179,11 +173,7 @@ static enum conclave_code check_signature(struct genesis *genesis, const struct 
                                           const msgpack_object *object, struct codec_error *error)
 {
     struct genesis_chair chair = {0};
-    enum conclave_code rv =
-        codec_decode_map(object, chair_fields, COUNT_OF(chair_fields), true, &chair, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(codec_decode_map(object, chair_fields, COUNT_OF(chair_fields), true, &chair, error));
     if (!envelope_id_valid(chair.id) || !slice_equal(chair.id, envelope->author)) {
         codec_error_set(error, "genesis: the author is not the chair");
         return CONCLAVE_BAD_REQUEST;
@@ -210,11 +200,7 @@ static enum conclave_code decode_envelope(struct genesis *genesis, const struct 
         return CONCLAVE_BAD_REQUEST;
     }
     struct genesis_body body = {0};
-    enum conclave_code rv =
-        codec_decode_map(envelope->body, body_fields, COUNT_OF(body_fields), true, &body, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(codec_decode_map(envelope->body, body_fields, COUNT_OF(body_fields), true, &body, error));
     if (restores != (body.former != NULL)) {
         codec_error_set(error, restores ? "cluster.restore: it does not say what it restores"
                                         : "genesis: unknown field \"former\"");
@@ -226,22 +212,17 @@ static enum conclave_code decode_envelope(struct genesis *genesis, const struct 
     }
     genesis->rules = restores || body.rules != 0 ? (uint32_t)body.rules : STATE_VERSION_2;
     if (restores) {
-        rv = decode_former(&genesis->former, body.former, error);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(decode_former(&genesis->former, body.former, error));
     }
     const msgpack_object *nodes;
-    rv = codec_get_array(body.nodes, 1, LIMIT_NODES, &nodes, &genesis->node_count);
+    enum conclave_code rv =
+        codec_get_array(body.nodes, 1, LIMIT_NODES, &nodes, &genesis->node_count);
     if (rv != CONCLAVE_OK) {
         codec_error_set(error, "genesis: 1 to %u nodes are needed", LIMIT_NODES);
         return rv;
     }
     for (uint32_t i = 0; i < genesis->node_count; i++) {
-        rv = decode_node(genesis, i, &nodes[i], error);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(decode_node(genesis, i, &nodes[i], error));
     }
     genesis->name = body.name;
     genesis->created_ms = body.created_ms;
@@ -255,11 +236,8 @@ enum conclave_code genesis_decode(struct genesis *genesis, struct slice command,
     ASSERT(genesis != NULL && error != NULL);
     *genesis = (struct genesis){0};
     struct envelope envelope;
-    enum conclave_code rv = envelope_decode(&envelope, command, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = decode_envelope(genesis, &envelope, error);
+    TRY(envelope_decode(&envelope, command, error));
+    enum conclave_code rv = decode_envelope(genesis, &envelope, error);
     envelope_close(&envelope);
     return rv;
 }

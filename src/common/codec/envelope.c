@@ -324,11 +324,8 @@ enum conclave_code batch_decode(struct batch *batch, struct slice data)
 {
     ASSERT(batch != NULL);
     *batch = (struct batch){0};
-    enum conclave_code rv = codec_parse(&batch->tree, data);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = decode_batch_elements(batch);
+    TRY(codec_parse(&batch->tree, data));
+    enum conclave_code rv = decode_batch_elements(batch);
     if (rv != CONCLAVE_OK) {
         batch_close(batch);
     }

@@ -54,11 +54,9 @@ static enum conclave_code store_integer(const struct codec_field *field,
     if (rv != CONCLAVE_OK) {
         return wrong_type(field, error);
     }
-    rv = check_bounds(field, number, error);
-    if (rv == CONCLAVE_OK) {
-        memcpy(place, &number, sizeof number);
-    }
-    return rv;
+    TRY(check_bounds(field, number, error));
+    memcpy(place, &number, sizeof number);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code store_bytes(const struct codec_field *field, const msgpack_object *object,
@@ -70,11 +68,9 @@ static enum conclave_code store_bytes(const struct codec_field *field, const msg
     if (rv != CONCLAVE_OK) {
         return wrong_type(field, error);
     }
-    rv = check_bounds(field, bytes.size, error);
-    if (rv == CONCLAVE_OK) {
-        memcpy(place, &bytes, sizeof bytes);
-    }
-    return rv;
+    TRY(check_bounds(field, bytes.size, error));
+    memcpy(place, &bytes, sizeof bytes);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code store_container(const struct codec_field *field,
@@ -87,11 +83,9 @@ static enum conclave_code store_container(const struct codec_field *field,
         return wrong_type(field, error);
     }
     uint32_t count = field->type == CODEC_ARRAY ? object->via.array.size : object->via.map.size;
-    enum conclave_code rv = check_bounds(field, count, error);
-    if (rv == CONCLAVE_OK) {
-        memcpy(place, &object, sizeof object);
-    }
-    return rv;
+    TRY(check_bounds(field, count, error));
+    memcpy(place, &object, sizeof object);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code store_simple(const struct codec_field *field,
@@ -197,11 +191,8 @@ enum conclave_code codec_decode_map(const msgpack_object *object, const struct c
     }
     uint64_t seen = 0;
     for (uint32_t i = 0; i < object->via.map.size; i++) {
-        enum conclave_code rv =
-            decode_pair(&object->via.map.ptr[i], fields, field_count, strict, &seen, target, error);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(decode_pair(&object->via.map.ptr[i], fields, field_count, strict, &seen, target,
+                        error));
     }
     for (size_t i = 0; i < field_count; i++) {
         if (fields[i].required && (seen & UINT64_C(1) << i) == 0) {

@@ -83,10 +83,7 @@ static enum conclave_code digest_put(struct kv_transaction *base, struct slice k
 static enum conclave_code digest_remove(struct kv_transaction *base, struct slice key)
 {
     struct kv_digest *digest = digest_of(base);
-    enum conclave_code rv = kv_get(digest->inner, key, NULL);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(kv_get(digest->inner, key, NULL));
     fold(digest, DIGEST_REMOVE, key, slice_of(NULL, 0));
     return kv_remove(digest->inner, key);
 }

@@ -166,15 +166,12 @@ static enum conclave_code lmdb_begin(struct kv *kv, bool write, struct kv_transa
     struct kv_lmdb *lmdb = lmdb_of(kv);
     ASSERT(transaction != NULL);
     struct lmdb_transaction *begun;
-    enum conclave_code rv = enter(lmdb, write, &begun);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(enter(lmdb, write, &begun));
     if (begun != NULL) {
         begun = renew(begun);
     }
     if (begun == NULL) {
-        rv = open_transaction(lmdb, write, &begun);
+        enum conclave_code rv = open_transaction(lmdb, write, &begun);
         if (rv != CONCLAVE_OK) {
             leave(lmdb, NULL);
             return rv;
@@ -339,10 +336,7 @@ static enum conclave_code lmdb_seek(struct kv_transaction *base, struct slice fr
 {
     ASSERT(key != NULL);
     struct lmdb_transaction *transaction = transaction_of(base);
-    enum conclave_code rv = open_cursor(transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(open_cursor(transaction));
     MDB_val found_key = val_of(from);
     MDB_val found_value = {0};
     int found = mdb_cursor_get(transaction->cursor, &found_key, &found_value,
@@ -358,10 +352,7 @@ static enum conclave_code lmdb_seek_last(struct kv_transaction *base, struct sli
     if (before.size == 0) {
         return CONCLAVE_NOT_FOUND;
     }
-    enum conclave_code rv = open_cursor(transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(open_cursor(transaction));
     MDB_val found_key = val_of(before);
     MDB_val found_value = {0};
     int found = mdb_cursor_get(transaction->cursor, &found_key, &found_value, MDB_SET_RANGE);

@@ -173,10 +173,7 @@ static enum conclave_code node_insert(struct node **link, struct item *item)
         *link = node;
         return CONCLAVE_OK;
     }
-    enum conclave_code rv = node_own(link);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(node_own(link));
     struct node *node = *link;
     int order = slice_compare(item_key(item), item_key(node->item));
     if (order == 0) {
@@ -184,10 +181,7 @@ static enum conclave_code node_insert(struct node **link, struct item *item)
         node->item = item;
         return CONCLAVE_OK;
     }
-    rv = node_insert(order < 0 ? &node->left : &node->right, item);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(node_insert(order < 0 ? &node->left : &node->right, item));
     if (order < 0 && node->left->priority > node->priority) {
         rotate_left_child_up(link);
     } else if (order > 0 && node->right->priority > node->priority) {
@@ -202,10 +196,7 @@ static enum conclave_code node_cut(struct node **link)
     while ((*link)->left != NULL && (*link)->right != NULL) {
         struct node *node = *link;
         bool left_up = node->left->priority > node->right->priority;
-        enum conclave_code rv = node_own(left_up ? &node->left : &node->right);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(node_own(left_up ? &node->left : &node->right));
         if (left_up) {
             rotate_left_child_up(link);
             link = &(*link)->right;
