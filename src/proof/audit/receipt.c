@@ -25,10 +25,7 @@ enum conclave_code audit_genesis(struct slice command, struct checkpoint_nodes *
 {
     ASSERT(nodes != NULL && error != NULL);
     struct genesis genesis;
-    enum conclave_code rv = genesis_decode(&genesis, command, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(genesis_decode(&genesis, command, error));
     *nodes = (struct checkpoint_nodes){.count = genesis.node_count};
     memcpy(nodes->cluster_id, genesis.cluster_id, sizeof nodes->cluster_id);
     for (unsigned i = 0; i < nodes->count; i++) {
@@ -46,13 +43,8 @@ enum conclave_code audit_signers_begin(struct audit_signers *signers, struct sli
     ASSERT(signers != NULL && error != NULL);
     struct genesis genesis;
     *signers = (struct audit_signers){.chair_count = 1};
-    enum conclave_code rv = audit_genesis(command, &signers->nodes, error);
-    if (rv == CONCLAVE_OK) {
-        rv = genesis_decode(&genesis, command, error);
-    }
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(audit_genesis(command, &signers->nodes, error));
+    TRY(genesis_decode(&genesis, command, error));
     ASSERT(genesis.chair.size <= LIMIT_ID_BYTES);
     signers_of_genesis(&genesis, &signers->set);
     memcpy(signers->first_chair, genesis.chair.data, genesis.chair.size);
@@ -241,10 +233,7 @@ static enum conclave_code check_command(struct audit_receipt *proven, struct cod
                 slice_equal(cluster, slice_of(proven->signers.nodes.cluster_id,
                                               sizeof proven->signers.nodes.cluster_id));
     if (!ours) {
-        rv = find_former(proven, cluster, &ours);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(find_former(proven, cluster, &ours));
     }
     if (!ours) {
         char text[CLUSTER_TEXT_BYTES];
@@ -258,14 +247,13 @@ static enum conclave_code check_command(struct audit_receipt *proven, struct cod
 /* Follows the links from the nodes of genesis to the signers of the checkpoint. */
 static enum conclave_code follow_links(struct audit_receipt *proven, struct codec_error *error)
 {
-    enum conclave_code rv = CONCLAVE_OK;
-    for (uint32_t i = 0; rv == CONCLAVE_OK && i < proven->receipt.link_count; i++) {
+    for (uint32_t i = 0; i < proven->receipt.link_count; i++) {
         struct slice link;
-        rv = codec_get_bytes(&proven->receipt.link_items[i], &link);
+        enum conclave_code rv = codec_get_bytes(&proven->receipt.link_items[i], &link);
         ASSERT(rv == CONCLAVE_OK); /* checked when the receipt was decoded */
-        rv = audit_signers_follow(&proven->signers, link, error);
+        TRY(audit_signers_follow(&proven->signers, link, error));
     }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code check(struct audit_receipt *proven, const uint8_t *cluster_id,
@@ -278,19 +266,12 @@ static enum conclave_code check(struct audit_receipt *proven, const uint8_t *clu
         codec_error_set(error, "the genesis command in it is none: %.140s", inner.text);
         return rv;
     }
-    rv = check_cluster(proven, cluster_id, error);
-    if (rv == CONCLAVE_OK) {
-        rv = follow_links(proven, error);
-    }
-    if (rv == CONCLAVE_OK) {
-        rv = audit_checkpoint(proven->receipt.checkpoint, &proven->signers.nodes, &proven->verdict,
-                              error);
-    }
-    if (rv == CONCLAVE_OK) {
-        rv = receipt_verify(&proven->receipt, &proven->signers.nodes, &proven->verdict,
-                            &proven->leaf, error);
-    }
-    return rv;
+    TRY(check_cluster(proven, cluster_id, error));
+    TRY(follow_links(proven, error));
+    TRY(audit_checkpoint(proven->receipt.checkpoint, &proven->signers.nodes, &proven->verdict,
+                         error));
+    return receipt_verify(&proven->receipt, &proven->signers.nodes, &proven->verdict, &proven->leaf,
+                          error);
 }
 
 enum conclave_code audit_receipt_open_with(struct audit_receipt *proven, struct slice text,

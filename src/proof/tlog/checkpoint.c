@@ -97,12 +97,12 @@ static enum conclave_code verify_key(const struct note *note, const struct note_
                                      enum note_verdict *verdict, uint64_t *time_s,
                                      struct codec_error *error)
 {
-    enum conclave_code rv = note_verify(note, key, verdict, time_s);
-    if (rv == CONCLAVE_OK && *verdict == NOTE_FORGED) {
+    TRY(note_verify(note, key, verdict, time_s));
+    if (*verdict == NOTE_FORGED) {
         codec_error_set(error, "the checkpoint's signature by %s does not verify", key->name);
         return CONCLAVE_BAD_SIGNATURE;
     }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 static bool is_by(const struct note_signature *signature, const struct note_key *key)
@@ -163,19 +163,13 @@ enum conclave_code checkpoint_verify(struct checkpoint_verdict *verdict, const s
         struct note_key key;
         enum note_verdict one;
         checkpoint_log_key(&key, nodes, i);
-        enum conclave_code rv = verify_key(note, &key, &one, NULL, error);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(verify_key(note, &key, &one, NULL, error));
         if (one == NOTE_SIGNED) {
             verdict->issuer = nodes->nodes[i].id;
         }
         uint64_t time_s = 0;
         checkpoint_cosigner_key(&key, nodes, i);
-        rv = verify_key(note, &key, &one, &time_s, error);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(verify_key(note, &key, &one, &time_s, error));
         if (one == NOTE_SIGNED) {
             verdict->cosigners[verdict->cosigner_count] = nodes->nodes[i].id;
             verdict->cosigned_s[verdict->cosigner_count] = time_s;

@@ -180,11 +180,8 @@ enum conclave_code leaf_decode(struct leaf *leaf, struct slice bytes)
     if (bytes.size == 0 || bytes.size > LEAF_BYTES_MAX) {
         return CONCLAVE_BAD_REQUEST;
     }
-    enum conclave_code rv = codec_parse(&leaf->tree, bytes);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = decode(leaf);
+    TRY(codec_parse(&leaf->tree, bytes));
+    enum conclave_code rv = decode(leaf);
     if (rv == CONCLAVE_OK) {
         rv = check_form(leaf, bytes);
     }

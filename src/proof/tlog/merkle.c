@@ -94,10 +94,7 @@ static enum conclave_code hash_range(const struct merkle_reader *reader, uint64_
         }
         end -= UINT64_C(1) << level;
         struct merkle_hash left;
-        enum conclave_code rv = reader->read(reader->context, level, end >> level, &left);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(reader->read(reader->context, level, end >> level, &left));
         if (begun) {
             merkle_hash_nodes(&left, hash, hash);
         } else {
@@ -147,16 +144,12 @@ enum conclave_code merkle_prove_inclusion(const struct merkle_reader *reader, ui
     proof->count = 0;
     while (end - begin > 1) {
         uint64_t middle = begin + split_of(end - begin);
-        enum conclave_code rv;
         if (leaf < middle) {
-            rv = add_range(reader, proof, middle, end);
+            TRY(add_range(reader, proof, middle, end));
             end = middle;
         } else {
-            rv = add_range(reader, proof, begin, middle);
+            TRY(add_range(reader, proof, begin, middle));
             begin = middle;
-        }
-        if (rv != CONCLAVE_OK) {
-            return rv;
         }
     }
     reverse(proof);
@@ -173,23 +166,16 @@ enum conclave_code merkle_prove_consistency(const struct merkle_reader *reader, 
     proof->count = 0;
     while (end != from) {
         uint64_t middle = begin + split_of(end - begin);
-        enum conclave_code rv;
         if (from <= middle) {
-            rv = add_range(reader, proof, middle, end);
+            TRY(add_range(reader, proof, middle, end));
             end = middle;
         } else {
-            rv = add_range(reader, proof, begin, middle);
+            TRY(add_range(reader, proof, begin, middle));
             begin = middle;
-        }
-        if (rv != CONCLAVE_OK) {
-            return rv;
         }
     }
     if (begin > 0) { /* for begin == 0 this would be the old root, which the verifier has */
-        enum conclave_code rv = add_range(reader, proof, begin, end);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(add_range(reader, proof, begin, end));
     }
     reverse(proof);
     return CONCLAVE_OK;

@@ -188,15 +188,12 @@ static enum conclave_code decode(struct receipt *receipt, struct slice text,
     if (!note_next_line(&rest, &line) || !after_word(line, "extra", &word)) {
         return bad(error, "line 2 does not start with \"extra \": this is no Conclave receipt");
     }
-    enum conclave_code rv = decode_extra(receipt, word, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(decode_extra(receipt, word, error));
     if (!note_next_line(&rest, &line) || !after_word(line, "index", &word) ||
         !note_read_number(word, &receipt->number)) {
         return bad(error, "line 3 is not \"index\" and the number of a leaf");
     }
-    rv = decode_proof(receipt, &rest, error);
+    enum conclave_code rv = decode_proof(receipt, &rest, error);
     receipt->checkpoint = rest;
     return rv;
 }
@@ -264,10 +261,7 @@ static enum conclave_code verify_contents(const struct receipt *receipt, const s
     }
     if (receipt->command.size > 0) {
         struct slice signature;
-        enum conclave_code rv = leaf_bind(receipt->command, digest, &signature);
-        if (rv != CONCLAVE_OK) {
-            return rv;
-        }
+        TRY(leaf_bind(receipt->command, digest, &signature));
         if (!slice_equal(slice_of(digest, sizeof digest), leaf->envelope) ||
             !slice_equal(signature, leaf->signature)) {
             return bad(error, "the command in the receipt is not the one of the leaf");
@@ -288,10 +282,7 @@ enum conclave_code receipt_verify(const struct receipt *receipt,
                                   struct codec_error *error)
 {
     ASSERT(receipt != NULL && nodes != NULL && verdict != NULL && leaf != NULL && error != NULL);
-    enum conclave_code rv = verify_checkpoint(receipt, nodes, verdict, error);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(verify_checkpoint(receipt, nodes, verdict, error));
     struct merkle_hash hash;
     merkle_hash_leaf(receipt->leaf, &hash);
     if (!merkle_verify_inclusion(&hash, receipt->number, verdict->checkpoint.size, &receipt->proof,
@@ -302,7 +293,7 @@ enum conclave_code receipt_verify(const struct receipt *receipt,
                         receipt->number, verdict->checkpoint.size);
         return CONCLAVE_BAD_SIGNATURE;
     }
-    rv = leaf_decode(leaf, receipt->leaf);
+    enum conclave_code rv = leaf_decode(leaf, receipt->leaf);
     if (rv != CONCLAVE_OK) {
         codec_error_set(error, "the leaf is in the tree, but not of a form that is known here");
         return rv;

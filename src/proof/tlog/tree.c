@@ -194,9 +194,9 @@ enum conclave_code tree_append_finish(struct tree_append *append,
                                       struct kv_transaction *transaction)
 {
     ASSERT(append != NULL && transaction != NULL);
-    enum conclave_code rv = status_of(append);
-    if (rv != CONCLAVE_OK || append->tree->size == append->first) {
-        return rv;
+    TRY(status_of(append));
+    if (append->tree->size == append->first) {
+        return CONCLAVE_OK;
     }
     uint8_t head[HEAD_BYTES];
     head[0] = TREE_VERSION;
@@ -211,7 +211,7 @@ enum conclave_code tree_append_finish(struct tree_append *append,
     buffer_append(&value, append->kinds.data, append->kinds.size);
     buffer_append(&value, append->replies.data, append->replies.size);
     buffer_append(&value, append->nodes.data, append->nodes.size);
-    rv = value.status;
+    enum conclave_code rv = value.status;
     if (rv == CONCLAVE_OK) {
         uint8_t key[KEY_BYTES];
         rv = kv_put(transaction, make_key(key, append->first), buffer_slice(&value));
@@ -263,10 +263,7 @@ static enum conclave_code entry_before(struct kv_transaction *transaction, uint6
     uint8_t bound[KEY_BYTES];
     struct slice key;
     struct slice value;
-    enum conclave_code rv = kv_seek_last(transaction, make_key(bound, before), &key, &value);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
+    TRY(kv_seek_last(transaction, make_key(bound, before), &key, &value));
     return key.data[0] == TREE_SPACE ? decode_entry(key, value, entry) : CONCLAVE_NOT_FOUND;
 }
 
@@ -289,11 +286,11 @@ enum conclave_code tree_entry_of_leaf(struct kv_transaction *transaction, uint64
     if (number >= MERKLE_SIZE_MAX) {
         return CONCLAVE_NOT_FOUND;
     }
-    enum conclave_code rv = entry_before(transaction, number + 1, entry);
-    if (rv == CONCLAVE_OK && number - entry->first >= entry->leaf_count) {
+    TRY(entry_before(transaction, number + 1, entry));
+    if (number - entry->first >= entry->leaf_count) {
         return CONCLAVE_NOT_FOUND; /* entries leave no gaps, so the number is past the last leaf */
     }
-    return rv;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code tree_entry_of_index(struct kv_transaction *transaction, uint64_t index,
@@ -302,9 +299,9 @@ enum conclave_code tree_entry_of_index(struct kv_transaction *transaction, uint6
     ASSERT(transaction != NULL && entry != NULL);
     uint64_t low = 0;
     uint64_t high;
-    enum conclave_code rv = tree_size(transaction, &high);
-    while (rv == CONCLAVE_OK && low < high) {
-        rv = tree_entry_of_leaf(transaction, low + (high - low) / 2, entry);
+    TRY(tree_size(transaction, &high));
+    while (low < high) {
+        enum conclave_code rv = tree_entry_of_leaf(transaction, low + (high - low) / 2, entry);
         if (rv != CONCLAVE_OK) {
             return rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
         }
@@ -317,7 +314,7 @@ enum conclave_code tree_entry_of_index(struct kv_transaction *transaction, uint6
             high = entry->first;
         }
     }
-    return rv == CONCLAVE_OK ? CONCLAVE_NOT_FOUND : rv;
+    return CONCLAVE_NOT_FOUND;
 }
 
 static enum conclave_code read_node(void *context, unsigned level, uint64_t position,
