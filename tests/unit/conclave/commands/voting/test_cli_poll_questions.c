@@ -83,7 +83,7 @@ static void faults_are_usage_errors(void **state)
         parse(&cli, text);
         int status =
             poll_questions_read(&cli, "logo", "Which?", scope_json(&cli.scope, json_array()));
-        assert_int_equal(status, 2); /* docs/man/conclave.1, "EXIT STATUS": wrong usage */
+        assert_int_equal(status, 2); /* conclave(1), "EXIT STATUS": wrong usage */
         cli_release(&cli);
         args_close(&cli.args);
     }
