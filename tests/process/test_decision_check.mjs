@@ -1,4 +1,4 @@
-// Tests `conclave decision check` on real clusters: each state of a decision, endpoints that lie, and the recipe of docs/guides/CHECKING.md
+// Tests `conclave decision check` on real clusters: each state of a decision, endpoints that lie, and the recipe of docs/guides/PROGRAMS.md
 // in a real git repository.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';

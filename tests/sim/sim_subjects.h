@@ -1,6 +1,6 @@
 /* The subjects that members discuss and carry out: proposals, polls, decisions and meetings, with
  * the numbers of their comments and tasks over time. An independent implementation of the rules in
- * docs/reference/PROTOCOL.md ("Kinds of commands"), docs/guides/DISCUSSION.md, docs/guides/TASKS.md
+ * docs/reference/PROTOCOL.md ("Kinds of commands"), docs/guides/TRACKS.md
  * and docs/guides/MEETINGS.md.
  *
  * Members send these commands at random, even if they have no right to. The model predicts each

@@ -1,4 +1,4 @@
-/* Tasks: random commands, and an independent implementation of docs/guides/TASKS.md. */
+/* Tasks: random commands, and an independent implementation of docs/guides/TRACKS.md. */
 #include <inttypes.h>
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 /* Works out what each step of a track demands of a proposal's supporters. One such demand, such as
  * "three holders of pmc", is called a gate. coalition.c combines the gates of the steps.
  *
- * The rules are those of SEMANTICS.md, CONDITIONS.md and REVIEWS.md in docs/reference. */
+ * The rules are those of SEMANTICS.md and STEPS.md in docs/reference. */
 #ifndef CONSTITUTION_GATES_H
 #define CONSTITUTION_GATES_H
 

@@ -1,4 +1,4 @@
-/* Reads where the steps of a track lead, and describes these routes (docs/reference/ROUTES.md). A
+/* Reads where the steps of a track lead, and describes these routes (docs/reference/STEPS.md). A
  * `track` is a track map of a constitution, from track.get or from a file. */
 #ifndef WORDS_FLOW_H
 #define WORDS_FLOW_H

@@ -1,4 +1,4 @@
-/* Says how the steps of a proposal ended, and where that led (docs/reference/ROUTES.md). Each
+/* Says how the steps of a proposal ended, and where that led (docs/reference/STEPS.md). Each
  * `past` is an item of proposal.steps. */
 #ifndef WORDS_ROUTE_H
 #define WORDS_ROUTE_H

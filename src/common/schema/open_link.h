@@ -32,7 +32,7 @@
     C(link_open, LINK_OPEN, "link.open", STATE_VERSION_5, CHAIRS, \
       .summary = "Open a link with which anybody can ask to join", \
       .details = "Needs the power `register` or `membership`, and works only while its author " \
-                 "has one of them. See [Open links](../guides/OPEN_LINKS.md).", \
+                 "has one of them. See [Open links](../guides/INVITATIONS.md#open-links).", \
       .example = "{'key': 'hex:00', 'until': 1790000000000, 'most': 100, 'name': 'poster'}") \
     C(member_answer, MEMBER_ANSWER, "member.answer", STATE_VERSION_5, CHAIRS, \
       .summary = "Admit or refuse somebody who has asked to join", \

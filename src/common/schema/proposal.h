@@ -53,7 +53,7 @@
       .details = \
           "`replaces` ([up to 8](SEMANTICS.md#replacing-a-proposal)) and `track` need version 4. " \
           "On a track with `admits` only applicants submit, one open proposal each. " \
-          "`main` [attaches it](ATTACHED.md) to another proposal.", \
+          "`main` [attaches it](STEPS.md#attached-proposals) to another proposal.", \
       .example = "{'id': 'P-002', 'title': 'Meet weekly', 'body': 'On Mondays.'}") \
     C(proposal_transfer, PROPOSAL_TRANSFER, "proposal.transfer", STATE_VERSION_4, EDITORS, \
       .summary = "Give a proposal to another author", \

@@ -27,7 +27,7 @@
       .summary = "Confirm a new key for a member who has lost all keys", \
       .details = "Needs the power `recover`. Once enough officers have confirmed the same key, " \
                  "a public wait begins, after which a timer adds the key. See " \
-                 "[Recovery](../guides/RECOVERY.md).", \
+                 "[Recovery](../guides/INVITATIONS.md#recovery).", \
       .example = "{'id': 'bob', 'key': 'hex:00', 'proof': 'hex:00'}") \
     C(member_replace_keys, MEMBER_REPLACE_KEYS, "member.replace-keys", STATE_VERSION_5, CHAIRS, \
       .summary = "Replace all keys of a member by one new key", \

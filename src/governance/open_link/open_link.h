@@ -1,4 +1,4 @@
-/* Open links, and the requests to join that they sign (docs/guides/OPEN_LINKS.md).
+/* Open links, and the requests to join that they sign (docs/guides/INVITATIONS.md).
  *
  * An open link is a key whose secret is public. It signs only member.ask. Whoever asks is no member
  * and has no rights, until an officer answers. Links and requests are never removed, so that their

@@ -1,4 +1,4 @@
-/* The keys `conditions`, `close_when` and `min_open_ms` of a policy (docs/reference/CONDITIONS.md).
+/* The keys `conditions`, `close_when` and `min_open_ms` of a policy (docs/reference/STEPS.md).
  * Only the policies of a constitution have them. */
 #ifndef GOVERNANCE_POLICY_CONDITIONS_H
 #define GOVERNANCE_POLICY_CONDITIONS_H

@@ -1,4 +1,4 @@
-/* Decides the questions of a poll by their conditions (docs/reference/CONDITIONS.md), and explains
+/* Decides the questions of a poll by their conditions (docs/reference/STEPS.md), and explains
  * the outcome. All functions also accept a question without conditions. */
 #ifndef GOVERNANCE_POLL_CONDITIONS_H
 #define GOVERNANCE_POLL_CONDITIONS_H

@@ -3,7 +3,7 @@
  *     SUM (< | <= | > | >=) (NUMBER | SUM | N/D of SUM) [by weight | by affiliation] [else OUTCOME]
  *     SUM = MEASURE [in GROUP] {+ MEASURE [in GROUP]}
  *
- * docs/reference/CONDITIONS.md is the contract. The functions are pure, and the caller supplies the
+ * docs/reference/STEPS.md is the contract. The functions are pure, and the caller supplies the
  * value of each measure. Records keep the text of a condition, so the parser must never reject a
  * text that an earlier release accepted. */
 #ifndef TALLY_CONDITION_H

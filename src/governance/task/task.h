@@ -1,5 +1,5 @@
 /* Tasks: what members do to carry out a decision or a proposal, or what a meeting agreed on
- * (docs/guides/TASKS.md).
+ * (docs/guides/TRACKS.md).
  *
  * A task is unfinished while its status is open or doing. Unfinished tasks are listed by deadline,
  * so that overdue ones are found without reading the others.

@@ -1,4 +1,4 @@
-/* Where a proposal goes when a step ends (docs/reference/ROUTES.md).
+/* Where a proposal goes when a step ends (docs/reference/STEPS.md).
  *
  * Routes can form loops, which always end, because each step has a limited number of attempts. No
  * loop runs within one log entry: the command or timer that begins a step never ends it, and a vote

@@ -6,7 +6,7 @@
  * them repeatedly -> receive MESSAGE_MAY_RETURN from the leader. The failure modes are: no leader,
  * no majority, a cluster with an older state machine version (the leader logs that), a disk that
  * the other nodes refuse, and a node that was removed. In all of them the node waits, and reports
- * the reason. docs/operating/TROUBLESHOOTING.md, "A disk is damaged", says what an operator can do
+ * the reason. docs/operating/OPERATIONS.md, "A disk is damaged", says what an operator can do
  * then.
  */
 #ifndef DAEMON_LOST_LOG_H

@@ -1,4 +1,4 @@
-/* The auditor's own parser and test of conditions (docs/reference/CONDITIONS.md), for polls and
+/* The auditor's own parser and test of conditions (docs/reference/STEPS.md), for polls and
  * reviews. It shares no code with src/governance. */
 #ifndef AUDIT_CONDITION_H
 #define AUDIT_CONDITION_H

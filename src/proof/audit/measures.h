@@ -1,4 +1,4 @@
-/* The auditor's own count of the conditions of votes (docs/reference/CONDITIONS.md). It keeps no
+/* The auditor's own count of the conditions of votes (docs/reference/STEPS.md). It keeps no
  * counters: each measure is counted from the single voters on a sheet (roll.h). */
 #ifndef AUDIT_MEASURES_H
 #define AUDIT_MEASURES_H

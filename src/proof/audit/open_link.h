@@ -1,4 +1,4 @@
-/* The auditor's own rules for open links and requests to join (docs/guides/OPEN_LINKS.md). A link
+/* The auditor's own rules for open links and requests to join (docs/guides/INVITATIONS.md). A link
  * is among the `access` keys of the member who opened it. */
 #ifndef AUDIT_OPEN_LINK_H
 #define AUDIT_OPEN_LINK_H

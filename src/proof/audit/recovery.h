@@ -1,5 +1,6 @@
-/* The auditor's own rules for recoveries (docs/guides/RECOVERY.md). A timer grants a recovery, so
- * the auditor takes the timer's event as a claim, and requires the confirmations and the wait. */
+/* The auditor's own rules for recoveries (docs/guides/INVITATIONS.md). A timer grants a recovery,
+ * so the auditor takes the timer's event as a claim, and requires the confirmations and the wait.
+ */
 #ifndef AUDIT_RECOVERY_H
 #define AUDIT_RECOVERY_H
 

@@ -1,6 +1,6 @@
 /* Authorization, checked by the auditor: who may do what, and in which order
- * (docs/reference/PROTOCOL.md, "Kinds of commands"; docs/guides/DISCUSSION.md;
- * docs/guides/TASKS.md; docs/guides/MEETINGS.md). It keeps a short record of each proposal,
+ * (docs/reference/PROTOCOL.md, "Kinds of commands"; docs/guides/TRACKS.md;
+ * docs/guides/MEETINGS.md). It keeps a short record of each proposal,
  * comment, task and meeting from the accepted commands in log order, without their texts. It shares
  * no code with src/governance.
  *

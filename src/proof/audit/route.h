@@ -1,4 +1,4 @@
-/* The auditor's own reading of the routes of a track (docs/reference/ROUTES.md). */
+/* The auditor's own reading of the routes of a track (docs/reference/STEPS.md). */
 #ifndef AUDIT_ROUTE_H
 #define AUDIT_ROUTE_H
 

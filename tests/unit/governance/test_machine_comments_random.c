@@ -1,6 +1,6 @@
 /* Compares the indexes of comments with a recount on random discussions: the counts of each thread,
  * its open questions and concerns, and the to-do list of each member. The recount goes through all
- * comments and follows docs/guides/DISCUSSION.md. */
+ * comments and follows docs/guides/TRACKS.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

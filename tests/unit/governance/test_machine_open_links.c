@@ -1,4 +1,4 @@
-/* Tests open links and requests to join against docs/guides/OPEN_LINKS.md. The auditor follows
+/* Tests open links and requests to join against docs/guides/INVITATIONS.md. The auditor follows
  * every test. A stranger's key has their id as its seed. */
 #include <setjmp.h>
 #include <stdarg.h>

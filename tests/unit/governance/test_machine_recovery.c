@@ -1,4 +1,4 @@
-/* Tests recoveries and member.replace-keys against docs/guides/RECOVERY.md. The auditor follows
+/* Tests recoveries and member.replace-keys against docs/guides/INVITATIONS.md. The auditor follows
  * every test. Dee loses her keys, and the officers are chair, ann and bob. */
 #include <setjmp.h>
 #include <stdarg.h>

@@ -117,7 +117,7 @@ static void expect_in_force(const char *expected)
     assert_string_equal(all, expected);
 }
 
-/* --- The tables of SEMANTICS.md --- */
+/* --- The rules of SEMANTICS.md --- */
 
 static void a_replaced_proposal_is_superseded(void **state)
 {

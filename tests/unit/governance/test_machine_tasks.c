@@ -1,5 +1,5 @@
 /* Tests tasks: who may add and change them, their history, lists, to-do items and counts.
- * docs/guides/TASKS.md has the rules. */
+ * docs/guides/TRACKS.md has the rules. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

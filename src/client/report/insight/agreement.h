@@ -1,4 +1,4 @@
-/* Compares how the voters of several polls answered the same questions. docs/guides/INSIGHT.md
+/* Compares how the voters of several polls answered the same questions. docs/guides/REPORTS.md
  * describes the methods, with examples counted by hand. */
 #ifndef REPORT_INSIGHT_AGREEMENT_H
 #define REPORT_INSIGHT_AGREEMENT_H

@@ -1,4 +1,4 @@
-/* Attached proposals: amendments, motions and options (docs/reference/ATTACHED.md).
+/* Attached proposals: amendments, motions and options (docs/reference/STEPS.md).
  *
  * An attached proposal travels on a track of its own, and belongs to a discussion of its main
  * proposal. Its first effect names the main proposal, and says what happens to it. Any further

@@ -1,5 +1,5 @@
 /* Options: attached proposals that add a rival text or a candidate to the vote on their main
- * proposal (docs/reference/OPTIONS.md).
+ * proposal (docs/reference/STEPS.md).
  *
  * An option qualifies when it reaches the step `enact` of its own track. It waits there, undecided
  * and without a timer, until the main proposal ends. The index ATTACHED_OPTIONS sorts qualified

@@ -1,4 +1,4 @@
-/* Checks attached proposals (docs/reference/ATTACHED.md).
+/* Checks attached proposals (docs/reference/STEPS.md).
  *
  * The auditor keeps no index. It links the attached proposals to their main proposal, and walks
  * that list for each check. Functions that return a code behave as in constitution.h. */

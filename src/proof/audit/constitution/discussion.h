@@ -1,4 +1,4 @@
-/* Tracks the concerns that block a discussion, and its `quiet` time (docs/reference/REVIEWS.md,
+/* Tracks the concerns that block a discussion, and its `quiet` time (docs/reference/STEPS.md,
  * "Discussions"). */
 #ifndef AUDIT_DISCUSSION_H
 #define AUDIT_DISCUSSION_H

@@ -1,5 +1,5 @@
-/* Checks the elections that the cluster itself submits (docs/guides/ELECTIONS.md). Functions that
- * return a code behave as in constitution.h. */
+/* Checks the elections that the cluster itself submits (docs/guides/CONSTITUTION.md). Functions
+ * that return a code behave as in constitution.h. */
 #ifndef AUDIT_ELECTION_H
 #define AUDIT_ELECTION_H
 

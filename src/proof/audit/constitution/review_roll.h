@@ -1,4 +1,4 @@
-/* Tests the `conditions` of a review step (docs/reference/REVIEWS.md). The auditor stores a record
+/* Tests the `conditions` of a review step (docs/reference/STEPS.md). The auditor stores a record
  * (../notes.h) for each reviewer who counts in them. Functions that return a code can return
  * NO_MEMORY and the errors of the store. */
 #ifndef AUDIT_REVIEW_ROLL_H

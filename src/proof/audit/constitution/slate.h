@@ -1,5 +1,5 @@
 /* Checks rival texts and candidates, and the votes that choose among them
- * (docs/reference/OPTIONS.md). Functions that return a code behave as in constitution.h.
+ * (docs/reference/STEPS.md). Functions that return a code behave as in constitution.h.
  *
  * options.c  adding, sponsoring and withdrawing an option
  * slate.c    which options each ballot must have, and how they end */

@@ -1,4 +1,4 @@
-/* The auditor's own check of the routes of a file (docs/reference/ROUTES.md, "What is refused"). */
+/* The auditor's own check of the routes of a file (docs/reference/STEPS.md, "What is refused"). */
 #ifndef AUDIT_WAYS_H
 #define AUDIT_WAYS_H
 

@@ -1,7 +1,7 @@
 /* Tests the auditor's check of the authors' rights and of the order of commands. The test plays
  * accepted commands to the auditor, including some that correct nodes would refuse. The expected
  * faults are written by hand from docs/reference/PROTOCOL.md ("Kinds of commands"),
- * docs/guides/DISCUSSION.md, docs/guides/TASKS.md and docs/guides/MEETINGS.md. */
+ * docs/guides/TRACKS.md and docs/guides/MEETINGS.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -3137,7 +3137,7 @@ export type TermInput = {
   group?: string;
 };
 
-/** A [condition](CONDITIONS.md), parsed. A count adds the last four fields. */
+/** A [condition](STEPS.md#conditions), parsed. A count adds the last four fields. */
 export type ConditionInput = {
   text: string;
   left: Array<TermInput>;
@@ -4703,7 +4703,7 @@ export type Term = {
   group?: string;
 };
 
-/** A [condition](CONDITIONS.md), parsed. A count adds the last four fields. */
+/** A [condition](STEPS.md#conditions), parsed. A count adds the last four fields. */
 export type Condition = {
   text: string;
   left: Array<Term>;

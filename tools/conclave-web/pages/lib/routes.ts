@@ -1,4 +1,4 @@
-// Where the steps of a track lead (docs/reference/ROUTES.md).
+// Where the steps of a track lead (docs/reference/STEPS.md).
 import type * as Api from 'conclave-client/answers.ts';
 
 type Steps = Api.TrackMap['steps'];

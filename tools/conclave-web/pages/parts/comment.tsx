@@ -1,4 +1,4 @@
-// A comment, with buttons for everything that its reader may do. docs/guides/DISCUSSION.md has the
+// A comment, with buttons for everything that its reader may do. docs/guides/TRACKS.md has the
 // rules.
 import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';

@@ -1,4 +1,4 @@
-// A list of tasks, and the forms to finish and to add a task. docs/guides/TASKS.md has the rules.
+// A list of tasks, and the forms to finish and to add a task. docs/guides/TRACKS.md has the rules.
 import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren, TargetedEvent } from 'preact';
 import { useState } from 'preact/hooks';

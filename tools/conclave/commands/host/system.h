@@ -1,5 +1,5 @@
 /* The layout of a host whose services systemd runs, and the commands that manage such hosts.
- * docs/operating/HOSTS.md describes the files and units. */
+ * docs/operating/DEPLOYING.md describes the files and units. */
 #ifndef CONCLAVE_HOST_SYSTEM_H
 #define CONCLAVE_HOST_SYSTEM_H
 

@@ -1,5 +1,5 @@
 /* conclave link: open links, and the requests to join that they bring
- * (docs/guides/OPEN_LINKS.md). */
+ * (docs/guides/INVITATIONS.md). */
 #include <inttypes.h>
 
 #include "shell/arguments/until.h"

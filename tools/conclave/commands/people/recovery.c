@@ -1,5 +1,5 @@
 /* conclave recovery: gives a new key to a member who has lost all keys, or stops that
- * (docs/guides/RECOVERY.md).
+ * (docs/guides/INVITATIONS.md).
  *
  * Only `request` prints a key's check letters. Officers must hear them from the member. */
 #include <sodium.h>

@@ -130,7 +130,7 @@ static bool add_author(struct cli *cli, struct concern_memory *memory, const cha
     return add_id(ids, answer_text(answer, "author"));
 }
 
-/* Adds the owner of a subject's thread (docs/guides/DISCUSSION.md). The subject is "proposal/ID",
+/* Adds the owner of a subject's thread (docs/guides/TRACKS.md). The subject is "proposal/ID",
  * "poll/ID", "decision/POLL/QUESTION" or "meeting/ID". */
 static bool add_owner(struct cli *cli, struct concern_memory *memory, const char *subject,
                       struct answer ids)

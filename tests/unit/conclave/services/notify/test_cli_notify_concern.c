@@ -73,7 +73,7 @@ static void other_events_concern_everybody(void **state)
     expect(json_pack("{s:s}", "type", "event.of.a.later.release"), NULL);
 }
 
-/* The owners of threads are listed in docs/guides/DISCUSSION.md. A poll and a meeting may have the
+/* The owners of threads are listed in docs/guides/TRACKS.md. A poll and a meeting may have the
  * same id. */
 static void comments_concern_the_owner_of_the_thread(void **state)
 {
