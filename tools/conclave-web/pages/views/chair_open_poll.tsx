@@ -217,8 +217,7 @@ function Voting({ roll: { selection, heads, weight } }: { roll: Roll }) {
     readList('members', selection, 'id', NAMES_MAX),
   );
   const names = first.value?.items.map(({ name, id }) => name || id) ?? [];
-  if (first.value && heads > NAMES_MAX)
-    names.push(t('{count} more', { count: heads - NAMES_MAX }));
+  if (first.value && heads > NAMES_MAX) names.push(t('{count} more', { count: heads - NAMES_MAX }));
   return (
     <Fact
       icon="people"
