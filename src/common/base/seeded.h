@@ -22,7 +22,8 @@ enum conclave_code seeded_fault(const char *place, struct slice subject,
 #define SEEDED_FAULT(place, subject, transaction, output) \
     seeded_fault(place, subject, transaction, output)
 #else
-#define SEEDED_FAULT(place, subject, transaction, output) ((void)(subject), CONCLAVE_OK)
+#define SEEDED_FAULT(place, subject, transaction, output) \
+    ((void)(subject), ((enum conclave_code)CONCLAVE_OK))
 #endif
 
 #endif
