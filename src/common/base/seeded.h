@@ -23,7 +23,7 @@ enum conclave_code seeded_fault(const char *place, struct slice subject,
     seeded_fault(place, subject, transaction, output)
 #else
 #define SEEDED_FAULT(place, subject, transaction, output) \
-    ((void)(subject), ((enum conclave_code)CONCLAVE_OK))
+    ((void)(subject), (enum conclave_code)CONCLAVE_OK)
 #endif
 
 #endif

@@ -187,7 +187,7 @@ static enum conclave_code found_cluster(struct machine_context *context, struct 
                                         const struct genesis_body *body, struct buffer *nodes)
 {
     enum cluster_reads reads = CLUSTER_READS_PUBLIC;
-    struct member chair;
+    struct member chair = {0};
     if (body->name.size < 1 || body->name.size > LIMIT_NAME_BYTES) {
         return refuse(context, REFUSAL_CLUSTER_NAME_SIZE, .got = body->name.size,
                       .limit = LIMIT_NAME_BYTES);

@@ -49,6 +49,7 @@ static enum conclave_code read_end(struct reading *reading, struct slice name, e
 
 static enum conclave_code read_route(struct reading *reading, uint32_t index)
 {
+    ASSERT(reading->keys.routes != NULL);
     struct machine_context *context = reading->context;
     struct track_step *step = reading->step;
     struct slice name = file_name(reading->keys.routes, index);

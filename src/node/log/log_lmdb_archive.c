@@ -107,13 +107,13 @@ enum conclave_code log_lmdb_read_archived(struct log_lmdb *lmdb, MDB_txn *txn, u
     if (code == CONCLAVE_NOT_FOUND) {
         return CONCLAVE_CORRUPT; /* the archive is recorded before any header is marked */
     }
-    if (code == CONCLAVE_OK) {
-        code = read_file(lmdb, &archive, index, &bytes, &size);
+    TRY(code);
+    code = read_file(lmdb, &archive, index, &bytes, &size);
+    if (code != CONCLAVE_OK) {
         /* An archive file that cannot be read counts as missing: it may be on another disk or
          * belong to another user. IO would mean that the node's own disk has failed. */
-        code = code == CONCLAVE_IO ? CONCLAVE_ARCHIVED : code;
+        return code == CONCLAVE_IO ? CONCLAVE_ARCHIVED : code;
     }
-    TRY(code);
     code = log_record_read_entry(slice_of(bytes, size), index, &entry);
     if (code == CONCLAVE_OK) {
         code = log_record_check_origin(stored, index, &entry);
