@@ -419,6 +419,17 @@ static void try_current(struct conclave_client *client, const struct client_call
     seen->passed = seen->passed || outcome->code != CONCLAVE_FORK; /* a gateway checks too */
 }
 
+/* Returns true if a node has waited for a final checkpoint as long as the try allowed, and the call
+ * has time for another try. If the node has not waited, asking again would make a busy loop. */
+static bool may_wait_longer(const struct client_call *call,
+                            const struct client_rpc_outcome *outcome, uint64_t began_ms,
+                            uint64_t wait_ms)
+{
+    uint64_t now_ms = client_now_ms();
+    return outcome->code == CONCLAVE_NOT_FINAL && now_ms - began_ms >= wait_ms / 2 &&
+           now_ms + TRY_LAST_MS + ANSWER_GRACE_MS <= call->deadline_ms;
+}
+
 void client_avoid_endpoint(struct conclave_client *client, const char *address)
 {
     if (strcmp(client->endpoints[client->current].address.text, address) == 0) {
@@ -448,9 +459,11 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         }
         struct client_endpoint *endpoint = &client->endpoints[client->current];
         struct client_rpc_outcome outcome;
-        try_current(client, call,
-                    least(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms), &seen,
-                    &outcome);
+        uint64_t wait_ms = least(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms);
+        try_current(client, call, wait_ms, &seen, &outcome);
+        if (may_wait_longer(call, &outcome, now_ms, wait_ms)) {
+            continue;
+        }
         if (record_outcome(client, call, &outcome, &seen)) {
             if (outcome.code != CONCLAVE_OK) {
                 return final_answer(client, call, &seen, endpoint, &outcome);

@@ -1,5 +1,6 @@
 /* Tests libconclave with scripted nodes: its results when nodes are down, fail, answer late, or
  * send something invalid. */
+#include <poll.h>
 #include <pthread.h>
 #include <sched.h>
 #include <setjmp.h>
@@ -361,6 +362,50 @@ static void rate_limits_end_with_the_time(void **state)
     assert_int_equal(code, CONCLAVE_RATE_LIMITED);
 }
 
+/* Answers like a node that gets no final checkpoint within `timeout_ms`, the only parameter. */
+static enum conclave_code wait_in_vain(void *context, struct slice method, struct slice params,
+                                       struct buffer *answer)
+{
+    (void)context;
+    (void)method;
+    (void)answer;
+    struct codec_tree tree;
+    TRY(codec_parse(&tree, params));
+    (void)poll(NULL, 0, (int)tree.root.via.map.ptr[0].val.via.u64);
+    codec_tree_close(&tree);
+    return CONCLAVE_NOT_FINAL;
+}
+
+/* The first of several nodes gets only a second, and an election can delay a checkpoint longer. */
+static void a_receipt_is_awaited_beyond_the_first_try(void **state)
+{
+    (void)state;
+    static const struct fake_script late[] = {{.step = FAKE_COMPUTE, .compute = wait_in_vain},
+                                              {.step = FAKE_ANSWER, .result = PACKED(answer_42)}};
+    struct fake_node *node = fake_node_start(SCRIPT(late));
+    const char *endpoints[] = {fake_node_address(node), fake_node_nobody()};
+    struct conclave_client *client = client_of(endpoints, 2, ENOUGH_MS);
+    struct conclave_bytes result;
+    assert_int_equal(conclave_query(client, "record.receipt", NULL, 0, &result), CONCLAVE_OK);
+    assert_bytes(result, answer_42, sizeof answer_42);
+    conclave_close(client);
+    fake_node_stop(node);
+}
+
+static void a_node_that_does_not_wait_is_asked_once(void **state)
+{
+    (void)state;
+    static const struct fake_script never[] = {{.step = FAKE_ERROR, .text = "not_final"}};
+    struct fake_node *node = fake_node_start(SCRIPT(never));
+    struct conclave_client *client = client_of_one(node, ENOUGH_MS);
+    struct conclave_bytes result;
+    assert_int_equal(conclave_query(client, "record.receipt", NULL, 0, &result),
+                     CONCLAVE_NOT_FINAL);
+    assert_int_equal(fake_node_request_count(node), 1);
+    conclave_close(client);
+    fake_node_stop(node);
+}
+
 /* Expects the client to reconnect after the node has closed an idle connection. */
 static void query_survives_an_idle_connection_lost(void **state)
 {
@@ -571,6 +616,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(rate_limits_are_waited_for),
         cmocka_unit_test(rate_limits_end_with_the_time),
+        cmocka_unit_test(a_receipt_is_awaited_beyond_the_first_try),
+        cmocka_unit_test(a_node_that_does_not_wait_is_asked_once),
         cmocka_unit_test(addresses_are_host_and_port),
         cmocka_unit_test(open_refuses_what_is_no_address),
         cmocka_unit_test(cluster_id_is_asked_once),

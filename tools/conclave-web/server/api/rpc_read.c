@@ -60,8 +60,6 @@ static void keep_result(struct rpc_read *read, struct slice result)
     codec_tree_close(&tree);
 }
 
-/* Sends the query. libconclave gives a node only a share of the time, so a query that waits for a
- * final checkpoint is repeated until the deadline. */
 static void ask(struct rpc_read *read, struct conclave_client *client)
 {
     struct api_job *job = &read->job;
@@ -71,16 +69,8 @@ static void ask(struct rpc_read *read, struct conclave_client *client)
     if (!job_limit_time(job, client, read->caller.deadline_ms)) {
         return;
     }
-    enum conclave_code code;
-    uint64_t left_ms;
-    do {
-        uint64_t before_ms = job_time_left_ms(read->caller.deadline_ms);
-        code = conclave_query(client, read->method, job->params.data, job->params.size, &result);
-        left_ms = job_time_left_ms(read->caller.deadline_ms);
-        /* If the node has not waited, asking again would only make a busy loop. */
-        left_ms = before_ms - left_ms < LIMIT_WEB_RPC_MIN_MS / 4 ? 0 : left_ms;
-        conclave_set_timeout(client, left_ms);
-    } while (code == CONCLAVE_NOT_FINAL && left_ms >= LIMIT_WEB_RPC_MIN_MS);
+    enum conclave_code code =
+        conclave_query(client, read->method, job->params.data, job->params.size, &result);
     if (code == CONCLAVE_OK) {
         keep_result(read, slice_of(result.data, result.size));
     } else {
