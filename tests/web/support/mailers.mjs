@@ -196,7 +196,8 @@ export class Assembly {
 
   // Asks for an address, and returns the token of the mail that asks to confirm it.
   async askFor(n, member, address = `${member}@example.org`, more = {}) {
-    assert.equal((await this.ask(n, member, 'change', { address, ...more })).pending, address);
+    const answer = await this.ask(n, member, 'change', { address, ...more });
+    assert.equal(answer.pending, address, JSON.stringify(answer));
     return new URL(
       (await this.relay.next(address)).links.find((link) => link.includes('/mail/confirm#')),
     ).hash.slice(1);

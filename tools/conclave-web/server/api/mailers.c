@@ -164,12 +164,13 @@ enum mailers_found mailers_search(struct mailers *mailers, uint32_t timeout_ms)
 }
 
 struct answer mailers_ask(struct mailers *mailers, struct scope *scope,
-                          const struct mailers_request *request, uint64_t end_ms)
+                          const struct mailers_request *request, enum mailers_found awaited,
+                          uint64_t end_ms)
 {
     while (clock_ms() < end_ms) {
         enum mailers_found found = mailers->intercom == NULL ? MAILERS_ACTIVE
                                                              : mailers_search(mailers, PROBE_MS);
-        if (found < MAILERS_STANDBY) {
+        if (found < awaited) {
             break;
         }
         if (found == MAILERS_ACTIVE) {

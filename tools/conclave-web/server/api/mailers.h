@@ -40,9 +40,10 @@ void mailers_close(struct mailers *mailers);
 /* Asks each mailer once for its role, until the active one is found. */
 enum mailers_found mailers_search(struct mailers *mailers, uint32_t timeout_ms);
 
-/* Returns the answer of the active mailer, which is missing if there is none. While only others
- * answer, waits for their takeover until the monotonic time `end_ms`. */
+/* Returns the answer of the active mailer, which is missing if there is none. While a search finds
+ * at least `awaited`, waits for that mailer to become active, until the monotonic time `end_ms`. */
 struct answer mailers_ask(struct mailers *mailers, struct scope *scope,
-                          const struct mailers_request *request, uint64_t end_ms);
+                          const struct mailers_request *request, enum mailers_found awaited,
+                          uint64_t end_ms);
 
 #endif
