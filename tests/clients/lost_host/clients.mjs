@@ -173,12 +173,20 @@ async function pages(site, member, scope) {
     await press(page, 'Cast my vote: Yes');
     await says(page, 'Your receipt proves');
   };
+  // waitForNetworkIdle also counts the requests of earlier documents, and some of those never end.
+  const loading = new Set();
+  page.on('request', (request) => {
+    if (!request.url().includes('/api/v1/events')) loading.add(request);
+  });
+  page.on('framenavigated', () => loading.clear());
+  for (const end of ['requestfinished', 'requestfailed'])
+    page.on(end, (request) => loading.delete(request));
   const ready = async (poll) => {
     await page.goto(`${URL}/polls/${poll}`);
     const find = () =>
       [...document.querySelectorAll('label')].find((label) => /^Yes/.test(label.innerText.trim()));
     await (await waitFor(page, 'the ballot', find)).click();
-    await page.waitForNetworkIdle({ concurrency: 1 }); // the stream stays open
+    await until('the page has all answers', () => loading.size === 0);
   };
   return Object.assign(vote, { ready });
 }
