@@ -54,14 +54,19 @@ export async function playRound(site, names, fault, position, limitMs) {
       return { name, poll, work: await start(site, name, scope) };
     });
     const clients = await Promise.all(started);
-    await workAtOnce(site, clients, await prepare(site, clients), limitMs); // all are connected now
-    const healthy = await workAtOnce(site, clients, await prepare(site, clients), limitMs);
-    const ids = await prepare(site, clients);
-    scope.after(await FAULTS[fault](site, bad));
-    const faulty = await workAtOnce(site, clients, ids, limitMs);
-    await checkBallots(site, clients, ids, faulty);
-    for (const id of [ids.open, ids.news].filter(Boolean))
-      await site.conclave(['poll', 'cancel', id, '--reason', 'done']);
+    const play = async (before) => {
+      const ids = await prepare(site, clients);
+      await before?.();
+      const results = await workAtOnce(site, clients, ids, limitMs);
+      await checkBallots(site, clients, ids, results);
+      // The page of the open polls shows only the first ones.
+      for (const id of [ids.open, ids.news].filter(Boolean))
+        await site.conclave(['poll', 'cancel', id, '--reason', 'done']);
+      return results;
+    };
+    await play(); // all are connected now
+    const healthy = await play();
+    const faulty = await play(async () => scope.after(await FAULTS[fault](site, bad)));
     return { healthy, faulty };
   } finally {
     for (const step of steps.reverse()) await step();

@@ -72,7 +72,7 @@ site.timeout = '90s';
 await Promise.all(Object.keys(CLIENTS).map((name) => site.admit(name)));
 
 // Chromium stays with a first address that hangs or is cut off (docs/internals/PERFORMANCE.md).
-// These come first, while the page of the open polls still has room for a new one.
+// These come first, before the hidden polls of the other rounds fill the page of the open polls.
 for (const [fault, position] of [
   ['refuses', 1],
   ['silent', 1],
