@@ -132,10 +132,7 @@ static void list_hosts(struct intercom *intercom)
         conclave_query(intercom->home, "node.list", stale, sizeof stale, &answer) != CONCLAVE_OK) {
         return;
     }
-    /* A secret key ends with its public key. */
-    const struct slice own_key =
-        slice_of(identity.secret_key + CONCLAVE_SECRET_KEY_BYTES - AUTH_PUBLIC_KEY_BYTES,
-                 AUTH_PUBLIC_KEY_BYTES);
+    const struct slice own_key = auth_public_key_in(identity.secret_key);
     struct codec_tree tree = {0};
     struct codec_error error;
     const msgpack_object *items = NULL;

@@ -43,6 +43,13 @@ void auth_sha256(struct slice message, uint8_t digest[AUTH_SHA256_BYTES]);
 /* Computes the cluster id: the first bytes of the SHA-256 of the genesis envelope. */
 void auth_cluster_id(struct slice genesis_envelope, uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES]);
 
+/* Returns the public key with which a secret key ends. */
+static inline struct slice auth_public_key_in(const uint8_t secret_key[AUTH_SECRET_KEY_BYTES])
+{
+    return slice_of(secret_key + AUTH_SECRET_KEY_BYTES - AUTH_PUBLIC_KEY_BYTES,
+                    AUTH_PUBLIC_KEY_BYTES);
+}
+
 /* Convert public keys to text and back: "ed25519:" and base64url without padding (51 bytes and a
  * NUL). auth_public_key_parse returns BAD_REQUEST for any other form. */
 #define AUTH_PUBLIC_KEY_TEXT_BYTES 52u

@@ -5,13 +5,14 @@
 
 #include "client/library/further_endpoints.h"
 #include "client/view/client_source.h"
+#include "common/auth/auth.h"
 #include "common/base/clock.h"
 
 #define READ_EVERY_MS 1000u
 
-void known_nodes_open(struct known_nodes *nodes, bool follows)
+void known_nodes_open(struct known_nodes *nodes, bool follows, const struct conclave_key *key)
 {
-    *nodes = (struct known_nodes){.follows = follows};
+    *nodes = (struct known_nodes){.follows = follows, .key = key};
     (void)pthread_mutex_init(&nodes->lock, NULL);
 }
 
@@ -22,10 +23,12 @@ void known_nodes_close(struct known_nodes *nodes)
 
 static void keep_list(struct known_nodes *nodes, struct answer list)
 {
+    const char *own = scope_hex(list.scope, auth_public_key_in(nodes->key->secret_key));
     (void)pthread_mutex_lock(&nodes->lock);
     nodes->count = 0;
     answer_foreach (node, list, "items") {
         if (nodes->count < LIMIT_NODES && !answer_is(node, "role", "removed") &&
+            !answer_is(node, "reader", own) &&
             client_address_parse(&nodes->addresses[nodes->count], answer_text(node, "client")) ==
                 CONCLAVE_OK) {
             nodes->count++;

@@ -1,6 +1,9 @@
 /* The client addresses of the cluster's present nodes, for a gateway with `follow_nodes`. The
  * feed's thread reads them from the cluster, and every thread adds them to its client. So the
- * gateway goes on when all nodes in its settings have been replaced, or are down. */
+ * gateway goes on when all nodes in its settings have been replaced, or are down.
+ *
+ * The list lacks the node whose reader key the gateway has. The settings name that node by its
+ * loopback address, so a client would otherwise wait for it twice if it hangs. */
 #ifndef WEB_KNOWN_NODES_H
 #define WEB_KNOWN_NODES_H
 
@@ -11,6 +14,7 @@
 #include "client/library/address.h"
 
 struct known_nodes {
+    const struct conclave_key *key;
     bool follows;         /* false: the list stays empty */
     uint64_t read_ms;     /* monotonic time of the last reading; only the reading thread uses it */
     pthread_mutex_t lock; /* protects the rest */
@@ -18,7 +22,8 @@ struct known_nodes {
     struct client_address addresses[LIMIT_NODES];
 };
 
-void known_nodes_open(struct known_nodes *nodes, bool follows);
+/* `key` is the gateway's, and must outlive `nodes`. */
+void known_nodes_open(struct known_nodes *nodes, bool follows, const struct conclave_key *key);
 void known_nodes_close(struct known_nodes *nodes);
 
 /* Reads the list from the cluster, unless that was done in the last second. After a failure, the

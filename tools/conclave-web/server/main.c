@@ -252,7 +252,7 @@ static enum exit_status start(struct web_config *config, struct settings_error *
         return exit_status_of(file_owner_code(cause));
     }
     struct known_nodes nodes;
-    known_nodes_open(&nodes, config->follows_nodes);
+    known_nodes_open(&nodes, config->follows_nodes, &config->key);
     enum conclave_code code = config->follows_settings ? follow(config, &nodes, error)
                                                        : run(config, &nodes, NULL, error);
     if (code != CONCLAVE_OK) {

@@ -35,11 +35,7 @@ static void add_nodes(const struct watch *watch, struct source *source, struct a
     struct scope *scope = assembly.scope;
     struct answer list = source_ask(source, "node.list");
     struct answer nodes = answer_own(scope, json_object());
-    /* A secret key ends with its public key. */
-    const uint8_t *secret = watch->mailer->key.secret_key;
-    const char *key =
-        scope_hex(scope, slice_of(secret + CONCLAVE_SECRET_KEY_BYTES - AUTH_PUBLIC_KEY_BYTES,
-                                  AUTH_PUBLIC_KEY_BYTES));
+    const char *key = scope_hex(scope, auth_public_key_in(watch->mailer->key.secret_key));
     uint64_t own = 0;
     answer_foreach (node, list, "items") {
         if (!answer_is(node, "role", "removed")) {
