@@ -59,8 +59,8 @@ export async function playRound(site, names, fault, position, limitMs) {
       await before?.();
       const results = await workAtOnce(site, clients, ids, limitMs);
       await checkBallots(site, clients, ids, results);
-      // The page of the open polls shows only the first ones.
-      for (const id of [ids.open, ids.news].filter(Boolean))
+      // Lists of open polls and of duties show only the first ones.
+      for (const id of [ids.open, ids.sealed, ids.secret, ids.news].filter(Boolean))
         await site.conclave(['poll', 'cancel', id, '--reason', 'done']);
       return results;
     };

@@ -72,7 +72,6 @@ site.timeout = '90s';
 await Promise.all(Object.keys(CLIENTS).map((name) => site.admit(name)));
 
 // Chromium stays with a first address that hangs or is cut off (docs/internals/PERFORMANCE.md).
-// These come first, before the hidden polls of the other rounds fill the page of the open polls.
 for (const [fault, position] of [
   ['refuses', 1],
   ['silent', 1],
