@@ -72,6 +72,9 @@ export class Site extends Hosts {
       ...options,
     });
     t.after(async () => {
+      // A gateway that is killed would leave its certbot running.
+      const gateways = [...site.programs].filter(([name]) => name.endsWith(' web'));
+      await Promise.all(gateways.map(([, { child, ended }]) => child.kill('SIGTERM') && ended));
       await Promise.all([1, 2, 3, 4, 5, 6, 7].map((n) => site.stop(n)));
       fs.rmSync(site.directory, { recursive: true, force: true });
     });
