@@ -7,6 +7,8 @@
 #define DIGITS  "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
+#define ROOT_BYTES_MAX 127u
+
 static bool begins_with_any(struct slice text, const char *set)
 {
     return text.size > 0 && text.data[0] != '\0' && strchr(set, text.data[0]) != NULL;
@@ -111,24 +113,48 @@ static bool take_host(struct slice *rest)
     return take(rest, "[") ? take_ipv6(rest) && take(rest, "]") : take_domain(rest, false);
 }
 
-static bool is_url(struct slice text, const char *scheme)
+static bool take_authority(struct slice *rest)
 {
-    if (!take(&text, scheme) || !take_host(&text) ||
-        (take(&text, ":") && !take_number(&text, 1, UINT16_MAX))) {
-        return false;
+    return take_host(rest) && (!take(rest, ":") || take_number(rest, 1, UINT16_MAX));
+}
+
+/* Returns true for segments after slashes, of which only the last may be empty. */
+static bool is_path(struct slice text)
+{
+    while (take(&text, "/") && text.size > 0) {
+        size_t dots = take_all(&text, ".");
+        if (take_all(&text, LETTERS DIGITS "-._~") == 0 && dots <= 2) {
+            return false;
+        }
     }
-    return text.size == 0 ||
-           (text.data[0] == '/' && take_all(&text, LETTERS DIGITS "/-._~") > 0 && text.size == 0);
+    return text.size == 0;
+}
+
+/* Returns true if a gateway can serve its pages below this path. */
+static bool is_root(struct slice path)
+{
+    static const char *const gateways_own[] = {"/api",    "/assets",   "/livez",
+                                               "/readyz", "/icon.svg", "/licenses.txt"};
+    for (size_t i = 0; i < sizeof gateways_own / sizeof *gateways_own; i++) {
+        struct slice rest = path;
+        if (take(&rest, gateways_own[i]) && (rest.size == 0 || rest.data[0] == '/')) {
+            return false;
+        }
+    }
+    return path.size <= ROOT_BYTES_MAX && is_path(path);
 }
 
 bool hosting_is_site(struct slice text)
 {
-    return is_url(text, "https://") || is_url(text, "http://");
+    const uint8_t *begin = text.data;
+    /* Certificates and gateways take no name with an underscore. */
+    return (take(&text, "https://") || take(&text, "http://")) && take_authority(&text) &&
+           memchr(begin, '_', (size_t)(text.data - begin)) == NULL && is_root(text);
 }
 
 bool hosting_is_https(struct slice text)
 {
-    return is_url(text, "https://");
+    return take(&text, "https://") && take_authority(&text) && is_path(text);
 }
 
 bool hosting_is_relay(struct slice text)

@@ -9,7 +9,8 @@
 
 #include "common/base/slice.h"
 
-/* http://HOST[:PORT][/PATH], or the same with https. HOST is a name or an IP address. */
+/* http://HOST[:PORT][/PATH], or the same with https. HOST is a name or an IP address. Accepts only
+ * sites that a gateway can serve. */
 bool hosting_is_site(struct slice text);
 
 /* https://HOST[:PORT][/PATH] */

@@ -58,9 +58,12 @@ static void values_have_narrow_forms(void **state)
                       "https://ca?x", "--server"),
                2);
     try_values("site", "site_form",
-               VALUES("http://localhost:8080", "https://[::1]:8443/vote", "https://-a.org",
-                      "https://a.org:x", "https:///a", "https://u@a.org", "https://a..org"),
-               2);
+               VALUES("http://localhost:8080", "https://[::1]:8443/vote", "https://a.org/a_b/api/",
+                      "https://a.org/apis", "https://a_b.org", "https://a.org/api",
+                      "https://a.org/assets/x", "https://a.org//x", "https://a.org/x/..",
+                      "https://a.org/x?y", "https://-a.org", "https://a.org:x", "https:///a",
+                      "https://u@a.org", "https://a..org"),
+               4);
     try_values("proxies", "proxies_form",
                VALUES("10.0.0.5", "10.0.0.0/8,fd00::/8", "::1, 127.0.0.1 ::/0",
                       "::1,::2,::3,::4,::5,::6,::7,::8,::9,::a,::b,::c,::d,::e,::f,::10",

@@ -9,6 +9,7 @@
 #include "client/words/page.h"
 #include "common/net/endpoint.h"
 #include "common/net/own_address.h"
+#include "common/schema/hosting_form.h"
 
 #define PORT_MAX 65535u
 
@@ -203,12 +204,7 @@ static int check_file(struct cli *cli, const char *option, const char **path)
 static int check_site(struct cli *cli, const char **site)
 {
     const char *valid = page_site(&cli->scope, *site);
-    struct net_endpoint endpoint;
-    struct codec_error why;
-    const struct host_site_parts parts = host_site_split(cli, *site);
-    bool has_port = net_endpoint_parse(host_endpoint(cli, "localhost", parts.port), &endpoint,
-                                       &why) == CONCLAVE_OK;
-    if (valid == NULL || !has_port) {
+    if (valid == NULL || !hosting_is_site(slice_of_text(valid))) {
         return cli_usage(cli, "--site %s: not an address such as https://vote.example.org", *site);
     }
     *site = valid;
