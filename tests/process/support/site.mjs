@@ -72,13 +72,22 @@ export class Site extends Hosts {
       ...options,
     });
     t.after(async () => {
-      // A gateway that is killed would leave its certbot running.
-      const gateways = [...site.programs].filter(([name]) => name.endsWith(' web'));
-      await Promise.all(gateways.map(([, { child, ended }]) => child.kill('SIGTERM') && ended));
       await Promise.all([1, 2, 3, 4, 5, 6, 7].map((n) => site.stop(n)));
       fs.rmSync(site.directory, { recursive: true, force: true });
     });
     return site;
+  }
+
+  // Also kills the gateway's certbot, as systemd would. An orphan keeps its lock, and writes files.
+  async stop(n, parts) {
+    const gateway = this.programs.get(`${n} web`)?.child;
+    if ((parts?.includes('web') ?? true) && gateway?.kill('SIGSTOP')) {
+      const parent = String(gateway.pid);
+      spawnSync('pkill', ['-KILL', '--parent', parent]);
+      const running = ['--parent', parent, '--runstates', 'D,R,S'];
+      await this.until('certbot has ended', () => spawnSync('pgrep', running).status === 1);
+    }
+    await super.stop(n, parts);
   }
 
   endpoint(n) {
