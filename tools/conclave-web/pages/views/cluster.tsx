@@ -128,21 +128,23 @@ function Nodes({ nodes }: { nodes: Api.NodeHealth[] }) {
   });
   return (
     <>
-      <Table
-        caption={t('Nodes')}
-        columns={[
-          t('Node'),
-          t('Role'),
-          t('Address'),
-          { name: t('Lag'), number: true },
-          t('Disk'),
-          t('Clock'),
-          t('Certificate'),
-          t('Version'),
-          t('Up for'),
-        ]}
-        rows={rows}
-      />
+      <div class="scroll" tabindex={0} role="group" aria-label={t('Nodes')}>
+        <Table
+          caption={t('Nodes')}
+          columns={[
+            t('Node'),
+            t('Role'),
+            t('Address'),
+            { name: t('Lag'), number: true },
+            t('Disk'),
+            t('Clock'),
+            t('Certificate'),
+            t('Version'),
+            t('Up for'),
+          ]}
+          rows={rows}
+        />
+      </div>
       <p class="small">{t('Lag: entries of the log that the node has not stored yet.')}</p>
     </>
   );
