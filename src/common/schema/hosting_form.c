@@ -110,12 +110,24 @@ static bool take_domain(struct slice *rest, bool international)
 
 static bool take_host(struct slice *rest)
 {
-    return take(rest, "[") ? take_ipv6(rest) && take(rest, "]") : take_domain(rest, false);
+    const size_t size = rest->size;
+    if (take(rest, "[")) {
+        return take_ipv6(rest) && take(rest, "]");
+    }
+    /* A name may end with the dot of the DNS root. */
+    return take_domain(rest, false) || (rest->size < size && rest->data[-1] == '.');
 }
 
 static bool take_authority(struct slice *rest)
 {
-    return take_host(rest) && (!take(rest, ":") || take_number(rest, 1, UINT16_MAX));
+    if (!take_host(rest)) {
+        return false;
+    }
+    if (!take(rest, ":")) {
+        return true;
+    }
+    (void)take_all(rest, "0");
+    return take_number(rest, 1, UINT16_MAX);
 }
 
 /* Returns true for segments after slashes, of which only the last may be empty. */

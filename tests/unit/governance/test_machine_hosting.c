@@ -59,7 +59,8 @@ static void values_have_narrow_forms(void **state)
                2);
     try_values("site", "site_form",
                VALUES("http://localhost:8080", "https://[::1]:8443/vote", "https://a.org/a_b/api/",
-                      "https://a.org/apis", "https://a_b.org", "https://a.org/api",
+                      "https://a.org.:08443/apis", "https://a_b.org", "https://.",
+                      "https://a.org..", "https://a.org:0", "https://a.org/api",
                       "https://a.org/assets/x", "https://a.org//x", "https://a.org/x/..",
                       "https://a.org/x?y", "https://-a.org", "https://a.org:x", "https:///a",
                       "https://u@a.org", "https://a..org"),
