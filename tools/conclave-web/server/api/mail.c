@@ -60,13 +60,33 @@ void mail_close(struct gateway *gateway)
     }
 }
 
-/* Returns whether the settings of the gateway or the assembly say that the group has mail. */
-static bool is_mail_set(struct mail_job *job, struct conclave_client *client)
+static struct answer read_assembly(struct mail_job *job, struct conclave_client *client)
 {
     struct source source = client_source(client, &job->scope);
     source.is_stale = true;
     conclave_set_timeout(client, SEARCH_MS);
-    return job->mail->is_certain || answer_has(source_ask(&source, "cluster.get"), "mail_relay");
+    return source_ask(&source, "cluster.get");
+}
+
+/* Returns whether the assembly has a relay, or a mailer runs with options of its own. */
+static bool find_mail(struct mail_job *job, struct conclave_client *client)
+{
+    return job->mail->is_certain || answer_has(read_assembly(job, client), "mail_relay") ||
+           mailers_search(&job->mail->mailers, SEARCH_MS) >= MAILERS_STANDBY;
+}
+
+static void ask_mailer(struct mail_job *job, struct conclave_client *client)
+{
+    struct mailers *mailers = &job->mail->mailers;
+    job->answer = mailers_ask(mailers, &job->scope, &job->forwarded, MAILERS_STANDBY, job->end_ms);
+    if (job->answer.json != NULL || mailers->found != MAILERS_IDLE) {
+        return;
+    }
+    /* A mailer stays idle for up to a second after the assembly has got its settings. */
+    struct answer assembly = read_assembly(job, client);
+    if (answer_has(assembly, "mail_relay") && answer_has(assembly, "site")) {
+        job->answer = mailers_ask(mailers, &job->scope, &job->forwarded, MAILERS_IDLE, job->end_ms);
+    }
 }
 
 static void forward_run(struct upstream_job *base, struct conclave_client *client)
@@ -77,15 +97,11 @@ static void forward_run(struct upstream_job *base, struct conclave_client *clien
         intercom_add_endpoints(job->mail->mailers.intercom, addresses,
                                known_nodes_copy(job->mail->nodes, addresses));
     }
-    bool is_set = is_mail_set(job, client);
     if (job->forwarded.path[0] != '\0') {
-        /* A mailer stays idle for up to a second after the assembly has got its relay. */
-        job->answer = mailers_ask(&job->mail->mailers, &job->scope, &job->forwarded,
-                                  is_set ? MAILERS_IDLE : MAILERS_STANDBY, job->end_ms);
+        ask_mailer(job, client);
     }
-    /* A mailer may also run with options of its own. */
-    job->exists = is_set || (job->answer.json != NULL && !answer_has(job->answer, "role")) ||
-                  mailers_search(&job->mail->mailers, SEARCH_MS) >= MAILERS_STANDBY;
+    job->exists = (job->answer.json != NULL && !answer_has(job->answer, "role")) ||
+                  find_mail(job, client);
 }
 
 static void answer_exists(struct http_request *request, bool exists)

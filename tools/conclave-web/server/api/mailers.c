@@ -160,6 +160,7 @@ enum mailers_found mailers_search(struct mailers *mailers, uint32_t timeout_ms)
             hosts[i].node_id == first ? MAILERS_NONE : probe(mailers, hosts[i].node_id, timeout_ms);
         best = found > best ? found : best;
     }
+    mailers->found = best;
     return best;
 }
 

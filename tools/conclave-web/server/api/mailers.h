@@ -10,25 +10,26 @@
 struct event_base;
 struct evhttp_connection;
 
-struct mailers {
-    struct event_base *base;
-    struct evhttp_connection *own; /* NULL: the gateway has no mailer of its own */
-    struct intercom *intercom;     /* NULL: the gateway has no host's key */
-    uint64_t last;                 /* the node of the mailer that was last active; 0: the own */
-};
-
-struct mailers_request {
-    const char *path;      /* "/ACTION" */
-    const char *signature; /* "": none */
-    struct slice body;
-};
-
 /* What a search has found, the best last. */
 enum mailers_found {
     MAILERS_NONE,
     MAILERS_IDLE,
     MAILERS_STANDBY,
     MAILERS_ACTIVE
+};
+
+struct mailers {
+    struct event_base *base;
+    struct evhttp_connection *own; /* NULL: the gateway has no mailer of its own */
+    struct intercom *intercom;     /* NULL: the gateway has no host's key */
+    uint64_t last;                 /* the node of the mailer that was last active; 0: the own */
+    enum mailers_found found;      /* by the last search */
+};
+
+struct mailers_request {
+    const char *path;      /* "/ACTION" */
+    const char *signature; /* "": none */
+    struct slice body;
 };
 
 /* `address` is IP:PORT or NULL. `host` has a host's reader key, or is NULL. mailers_close must
