@@ -26,7 +26,7 @@ static void write_node(struct buffer *list, const char *address, const char *rol
     codec_map_end(map);
 }
 
-static void own_and_removed_nodes_are_left_out(void **state)
+static void the_own_node_comes_last(void **state)
 {
     (void)state;
     struct conclave_key key = {.member = ""};
@@ -47,8 +47,9 @@ static void own_and_removed_nodes_are_left_out(void **state)
     struct client_address addresses[LIMIT_NODES];
     known_nodes_open(&nodes, true, &key);
     known_nodes_read(&nodes, client);
-    assert_int_equal(known_nodes_copy(&nodes, addresses), 1);
+    assert_int_equal(known_nodes_copy(&nodes, addresses), 2);
     assert_string_equal(addresses[0].text, "192.0.2.3:7201");
+    assert_string_equal(addresses[1].text, "192.0.2.1:7201");
 
     known_nodes_close(&nodes);
     conclave_close(client);
@@ -58,6 +59,6 @@ static void own_and_removed_nodes_are_left_out(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(own_and_removed_nodes_are_left_out)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(the_own_node_comes_last)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

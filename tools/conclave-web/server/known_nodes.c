@@ -21,19 +21,26 @@ void known_nodes_close(struct known_nodes *nodes)
     (void)pthread_mutex_destroy(&nodes->lock);
 }
 
-static void keep_list(struct known_nodes *nodes, struct answer list)
+/* Adds the own node, or all others. */
+static void add_nodes(struct known_nodes *nodes, struct answer list, bool adds_own)
 {
-    const char *own = scope_hex(list.scope, auth_public_key_in(nodes->key->secret_key));
-    (void)pthread_mutex_lock(&nodes->lock);
-    nodes->count = 0;
+    const char *key = scope_hex(list.scope, auth_public_key_in(nodes->key->secret_key));
     answer_foreach (node, list, "items") {
         if (nodes->count < LIMIT_NODES && !answer_is(node, "role", "removed") &&
-            !answer_is(node, "reader", own) &&
+            answer_is(node, "reader", key) == adds_own &&
             client_address_parse(&nodes->addresses[nodes->count], answer_text(node, "client")) ==
                 CONCLAVE_OK) {
             nodes->count++;
         }
     }
+}
+
+static void keep_list(struct known_nodes *nodes, struct answer list)
+{
+    (void)pthread_mutex_lock(&nodes->lock);
+    nodes->count = 0;
+    add_nodes(nodes, list, false);
+    add_nodes(nodes, list, true);
     (void)pthread_mutex_unlock(&nodes->lock);
 }
 

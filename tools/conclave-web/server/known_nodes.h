@@ -2,8 +2,8 @@
  * feed's thread reads them from the cluster, and every thread adds them to its client. So the
  * gateway goes on when all nodes in its settings have been replaced, or are down.
  *
- * The list lacks the node whose reader key the gateway has. The settings name that node by its
- * loopback address, so a client would otherwise wait for it twice if it hangs. */
+ * The node whose reader key the gateway has comes last. A host's settings begin with that node's
+ * loopback address, so a client would otherwise wait for it twice in a row if it hangs. */
 #ifndef WEB_KNOWN_NODES_H
 #define WEB_KNOWN_NODES_H
 
