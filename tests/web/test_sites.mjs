@@ -64,8 +64,7 @@ test('settings that cannot work leave the pages as they are', async (t) => {
   await describe('--site', site('old', 0));
   let gateway = startFollower(t, cluster);
   await answers(site('old', 0));
-  await describe('--site', site('new', 0, '/api'));
-  await gateway.logs(/cannot apply the assembly's settings.*uses \/api itself/);
+  await assert.rejects(describe('--site', site('new', 0, '/api')), /site_form/);
   const other = await occupy(t, port(1));
   await describe('--site', site('new', 1));
   await gateway.logs(new RegExp(`cannot apply.*cannot listen at 127.0.0.1:${port(1)}`));
@@ -156,9 +155,10 @@ test('a host reports a site that it cannot serve, and commands work at the forme
     return troubles.find(({ kind }) => kind === 'gateway_failed');
   };
   await answers(site);
-  await hosts.json(['cluster', 'describe', '--site', `${site}/api`]);
+  fs.mkdirSync(hosts.of(1, 'web/state/self-signed.pem'), { recursive: true }); // so none is stored
+  await hosts.json(['cluster', 'describe', '--site', site.replace('http:', 'https:')]);
   const { text } = await hosts.until('the trouble begins', trouble);
-  assert.match(text, /cannot apply the assembly's settings.*uses \/api itself/);
+  assert.match(text, /cannot apply the assembly's settings.*self-signed\.pem/);
   await hosts.json(['cluster', 'describe', '--site', `${site}/vote`]);
   await hosts.until('the trouble ends', async () => !(await trouble()));
   assert.match(await answers(`${site}/vote`), /data-root="\/vote\/"/);
