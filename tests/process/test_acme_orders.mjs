@@ -201,8 +201,8 @@ test('five hosts need one certificate for each name and each renewal', async (t)
 test('a rolling upgrade of hosts that have a certificate each orders none', async (t) => {
   const site = Site.open(t, { binaries: process.env.CONCLAVE_OLD_BIN_DIR });
   const { ca, orders } = await startPebble(t, site);
-  resolveTo([1]);
   for (const n of [1, 2, 3]) {
+    resolveTo([n]); // another gateway may not know this host yet, and would fail the validation
     await site.add(n, ...ACME);
     await site.agree([n], undefined, { ca });
   }
