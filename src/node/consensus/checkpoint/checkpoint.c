@@ -328,7 +328,7 @@ static void make(struct replica *replica)
     } else if (has_grown(replica)) {
         propose(replica);
     } else if (checkpoint_spread_lacking(replica) && !MUTANT(checkpoint_not_resent)) {
-        checkpoint_pace_began(replica);
+        checkpoint_pace_resent(replica);
     } else {
         return;
     }

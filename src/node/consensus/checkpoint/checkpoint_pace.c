@@ -21,6 +21,11 @@ void checkpoint_pace_began(struct replica *replica)
     pace->hurried_ms = pace->next_ms;
 }
 
+void checkpoint_pace_resent(struct replica *replica)
+{
+    replica->checkpoints.pace.next_ms = replica->now_ms + INTERVAL_MS;
+}
+
 void checkpoint_pace_finished(struct replica *replica, uint64_t new_leaves)
 {
     struct checkpoint_pace *pace = &replica->checkpoints.pace;

@@ -20,13 +20,17 @@ struct checkpoint_pace {
     uint64_t wanted_size;
     /* largest checkpoint size for which checkpoint_pace_run has asked for the commit index */
     uint64_t sought_size;
-    uint64_t last_ms;    /* when this node last made or repeated a checkpoint */
+    uint64_t last_ms;    /* when this node last asked for cosignatures */
     uint64_t next_ms;    /* earliest time of the next checkpoint or repetition */
     uint64_t hurried_ms; /* replaces `next_ms` while a client waits */
 };
 
-/* Records that this node makes or repeats a checkpoint now. */
+/* Records that this node asks for cosignatures now. */
 void checkpoint_pace_began(struct replica *replica);
+
+/* Records that this node resends the final checkpoint now. Leaves `hurried_ms` alone, because
+ * resending continues while a node is down, and must not delay receipts. */
+void checkpoint_pace_resent(struct replica *replica);
 
 /* Records that a checkpoint has become final, with `new_leaves` more than the previous one. */
 void checkpoint_pace_finished(struct replica *replica, uint64_t new_leaves);

@@ -230,6 +230,24 @@ static void a_waiting_client_gets_its_checkpoint_soon(void **state)
     close_world(world);
 }
 
+/* The leader resends the final checkpoint to a dead node every second. That delays no receipt. */
+static void a_dead_node_delays_no_waiting_client(void **state)
+{
+    (void)state;
+    struct world *world = open_world(3);
+    world->network = (struct world_network){.delay_min_ms = 1, .delay_max_ms = 1};
+    world->disks = (struct world_disks){.write_min_ms = 1, .write_max_ms = 1};
+    world_start_all(world);
+    unsigned leader = world_await_leader(world, TIMEOUT_MS);
+    await_final(world, 1);
+    world_crash(world, leader % 3 + 1);
+    for (unsigned i = 0; i < 10; i++) {
+        world_run(world, 1050 + 100 * i);
+        assert_in_range(admit_and_wait_ms(world, leader, 2 + i), 0, 20);
+    }
+    close_world(world);
+}
+
 /* Hurried checkpoints follow each other faster than a slow follower reaches them. It still gets
  * final ones, and the last one soon after its last write. */
 static void a_slow_follower_gets_hurried_checkpoints(void **state)
@@ -653,6 +671,7 @@ int main(void)
         cmocka_unit_test(one_node_is_its_own_majority),
         cmocka_unit_test(at_most_one_checkpoint_a_second),
         cmocka_unit_test(a_waiting_client_gets_its_checkpoint_soon),
+        cmocka_unit_test(a_dead_node_delays_no_waiting_client),
         cmocka_unit_test(a_slow_follower_gets_hurried_checkpoints),
         cmocka_unit_test(failing_checkpoints_are_not_hurried),
         cmocka_unit_test(a_lost_leader_breaks_nothing),
