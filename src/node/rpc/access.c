@@ -133,9 +133,6 @@ static enum conclave_code decide(struct rpc *rpc, struct rpc_connection *connect
     if (rv == CONCLAVE_OK) {
         rv = roles_of(rpc, connection, &roles);
     }
-    if ((roles & ROLES_TRUSTEES) != 0) {
-        reports_hear_trustee(&rpc->reports, connection->member_key, rpc_now_ms(rpc));
-    }
     *allowed = rv == CONCLAVE_OK && role_allows(rule, roles, reads_public);
     return rv;
 }
@@ -143,8 +140,15 @@ static enum conclave_code decide(struct rpc *rpc, struct rpc_connection *connect
 bool access_check(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->connection != NULL && request->method != NULL);
+    struct rpc *rpc = request->rpc;
+    struct rpc_connection *connection = request->connection;
     bool allowed;
-    enum conclave_code rv = decide(request->rpc, request->connection, request->method, &allowed);
+    enum conclave_code rv = decide(rpc, connection, request->method, &allowed);
+    /* Only a request shows that a trustee runs, because one that hangs keeps its watch open. */
+    if (connection->member_size > 0 && connection->roles_known &&
+        (connection->roles & ROLES_TRUSTEES) != 0) {
+        reports_hear_trustee(&rpc->reports, connection->member_key, rpc_now_ms(rpc));
+    }
     if (rv != CONCLAVE_OK) {
         answer_refuse_code(request, rv, "");
     } else if (!allowed) {

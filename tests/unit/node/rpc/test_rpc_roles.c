@@ -319,6 +319,37 @@ static void later_queries_as_everybody(void **state)
     assert_int_equal(found, METHODS + sizeof signed_methods / sizeof signed_methods[0]);
 }
 
+/* Returns for how long the node has not heard the only trustee, by a stranger's `status`. */
+static uint64_t trustee_age_ms(struct rpc_fixture *fixture)
+{
+    msgpack_unpacked message;
+    fixture_request(fixture, 2, 9, "status", FIXTURE_NO_PARAMS);
+    const msgpack_object *trustees =
+        fixture_get(fixture_expect_result(fixture, 2, 9, &message), "trustees");
+    assert_int_equal(trustees->via.array.size, 1);
+    uint64_t age_ms = fixture_get(trustees->via.array.ptr, "age_ms")->via.u64;
+    msgpack_unpacked_destroy(&message);
+    return age_ms;
+}
+
+static void a_trustee_is_heard_by_requests_and_not_by_its_open_watch(void **state)
+{
+    (void)state;
+    struct rpc_fixture *fixture = open_as(TRUSTEE, true);
+    char code[64];
+    fixture_connect(fixture, 2);
+    fixture_request(fixture, 1, 5, "watch", FIXTURE_NO_PARAMS);
+    take_code(fixture, 5, code);
+    assert_string_equal(code, "ok");
+    fixture->now_ms += 5000;
+    rpc_event(fixture->rpc, FIXTURE_BYTES("\x82\xa4type\xaemember.changed\xa5index\x0a"));
+    fixture_verify(fixture); /* runs the server, which checks the access of all watchers */
+    assert_int_equal(trustee_age_ms(fixture), 5000);
+    fixture_request(fixture, 1, 6, "cluster.get", FIXTURE_NO_PARAMS);
+    assert_int_equal(trustee_age_ms(fixture), 0);
+    fixture_close(fixture);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -326,6 +357,7 @@ int main(void)
         cmocka_unit_test(what_is_signed),
         cmocka_unit_test(strangers_do_not_learn_who_is_a_member),
         cmocka_unit_test(later_queries_as_everybody),
+        cmocka_unit_test(a_trustee_is_heard_by_requests_and_not_by_its_open_watch),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
