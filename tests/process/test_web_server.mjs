@@ -2,6 +2,7 @@
 // bytes on sockets, because HTTP clients refuse to send what is tested here.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
@@ -274,8 +275,9 @@ test('the web server', { timeout: 600_000 }, async (t) => {
     await until('the request waits', async () => await gateway.metric('conclave_web_connections') === 2); // the other connection is idle
     gateway.child.kill('SIGTERM');
     await until('stopping', () => gateway.log.includes('msg="stopping"'));
-    process.kill(cluster.pid(1), 'SIGCONT');
     await idleEnds;
+    await assert.rejects(once(gateway.connect(), 'connect'), { code: 'ECONNREFUSED' }, 'a browser must go to the next address');
+    process.kill(cluster.pid(1), 'SIGCONT');
     await streamsEnd;
     const answer = await pending;
     assert.equal(status(answer), 200, answer);

@@ -516,6 +516,10 @@ void connections_stop(struct connections *connections)
 {
     connections->stopping = true;
     update_listeners(connections);
+    /* Refuse new connections. Otherwise the kernel accepts them, and browsers wait here. */
+    for (unsigned i = 0; i < connections->listener_count; i++) {
+        (void)shutdown(evconnlistener_get_fd(connections->listeners[i]), SHUT_RD);
+    }
     for (struct connection *connection = connections->first; connection != NULL;
          connection = connection->next) {
         if (connection->state == CONNECTION_IDLE || connection->state == CONNECTION_STREAMING) {
