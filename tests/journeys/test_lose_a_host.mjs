@@ -41,7 +41,7 @@ test('a club loses its hosts, one at a time', async (t) => {
     ['members join by mail, with every kind of client', (_, club) => club.invite()],
     ['the link in a mail works at every gateway', unsubscribeEverywhere],
     ['the club adopts its rules', (_, club) => club.adoptRules()],
-    ...byTier([], [['a gateway that hangs is restarted', hangGateway]]),
+    ['a gateway that hangs is restarted', hangGateway],
     ...LOST.flatMap(outageOf),
     [
       'the log is proven, and nobody got a needless alarm',

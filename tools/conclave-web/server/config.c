@@ -9,6 +9,7 @@
 #include "server/http/check.h"
 #include "server/http/tls.h"
 #include "server/limits.h"
+#include "server/watchdog.h"
 
 #define SEPARATORS      ", \t"
 #define NAME_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789.-"
@@ -266,6 +267,10 @@ static const struct setting_info settings[WEB_SETTINGS] = {
     [WEB_PROXIES] = {"web", "proxies", "CONCLAVE_WEB_PROXIES", "proxies", SETTING_TEXT,
                      .check = check_proxies, .default_value = "", .value_name = "IP...",
                      .help = "addresses or networks of proxies whose X-Forwarded-For is trusted"},
+    [WEB_WATCHDOG_MS] = {"web", "watchdog_ms", "CONCLAVE_WEB_WATCHDOG_MS", "watchdog-ms",
+                         SETTING_NUMBER, .max = 3600000, .default_value = "0", .value_name = "MS",
+                         .help = "kill the gateway if it hangs for this long, so that browsers go "
+                                 "to another host; 0: never"},
     [WEB_ENDPOINTS] = {"cluster", "endpoints", "CONCLAVE_ENDPOINTS", "endpoints", SETTING_TEXT,
                        .check = check_endpoints, .required = true, .value_name = "HOST:PORT...",
                        .help = "client addresses of the nodes (required)"},
@@ -368,6 +373,19 @@ static enum conclave_code check_pair(const struct web_config *config, enum web_s
                        settings_where(&config->settings, there),
                        settings_info(&config->settings, there)->key,
                        settings_info(&config->settings, missing)->key);
+    return CONCLAVE_CONFIG;
+}
+
+static enum conclave_code check_watchdog(const struct web_config *config,
+                                         struct settings_error *error)
+{
+    uint64_t timeout_ms = settings_number(&config->settings, WEB_WATCHDOG_MS);
+    if (timeout_ms == 0 || timeout_ms >= WATCHDOG_TIMEOUT_MIN_MS) {
+        return CONCLAVE_OK;
+    }
+    settings_error_set(error,
+                       "%s: this would kill a healthy gateway: give at least %u milliseconds, or 0",
+                       settings_where(&config->settings, WEB_WATCHDOG_MS), WATCHDOG_TIMEOUT_MIN_MS);
     return CONCLAVE_CONFIG;
 }
 
@@ -536,6 +554,7 @@ enum conclave_code web_config_load(struct web_config *config, int argc, char **a
         return code;
     }
     fill_options(config);
+    TRY(check_watchdog(config, error));
     TRY(check_pair(config, WEB_CERTIFICATE, WEB_CERTIFICATE_KEY, error));
     TRY(check_pair(config, WEB_CLIENT_CERTIFICATE, WEB_CLIENT_KEY, error));
     return config->follows_settings ? CONCLAVE_OK : web_config_check_serving(config, error);

@@ -25,6 +25,7 @@
 #include "server/monitoring.h"
 #include "server/pages.h"
 #include "server/pipeline.h"
+#include "server/watchdog.h"
 #include "common/service/notify.h"
 
 enum exit_status {
@@ -138,8 +139,12 @@ static void serve(struct gateway *gateway, const struct web_config *config)
         LOG_INFO("serving", FIELD_TEXT("address", config->listen.words[i]),
                  FIELD_TEXT("tls", config->http.certificate == NULL ? "no" : "yes"));
     }
+    struct watchdog watchdog = {.timeout_ms = settings_number(&config->settings, WEB_WATCHDOG_MS),
+                                .nodes = gateway->nodes};
     notify_ready();
+    watchdog_start(&watchdog, gateway->base);
     (void)event_base_dispatch(gateway->base);
+    watchdog_stop(&watchdog);
     for (size_t i = 0; i < sizeof signals / sizeof *signals; i++) {
         event_free(signals[i]);
     }

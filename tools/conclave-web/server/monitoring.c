@@ -98,7 +98,7 @@ static void start_probe(evutil_socket_t none, short what, void *context)
     struct monitoring *monitoring = context;
     (void)none;
     (void)what;
-    notify_alive(4 * PROBE_S); /* browsers stay with a gateway that hangs, but leave a dead one */
+    notify_alive(4 * PROBE_S); /* for the hangs that watchdog.h does not end */
     struct probe *probe = monitoring->probing ? NULL : memory_allocate_zeroed(1, sizeof *probe);
     if (probe == NULL) {
         return; /* the last probe is still running */
