@@ -7,9 +7,11 @@
 import { pause } from './problem.ts';
 
 const SILENCE_MS = 1000;
-const PROBES = 4;
-/** The time limits of the rounds of probes. Aborting a probe closes its connection. */
-const ROUNDS_MS = [700, 1300, 3000];
+const CONNECTIONS = 5; // of the browser's six, because the event stream uses one
+const PROBES = CONNECTIONS - 1;
+const IDLE_PROBE_MS = 600;
+/** Firefox tries the next address after 5 s, and begins that wait anew if the probe is aborted. */
+const NEW_PROBE_MS = 7000;
 /** These take long to make, so a copy would be costly. */
 const DOCUMENTS = /^(reports|minutes|insights|calendar|plan)\b/;
 
@@ -18,18 +20,22 @@ type Send = (path: string, options: RequestInit) => Promise<Response>;
 /** The commands that were sent twice. */
 export const copied = new WeakSet<object>();
 
-/** Returns true if a probe was answered. */
-async function findConnection(send: Send) {
-  for (const limitMs of ROUNDS_MS) {
-    const round = new AbortController();
-    const probe = () => send('', { cache: 'no-store', signal: round.signal });
-    const over = pause(limitMs, round.signal).then(() => false);
-    const answered = Promise.any(Array.from({ length: PROBES }, probe)).catch(() => over);
-    const isFound = Boolean(await Promise.race([answered, over]));
-    round.abort();
-    if (isFound) return true;
-  }
-  return false;
+/** Returns true if a probe is answered in time. Closes the connections of the others. */
+async function probe(send: Send, limitMs: number) {
+  const round = new AbortController();
+  const ask = () => send('', { cache: 'no-store', signal: round.signal });
+  const over = pause(limitMs, round.signal).then(() => false);
+  const answered = Promise.any(Array.from({ length: PROBES }, ask)).catch(() => over);
+  const isAnswered = Boolean(await Promise.race([answered, over]));
+  round.abort();
+  return isAnswered;
+}
+
+/** Returns true if an idle connection works, or else a new one. */
+async function findConnection(send: Send, freeConnection: () => void) {
+  if (await probe(send, IDLE_PROBE_MS)) return true;
+  freeConnection();
+  return probe(send, NEW_PROBE_MS);
 }
 
 function start(send: Send, path: string, options: RequestInit) {
@@ -42,16 +48,22 @@ function start(send: Send, path: string, options: RequestInit) {
 /** Wraps `send`. Calls `onLost` if a copy was answered first, so other connections may be dead. */
 export function withSecondCopy(send: Send, onLost = () => {}): Send {
   let finding: Promise<boolean> | null = null; // all silent requests share the probes
+  let unanswered = 0;
   return async (path, options) => {
     const mayRepeat = options.method ? path === 'commands' : !DOCUMENTS.test(path);
     if (!mayRepeat) return send(path, options);
     const first = start(send, path, options);
-    const ended = first.response.then(() => null);
+    unanswered++;
+    const ended = first.response.finally(() => unanswered--).then(() => null);
     if ((await Promise.race([ended, pause(SILENCE_MS)])) === null) return first.response;
-    finding ??= findConnection(send).finally(() => (finding = null));
-    const isFound = await Promise.race([ended, finding]);
+    // If silent requests hold all connections, the one that began the search gives up its own.
+    const evicted = new Promise<false>((evict) => {
+      const freeConnection = () => unanswered >= CONNECTIONS && evict(false);
+      finding ??= findConnection(send, freeConnection).finally(() => (finding = null));
+    });
+    const isFound = await Promise.race([ended, finding, evicted]);
     if (isFound === null) return first.response;
-    if (!isFound) first.stop.abort(); // silent requests may hold all connections
+    if (!isFound) first.stop.abort();
     if (options.body instanceof Uint8Array) copied.add(options.body);
     // With the cache, the browser would make the copy wait for the first request.
     const second = start(send, path, { ...options, cache: 'no-store' });
