@@ -1,14 +1,16 @@
 // Faults of the sender at each step of SMTP, `notify --relay`, and international addresses.
 import assert from 'node:assert/strict';
+import { randomBytes, sign } from 'node:crypto';
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import readline from 'node:readline';
 import test from 'node:test';
 import tls from 'node:tls';
+import { keyOf } from '../chaos/lib/rpc.mjs';
 import { makeCertificate } from '../process/support/certificate.mjs';
 import { binaryDirectory, Cluster, run, until } from '../process/support/cluster.mjs';
-import { askMailer, SENDER, startMail } from './support/mail.mjs';
+import { askMailer, SENDER, startMail, subscribe } from './support/mail.mjs';
 import { Team } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
@@ -73,6 +75,18 @@ async function scriptedRelay(t, directory) {
   const url = `smtp://127.0.0.1:${server.address().port}`;
   relay.options = ['--relay', url, '--relay-ca', files.certificate, '--relay-login', login];
   return relay;
+}
+
+function addKey(team, member) {
+  const { publicKey: key, privateKey } = keyOf(randomBytes(32));
+  const parts = [
+    Buffer.from('conclave member.add-key v1\n'),
+    team.cluster,
+    key,
+    Buffer.from(member),
+  ];
+  const proof = sign(null, Buffer.concat(parts), privateKey);
+  return team.submit(member, 'member.add-key', { key, proof });
 }
 
 test('delivery of mails', async (t) => {
@@ -202,5 +216,46 @@ test('delivery of mails', async (t) => {
     const { out } = await notify('two', '--undelivered');
     assert.equal(out.match(/waits for its next attempt/g).length, 2);
     await relay.listen();
+  });
+
+  await t.test('a fault that lasts for months loses no news and no warning', async () => {
+    const file = path.join(cluster.data, 'mailer/mailbox/ben.json');
+    const box = () => JSON.parse(fs.readFileSync(file, 'utf8'));
+    const waiting = (kind) => box().letters.filter((letter) => letter.kind === kind);
+    async function ageLetters(days) {
+      await cluster.local('down');
+      const aged = box();
+      for (const letter of aged.letters) {
+        letter.since -= days * DAY_MS;
+        letter.at -= days * DAY_MS;
+      }
+      fs.writeFileSync(file, JSON.stringify(aged));
+      await cluster.local('up');
+    }
+    const haveFailed = (kind, count) =>
+      until(
+        `${count} failed letters of the kind ${kind}`,
+        () => waiting(kind).filter(({ attempts }) => attempts > 0).length === count,
+      );
+
+    await team.admit('ben', { kind: 'person' }); // he is on the roll of no earlier poll
+    await subscribe(site, team, relay, 'ben');
+    relay.replyTo = () => [550, 'relay not permitted'];
+    for (const id of ['jam', 'oat']) {
+      const terms = ['--title', id, '--for', '3d', '--question', 'q,title=More?'];
+      await cluster.json(['poll', 'open', id, ...terms]);
+      await addKey(team, 'ben');
+    }
+    await haveFailed('news', 2);
+    await haveFailed('warning', 2);
+
+    await ageLetters(31);
+    await haveFailed('news', 0);
+    await ask('ben', 'change', { choices: { digest: 'off' } });
+    relay.replyTo = () => 250;
+    await ageLetters(2); // the summary is due
+    const { text } = await relay.next('ben@example.org', /^What is new/);
+    for (const id of ['jam', 'oat']) assert.ok(text.includes(`/polls/${id}`), text);
+    await until('both warnings', () => relay.all('ben@example.org', /^A new device/).length >= 2);
   });
 });

@@ -259,8 +259,10 @@ static void write_news(struct draft *draft)
                                                            : say_todo(draft, item);
         }
     }
+    bool is_summary = answer_is(draft->letter, "kind", "digest") ||
+                      answer_count(draft->letter, "items") > 1;
     draft->mail->subject =
-        answer_is(draft->letter, "kind", "digest") || subject == NULL || subject[0] == '\0'
+        is_summary || subject == NULL || subject[0] == '\0'
             ? words_say(draft->scope, "mail.digest.subject", "group", draft->group)
             : subject;
 }

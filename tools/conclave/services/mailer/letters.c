@@ -18,6 +18,8 @@
 #define WARNING_PER_DAY 20u
 #define DIGEST_MINUTE   (8u * 60u)
 #define ID_BYTES        16u
+#define OLD_MS          (30u * MAILER_DAY_MS)
+#define OLD_ALIKE_MAX   20u
 #define HOUR_MS         UINT64_C(3600000)
 /* A warning waits for the other events of its command, which may say more. */
 #define WARNING_DELAY_MS 500u
@@ -355,6 +357,42 @@ static bool has_reminder(struct answer fields, bool is_straw, uint64_t now_ms)
 bool letters_have_reminded(struct answer fields, bool is_straw, uint64_t now_ms)
 {
     return has_reminder(fields, false, now_ms) || (is_straw && has_reminder(fields, true, now_ms));
+}
+
+/* --- Letters that keep failing --- */
+
+/* Returns how many earlier letters wait with the same kind of warning or request, to one address.
+ */
+static size_t count_earlier(struct answer fields, struct answer letter)
+{
+    static const char matter[] = "{kind} {what} {to} {member}";
+    const char *own = answer_format(letter, matter);
+    size_t count = 0;
+    answer_foreach (other, fields, "letters") {
+        count += answer_u64(other, "since") < answer_u64(letter, "since") &&
+                 strcmp(answer_format(other, matter), own) == 0;
+    }
+    return count;
+}
+
+bool letters_merge_old(struct mailer *mailer, struct mailbox *box, struct answer letter)
+{
+    struct answer fields = mailbox_fields(letter.scope, box);
+    uint64_t now_ms = mailer_now_ms(mailer);
+    if (!answer_has(letter, "is_sealed") || now_ms <= answer_u64(letter, "since") + OLD_MS) {
+        return false;
+    }
+    if (answer_has(letter, "items")) {
+        struct answer summary =
+            letter_add(mailer, letter.scope, box, "news", "old news", now_ms + MAILER_DAY_MS);
+        answer_foreach (item, letter, "items") {
+            add_item(summary, item);
+        }
+    } else if (count_earlier(fields, letter) < OLD_ALIKE_MAX) {
+        return false;
+    }
+    letters_remove(mailer, box, "id", answer_text(letter, "id"));
+    return true;
 }
 
 /* --- Events --- */

@@ -64,6 +64,11 @@ bool letters_have_reminded(struct answer fields, bool is_straw, uint64_t now_ms)
 void letters_of_event(struct mailer *mailer, struct answer event,
                       const struct conclave_place *after);
 
+/* Bounds the queue while the relay fails. If a letter has failed for 30 days, moves its news into a
+ * summary that is due within a day. Deletes such a warning or request only if 20 earlier ones like
+ * it wait. Returns true if the letter is gone. */
+bool letters_merge_old(struct mailer *mailer, struct mailbox *box, struct answer letter);
+
 /* Moves a digest that waits to the time that the member's settings now give. */
 void letters_move_digest(struct mailer *mailer, struct scope *scope, struct mailbox *box);
 

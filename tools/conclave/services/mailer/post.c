@@ -11,7 +11,6 @@
 
 #define CLUSTER_RETRY_MS 1000u
 #define LONG_STUCK_MS    60000u /* after a longer failure, letters skip their pauses */
-#define EXPIRY_MS        (30u * MAILER_DAY_MS)
 
 struct post {
     struct event *event;
@@ -196,12 +195,10 @@ bool post_next(struct mailer *mailer)
     struct answer letter = choose_letter(mailer, &scope, box, now_ms);
     if (answer_is(letter, "kind", "warning") && !answer_has(letter, "to")) {
         letters_address_warning(mailer, box, letter);
-    } else if (answer_has(letter, "is_sealed") && !answer_is(letter, "kind", "invitation") &&
-               now_ms > answer_u64(letter, "since") + EXPIRY_MS) {
-        /* This bounds the queue. An invitation ends with its link. */
-        fprintf(mailer->cli->output.error, "conclave: a mail to %s has expired after 30 days\n",
+    } else if (letters_merge_old(mailer, box, letter)) {
+        fprintf(mailer->cli->output.error,
+                "conclave: a mail to %s has failed for 30 days, and is merged with others\n",
                 box->recipient.member);
-        letters_remove(mailer, box, "id", answer_text(letter, "id"));
     } else {
         send_letter(mailer, box, letter);
     }
