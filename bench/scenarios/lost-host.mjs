@@ -7,7 +7,8 @@
 //
 //   --positions N,...  of the lost host's address (default 1,2,3)
 //   --limit S          seconds after which a client counts as stuck (default 30)
-//   --browsers         measures the clients in Chromium instead of the others
+//   --browsers         measures the clients in Chromium instead of the others, one at a time
+//   --firefox          uses Firefox for --browsers
 //   refuses            its programs are killed
 //   silent             all its packets are dropped, as if it had no power
 //   hangs              its programs are stopped, so only TCP connects
@@ -22,16 +23,25 @@ import { Site } from '../../tests/clients/lost_host/site.mjs';
 import { median, printHead, printRow } from '../lib/figures.mjs';
 import { scope } from '../lib/scope.mjs';
 
-export default async function ({ parts, positions, limit, browsers }) {
+export default async function ({ parts, positions, limit, browsers, firefox }) {
   const names =
     process.env.CLIENTS?.split(',') ??
     Object.keys(CLIENTS).filter((name) => Boolean(CLIENTS[name].isBrowser) === Boolean(browsers));
   const site = await Site.start(scope);
-  for (const name of names) await site.admit(name);
+  if (firefox) site.browser = 'firefox';
+  // A secret poll needs several members on its roll, even if only one client is measured.
+  await Promise.all(Object.keys(CLIENTS).map((name) => site.admit(name)));
+  // Several browsers at once would mostly wait for the processors.
+  const groups = browsers ? names.map((name) => [name]) : [names];
   const rounds = [];
   for (const fault of parts) {
     for (const position of positions) {
-      const round = await playRound(site, names, fault, position, limit * 1000);
+      const round = { healthy: {}, faulty: {} };
+      for (const group of groups) {
+        const { healthy, faulty } = await playRound(site, group, fault, position, limit * 1000);
+        Object.assign(round.healthy, healthy);
+        Object.assign(round.faulty, faulty);
+      }
       const times = names.map((name) => `${name} ${Number(round.faulty[name]).toFixed(1)}`);
       console.log(`${fault}, address ${position}, seconds in all: ${times.join(', ')}`);
       rounds.push({ fault, ...round });

@@ -156,9 +156,16 @@ const trustees = (site) => async (poll) => {
   await until(`${poll} is decided`, isDecided);
 };
 
-async function pageOf(site, member, scope) {
-  const args = ['--no-sandbox', '--disable-gpu', '--ignore-certificate-errors'];
-  const page = await open(await launch(scope, 'chrome', { args }), URL);
+const BROWSER_OPTIONS = {
+  chrome: { args: ['--no-sandbox', '--disable-gpu', '--ignore-certificate-errors'] },
+  firefox: { acceptInsecureCerts: true },
+};
+
+const startBrowser = (site, scope, options) =>
+  launch(scope, site.browser, { ...BROWSER_OPTIONS[site.browser], ...options });
+
+async function pageOf(site, member, scope, options) {
+  const page = await open(await startBrowser(site, scope, options), URL);
   await signIn(page, URL, site.file(`${member}.key`));
   return page;
 }
@@ -166,14 +173,20 @@ async function pageOf(site, member, scope) {
 const says = (page, text) =>
   waitFor(page, text, (wanted) => document.body.innerText.includes(wanted), text);
 
-// `ready` shows the poll's page before the host is lost.
-async function pages(site, member, scope) {
-  const page = await pageOf(site, member, scope);
-  const vote = async () => {
-    await press(page, 'Cast my vote: Yes');
-    await says(page, 'Your receipt proves');
-  };
-  // waitForNetworkIdle also counts the requests of earlier documents, and some of those never end.
+async function chooseYes(page) {
+  const find = () =>
+    [...document.querySelectorAll('label')].find((label) => /^Yes/.test(label.innerText.trim()));
+  await (await waitFor(page, 'the ballot', find)).click();
+}
+
+async function cast(page) {
+  await press(page, 'Cast my vote: Yes');
+  await says(page, 'Your receipt proves');
+}
+
+// Returns a function that waits until the page has all answers. waitForNetworkIdle also counts the
+// requests of earlier documents, and some of those never end.
+function watchRequests(page) {
   const loading = new Set();
   page.on('request', (request) => {
     if (!request.url().includes('/api/v1/events')) loading.add(request);
@@ -181,12 +194,50 @@ async function pages(site, member, scope) {
   page.on('framenavigated', () => loading.clear());
   for (const end of ['requestfinished', 'requestfailed'])
     page.on(end, (request) => loading.delete(request));
+  return () => until('the page has all answers', () => loading.size === 0);
+}
+
+// `ready` shows the poll's page before the host is lost.
+async function pages(site, member, scope) {
+  const page = await pageOf(site, member, scope);
+  const settle = watchRequests(page);
   const ready = async (poll) => {
     await page.goto(`${URL}/polls/${poll}`);
-    const find = () =>
-      [...document.querySelectorAll('label')].find((label) => /^Yes/.test(label.innerText.trim()));
-    await (await waitFor(page, 'the ballot', find)).click();
-    await until('the page has all answers', () => loading.size === 0);
+    await chooseYes(page);
+    await settle();
+  };
+  return Object.assign(() => cast(page), { ready });
+}
+
+// `ready` shows the list of polls. The poll's page then sends many requests at once.
+async function pagesList(site, member, scope) {
+  const page = await pageOf(site, member, scope);
+  const settle = watchRequests(page);
+  const ready = async (poll) => {
+    await page.goto(`${URL}/polls`);
+    await says(page, poll);
+    await settle();
+  };
+  const vote = async (poll) => {
+    await page.click(`main a[href="/polls/${poll}"]`);
+    await chooseYes(page);
+    await cast(page);
+  };
+  return Object.assign(vote, { ready });
+}
+
+// A member follows a link to the poll after the host is lost. `ready` starts the browser anew.
+async function pagesLink(site, member, scope) {
+  const profile = { userDataDir: fs.mkdtempSync(site.file('profile')) };
+  let page = await pageOf(site, member, scope, profile);
+  const ready = async () => {
+    await page.browser().close();
+    page = await (await startBrowser(site, scope, profile)).newPage();
+  };
+  const vote = async (poll) => {
+    await page.goto(`${URL}/polls/${poll}`, { timeout: 0 });
+    await chooseYes(page);
+    await cast(page);
   };
   return Object.assign(vote, { ready });
 }
@@ -236,6 +287,9 @@ export const CLIENTS = {
   'python-events': { poll: 'news', start: python('url', 'follow') },
   trustees: { poll: 'closing', start: trustees },
   pages: { poll: 'open', start: pages, isBrowser: true },
+  'pages-secret': { poll: 'secret', start: pages, isBrowser: true },
+  'pages-list': { poll: 'open', start: pagesList, isBrowser: true },
+  'pages-link': { poll: 'open', start: pagesLink, isBrowser: true },
   'pages-events': { poll: 'news', start: pagesEvents, isBrowser: true },
   'typescript-browser': { poll: 'open', start: typescriptInBrowser, isBrowser: true },
 };

@@ -43,7 +43,7 @@ async function checkBallots(site, clients, ids, results) {
 // Returns {healthy, faulty}, each with the seconds of each client. In their place, a client that has
 // failed has its error, and one that is not done after `limitMs` has Infinity.
 export async function playRound(site, names, fault, position, limitMs) {
-  await site.restartGateways();
+  await site.restartGateways({ forBrowsers: names.some((name) => CLIENTS[name].isBrowser) });
   const bad = await site.leader();
   const steps = [];
   const scope = { after: (step) => steps.push(step) };

@@ -6,13 +6,15 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { binaryDirectory, run, until } from '../../process/support/cluster.mjs';
+import { binaryDirectory, run, sourceDirectory, until } from '../../process/support/cluster.mjs';
 import { Network } from '../../process/support/network.mjs';
 
 export const NAME = 'vote.test';
 export const URL = `https://${NAME}`;
 const HOSTS = [1, 2, 3];
 const PARTS = ['node', 'web', 'trustee'];
+const UNIT = path.join(sourceDirectory, 'cluster/systemd/conclave-web.service');
+const [, WATCHDOG_MS] = fs.readFileSync(UNIT, 'utf8').match(/CONCLAVE_WEB_WATCHDOG_MS=(\d+)/);
 const addressOf = (n) => `10.9.0.${n}`;
 
 // Each fault takes the site and the number of a host, and returns a function that ends it.
@@ -32,9 +34,11 @@ export const FAULTS = {
 export class Site {
   #programs = new Map();
   #prefixes = new Map();
+  #watchdog = [];
   directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-test-'));
   certificate = this.file('site.pem');
   timeout = '10s'; // of a member's commands; this is their default
+  browser = 'chrome'; // or 'firefox'
   // The variables that lead `conclave` to the cluster in each way.
   ways = {
     url: { CONCLAVE_ENDPOINTS: URL, CONCLAVE_CA: this.certificate },
@@ -151,7 +155,7 @@ export class Site {
   async start(n, parts = PARTS) {
     const commands = {
       node: ['conclaved', '--config', this.file(`host${n}/node/conclaved.ini`)],
-      web: ['conclave-web', '--config', this.file(`host${n}/web/web.ini`)],
+      web: ['conclave-web', '--config', this.file(`host${n}/web/web.ini`), ...this.#watchdog],
       trustee: ['conclave', 'trustee', 'run', this.file(`host${n}/trustee`)],
     };
     for (const part of parts) {
@@ -165,8 +169,10 @@ export class Site {
     }
   }
 
-  // A gateway remembers which nodes have failed, which would help it in the next round.
-  async restartGateways() {
+  // A gateway remembers which nodes have failed, which would help it in the next round. Only
+  // browsers get the watchdog of the systemd unit, because programs must do without it.
+  async restartGateways({ forBrowsers }) {
+    this.#watchdog = forBrowsers ? ['--watchdog-ms', WATCHDOG_MS] : [];
     await Promise.all(HOSTS.map((n) => this.kill(n, ['web']).then(() => this.start(n, ['web']))));
   }
 

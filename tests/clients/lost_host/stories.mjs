@@ -71,15 +71,17 @@ const site = await Site.start({ after });
 site.timeout = '90s';
 await Promise.all(Object.keys(CLIENTS).map((name) => site.admit(name)));
 
-// Chromium stays with a first address that hangs or is cut off (docs/internals/PERFORMANCE.md).
-for (const [fault, position] of [
-  ['refuses', 1],
-  ['silent', 1],
-  ['forgets', 1],
-  ['hangs', 2],
+// Browsers stay with a first address that is cut off (docs/internals/PERFORMANCE.md).
+for (const [browser, names] of [
+  ['chrome', BROWSERS],
+  ['firefox', ['pages']],
 ]) {
-  const title = `Chromium, address ${position}: ${fault}`;
-  test(title, () => survives(site, BROWSERS, fault, position));
+  for (const fault of ['refuses', 'silent', 'forgets', 'hangs']) {
+    test(`${browser}, the first address: ${fault}`, () => {
+      site.browser = browser;
+      return survives(site, names, fault, 1);
+    });
+  }
 }
 
 for (const fault of Object.keys(FAULTS))
