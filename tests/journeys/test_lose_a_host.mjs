@@ -30,9 +30,11 @@ async function unsubscribeEverywhere(_, club) {
   }
 }
 
+// The first host's settings name no other node.
 async function hangGateway(_, club) {
-  await club.hosts[0].run('systemctl kill --signal STOP conclave-web@hive');
+  await club.hosts[0].run('systemctl kill --signal STOP conclave-web@hive conclave-node@hive');
   await club.isServedByAll();
+  await club.hosts[0].run('systemctl kill --signal CONT conclave-node@hive');
 }
 
 test('a club loses its hosts, one at a time', async (t) => {
@@ -41,7 +43,10 @@ test('a club loses its hosts, one at a time', async (t) => {
     ['members join by mail, with every kind of client', (_, club) => club.invite()],
     ['the link in a mail works at every gateway', unsubscribeEverywhere],
     ['the club adopts its rules', (_, club) => club.adoptRules()],
-    ['a gateway that hangs is restarted', hangGateway],
+    ...byTier(
+      [],
+      [['a gateway that hangs is restarted, and serves without its node', hangGateway]],
+    ),
     ...LOST.flatMap(outageOf),
     [
       'the log is proven, and nobody got a needless alarm',

@@ -5,6 +5,8 @@
 #include <stdint.h>
 
 #include <cmocka.h>
+#include <stdlib.h>
+#include <unistd.h>
 
 #include "common/auth/auth.h"
 #include "common/codec/writer.h"
@@ -26,7 +28,15 @@ static void write_node(struct buffer *list, const char *address, const char *rol
     codec_map_end(map);
 }
 
-static void the_own_node_comes_last(void **state)
+static void expect_third_then_first(struct known_nodes *nodes)
+{
+    struct client_address addresses[LIMIT_NODES];
+    assert_int_equal(known_nodes_copy(nodes, addresses), 2);
+    assert_string_equal(addresses[0].text, "192.0.2.3:7201");
+    assert_string_equal(addresses[1].text, "192.0.2.1:7201");
+}
+
+static void the_own_node_comes_last_also_after_a_restart(void **state)
 {
     (void)state;
     struct conclave_key key = {.member = ""};
@@ -44,13 +54,20 @@ static void the_own_node_comes_last(void **state)
     struct conclave_client *client = client_of_one(node, ENOUGH_MS);
 
     struct known_nodes nodes;
-    struct client_address addresses[LIMIT_NODES];
+    char directory[] = "/tmp/conclave-test-XXXXXX";
+    assert_non_null(mkdtemp(directory));
     known_nodes_open(&nodes, true, &key);
+    known_nodes_keep_in(&nodes, directory);
     known_nodes_read(&nodes, client);
-    assert_int_equal(known_nodes_copy(&nodes, addresses), 2);
-    assert_string_equal(addresses[0].text, "192.0.2.3:7201");
-    assert_string_equal(addresses[1].text, "192.0.2.1:7201");
+    expect_third_then_first(&nodes);
+    known_nodes_close(&nodes);
 
+    known_nodes_open(&nodes, true, &key);
+    known_nodes_keep_in(&nodes, directory);
+    expect_third_then_first(&nodes);
+
+    assert_int_equal(unlink(nodes.path), 0);
+    assert_int_equal(rmdir(directory), 0);
     known_nodes_close(&nodes);
     conclave_close(client);
     fake_node_stop(node);
@@ -59,6 +76,7 @@ static void the_own_node_comes_last(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(the_own_node_comes_last)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_own_node_comes_last_also_after_a_restart)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,18 @@
 /* See known_nodes.h. */
 #include "server/known_nodes.h"
 
+#include <errno.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "client/library/further_endpoints.h"
 #include "client/view/client_source.h"
 #include "common/auth/auth.h"
 #include "common/base/clock.h"
+#include "common/base/logger.h"
+#include "common/base/whole_file.h"
 
 #define READ_EVERY_MS 1000u
 
@@ -44,6 +50,45 @@ static void keep_list(struct known_nodes *nodes, struct answer list)
     (void)pthread_mutex_unlock(&nodes->lock);
 }
 
+void known_nodes_keep_in(struct known_nodes *nodes, const char *directory)
+{
+    if (!nodes->follows || directory[0] == '\0') {
+        return;
+    }
+    struct scope scope = {0};
+    json_error_t error;
+    (void)mkdir(directory, 0700); /* store_list reports a failure */
+    (void)snprintf(nodes->path, sizeof nodes->path, "%s/nodes.json", directory);
+    json_t *list = json_load_file(nodes->path, 0, &error);
+    if (list != NULL) {
+        keep_list(nodes, answer_own(&scope, list));
+    } else if (access(nodes->path, F_OK) == 0) {
+        LOG_WARN("ignoring the stored list of nodes", FIELD_TEXT("file", nodes->path),
+                 FIELD_TEXT("reason", error.text));
+    }
+    scope_clear(&scope);
+}
+
+/* Returns all addresses as one text, for comparing. */
+static const char *join_addresses(struct scope *scope, const struct known_nodes *nodes)
+{
+    struct builder joined = builder_begin(scope);
+    for (size_t i = 0; i < nodes->count; i++) {
+        builder_add_item(&joined, ",", nodes->addresses[i].text);
+    }
+    return joined.text;
+}
+
+static void store_list(const struct known_nodes *nodes, struct answer list)
+{
+    const char *text = scope_own(list.scope, json_dumps(list.json, JSON_INDENT(2)), free);
+    if (text == NULL ||
+        !whole_file_write(nodes->path, slice_of_text(text), 0600, WHOLE_FILE_REPLACE)) {
+        LOG_WARN("cannot store the list of nodes", FIELD_TEXT("file", nodes->path),
+                 FIELD_TEXT("reason", strerror(errno)));
+    }
+}
+
 void known_nodes_read(struct known_nodes *nodes, struct conclave_client *client)
 {
     uint64_t now_ms = clock_monotonic_ms(&clock_system);
@@ -55,7 +100,11 @@ void known_nodes_read(struct known_nodes *nodes, struct conclave_client *client)
     struct source source = client_source(client, &scope);
     struct answer list = source_ask(&source, "node.list");
     if (list.json != NULL) {
+        const char *before = join_addresses(&scope, nodes);
         keep_list(nodes, list);
+        if (nodes->path[0] != '\0' && strcmp(before, join_addresses(&scope, nodes)) != 0) {
+            store_list(nodes, list);
+        }
     }
     scope_clear(&scope);
 }

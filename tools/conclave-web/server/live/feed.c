@@ -266,6 +266,7 @@ static void report(struct feed *feed, enum conclave_code code)
 static void *run(void *context)
 {
     struct feed *feed = context;
+    known_nodes_give(feed->nodes, feed->client);
     while (!feed->stopping) {
         bool found = false;
         uint64_t read_ms = clock_monotonic_ms(&clock_system);
