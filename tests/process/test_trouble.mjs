@@ -225,6 +225,17 @@ test('the troubles of hosts', async (t) => {
     },
   );
 
+  await t.test("the first host's gateway works and starts without its node", async () => {
+    hosts.programs.get('1 node').child.kill('SIGSTOP');
+    await todoHas('node_down:1');
+    hosts.programs.get('1 node').child.kill('SIGCONT');
+    await hosts.stop(1, ['node', 'web']);
+    startWeb(1);
+    await finds('node_down:1');
+    startNode(1);
+    await finds('');
+  });
+
   await t.test('without a quorum, and with hosts that hang', async () => {
     for (const n of [2, 3]) hosts.programs.get(`${n} node`).child.kill('SIGSTOP');
     await finds('quorum node_down:2 node_down:3', 5);

@@ -443,12 +443,16 @@ struct answer cluster_view_ask_node(const struct cluster_node *node, struct scop
 enum conclave_code cluster_view_open(struct cluster_view *view, struct conclave_client *client,
                                      const struct conclave_options *options)
 {
-    cluster_view_look_up(view, client, options->endpoints, options->endpoint_count);
+    /* The client may have learnt more endpoints than `options` has (further_endpoints.h). */
+    const char *endpoints[LIMIT_ENDPOINTS] = {NULL};
+    for (size_t i = 0; i < client->endpoint_count; i++) {
+        endpoints[i] = client->endpoints[i].address.text;
+    }
+    cluster_view_look_up(view, client, endpoints, client->endpoint_count);
     if (!view->named) {
         cluster_view_judge(view);
         return CONCLAVE_OK;
     }
-    const char *endpoints[LIMIT_ENDPOINTS];
     struct conclave_options of_nodes = *options;
     cluster_view_endpoints(view, endpoints);
     of_nodes.endpoints = endpoints;
