@@ -218,26 +218,26 @@ test('delivery of mails', async (t) => {
     await relay.listen();
   });
 
-  await t.test('a fault that lasts for months loses no news and no warning', async () => {
-    const file = path.join(cluster.data, 'mailer/mailbox/ben.json');
-    const box = () => JSON.parse(fs.readFileSync(file, 'utf8'));
-    const waiting = (kind) => box().letters.filter((letter) => letter.kind === kind);
-    async function ageLetters(days) {
-      await cluster.local('down');
-      const aged = box();
-      for (const letter of aged.letters) {
-        letter.since -= days * DAY_MS;
-        letter.at -= days * DAY_MS;
-      }
-      fs.writeFileSync(file, JSON.stringify(aged));
-      await cluster.local('up');
+  const file = path.join(cluster.data, 'mailer/mailbox/ben.json');
+  const box = () => JSON.parse(fs.readFileSync(file, 'utf8'));
+  const waiting = (kind) => box().letters.filter((letter) => letter.kind === kind);
+  async function ageLetters(days) {
+    await cluster.local('down');
+    const aged = box();
+    for (const letter of aged.letters) {
+      letter.since -= days * DAY_MS;
+      letter.at -= days * DAY_MS;
     }
-    const haveFailed = (kind, count) =>
-      until(
-        `${count} failed letters of the kind ${kind}`,
-        () => waiting(kind).filter(({ attempts }) => attempts > 0).length === count,
-      );
+    fs.writeFileSync(file, JSON.stringify(aged));
+    await cluster.local('up');
+  }
+  const haveFailed = (kind, count) =>
+    until(
+      `${count} failed letters of the kind ${kind}`,
+      () => waiting(kind).filter(({ attempts }) => attempts > 0).length === count,
+    );
 
+  await t.test('a fault that lasts for months loses no news and no warning', async () => {
     await team.admit('ben', { kind: 'person' }); // he is on the roll of no earlier poll
     await subscribe(site, team, relay, 'ben');
     relay.replyTo = () => [550, 'relay not permitted'];
@@ -253,9 +253,20 @@ test('delivery of mails', async (t) => {
     await haveFailed('news', 0);
     await ask('ben', 'change', { choices: { digest: 'off' } });
     relay.replyTo = () => 250;
-    await ageLetters(2); // the summary is due
+    await relay.restartMailer();
     const { text } = await relay.next('ben@example.org', /^What is new/);
     for (const id of ['jam', 'oat']) assert.ok(text.includes(`/polls/${id}`), text);
     await until('both warnings', () => relay.all('ben@example.org', /^A new device/).length >= 2);
+  });
+
+  await t.test('an old warning to a former address ends only once the relay works', async () => {
+    relay.replyTo = (address) => (address === 'ben@example.org' ? [550, 'not permitted'] : 250);
+    await subscribe(site, team, relay, 'ben', 'ben@example.net');
+    await haveFailed('warning', 1);
+    await ageLetters(31);
+    await until('another failure', () => waiting('warning')[0].at > Date.now());
+    await invite('omar', 'omar@example.org');
+    await reports(/refused a mail to ben with 550 not permitted/);
+    await haveFailed('warning', 0);
   });
 });

@@ -20,6 +20,7 @@
 #define ID_BYTES        16u
 #define OLD_MS          (30u * MAILER_DAY_MS)
 #define OLD_ALIKE_MAX   20u
+#define OLD_NEWS_KEY    "old news"
 #define HOUR_MS         UINT64_C(3600000)
 /* A warning waits for the other events of its command, which may say more. */
 #define WARNING_DELAY_MS 500u
@@ -361,8 +362,23 @@ bool letters_have_reminded(struct answer fields, bool is_straw, uint64_t now_ms)
 
 /* --- Letters that keep failing --- */
 
-/* Returns how many earlier letters wait with the same kind of warning or request, to one address.
- */
+bool letter_was_tried(struct answer letter)
+{
+    return answer_has(letter, "is_sealed") || answer_is(letter, "key", OLD_NEWS_KEY);
+}
+
+static bool is_old(struct answer letter, uint64_t now_ms)
+{
+    return answer_has(letter, "is_sealed") && now_ms > answer_u64(letter, "since") + OLD_MS;
+}
+
+bool letter_outlived_address(struct answer fields, struct answer letter, uint64_t now_ms)
+{
+    return answer_is(letter, "kind", "warning") && is_old(letter, now_ms) &&
+           !answer_is(fields, "address", answer_text(letter, "to"));
+}
+
+/* Counts the earlier letters with the same kind of warning or request, to the same address. */
 static size_t count_earlier(struct answer fields, struct answer letter)
 {
     static const char matter[] = "{kind} {what} {to} {member}";
@@ -379,12 +395,12 @@ bool letters_merge_old(struct mailer *mailer, struct mailbox *box, struct answer
 {
     struct answer fields = mailbox_fields(letter.scope, box);
     uint64_t now_ms = mailer_now_ms(mailer);
-    if (!answer_has(letter, "is_sealed") || now_ms <= answer_u64(letter, "since") + OLD_MS) {
+    if (!is_old(letter, now_ms)) {
         return false;
     }
     if (answer_has(letter, "items")) {
         struct answer summary =
-            letter_add(mailer, letter.scope, box, "news", "old news", now_ms + MAILER_DAY_MS);
+            letter_add(mailer, letter.scope, box, "news", OLD_NEWS_KEY, now_ms + MAILER_DAY_MS);
         answer_foreach (item, letter, "items") {
             add_item(summary, item);
         }

@@ -64,6 +64,12 @@ bool letters_have_reminded(struct answer fields, bool is_straw, uint64_t now_ms)
 void letters_of_event(struct mailer *mailer, struct answer event,
                       const struct conclave_place *after);
 
+/* Returns whether the letter, or the news in it, has been offered to the relay. */
+bool letter_was_tried(struct answer letter);
+
+/* Returns whether the letter is a warning to a former address, and has failed for 30 days. */
+bool letter_outlived_address(struct answer fields, struct answer letter, uint64_t now_ms);
+
 /* Bounds the queue while the relay fails. If a letter has failed for 30 days, moves its news into a
  * summary that is due within a day. Deletes such a warning or request only if 20 earlier ones like
  * it wait. Returns true if the letter is gone. */

@@ -47,6 +47,11 @@ static void record_letter(struct mailer *mailer, struct mailbox *box, struct ans
     bool is_sent = result->outcome == SEND_DONE;
     unsigned attempts = (unsigned)answer_u64(letter, "attempts");
     uint64_t wait_ms = is_sent ? 0 : send_count_failure(result, &attempts);
+    /* Nobody can correct a former address, so its mail would be retried for ever. */
+    if (queue_accepts_others(&mailer->queue) &&
+        letter_outlived_address(fields, letter, mailer_now_ms(mailer))) {
+        wait_ms = 0;
+    }
     if (is_sent) {
         report_sent(mailer, letter);
     } else if (!result->silent) {
@@ -109,7 +114,7 @@ static void hasten_failed(struct mailer *mailer, uint64_t now_ms)
         struct answer fields = mailbox_fields(&scope, mailer->mailboxes[i]);
         answer_foreach (letter, fields, "letters") {
             uint64_t due_ms = letter_due_ms(mailer, fields, letter);
-            if (answer_has(letter, "is_sealed") && due_ms > now_ms && due_ms != DEADLINE_NEVER) {
+            if (letter_was_tried(letter) && due_ms > now_ms && due_ms != DEADLINE_NEVER) {
                 mailer_set_number(letter, "at", now_ms);
                 mailbox_changed(mailer, mailer->mailboxes[i]);
             }
@@ -195,10 +200,11 @@ bool post_next(struct mailer *mailer)
     struct answer letter = choose_letter(mailer, &scope, box, now_ms);
     if (answer_is(letter, "kind", "warning") && !answer_has(letter, "to")) {
         letters_address_warning(mailer, box, letter);
-    } else if (letters_merge_old(mailer, box, letter)) {
+    } else if (queue_has_failed(&mailer->queue) && letters_merge_old(mailer, box, letter)) {
         fprintf(mailer->cli->output.error,
-                "conclave: a mail to %s has failed for 30 days, and is merged with others\n",
-                box->recipient.member);
+                "conclave: a mail to %s has failed for 30 days, and is %s\n", box->recipient.member,
+                answer_has(letter, "items") ? "merged with others"
+                                            : "deleted, because many like it wait");
     } else {
         send_letter(mailer, box, letter);
     }

@@ -125,10 +125,20 @@ bool queue_has_ended(const struct queue *queue, unsigned wait_ms)
     return queue->is_sending && poll(&ended, 1, (int)wait_ms) > 0;
 }
 
+bool queue_has_failed(const struct queue *queue)
+{
+    return queue->silent > 0 || queue->failed > 0;
+}
+
+bool queue_accepts_others(const struct queue *queue)
+{
+    return queue->has_sent && queue->stuck.since_ms == 0;
+}
+
 static void record_stuck(struct queue *queue, uint64_t now_ms)
 {
     const struct send_result *result = &queue->result;
-    bool is_known_bad = queue->is_retry && queue->has_sent && queue->stuck.since_ms == 0;
+    bool is_known_bad = queue->is_retry && queue_accepts_others(queue);
     if (result->outcome == SEND_DONE) {
         queue->has_sent = true;
         queue->stuck.since_ms = 0;

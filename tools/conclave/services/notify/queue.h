@@ -84,6 +84,12 @@ bool queue_has_ended(const struct queue *queue, unsigned wait_ms);
 /* Waits for the mail under way. The result is valid until the next queue_send. */
 struct send_result queue_finish(struct queue *queue, uint64_t now_ms);
 
+/* Returns whether the last attempt with this relay has failed. */
+bool queue_has_failed(const struct queue *queue);
+
+/* Returns whether this relay has accepted a mail, and mail has not got stuck since. */
+bool queue_accepts_others(const struct queue *queue);
+
 /* Returns since when mail is stuck, in the time of `now_ms`, and why. The refusal of one mail does
  * not count if it blames the recipient, if the address is unconfirmed, or if the mail fails again
  * although the relay has accepted others. */
