@@ -57,14 +57,21 @@ static void the_own_node_comes_last_also_after_a_restart(void **state)
     char directory[] = "/tmp/conclave-test-XXXXXX";
     assert_non_null(mkdtemp(directory));
     known_nodes_open(&nodes, true, &key);
-    known_nodes_keep_in(&nodes, directory);
+    known_nodes_keep_in(&nodes, directory, "127.0.0.1:7201");
     known_nodes_read(&nodes, client);
     expect_third_then_first(&nodes);
     known_nodes_close(&nodes);
 
     known_nodes_open(&nodes, true, &key);
-    known_nodes_keep_in(&nodes, directory);
+    known_nodes_keep_in(&nodes, directory, "127.0.0.1:7201");
     expect_third_then_first(&nodes);
+    known_nodes_close(&nodes);
+
+    /* Other endpoints may be those of another cluster. */
+    struct client_address addresses[LIMIT_NODES];
+    known_nodes_open(&nodes, true, &key);
+    known_nodes_keep_in(&nodes, directory, "127.0.0.1:7301");
+    assert_int_equal(known_nodes_copy(&nodes, addresses), 0);
 
     assert_int_equal(unlink(nodes.path), 0);
     assert_int_equal(rmdir(directory), 0);

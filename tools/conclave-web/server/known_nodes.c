@@ -50,7 +50,7 @@ static void keep_list(struct known_nodes *nodes, struct answer list)
     (void)pthread_mutex_unlock(&nodes->lock);
 }
 
-void known_nodes_keep_in(struct known_nodes *nodes, const char *directory)
+void known_nodes_keep_in(struct known_nodes *nodes, const char *directory, const char *endpoints)
 {
     if (!nodes->follows || directory[0] == '\0') {
         return;
@@ -59,9 +59,13 @@ void known_nodes_keep_in(struct known_nodes *nodes, const char *directory)
     json_error_t error;
     (void)mkdir(directory, 0700); /* store_list reports a failure */
     (void)snprintf(nodes->path, sizeof nodes->path, "%s/nodes.json", directory);
-    json_t *list = json_load_file(nodes->path, 0, &error);
-    if (list != NULL) {
-        keep_list(nodes, answer_own(&scope, list));
+    nodes->endpoints = endpoints;
+    json_t *json = json_load_file(nodes->path, 0, &error);
+    if (json != NULL) {
+        struct answer list = answer_own(&scope, json);
+        if (answer_is(list, "endpoints", endpoints)) {
+            keep_list(nodes, list);
+        }
     } else if (access(nodes->path, F_OK) == 0) {
         LOG_WARN("ignoring the stored list of nodes", FIELD_TEXT("file", nodes->path),
                  FIELD_TEXT("reason", error.text));
@@ -81,8 +85,9 @@ static const char *join_addresses(struct scope *scope, const struct known_nodes 
 
 static void store_list(const struct known_nodes *nodes, struct answer list)
 {
+    int rv = json_object_set_new(list.json, "endpoints", json_string(nodes->endpoints));
     const char *text = scope_own(list.scope, json_dumps(list.json, JSON_INDENT(2)), free);
-    if (text == NULL ||
+    if (rv != 0 || text == NULL ||
         !whole_file_write(nodes->path, slice_of_text(text), 0600, WHOLE_FILE_REPLACE)) {
         LOG_WARN("cannot store the list of nodes", FIELD_TEXT("file", nodes->path),
                  FIELD_TEXT("reason", strerror(errno)));

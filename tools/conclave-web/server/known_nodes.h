@@ -16,10 +16,11 @@
 
 struct known_nodes {
     const struct conclave_key *key;
-    bool follows;         /* false: the list stays empty */
-    uint64_t read_ms;     /* monotonic time of the last reading; only the reading thread uses it */
-    char path[PATH_MAX];  /* of the stored list; "": none */
-    pthread_mutex_t lock; /* protects the rest */
+    bool follows;          /* false: the list stays empty */
+    uint64_t read_ms;      /* monotonic time of the last reading; only the reading thread uses it */
+    char path[PATH_MAX];   /* of the stored list; "": none */
+    const char *endpoints; /* the setting, which is stored with the list */
+    pthread_mutex_t lock;  /* protects the rest */
     size_t count;
     struct client_address addresses[LIMIT_NODES];
 };
@@ -30,8 +31,9 @@ void known_nodes_close(struct known_nodes *nodes);
 
 /* Loads the list from nodes.json in `directory`, and stores later changes there. The first host's
  * settings name only its own node, so its gateway needs this to start while that node is down. Does
- * nothing for "". Call it before other threads use `nodes`. */
-void known_nodes_keep_in(struct known_nodes *nodes, const char *directory);
+ * nothing for "". Ignores a list that was stored under other `endpoints`, because it may belong to
+ * another cluster. Borrows `endpoints`. Call it before other threads use `nodes`. */
+void known_nodes_keep_in(struct known_nodes *nodes, const char *directory, const char *endpoints);
 
 /* Reads the list from the cluster, unless that was done in the last second. After a failure, the
  * old list stays. Only one thread may call this. */

@@ -229,7 +229,8 @@ static enum conclave_code run(struct web_config *config, struct known_nodes *nod
 static enum conclave_code follow(const struct web_config *own, struct known_nodes *nodes,
                                  struct settings_error *error)
 {
-    known_nodes_keep_in(nodes, settings_text(&own->settings, WEB_STATE_DIR));
+    known_nodes_keep_in(nodes, settings_text(&own->settings, WEB_STATE_DIR),
+                        settings_text(&own->settings, WEB_ENDPOINTS));
     struct follower *follower = follower_open(own);
     struct web_config *config;
     enum conclave_code code;
