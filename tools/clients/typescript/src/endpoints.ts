@@ -7,7 +7,7 @@ import type * as Api from './answers.ts';
 import { answerOf, type Transport } from './gateway.ts';
 import { Hosts, optionsFor, supervise, type Host } from './hosts.ts';
 import { Overtaken, Problem, refusal } from './problem.ts';
-import { withSecondCopy } from './second_copy.ts';
+import { type Send, withSecondCopy } from './second_copy.ts';
 
 /** Longer than a gateway waits for the cluster. */
 const TIMEOUT_MS = 20_000;
@@ -69,6 +69,8 @@ export class Endpoints {
   readonly #checked = new Set<string>();
   /** The gateways that have failed in a way that waiting does not cure. */
   readonly #unfit = new Set<string>();
+  /** One for each gateway, because a browser's requests to it share a few connections. */
+  readonly #browserSenders = new Map<string, Send>();
 
   constructor(addresses: string[], options: EndpointOptions) {
     if (addresses.length === 0) throw refusal('bad_request', 'no address of a gateway is given');
@@ -152,6 +154,14 @@ export class Endpoints {
     return (this.#options.fetch ?? fetch)(host.api + path, request);
   }
 
+  #senderTo(host: Host): Send {
+    const send: Send = (path, options) => this.#send(host, path, options);
+    if (globalThis.process) return send;
+    const sender = this.#browserSenders.get(host.api) ?? withSecondCopy(send);
+    this.#browserSenders.set(host.api, sender);
+    return sender;
+  }
+
   /** Aborts `request` if another host wins against its host, before `stop` is aborted. */
   async #supervise(
     own: Host,
@@ -184,12 +194,7 @@ export class Endpoints {
     let isStream = false;
     void this.#supervise(host, progress, limit, AbortSignal.any([signal, answered.signal]));
     try {
-      const send = (to: string, request: RequestInit) => this.#send(host, to, request);
-      const isBrowser = !globalThis.process;
-      const response = await (isBrowser ? withSecondCopy(send) : send)(path, {
-        ...options,
-        signal,
-      });
+      const response = await this.#senderTo(host)(path, { ...options, signal });
       const { status } = response;
       const type = response.headers.get('Content-Type') ?? '';
       isStream = type.startsWith('text/event-stream');

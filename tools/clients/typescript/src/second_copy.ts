@@ -15,7 +15,7 @@ const NEW_PROBE_MS = 7000;
 /** These take long to make, so a copy would be costly. */
 const DOCUMENTS = /^(reports|minutes|insights|calendar|plan)\b/;
 
-type Send = (path: string, options: RequestInit) => Promise<Response>;
+export type Send = (path: string, options: RequestInit) => Promise<Response>;
 
 /** The commands that were sent twice. */
 export const copied = new WeakSet<object>();
@@ -51,9 +51,9 @@ export function withSecondCopy(send: Send, onLost = () => {}): Send {
   let unanswered = 0;
   return async (path, options) => {
     const mayRepeat = options.method ? path === 'commands' : !DOCUMENTS.test(path);
-    if (!mayRepeat) return send(path, options);
-    const first = start(send, path, options);
     unanswered++;
+    if (!mayRepeat) return send(path, options).finally(() => unanswered--);
+    const first = start(send, path, options);
     const ended = first.response.finally(() => unanswered--).then(() => null);
     if ((await Promise.race([ended, pause(SILENCE_MS)])) === null) return first.response;
     // If silent requests hold all connections, the one that began the search gives up its own.
