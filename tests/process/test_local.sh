@@ -63,6 +63,9 @@ check "env makes conclave use this one" "$CONCLAVE_BIN_DIR/conclave" poll list
 
 # Without these files, the directory is like one of an earlier release.
 rm "$directory"/one/{reader.key,reader.announced,node1.log}
+said=$("$here/cluster/local" --dir "$directory/one" up)
+check "up tries to start node 1 only once" test "$(grep -cE '^node 1 (started|runs already)' <<<"$said")" = 1
+rm "$directory"/one/{reader.key,node1.log}
 check "a gateway starts in a directory without a reader key" "$here/cluster/local" --dir "$directory/one" restart gateway1
 conclave() { "$CONCLAVE_BIN_DIR/conclave" "$@" >/dev/null; }
 conclave cluster set --reads members
