@@ -101,7 +101,8 @@ test('the life of a Compose project', async (t) => {
       const saved = await backup().exec(['conclave-container', 'backup']);
       assert.equal(saved.status, 0, saved.out + saved.error);
       await until('seven targets', async () => await value('sum(up)') === '7', undefined, 250);
-      assert.match(await value('conclave_backup_verify_status'), /^[08]$/);
+      // The last scrape may still have the backup that failed above.
+      await until('a verified backup', async () => /^[08]$/.test(await value('conclave_backup_verify_status')), undefined, 250);
       assert.ok((await ask('rules')).groups.some(({ rules }) => rules.some(({ name }) => name === 'ConclaveDown')));
     },
 
