@@ -10,6 +10,7 @@
 
 #include <poll.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -43,17 +44,17 @@ struct service {
     uint64_t place_next_ms;  /* the position in the event stream is not stored before this time */
 };
 
-static volatile sig_atomic_t stopping;
+static atomic_bool stopping; /* the signal may arrive on any thread */
 
 static void stop(int number)
 {
     (void)number;
-    stopping = 1;
+    stopping = true;
 }
 
 bool service_is_stopping(void)
 {
-    return stopping != 0;
+    return stopping;
 }
 
 static bool goes_on(const struct service *service)
@@ -426,7 +427,7 @@ static int serve_all(struct service *service)
 void service_catch_signals(void)
 {
     const struct sigaction action = {.sa_handler = stop, .sa_flags = (int)SA_RESETHAND};
-    stopping = 0;
+    stopping = false;
     (void)sigaction(SIGTERM, &action, NULL);
     (void)sigaction(SIGINT, &action, NULL);
 }
