@@ -58,9 +58,9 @@ set(CPACK_DEBIAN_CONCLAVE_PACKAGE_SHLIBDEPS ON)
 # The programs load libcurl, libical and libidn2 while they run, so dpkg-shlibdeps does not see them. Debian 13 renamed two of them, so both
 # names are listed. The certificates are those of mail relays and ACME servers.
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers, libcurl4t64 | libcurl4, libical3t64 | libical3, libidn2-0, tzdata, ca-certificates")
-# `conclave host --also` runs ssh, and the gateway runs certbot if it gets its certificate by ACME.
+# `conclave host --also` runs ssh, and the gateway runs certbot if it gets its certificate by ACME. rclone copies backups.
 # lib25519 speeds up signature checks. Debian 12 lacks it, and apt then ignores the recommendation.
-set(CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS "lib25519-1, openssh-client, certbot")
+set(CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS "lib25519-1, openssh-client, certbot, rclone")
 set(CPACK_DEBIAN_CONCLAVE_DESCRIPTION "Three or five nodes keep one governance log by Raft: every proposal, ballot
 and decision is durable on a majority before anyone is told so. conclaved is a
 node, conclave the command line, and conclave-web serves pages for voters.")

@@ -1,0 +1,52 @@
+// Runs a real S3 server: MinIO from conda-forge, without its update check and telemetry.
+import assert from 'node:assert/strict';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { until } from './cluster.mjs';
+
+const INSTALLER = fileURLToPath(new URL('../../../tools/dev/conda-tools', import.meta.url));
+export const S3_SECRET = 'secret-of-the-store';
+
+// Starts the server. `config` of the result is an rclone.conf with the remote `store`.
+export async function startS3({ host = '127.0.0.1', port, directory }) {
+  const tools = execFileSync(INSTALLER, ['s3', 'minio-server'], { encoding: 'utf8' }).trim();
+  const endpoint = `http://${host}:${port}`;
+  const env = {
+    HOME: directory,
+    MINIO_ROOT_USER: 'conclave',
+    MINIO_ROOT_PASSWORD: S3_SECRET,
+    MINIO_UPDATE: 'off',
+    MINIO_CALLHOME_ENABLE: 'off',
+    MINIO_BROWSER: 'off',
+  };
+  let child, ended;
+  const s3 = {
+    config: `[store]
+type = s3
+provider = Minio
+env_auth = false
+endpoint = ${endpoint}
+access_key_id = conclave
+secret_access_key = ${S3_SECRET}
+`,
+    async start() {
+      const words = ['server', '--quiet', '--address', `${host}:${port}`, `${directory}/data`];
+      child = spawn(`${tools}/minio`, words, { env, stdio: ['ignore', 'ignore', 'inherit'] });
+      ended = once(child, 'exit');
+      await until('the S3 server answers', async () => {
+        assert.equal(child.exitCode, null, 'the S3 server has ended');
+        return (await fetch(`${endpoint}/minio/health/cluster`).catch(() => ({}))).ok;
+      });
+    },
+    async stop() {
+      child.kill('SIGKILL');
+      await ended;
+    },
+  };
+  fs.mkdirSync(`${directory}/data`, { recursive: true });
+  process.once('exit', () => child.kill('SIGKILL'));
+  await s3.start();
+  return s3;
+}
