@@ -7,7 +7,7 @@ import test from 'node:test';
 import { Client } from './second-client/client.mjs';
 import { Cluster, binaryDirectory, run, until } from './support/cluster.mjs';
 
-const cure = 'stop it, and restore the newest disk or add the node again with another id';
+const cure = 'stop it; on a host, move its data directory away and start it, else add it with a new id';
 
 // Starts a node as cluster/local does, and ignores a failure.
 function startNode(cluster, node, ...more) {

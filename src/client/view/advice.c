@@ -19,6 +19,8 @@ static const struct {
     {"sent forged commands",
      "The other nodes have refused them. Stop the node, and check its program and its machine",
      "systemctl stop conclaved", true},
+    {"data directory away", "First make sure that a majority runs without it", "conclave status",
+     false},
     {"as other nodes say",
      "The node works, but this server cannot reach it. Allow connections to it",
      "conclave cluster status", false},

@@ -165,6 +165,15 @@ static void add_leader_reasons(struct cluster_view *view)
             if (says_why || connected) {
                 continue;
             }
+            if (answer_is(node->status, "role", "leader") &&
+                strstr(reason, "knows of no node") != NULL) {
+                cluster_node_problem(node,
+                                     "it leads alone, with a disk from before the others joined: "
+                                     "stop it, move its data directory away, and on its host run "
+                                     "`conclave host join --endpoint %s`",
+                                     view->nodes[view->leader].address);
+                continue;
+            }
             cluster_node_problem(node, "the leader cannot reach it (%s%s%s)",
                                  error[0] == '\0' ? "not connected" : error,
                                  reason[0] == '\0' ? "" : ": ", reason);

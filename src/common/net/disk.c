@@ -49,7 +49,7 @@ void disk_sentence(enum disk_verdict verdict, uint64_t node_id, const struct dis
                    const struct disk_shown *shown, char *text, size_t size)
 {
     static const char cure[] =
-        "stop it, and restore the newest disk or add the node again with another id";
+        "stop it; on a host, move its data directory away and start it, else add it with a new id";
     switch (verdict) {
     case DISK_OTHER:
         (void)snprintf(text, size,

@@ -221,8 +221,10 @@ int copy_check_run(int argc, char **argv)
         return code == CONCLAVE_CONFIG || code == CONCLAVE_BUSY ? COPY_CHECK_USAGE
                                                                 : COPY_CHECK_FAILED;
     }
-    (void)puts(running
-                   ? "its log is discarded: start the node, which fetches the log from the others"
-                   : "nothing is missing: start the node");
+    (void)puts(
+        running ? "its log is discarded: start the node, which fetches the log from the others.\n"
+                  "They refuse it if it was started after the copy was made. On a host, then stop "
+                  "it, move its data directory away, and start it"
+                : "nothing is missing: start the node");
     return COPY_CHECK_DONE;
 }
