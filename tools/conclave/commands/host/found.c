@@ -26,6 +26,7 @@
 #include "commands/host/mail.h"
 #include "commands/host/parts.h"
 #include "commands/host/reach.h"
+#include "commands/host/trustee_secret.h"
 #include "shared/hosts/settings.h"
 #include "shared/keys/key.h"
 #include "commands/people/key_spare.h"
@@ -381,6 +382,7 @@ static int found(struct cli *cli, struct founding *founding, bool is_begun)
     host->changed = true;
     cli->endpoint_count = 0;
     TRY(host_settings_read(cli, host));
+    TRY(trustee_secret_read(cli, host));
     TRY(host_settings_find_address(cli, host));
     TRY(host_parts_check(cli, host));
     if (host_mail_is_given(cli)) {

@@ -18,6 +18,7 @@
 #include "commands/host/hosting.h"
 #include "commands/host/parts.h"
 #include "commands/host/reach.h"
+#include "commands/host/trustee_secret.h"
 #include "shared/hosts/settings.h"
 #include "commands/people/enrol.h"
 
@@ -186,6 +187,7 @@ int host_join(struct cli *cli, struct host *host, const struct token *token)
 {
     host_find_others(cli, host, token);
     TRY(host_settings_read(cli, host));
+    TRY(trustee_secret_read(cli, host));
     TRY(host_settings_find_address(cli, host));
     TRY(host->node_id == 0 || host_lost_node(cli, host) ? get_node(cli, host, token)
                                                         : keep_node(cli, host, token != NULL));

@@ -7,9 +7,9 @@
 
 #include "commands/cluster/init.h"
 #include "common/auth/node_author.h"
-#include "common/auth/node_trustee.h"
 #include "common/net/endpoint.h"
 #include "commands/host/reach.h"
+#include "commands/host/trustee_secret.h"
 #include "shared/hosts/settings.h"
 #include "shared/keys/key.h"
 #include "shared/session/session.h"
@@ -246,39 +246,18 @@ static int copy_certificate(struct cli *cli, struct host *host, enum host_settin
                : copy(cli, host, host->settings[setting], to, 0600);
 }
 
-/* The trustee's id has a part of its key, so the key is made first. */
-static int make_trustee(struct cli *cli, struct host *host, const char *path)
-{
-    struct auth_key key;
-    char id[LIMIT_ID_BYTES + 1];
-    auth_key_generate(&key);
-    trustee_id_of_key(key.public_key, id);
-    enum conclave_code code = auth_key_save(path, id, &key);
-    auth_key_wipe(&key);
-    host->changed = true;
-    return code == CONCLAVE_OK ? 0
-                               : cli_error(cli, code, "", "%s cannot be written: %s", path,
-                                           conclave_code_text(code));
-}
-
 /* Runs as the trustee's user, who cannot read the other parts. */
 static int write_trustee(struct cli *cli, void *context)
 {
     struct host *host = context;
     const char *place = host->places.trustee;
-    const char *secret = host_path(cli, place, "secret");
-    struct auth_key key = {.public_key = {0}};
     struct builder endpoints = builder_begin(&cli->scope);
     const char *list = list_endpoints(cli, host);
     for (const char *next; (next = host_next_word(cli, &list, ",")) != NULL;) {
         builder_format(&endpoints, "%s\n", next);
     }
     const char *cluster = scope_hex(&cli->scope, slice_of(host->cluster, sizeof host->cluster));
-    int status = access(secret, F_OK) == 0 ? 0 : make_trustee(cli, host, secret);
-    status = status == 0 ? host_key(cli, host, secret, "", &key) : status;
-    host->trustee_key = key_public_text(&cli->scope, key.public_key);
-    auth_key_wipe(&key);
-    TRY(status);
+    TRY(trustee_secret_write(cli, host));
     TRY(write_text(cli, host, place, "ca.pem", host->ca));
     TRY(write_text(cli, host, place, "endpoints", endpoints.text));
     return write_text(cli, host, place, "cluster", scope_format(&cli->scope, "%s\n", cluster));

@@ -47,10 +47,12 @@ static int check_new(struct cli *cli, const struct host *host)
                          "this machine has a node from `conclave init` (conclaved.service), which "
                          "this command would not convert");
     }
-    bool has_trustee = access(host_path(cli, host->places.trustee, "secret"), F_OK) == 0;
+    /* A `secret` alone was put there by the operator (trustee_secret.h). */
+    bool has_trustee = access(host_path(cli, host->places.trustee, "cluster"), F_OK) == 0;
     if (has_trustee || host_has_data(cli, host)) {
         return cli_error(cli, CONCLAVE_CONFIG,
-                         "move that directory away, or choose another name with --name",
+                         "move that directory away, or choose another name with --name. "
+                         "--trustee-secret takes a trustee's file `secret` back",
                          "%s has data, but %s has no settings for it",
                          has_trustee ? host->places.trustee : host->places.data, host->places.home);
     }

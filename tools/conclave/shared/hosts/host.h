@@ -75,6 +75,7 @@ struct host {
     const char *endpoints; /* the nodes' client addresses when the host joined, with commas */
     const char *address;   /* the setting, or the IP address that `auto` last stood for */
     bool changed;          /* this run has written something */
+    const struct auth_key *saved_trustee; /* a secret to take back; NULL: none */
     /* For the time of host_parts_write: the CA's certificates, and the trustee's public key. */
     const char *ca, *trustee_key;
 };
