@@ -234,21 +234,15 @@ static int run_find(struct cli *cli)
 
 static int confirm(struct cli *cli)
 {
-    struct prompt prompt;
-    bool yes = false;
     if (args_given(&cli->args, "yes")) {
         return 0;
     }
     if (cli->output.json || !isatty(STDIN_FILENO)) {
         return cli_usage(cli, "check the texts with `conclave text find`, and add --yes");
     }
-    prompt_open(&prompt, &cli->output, stdin);
-    bool answered = prompt_confirm(&prompt, "Withhold these texts? [y/N] ", &yes);
-    int signal_number = prompt_close(&prompt);
-    if (signal_number != 0) {
-        prompt_raise(signal_number);
-    }
-    return answered && yes ? 0 : cli_error(cli, CONCLAVE_BAD_REQUEST, "", "nothing was withheld");
+    return prompt_agrees(&cli->output, "Withhold these texts? [y/N] ")
+               ? 0
+               : cli_error(cli, CONCLAVE_BAD_REQUEST, "", "nothing was withheld");
 }
 
 static int submit(struct cli *cli, const struct finding *finding)

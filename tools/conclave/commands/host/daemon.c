@@ -11,6 +11,7 @@
 
 #include "common/base/portable.h"
 #include "commands/host/reach.h"
+#include "shell/frame/program.h"
 
 #define ATTEMPT_MS 1000u
 
@@ -108,6 +109,14 @@ int host_daemon_prepare(struct cli *cli, const struct host *host, const char *op
     pid_t child = 0;
     TRY(spawn(cli, host, more, backup != NULL, &child));
     return wait_for(child) ? 0 : fail(cli, "prepare its data directory");
+}
+
+bool host_daemon_recover(struct cli *cli, const struct host *host, const char *backup)
+{
+    const char *const words[] = {find_program(cli), "recover", "--accept-loss", "--out", backup,
+                                 host->places.data, NULL};
+    const char *output;
+    return program_ask(&cli->scope, words, slice_of_text(""), &output) == NULL;
 }
 
 int host_daemon_start(struct cli *cli, const struct host *host, pid_t *child)

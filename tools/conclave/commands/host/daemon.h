@@ -13,6 +13,9 @@
 int host_daemon_prepare(struct cli *cli, const struct host *host, const char *option,
                         const char *path, const char *backup) MUST_USE;
 
+/* Makes the file `backup` from the data of the stopped node. Returns false on failure. */
+bool host_daemon_recover(struct cli *cli, const struct host *host, const char *backup) MUST_USE;
+
 /* Starts the node, and waits until cli->client reaches it. The node ends with this process. Call
  * host_daemon_stop also after an error. */
 int host_daemon_start(struct cli *cli, const struct host *host, pid_t *child) MUST_USE;

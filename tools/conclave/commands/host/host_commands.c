@@ -46,6 +46,9 @@
         {.name = "proxies",                                                                      \
          .argument = "NETWORKS",                                                                 \
          .help = "Serve plain HTTP to reverse proxies in these networks, which do the TLS"},     \
+        {.name = "trustee-secret",                                                               \
+         .argument = "FILE",                                                                     \
+         .help = "Run the trustee of a lost host, from its saved file `secret`"},                \
         DIR_OPTION
 
 #define MAIL_OPTIONS                                                                         \
@@ -239,7 +242,9 @@ static const struct command host_commands[] = {
      .summary = "Stop and disable an assembly's services on this machine",
      .usage = "NAME [--delete] [--force]",
      .details = "Keeps all files unless --delete is given. The node stays in its cluster until "
-                "`conclave cluster remove` removes it, which is best done first.",
+                "`conclave cluster remove` removes it, which is best done first. If no other node "
+                "answers, --delete asks at a terminal. In a script it then keeps the backups, "
+                "makes a last one, and says where that is.",
      .examples = "sudo conclave host leave hive\n",
      .options = leave_options,
      .words_min = 1,

@@ -1,15 +1,28 @@
 /* conclave host leave: stops and disables an assembly's services on this machine.
  *
- * The node stays in its cluster, because no host holds the power to remove a node. */
+ * The node stays in its cluster, because no host holds the power to remove a node.
+ *
+ * --delete may destroy the last copy of the log, unless another voter answers. A terminal's user is
+ * then asked, and otherwise the backups stay, with one that has the whole log. */
 #include <inttypes.h>
 #include <unistd.h>
 
+#include "common/base/clock.h"
 #include "shared/hosts/assembly.h"
+#include "commands/host/daemon.h"
 #include "commands/host/local_node.h"
 #include "commands/host/owners.h"
 #include "commands/host/system.h"
 #include "commands/host/units.h"
 #include "shell/frame/program.h"
+#include "shell/frame/warnings.h"
+#include "shell/terminal/prompt.h"
+
+struct leaving {
+    struct host host;
+    bool may_destroy; /* the user has agreed to lose the last copy */
+    const char *kept; /* the last backup; NULL: none is kept */
+};
 
 /* Refuses to stop a node without which the other nodes would lose their quorum. */
 static int check_quorum(struct cli *cli, const struct host *host)
@@ -47,16 +60,87 @@ static int take_down(struct cli *cli, const struct host *host, bool *changed)
     return 0;
 }
 
+static int look_for_copies(struct cli *cli, const struct host *host, bool *has_copies)
+{
+    struct cluster_view view = {.leader = SIZE_MAX};
+    *has_copies = false;
+    if (access(assembly_ca(cli, host), F_OK) != 0) {
+        return 0; /* an unfinished host cannot ask */
+    }
+    TRY(assembly_use(cli, host));
+    int status = local_node_look(cli, &view);
+    *has_copies = local_node_has_copies(&view, scope_number(&cli->scope, host->node_id));
+    cluster_view_close(&view);
+    return status;
+}
+
+/* Asks, or else backs up while node and mailer still run. The gateway stops first, so that it
+ * accepts no vote after the backup. */
+static int guard_last_copy(struct cli *cli, struct leaving *leaving)
+{
+    const struct host *host = &leaving->host;
+    struct units units = units_of(cli, host->name);
+    bool has_copies;
+    TRY(look_for_copies(cli, host, &has_copies));
+    if (has_copies) {
+        return 0;
+    }
+    if (!cli->output.json && cli->output.terminal && isatty(STDIN_FILENO) == 1) {
+        output_print(
+            &cli->output, OUTPUT_NOTICE,
+            "No other node of %s answers, so this may be the last copy of all its votes.\n",
+            host->name);
+        leaving->may_destroy =
+            prompt_agrees(&cli->output, "Delete the log and the backups? [y/N]: ");
+        return leaving->may_destroy
+                   ? 0
+                   : cli_error(cli, CONCLAVE_BAD_REQUEST,
+                               "to keep a last backup and delete the rest, add </dev/null",
+                               "nothing was stopped or deleted");
+    }
+    TRY(units_run(cli, "stop", units.web));
+    if (units_is_active(cli, units.node) && units_try(cli, "start", units.backup)) {
+        leaving->kept = host->places.backup_parts;
+    }
+    return 0;
+}
+
+/* Makes the last backup from the stopped node. Looks for copies again, because all hosts may be
+ * leaving at the same time. */
+static int recover_last_copy(struct cli *cli, struct leaving *leaving)
+{
+    const struct host *host = &leaving->host;
+    const char *parts = host->places.backup_parts;
+    bool has_copies;
+    TRY(look_for_copies(cli, host, &has_copies));
+    if (has_copies) {
+        return 0;
+    }
+    if (!host_has_data(cli, host)) {
+        leaving->kept = access(parts, F_OK) == 0 ? owners_backup_directory(cli, host) : NULL;
+        return 0;
+    }
+    leaving->kept = scope_format(&cli->scope, "/var/lib/conclave-last-%s-%" PRIu64 ".backup",
+                                 host->name, clock_wall_ms(&clock_system) / 1000);
+    return host_daemon_recover(cli, host, leaving->kept)
+               ? 0
+               : cli_error(cli, CONCLAVE_IO,
+                           "move that directory away, or repeat the command at a terminal",
+                           "nothing was deleted: %s may have the last copy of the log, and cannot "
+                           "be backed up",
+                           host->places.data);
+}
+
 /* Deletes the settings last, so that the command can be repeated after an interruption. find(1)
  * follows no links, and empties a mount point, which cannot be removed. */
-static int delete_files(struct cli *cli, const struct host *host)
+static int delete_files(struct cli *cli, const struct host *host, bool keeps_backups)
 {
     const struct host_places *places = &host->places;
     const char *const directories[] = {places->data,
                                        places->web_state,
                                        places->trustee,
                                        places->mail_state,
-                                       owners_backup_directory(cli, host),
+                                       keeps_backups ? "" : owners_backup_directory(cli, host),
                                        places->home};
     for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
         const char *const words[] = {"find",      "-H", directories[i], "-xdev",
@@ -74,11 +158,13 @@ static int delete_files(struct cli *cli, const struct host *host)
     return 0;
 }
 
-static void print(struct cli *cli, const struct host *host, bool has_deleted)
+static void print(struct cli *cli, const struct host *host, bool has_deleted, const char *kept)
 {
     const struct output *output = &cli->output;
     output_print(output, OUTPUT_PLAIN, "the services of %s are stopped and disabled\n", host->name);
-    if (has_deleted) {
+    if (kept != NULL) {
+        output_print(output, OUTPUT_PLAIN, "its keys and log on this machine are deleted\n");
+    } else if (has_deleted) {
         output_print(output, OUTPUT_PLAIN,
                      "its keys, log, backups and mail addresses on this machine are deleted\n");
     } else {
@@ -95,24 +181,32 @@ static void print(struct cli *cli, const struct host *host, bool has_deleted)
 
 int host_run_leave(struct cli *cli)
 {
-    struct host host;
+    struct leaving leaving = {.kept = NULL};
+    struct host *host = &leaving.host;
     bool deletes = args_given(&cli->args, "delete");
     bool changed = deletes;
     TRY(units_check_access(cli));
-    TRY(assembly_open(cli, args_word(&cli->args, 0), &host));
-    if (!args_given(&cli->args, "force") && units_is_active(cli, units_of(cli, host.name).node)) {
-        TRY(check_quorum(cli, &host));
+    TRY(assembly_open(cli, args_word(&cli->args, 0), host));
+    if (!args_given(&cli->args, "force") && units_is_active(cli, units_of(cli, host->name).node)) {
+        TRY(check_quorum(cli, host));
     }
-    TRY(take_down(cli, &host, &changed));
-    if (deletes) {
-        TRY(delete_files(cli, &host));
+    TRY(deletes ? guard_last_copy(cli, &leaving) : 0);
+    TRY(take_down(cli, host, &changed));
+    if (deletes && !leaving.may_destroy && leaving.kept == NULL) {
+        TRY(recover_last_copy(cli, &leaving));
     }
+    if (leaving.kept != NULL) {
+        warnings_now(cli, "no other node answers, so the backups are kept. The last one is in %s",
+                     leaving.kept);
+    }
+    TRY(deletes ? delete_files(cli, host, leaving.kept != NULL) : 0);
     if (cli->output.json) {
         output_json(&cli->output, "host_left",
-                    json_pack("{s:b, s:s, s:s, s:b}", "changed", changed, "name", host.name, "node",
-                              scope_number(&cli->scope, host.node_id), "deleted", deletes));
+                    json_pack("{s:b, s:s, s:s, s:b, s:s?}", "changed", changed, "name", host->name,
+                              "node", scope_number(&cli->scope, host->node_id), "deleted", deletes,
+                              "kept", leaving.kept));
     } else if (!cli->output.quiet) {
-        print(cli, &host, deletes);
+        print(cli, host, deletes, leaving.kept);
     }
     return 0;
 }

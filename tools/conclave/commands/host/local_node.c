@@ -105,6 +105,25 @@ int local_node_look(struct cli *cli, struct cluster_view *view)
     return 0;
 }
 
+bool local_node_has_copies(const struct cluster_view *view, const char *id)
+{
+    for (size_t i = 0; i < view->node_count; i++) {
+        const struct cluster_node *node = &view->nodes[i];
+        if (strcmp(node->node, id) != 0 && node->up && answer_is(node->status, "seat", "voter") &&
+            !answer_has(node->status, "refusal") && !answer_has(node->status, "catch_up")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns true if the other nodes refuse this one, which no waiting changes. */
+static bool is_refused(const struct cluster_view *view, const char *id)
+{
+    size_t place = find_place(view, id);
+    return place != SIZE_MAX && answer_has(view->nodes[place].status, "refusal");
+}
+
 uint64_t local_node_patience_ms(const struct cli *cli)
 {
     return args_given(&cli->args, "timeout") ? cli->timeout_ms : PATIENCE_MS;
@@ -121,7 +140,8 @@ int local_node_await(struct cli *cli, const struct local_node *node,
         int status = local_node_look(cli, &view);
         const char *reason = status == 0 ? condition(&round, &view, node->id) : NULL;
         uint64_t waited_ms = client_now_ms() - begun_ms;
-        bool is_over = reason == NULL || waited_ms >= local_node_patience_ms(cli);
+        bool is_over = reason == NULL || is_refused(&view, node->id) ||
+                       waited_ms >= local_node_patience_ms(cli);
         *why = reason != NULL && is_over ? scope_copy(&cli->scope, slice_of_text(reason)) : NULL;
         if (!is_over && !has_explained && waited_ms >= EXPLAIN_WAIT_MS) {
             has_explained = true;
@@ -140,11 +160,12 @@ int local_node_require(struct cli *cli, const struct local_node *node,
                        local_node_condition *condition)
 {
     const char *why;
+    uint64_t begun_ms = client_now_ms();
     TRY(local_node_await(cli, node, condition, &why));
     if (why == NULL) {
         return 0;
     }
     return cli_error(cli, CONCLAVE_UNREACHABLE, units_journal_hint(cli, node->unit),
                      "%s is not ready after %s: %s", node->unit,
-                     scope_duration(&cli->scope, local_node_patience_ms(cli)), why);
+                     scope_duration(&cli->scope, (client_now_ms() - begun_ms) / 1000 * 1000), why);
 }

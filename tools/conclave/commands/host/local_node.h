@@ -29,6 +29,9 @@ local_node_condition local_node_why_needed;
 /* Returns true if the node does not vote, or if the other voters that are ready are a majority. */
 bool local_node_is_spare(const struct cluster_view *view, const char *id);
 
+/* Returns true if another voter answers, and has the log. */
+bool local_node_has_copies(const struct cluster_view *view, const char *id);
+
 /* Asks all nodes of the cluster for their status. Call cluster_view_close in any case. */
 int local_node_look(struct cli *cli, struct cluster_view *view) MUST_USE;
 
@@ -36,7 +39,7 @@ int local_node_look(struct cli *cli, struct cluster_view *view) MUST_USE;
 uint64_t local_node_patience_ms(const struct cli *cli);
 
 /* Waits until the condition holds. Sets `why` to NULL then, or to the last reason after
- * local_node_patience_ms. */
+ * local_node_patience_ms, or at once if the other nodes refuse the node. */
 int local_node_await(struct cli *cli, const struct local_node *node,
                      local_node_condition *condition, const char **why) MUST_USE;
 

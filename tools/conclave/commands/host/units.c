@@ -64,6 +64,13 @@ int units_run(struct cli *cli, const char *verb, const char *unit)
     return run(cli, SYSTEMCTL("--quiet", verb, unit), verb, unit);
 }
 
+bool units_try(struct cli *cli, const char *verb, const char *unit)
+{
+    const char *output;
+    return program_ask(&cli->scope, SYSTEMCTL("--quiet", verb, unit), slice_of_text(""), &output) ==
+           NULL;
+}
+
 int units_restart_later(struct cli *cli, const char *unit)
 {
     return run(cli, SYSTEMCTL("--no-block", "restart", unit), "restart", unit);

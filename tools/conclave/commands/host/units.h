@@ -18,6 +18,9 @@ int units_check_access(struct cli *cli) MUST_USE;
 /* Runs `systemctl VERB UNIT`, which waits for the result. */
 int units_run(struct cli *cli, const char *verb, const char *unit) MUST_USE;
 
+/* Likewise, but only returns whether it has succeeded. */
+bool units_try(struct cli *cli, const char *verb, const char *unit) MUST_USE;
+
 /* Queues a restart, and does not wait for it. A unit's own commands must not wait for other units,
  * because these may wait for the unit. */
 int units_restart_later(struct cli *cli, const char *unit) MUST_USE;

@@ -254,3 +254,16 @@ enum prompt_result prompt_text(struct prompt *prompt, const char *question)
     }
     return whole ? PROMPT_ANSWERED : PROMPT_ENDED;
 }
+
+bool prompt_agrees(const struct output *output, const char *question)
+{
+    struct prompt prompt;
+    bool yes = false;
+    prompt_open(&prompt, output, stdin);
+    bool is_answered = prompt_confirm(&prompt, question, &yes);
+    int signal_number = prompt_close(&prompt);
+    if (signal_number != 0) {
+        prompt_raise(signal_number);
+    }
+    return is_answered && yes;
+}

@@ -62,4 +62,8 @@ enum prompt_result prompt_text(struct prompt *prompt, const char *question) MUST
 /* Asks until the answer is yes, no, or empty, which means no. Returns false as prompt_line does. */
 bool prompt_confirm(struct prompt *prompt, const char *question, bool *yes) MUST_USE;
 
+/* Asks one such question on standard input, and returns whether the answer is yes. A signal ends
+ * the program. */
+bool prompt_agrees(const struct output *output, const char *question) MUST_USE;
+
 #endif
