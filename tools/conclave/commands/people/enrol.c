@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/auth/derived_key.h"
 #include "common/auth/statement.h"
 #include "commands/people/link.h"
 
@@ -32,6 +33,19 @@ int enrol_read_secret(struct cli *cli, const char *what, const char **line)
         }
     }
     return cli_usage(cli, "give %s on standard input", what);
+}
+
+int enrol_read_code(struct cli *cli, struct auth_key *key)
+{
+    uint8_t secret[LETTERS_SECRET_BYTES];
+    const char *line = "";
+    TRY(enrol_read_secret(cli, "the recovery code", &line));
+    const char *fault = letters_read_code(line, secret);
+    if (fault == NULL) {
+        auth_key_derive(key, "code", slice_of(secret, sizeof secret));
+    }
+    sodium_memzero(secret, sizeof secret);
+    return fault == NULL ? 0 : cli_usage(cli, "this is not a recovery code: %s", fault);
 }
 
 struct answer enrol_whose(struct cli *cli, const struct auth_key *key)

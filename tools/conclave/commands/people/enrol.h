@@ -9,6 +9,9 @@
  * for `what`. Returns 0 or the exit status. */
 int enrol_read_secret(struct cli *cli, const char *what, const char **line) MUST_USE;
 
+/* Reads a recovery code likewise, and derives its key. */
+int enrol_read_code(struct cli *cli, struct auth_key *key) MUST_USE;
+
 /* Asks `key.whose`. The answer is missing, with cli->status 0, if the cluster does not know the
  * key. */
 struct answer enrol_whose(struct cli *cli, const struct auth_key *key) MUST_USE;

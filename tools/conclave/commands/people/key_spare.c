@@ -125,15 +125,9 @@ static int restore(struct cli *cli, const struct auth_key *code)
 
 int key_spare_restore(struct cli *cli)
 {
-    uint8_t secret[LETTERS_SECRET_BYTES];
     struct auth_key code;
-    const char *line = "";
-    TRY(enrol_read_secret(cli, "the recovery code", &line));
-    const char *fault = letters_read_code(line, secret);
-    auth_key_derive(&code, "code", slice_of(secret, sizeof secret));
-    sodium_memzero(secret, sizeof secret);
-    int status = fault == NULL ? restore(cli, &code)
-                               : cli_usage(cli, "this is not a recovery code: %s", fault);
+    TRY(enrol_read_code(cli, &code));
+    int status = restore(cli, &code);
     auth_key_wipe(&code);
     return status;
 }

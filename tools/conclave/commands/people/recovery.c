@@ -5,7 +5,6 @@
 #include <sodium.h>
 #include <string.h>
 
-#include "common/auth/derived_key.h"
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
 #include "shared/session/listing.h"
@@ -130,15 +129,7 @@ static int run_effect(struct cli *cli)
 
 static int load_code(struct cli *cli, struct auth_key *key, const char **member)
 {
-    uint8_t secret[LETTERS_SECRET_BYTES];
-    const char *line = "";
-    TRY(enrol_read_secret(cli, "the recovery code", &line));
-    const char *fault = letters_read_code(line, secret);
-    if (fault != NULL) {
-        return cli_usage(cli, "this is not a recovery code: %s", fault);
-    }
-    auth_key_derive(key, "code", slice_of(secret, sizeof secret));
-    sodium_memzero(secret, sizeof secret);
+    TRY(enrol_read_code(cli, key));
     struct answer whose = enrol_whose(cli, key);
     *member = answer_text(whose, "member");
     return whose.json != NULL || cli->status != 0
