@@ -15,7 +15,6 @@
 #include "services/mailer/index.h"
 #include "services/mailer/letters.h"
 
-#define FOLDER         "mailbox"
 #define FORMER_MS      (30u * MAILER_DAY_MS)
 #define SAVED_AT_ONCE  8u
 #define LANGUAGE_BYTES 16u
@@ -149,7 +148,8 @@ void mailbox_delete(struct mailer *mailer, struct mailbox *box)
     }
     serve(mailer, box, false);
     if (mailer->status == 0) {
-        mailer->status = state_delete(mailer->cli, mailer->state, FOLDER, box->recipient.member);
+        mailer->status =
+            state_delete(mailer->cli, mailer->state, MAILBOX_FOLDER, box->recipient.member);
     }
     queue_set(&mailer->queue, &box->place, box, DEADLINE_NEVER, DEADLINE_NEVER);
     set_saved(mailer, box, true);
@@ -228,7 +228,7 @@ static void write_box(struct mailer *mailer, struct mailbox *box)
         /* If memory has run out, the object may be incomplete. */
         mailer->status = mailer->cli->scope.failed
                              ? cli_no_memory(mailer->cli)
-                             : state_write(mailer->cli, mailer->state, FOLDER,
+                             : state_write(mailer->cli, mailer->state, MAILBOX_FOLDER,
                                            box->recipient.member, json_incref(box->json));
     }
 }
@@ -241,7 +241,8 @@ static bool stamp_box(struct mailer *mailer, struct mailbox *box)
     struct answer before = answer_borrow(&scope, NULL);
     struct answer after = answer_own(&scope, json_deep_copy(box->json));
     uint64_t now_ms = mailer_now_ms(mailer);
-    mailer->status = state_read(mailer->cli, mailer->state, FOLDER, box->recipient.member, &before);
+    mailer->status =
+        state_read(mailer->cli, mailer->state, MAILBOX_FOLDER, box->recipient.member, &before);
     (void)tidy(before, now_ms);
     (void)tidy(after, now_ms);
     bool has_changed = stamps_update(answer_field_object(mailbox_fields(&scope, box), "stamps"),
@@ -287,6 +288,12 @@ static bool is_valid(struct answer fields)
             mailer_is_token(answer_text(fields, "link.secret")));
 }
 
+bool mailbox_complete(struct answer fields)
+{
+    return json_object_update_missing(fields.json, scope_json(fields.scope, empty_fields())) == 0 &&
+           is_valid(fields);
+}
+
 bool mailbox_merge(struct mailer *mailer, const char *member, struct answer copy)
 {
     struct mailbox *box = find_or_add(mailer, member);
@@ -295,9 +302,7 @@ bool mailbox_merge(struct mailer *mailer, const char *member, struct answer copy
     }
     mailbox_save(mailer, box); /* which stamps the own changes */
     struct answer merged = answer_own(copy.scope, json_deep_copy(box->json));
-    if (!stamps_merge(merged, copy) ||
-        json_object_update_missing(merged.json, scope_json(copy.scope, empty_fields())) != 0 ||
-        !is_valid(merged)) {
+    if (!stamps_merge(merged, copy) || !mailbox_complete(merged)) {
         return false;
     }
     json_decref(box->json);
@@ -328,10 +333,11 @@ static bool read_box(const char *name, void *context)
     struct scope scope = {.parent = &mailer->cli->scope};
     struct answer fields = answer_borrow(&scope, NULL);
     const char *member = scope_copy(&scope, slice_of(name, strlen(name) - strlen(".json")));
-    mailer->status = state_read(mailer->cli, mailer->state, FOLDER, member, &fields);
+    mailer->status = state_read(mailer->cli, mailer->state, MAILBOX_FOLDER, member, &fields);
     if (mailer->status == 0 && (!envelope_id_valid(slice_of_text(member)) || !is_valid(fields))) {
         mailer->status = cli_error(mailer->cli, CONCLAVE_CONFIG, "restore the file, or delete it",
-                                   "%s/" FOLDER "/%s is damaged", mailer->state->directory, name);
+                                   "%s/" MAILBOX_FOLDER "/%s is damaged", mailer->state->directory,
+                                   name);
     }
     if (mailer->status == 0 && mailer->follows && !answer_has(fields, "stamps")) {
         adopt_told(mailer, member, fields);
@@ -350,7 +356,7 @@ void mailbox_read_all(struct mailer *mailer)
 {
     struct cli *cli = mailer->cli;
     struct answer limits = answer_borrow(&cli->scope, NULL);
-    const char *path = scope_format(&cli->scope, "%s/" FOLDER, mailer->state->directory);
+    const char *path = scope_format(&cli->scope, "%s/" MAILBOX_FOLDER, mailer->state->directory);
     mailer->status = state_read(cli, mailer->state, "", "limits", &limits);
     mailer->limits = limits.json != NULL ? limits.json : scope_json(&cli->scope, json_object());
     enum conclave_code code = cli->scope.failed ? CONCLAVE_NO_MEMORY : kept_directory_make(path);

@@ -24,6 +24,7 @@
 
 #include "services/mailer/mailer.h"
 
+#define MAILBOX_FOLDER     "mailbox"
 #define MAILBOX_FORMER_MAX 8u
 
 struct mailbox {
@@ -86,6 +87,9 @@ static inline struct answer mailbox_fields(struct scope *scope, const struct mai
 {
     return answer_borrow(scope, box->json);
 }
+
+/* Adds the empty fields that merging leaves out. Returns whether the mailbox is valid. */
+bool mailbox_complete(struct answer fields) MUST_USE;
 
 /* Returns the member's choice for a kind of mail. */
 const char *mailbox_choice(struct answer fields, const char *name);

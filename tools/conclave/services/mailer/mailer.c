@@ -4,10 +4,12 @@
 #include <event2/event.h>
 #include <signal.h>
 #include <sodium.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "common/auth/derived_key.h"
 #include "common/auth/statement.h"
+#include "common/json/bounds.h"
 #include "services/mailer/alarms.h"
 #include "services/mailer/setup.h"
 #include "services/mailer/mirror.h"
@@ -18,6 +20,7 @@
 #include "services/mailer/post.h"
 #include "services/mailer/server.h"
 
+#define VALUES_MAX  10000000u
 #define TOKEN_BYTES 16u
 #define WHOSE_MS    60000u
 #define WHOSE_BYTES 128u
@@ -124,6 +127,27 @@ struct slice mailer_take_line(struct slice *text)
     struct slice line = slice_of(text->data, (size_t)(end - text->data));
     *text = slice_of(end + 1, text->size - line.size - 1);
     return line;
+}
+
+struct answer mailer_parse(struct scope *scope, struct slice text)
+{
+    struct bounds bounds;
+    bounds_init(&bounds, &(struct bounds_limits){SIZE_MAX, SIZE_MAX, VALUES_MAX});
+    json_t *json = bounds_scan_json(&bounds, text)
+                       ? json_loadb((const char *)text.data, text.size, 0, NULL)
+                       : NULL;
+    return json == NULL ? answer_borrow(scope, NULL) : answer_own(scope, json);
+}
+
+void mailer_append_json(struct buffer *buffer, struct answer value)
+{
+    const char *text = scope_own(value.scope, json_dumps(value.json, JSON_COMPACT), free);
+    if (text != NULL) {
+        buffer_append(buffer, text, strlen(text));
+    }
+    if (buffer->status == CONCLAVE_NO_MEMORY) {
+        scope_fail(value.scope);
+    }
 }
 
 void mailer_set(struct answer object, const char *key, json_t *value)
@@ -303,6 +327,7 @@ static int open_parts(struct running *running)
     mailer->straw = scope_json(&cli->scope, json_object());
     mailer->index = scope_json(&cli->scope, json_object());
     mailer->assembly = scope_json(&cli->scope, json_object());
+    mailer->offsite = scope_json(&cli->scope, json_object());
     mailer->login = scope_json(&cli->scope, json_object());
     if (running->timer == NULL || cli->scope.failed || !turns_open(&mailer->turns, mailer->base)) {
         return cli_no_memory(cli);

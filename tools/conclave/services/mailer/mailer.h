@@ -54,9 +54,9 @@ struct mailer {
     bool is_host; /* `key` is a host's reader key */
 
     /* See setup.h. */
-    json_t *assembly, *login;        /* assembly.json and relay.json */
-    struct relay_settings own_relay; /* from the options */
-    struct scope settings;           /* owns the following texts until the settings change */
+    json_t *assembly, *login, *offsite; /* assembly.json, relay.json and offsite.json */
+    struct relay_settings own_relay;    /* from the options */
+    struct scope settings;              /* owns the following texts until the settings change */
     const char *site, *from;
     const char *reply_to;       /* "": none */
     const char *zone;           /* for members who have not chosen one */
@@ -105,6 +105,10 @@ bool mailer_has_left(struct answer member);
 
 /* Removes the first line from a text, and returns it without its end. */
 struct slice mailer_take_line(struct slice *text);
+
+/* Parses JSON from another host. The answer is missing if it is invalid. */
+struct answer mailer_parse(struct scope *scope, struct slice text);
+void mailer_append_json(struct buffer *buffer, struct answer value);
 
 /* Sets a field of an object, and takes the reference to `value`. Marks the object's scope as failed
  * if memory runs out. */

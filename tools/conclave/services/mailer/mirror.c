@@ -11,6 +11,7 @@
 void mirror_list(const struct mailer *mailer, struct answer names)
 {
     mailer_set(names, MIRROR_LOGIN, json_true());
+    mailer_set(names, MIRROR_OFFSITE, json_true());
     mailer_set(names, MIRROR_LIMITS, json_true());
     for (size_t i = 0; i < mailer->count; i++) {
         mailer_set(names, mailer->mailboxes[i]->recipient.member, json_true());
@@ -19,8 +20,8 @@ void mirror_list(const struct mailer *mailer, struct answer names)
 
 struct answer mirror_export(struct mailer *mailer, struct scope *scope, const char *name)
 {
-    if (strcmp(name, MIRROR_LOGIN) == 0) {
-        return answer_borrow(scope, mailer->login);
+    if (setup_given(mailer, name) != NULL) {
+        return answer_borrow(scope, setup_given(mailer, name));
     }
     if (strcmp(name, MIRROR_LIMITS) == 0) {
         return answer_borrow(scope, mailer->limits);
@@ -38,8 +39,8 @@ bool mirror_import(struct mailer *mailer, const char *name, struct answer record
     if (mailer->status != 0 || !json_is_object(record.json)) {
         return false;
     }
-    if (strcmp(name, MIRROR_LOGIN) == 0) {
-        return setup_import_login(mailer, record);
+    if (setup_given(mailer, name) != NULL) {
+        return setup_import_given(mailer, name, record);
     }
     if (strcmp(name, MIRROR_LIMITS) == 0) {
         return allowance_merge(mailer, record);

@@ -1,13 +1,14 @@
 /* The records that the mailers of an assembly copy to each other, and how each is merged. A record
- * is a mailbox under its member's id, MIRROR_LIMITS, or MIRROR_LOGIN. Merging is idempotent and
+ * is a mailbox under its member's id, or one of the files below. Merging is idempotent and
  * commutative, so records may arrive twice and in any order. */
 #ifndef MAILER_MIRROR_H
 #define MAILER_MIRROR_H
 
 #include "services/mailer/mailer.h"
 
-#define MIRROR_LIMITS "#limits" /* limits.json: see allowance.h */
-#define MIRROR_LOGIN  "#relay"  /* relay.json: see setup.h */
+#define MIRROR_LIMITS  "#limits"  /* limits.json: see allowance.h */
+#define MIRROR_LOGIN   "#relay"   /* relay.json: see setup.h */
+#define MIRROR_OFFSITE "#offsite" /* offsite.json: likewise */
 
 /* Adds the names of all records as keys to an object. */
 void mirror_list(const struct mailer *mailer, struct answer names);

@@ -125,29 +125,41 @@ const char *setup_problem(const struct mailer *mailer, struct scope *scope)
 
 /* --- Files from `conclave host` --- */
 
-bool setup_import_login(struct mailer *mailer, struct answer login)
+json_t *setup_given(const struct mailer *mailer, const char *name)
 {
+    return strcmp(name, MIRROR_LOGIN) == 0     ? mailer->login
+           : strcmp(name, MIRROR_OFFSITE) == 0 ? mailer->offsite
+                                               : NULL;
+}
+
+bool setup_import_given(struct mailer *mailer, const char *name, struct answer record)
+{
+    json_t *known = setup_given(mailer, name);
     setup_read_files(mailer); /* so that a file which was just given is not overwritten */
-    if (answer_u64(login, "given") <=
-        answer_u64(answer_borrow(login.scope, mailer->login), "given")) {
+    if (answer_u64(record, "given") <= answer_u64(answer_borrow(record.scope, known), "given")) {
         return false;
     }
-    store(mailer, "relay", mailer->login, login);
+    store(mailer, name + 1, known, record);
     apply_settings(mailer);
     return true;
 }
 
-static void take_login(struct mailer *mailer, struct answer login)
+static void take_given(struct mailer *mailer, struct scope *scope, const char *name)
 {
-    uint64_t known_ms = answer_u64(answer_borrow(login.scope, mailer->login), "given");
-    if (answer_u64(login, "given") > known_ms) {
-        replace_object(mailer, mailer->login, login.json);
+    json_t *known = setup_given(mailer, name);
+    struct answer file = read_file(mailer, scope, name + 1);
+    if (file.json == NULL || json_equal(file.json, known) != 0) {
+        return;
+    }
+    uint64_t known_ms = answer_u64(answer_borrow(scope, known), "given");
+    if (answer_u64(file, "given") > known_ms) {
+        replace_object(mailer, known, file.json);
     } else { /* the clock of another host was ahead */
-        mailer_set_number(login, "given", known_ms + 1);
-        store(mailer, "relay", mailer->login, login);
+        mailer_set_number(file, "given", known_ms + 1);
+        store(mailer, name + 1, known, file);
     }
     apply_settings(mailer);
-    siblings_note(mailer, MIRROR_LOGIN);
+    siblings_note(mailer, name);
 }
 
 static void take_first(struct mailer *mailer, struct answer first)
@@ -174,11 +186,9 @@ static void take_first(struct mailer *mailer, struct answer first)
 void setup_read_files(struct mailer *mailer)
 {
     struct scope scope = {.parent = &mailer->cli->scope};
-    struct answer login = read_file(mailer, &scope, "relay");
+    take_given(mailer, &scope, MIRROR_LOGIN);
+    take_given(mailer, &scope, MIRROR_OFFSITE);
     struct answer first = read_file(mailer, &scope, "first");
-    if (login.json != NULL && json_equal(login.json, mailer->login) == 0) {
-        take_login(mailer, login);
-    }
     /* A mailer that is behind cannot know whether the member has an address. */
     if (first.json != NULL && mailer->role >= MAILER_STANDBY) {
         take_first(mailer, first);
@@ -217,15 +227,30 @@ static int check_options(struct mailer *mailer)
     return relay_read_options(cli, &mailer->own_relay);
 }
 
-/* Sets the options for the clients of other threads. They cannot ask for a passphrase, nor read a
- * pipe again, so they have no identity if the key is locked or in a pipe. */
-static void describe_nodes(struct mailer *mailer)
+bool setup_read_key(const struct cli *cli, struct conclave_key *key)
 {
-    struct cli *cli = mailer->cli;
     struct stat info;
     bool has_own = stat(cli->key_path, &info) == 0;
     const char *path = !has_own ? cli->reader_path : S_ISREG(info.st_mode) ? cli->key_path : NULL;
-    bool has_key = path != NULL && conclave_read_key(path, NULL, &mailer->key, NULL) == CONCLAVE_OK;
+    return path != NULL && conclave_read_key(path, NULL, key, NULL) == CONCLAVE_OK;
+}
+
+struct conclave_options setup_client_options(const struct cli *cli, struct conclave_key *key)
+{
+    return (struct conclave_options){.endpoints = cli->endpoints,
+                                     .endpoint_count = cli->endpoint_count,
+                                     .ca_file = cli->ca,
+                                     .certificate_file = cli->certificate,
+                                     .certificate_key_file = cli->certificate_key,
+                                     .identify = setup_read_key(cli, key) ? conclave_identify_key
+                                                                          : NULL,
+                                     .identify_context = key};
+}
+
+/* Sets the options for the clients of other threads. */
+static void describe_nodes(struct mailer *mailer)
+{
+    struct cli *cli = mailer->cli;
     size_t count = cli->endpoint_count;
     memcpy(mailer->endpoints, cli->endpoints, sizeof mailer->endpoints);
     answer_foreach_field (id, address, answer_borrow(&cli->scope, mailer->assembly), "nodes") {
@@ -235,14 +260,11 @@ static void describe_nodes(struct mailer *mailer)
             mailer->endpoints[count++] = scope_copy(&cli->scope, slice_of_text(parsed.text));
         }
     }
-    mailer->is_host = has_key && strcmp(mailer->key.member, READER_AUTHOR) == 0;
-    mailer->nodes = (struct conclave_options){.endpoints = mailer->endpoints,
-                                              .endpoint_count = count,
-                                              .ca_file = cli->ca,
-                                              .certificate_file = cli->certificate,
-                                              .certificate_key_file = cli->certificate_key,
-                                              .identify = has_key ? conclave_identify_key : NULL,
-                                              .identify_context = &mailer->key};
+    mailer->nodes = setup_client_options(cli, &mailer->key);
+    mailer->nodes.endpoints = mailer->endpoints;
+    mailer->nodes.endpoint_count = count;
+    mailer->is_host = mailer->nodes.identify != NULL &&
+                      strcmp(mailer->key.member, READER_AUTHOR) == 0;
 }
 
 int setup_open(struct mailer *mailer)

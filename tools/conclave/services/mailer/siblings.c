@@ -7,17 +7,15 @@
 #include "client/answer/fields.h"
 #include "client/intercom/intercom.h"
 #include "common/base/clock.h"
-#include "common/json/bounds.h"
-#include "services/mailer/mirror.h"
+#include "services/mailer/records.h"
 #include "services/mailer/mailbox.h"
 
-#define SERVICE      "mailers"
-#define CALL_MS      5000u
-#define AWAIT_MS     (2u * CALL_MS)
-#define RUN_BYTES    32u
-#define PIECE_BYTES  (INTERCOM_BODY_BYTES - 4096u)
-#define BATCH_BYTES  (16u * 1024u * 1024u)
-#define BATCH_VALUES 1000000u
+#define SERVICE     "mailers"
+#define CALL_MS     5000u
+#define AWAIT_MS    (2u * CALL_MS)
+#define RUN_BYTES   32u
+#define PIECE_BYTES (INTERCOM_BODY_BYTES - 4096u)
+#define BATCH_BYTES (16u * 1024u * 1024u)
 /* The receiver syncs a file for each record that is new to it, and skips the others quickly. So a
  * batch is small, and grows while the calls are fast. */
 #define RECORDS_MIN 32u
@@ -44,7 +42,7 @@ struct siblings {
     json_int_t count;
     struct role role;
     bool is_urgent;
-    struct intercom_service *service;
+    struct intercom_service *service, *records;
     struct role_peer known[LIMIT_NODES];
     struct sibling all[LIMIT_NODES];
 };
@@ -125,17 +123,6 @@ void siblings_await(struct mailer *mailer)
     }
 }
 
-static void append_json(struct buffer *buffer, struct answer value)
-{
-    const char *text = scope_own(value.scope, json_dumps(value.json, JSON_COMPACT), free);
-    if (text != NULL) {
-        buffer_append(buffer, text, strlen(text));
-    }
-    if (buffer->status == CONCLAVE_NO_MEMORY) {
-        scope_fail(value.scope);
-    }
-}
-
 static void fill_batch(struct sibling *sibling, struct scope *scope)
 {
     struct answer batch = answer_own(scope, json_object());
@@ -150,7 +137,7 @@ static void fill_batch(struct sibling *sibling, struct scope *scope)
         mailer_set(batch, name, json_incref(record.json));
         bytes += json_dumpb(record.json, NULL, 0, JSON_COMPACT);
     }
-    append_json(&sibling->batch, batch);
+    mailer_append_json(&sibling->batch, batch);
 }
 
 /* --- Messages --- */
@@ -163,7 +150,7 @@ static void write_head(struct sibling *sibling, struct scope *scope, size_t piec
     bool has_more = has_queued(sibling) ||
                     sibling->sent_bytes + piece_bytes < sibling->batch.size ||
                     !mailbox_all_saved(mailer);
-    append_json(
+    mailer_append_json(
         message,
         answer_own(scope, json_pack("{s:I, s:s, s:s, s:b, s:b, s:b, s:I, s:I, s:O*}", "count",
                                     ++mailer->siblings->count, "run", mailer->siblings->run, "to",
@@ -175,21 +162,11 @@ static void write_head(struct sibling *sibling, struct scope *scope, size_t piec
     buffer_append(message, "\n", 1);
 }
 
-static struct answer parse(struct scope *scope, struct slice text)
-{
-    struct bounds bounds;
-    bounds_init(&bounds, &(struct bounds_limits){SIZE_MAX, SIZE_MAX, BATCH_VALUES});
-    json_t *json = bounds_scan_json(&bounds, text)
-                       ? json_loadb((const char *)text.data, text.size, 0, NULL)
-                       : NULL;
-    return json == NULL ? answer_borrow(scope, NULL) : answer_own(scope, json);
-}
-
 /* Reads the first line of a message, and leaves the rest in `message`. The answer is missing if the
  * line is invalid. */
 static struct answer read_head(struct sibling *sibling, struct scope *scope, struct slice *message)
 {
-    struct answer head = parse(scope, mailer_take_line(message));
+    struct answer head = mailer_parse(scope, mailer_take_line(message));
     const char *run = answer_text(head, "run");
     if (!mailer_is_token(run)) {
         return answer_borrow(scope, NULL);
@@ -227,7 +204,8 @@ static bool receive(struct sibling *sibling, struct answer head, struct slice pi
     }
     buffer_append(&sibling->inbox, piece.data, piece.size);
     if (sibling->inbox.size == answer_u64(head, "size")) {
-        answer_foreach_field (name, record, parse(head.scope, buffer_slice(&sibling->inbox)), "") {
+        answer_foreach_field (name, record, mailer_parse(head.scope, buffer_slice(&sibling->inbox)),
+                              "") {
             if (mirror_import(sibling->mailer, name, record)) {
                 queue_record(sibling->mailer, name, sibling->known->node);
             }
@@ -417,8 +395,10 @@ int siblings_open(struct mailer *mailer)
         buffer_init(&sibling->inbox, BATCH_BYTES);
     }
     if (scope->failed ||
-        (mailer->is_host && intercom_serve(&mailer->nodes, SERVICE, answer_call, mailer,
-                                           &siblings->service) != CONCLAVE_OK)) {
+        (mailer->is_host && (intercom_serve(&mailer->nodes, SERVICE, answer_call, mailer,
+                                            &siblings->service) != CONCLAVE_OK ||
+                             intercom_serve(&mailer->nodes, RECORDS_SERVICE, records_answer, mailer,
+                                            &siblings->records) != CONCLAVE_OK))) {
         return cli_no_memory(mailer->cli);
     }
     return 0;
@@ -431,6 +411,7 @@ void siblings_close(struct mailer *mailer)
         return;
     }
     intercom_stop(siblings->service);
+    intercom_stop(siblings->records);
     for (struct sibling *sibling = siblings->all; sibling < siblings->all + LIMIT_NODES;
          sibling++) {
         worker_join(&sibling->worker);
