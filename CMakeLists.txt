@@ -92,7 +92,7 @@ conclave_layer(client/constitution DEPENDS conclave_answer conclave_words concla
 conclave_layer(client/report
     DEPENDS conclave_answer conclave_words conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
             PkgConfig::UTF8PROC PkgConfig::XXHASH)
-conclave_layer(proof/backup DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
+conclave_layer(proof/backup DEPENDS conclave_auth conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
 if(NOT CONCLAVE_SERVERS)
     # Of the network layer, the command line needs only the addresses.
     add_library(conclave_net STATIC src/common/net/address.c src/common/net/endpoint.c src/common/net/own_address.c)

@@ -11,6 +11,7 @@
 #include "shell/terminal/progress.h"
 #include "shared/receipts/tlog_ask.h"
 #include "shared/session/session.h"
+#include "commands/cluster/private_part.h"
 #include "commands/proof/verify_export.h"
 
 #define HOURS_MAX 8760u
@@ -39,7 +40,8 @@ int backup_check(struct cli *cli, const char *path)
 
 /* Writes the result of a verification in the text format of Prometheus. `taken_ms` is 0 if the
  * backup was not proven. */
-static int write_metrics(struct cli *cli, const char *path, int verify_status, uint64_t taken_ms)
+static int write_metrics(struct cli *cli, const char *path, int verify_status, uint64_t taken_ms,
+                         bool lacks_private)
 {
     const char *assembly = args_text(&cli->args, "assembly");
     const char *labels =
@@ -54,6 +56,14 @@ static int write_metrics(struct cli *cli, const char *path, int verify_status, u
         "# TYPE conclave_backup_saved_timestamp_seconds gauge\n"
         "conclave_backup_saved_timestamp_seconds%s %" PRIu64 "\n",
         labels, verify_status, labels, taken_ms / 1000);
+    if (lacks_private) {
+        text = scope_format(
+            &cli->scope,
+            "%s# HELP conclave_backup_private_outdated The mail addresses were not saved.\n"
+            "# TYPE conclave_backup_private_outdated gauge\n"
+            "conclave_backup_private_outdated%s 1\n",
+            text, labels);
+    }
     return cli->scope.failed ? cli_no_memory(cli)
                              : out_file_write(cli, path, slice_of_text(text), NULL);
 }
@@ -76,7 +86,7 @@ static int run_save(struct cli *cli)
     int status = backup_run_save(cli);
     if (status != 0 && metrics != NULL) {
         (void)trouble_backup_read(metrics, &last);
-        (void)write_metrics(cli, metrics, status, last.saved_ms);
+        (void)write_metrics(cli, metrics, status, last.saved_ms, false);
     }
     return status;
 }
@@ -101,8 +111,11 @@ static int run_verify(struct cli *cli)
     bool named;
     uint64_t taken_ms = 0;
     const char *metrics = args_text(&cli->args, "metrics");
-    struct verify_wish wish = {
-        .path = args_word(&cli->args, 0), .first_receipt = 1, .taken_ms = &taken_ms};
+    struct backup_access access = {.state = PRIVATE_MISSING};
+    struct verify_wish wish = {.path = args_word(&cli->args, 0),
+                               .first_receipt = 1,
+                               .taken_ms = &taken_ms,
+                               .access = &access};
     TRY(check_assembly(cli));
     int status = tlog_named_cluster(cli, cluster_id, &named);
     if (status == 0) {
@@ -112,7 +125,9 @@ static int run_verify(struct cli *cli)
     if (status == 0) {
         status = verify_export(cli, &wish);
     }
-    int written = metrics == NULL ? 0 : write_metrics(cli, metrics, status, taken_ms);
+    int written = metrics == NULL ? 0
+                                  : write_metrics(cli, metrics, status, taken_ms,
+                                                  private_part_is_lacking(cli, &access));
     return written != 0 && (status == 0 || status == VERIFY_IN_PART) ? written : status;
 }
 
@@ -148,7 +163,9 @@ static const struct command backup_commands[] = {
                 "entries since the last run. The first part has the whole log. `backup verify`, "
                 "`backup inspect` and `restore` take the directory, or a part to use the backup as "
                 "it was then. The command refuses to continue if a part is missing, or if the "
-                "cluster has another id or another history than the backup.",
+                "cluster has another id or another history than the backup. With a host's reader "
+                "key it also replaces DIR/private: the mail addresses and logins, encrypted to "
+                "those who may restore. If no mailer answers, it warns, and keeps the old file.",
      .manual = "Exit status: 1 if nothing was written, a part is missing, or the cluster has "
                "another history; 2 if the file exists; 4 if you may not read, or the directory "
                "belongs to another cluster; 5 without a quorum, or while another backup is "
@@ -181,7 +198,8 @@ static const struct command backup_commands[] = {
          "signature and decision of every command, a recount of every poll, and the Merkle tree "
          "against the checkpoint. Also checks that the entries lead "
          "to the state digest that the node reported. The receipts given must agree with the "
-         "backup. Exit status: 0 if everything is proven, 1 if something is wrong (the message "
+         "backup. Names who could restore it, and who could read its private part. "
+         "Exit status: 0 if everything is proven, 1 if something is wrong (the message "
          "says what), 2 if the file is not a backup, 3 if the file does not exist, 8 if nothing is "
          "wrong but no majority of the nodes is known to have signed the last entries, 9 if the "
          "proof holds but the auditor's second opinion on rights, steps or counts differs, or "

@@ -4,7 +4,8 @@
  * there (cluster.get) -> write the checkpoint, the entries up to that index and the decisions ->
  * wait for a checkpoint that covers all of them, and write the proof -> write the end line and the
  * checksum -> sync the file and give it its name. With --incremental the file is the next part in a
- * directory, and begins after the last entry of the earlier parts (backup_next.h).
+ * directory, and begins after the last entry of the earlier parts (backup_next.h). A host then also
+ * replaces the private part (private_part.h).
  *
  * The failure modes are: no node answers, the cluster loses its quorum, the disk is full, or the
  * process is killed. No file is left then, and existing files stay. If no checkpoint comes in time,
@@ -20,6 +21,8 @@
 #include "commands/cluster/backup.h"
 #include "commands/cluster/backup_next.h"
 #include "commands/cluster/cluster_view.h"
+#include "commands/cluster/private_part.h"
+#include "services/mailer/records_fetch.h"
 #include "common/json/convert.h"
 #include "commands/proof/export_decisions.h"
 #include "shared/receipts/tlog_ask.h"
@@ -40,6 +43,8 @@ struct save {
     uint64_t time_ms; /* log time of the last entry */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool covered; /* a checkpoint covers the last entry */
+    bool wants_private, has_private, has_mail;
+    struct answer restorers; /* only with `wants_private` */
     uint64_t started_ms;
 };
 
@@ -140,6 +145,10 @@ static int write_head(struct save *save)
                            sizeof save->cluster_id) ||
         save->export.to == 0) {
         return cli_error(save->cli, CONCLAVE_INTERNAL, "", "the node's answer is not understood");
+    }
+    if (save->wants_private) { /* now, because they may change while the entries are read */
+        save->restorers = backup_access_restorers(cli_source(save->cli));
+        save->has_mail = answer_text(cluster, "mail_relay")[0] != '\0';
     }
     json_t *head = scope_json(cluster.scope, make_head(save, cluster));
     if (save->incremental) {
@@ -288,7 +297,15 @@ static int write_and_commit(struct save *save)
     TRY(write_all(save));
     TRY(out_stream_commit(cli, &save->out,
                           args_given(&cli->args, "force") ? WHOLE_FILE_REPLACE : WHOLE_FILE_NEW));
-    return save->incremental ? backup_next_finish(cli, &save->next) : 0;
+    TRY(save->incremental ? backup_next_finish(cli, &save->next) : 0);
+    if (save->wants_private) {
+        struct backup_private part = {.time_ms = clock_wall_ms(&clock_system)};
+        memcpy(part.cluster_id, save->cluster_id, sizeof part.cluster_id);
+        memcpy(part.part_sha256, save->hash.digest, sizeof part.part_sha256);
+        save->has_private = private_part_save(cli, save->next.earlier.directory, &part,
+                                              save->restorers, save->has_mail);
+    }
+    return 0;
 }
 
 static int write_file(struct save *save)
@@ -317,8 +334,8 @@ static int print_saved(const struct save *save)
     uint64_t took_ms = clock_monotonic_ms(&clock_system) - save->started_ms;
     if (output->json) {
         output_json(output, "saved",
-                    json_pack("{s:s, s:o*, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:o, s:o}", "file",
-                              save->path, "part",
+                    json_pack("{s:s, s:o*, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:o, s:o, s:b}",
+                              "file", save->path, "part",
                               save->incremental ? json_sprintf("%u", save->next.number) : NULL,
                               "from", json_sprintf("%" PRIu64, export->first), "index",
                               json_sprintf("%" PRIu64, export->to), "commands",
@@ -326,7 +343,8 @@ static int print_saved(const struct save *save)
                               json_sprintf("%" PRIu64, save->out.size_bytes), "node", save->node,
                               "follower", save->node[0] != '\0' && !save->from_leader, "covered",
                               save->covered, "time", json_sprintf("%" PRIu64, save->time_ms),
-                              "took_ms", json_sprintf("%" PRIu64, took_ms)));
+                              "took_ms", json_sprintf("%" PRIu64, took_ms), "private",
+                              save->has_private));
         return 0;
     }
     if (save->from_leader) {
@@ -362,6 +380,7 @@ int backup_run_save(struct cli *cli)
     save->cli = cli;
     save->node = "";
     save->incremental = args_given(&cli->args, "incremental");
+    save->wants_private = save->incremental && records_may_fetch(cli);
     save->next.lock = -1;
     save->started_ms = clock_monotonic_ms(&clock_system);
     int status = choose_file(save);

@@ -1,11 +1,11 @@
 /* conclave restore: creates a new cluster that continues from a backup.
  *
- * The happy path is: verify the checksum -> verify the whole backup -> check that the key is that
- * of an active chair at the backup's end -> sign the command cluster.restore, and apply it after
- * the last entry, as the nodes will -> write keys, configurations and the genesis file. At their
- * first start, the nodes write their logs from the backup and the genesis. The failure modes are: a
- * backup that is not valid (reported as by verify), a key that is not a chair's, and a directory
- * that is not empty. Only the backup and a chair's key are needed from the old cluster. */
+ * The happy path is: read the key or the recovery code -> verify the checksum -> verify the whole
+ * backup -> check that the key may restore at the backup's end -> decrypt the private part -> sign
+ * the command cluster.restore, and apply it after the last entry, as the nodes will -> write the
+ * mailer's directory, keys, configurations and the genesis file. At their first start, the nodes
+ * write their logs from the backup and the genesis. The failure modes are: a backup that is not
+ * valid (reported as by verify), a key that may not restore, and a directory that is not empty. */
 #include "commands/cluster/restore.h"
 
 #include <dirent.h>
@@ -19,7 +19,9 @@
 #include "common/base/decimal.h"
 #include "common/base/plural.h"
 #include "commands/cluster/backup.h"
-#include "commands/cluster/init.h"
+#include "commands/cluster/private_part.h"
+#include "commands/people/enrol.h"
+#include "services/mailer/records.h"
 #include "shell/terminal/progress.h"
 #include "shared/session/session.h"
 #include "shared/receipts/tlog_ask.h"
@@ -30,7 +32,10 @@ struct restoring {
     struct genesis_former former;
     char backup[CLI_PATH_BYTES]; /* absolute path */
     uint64_t despite_index;      /* --despite-entry; 0: not given */
-    bool disputed;
+    bool disputed, is_rehearsal;
+    struct audit_summary summary;
+    struct backup_access access;
+    struct answer records;
 };
 
 /* Checks that the directory is empty or does not exist. Otherwise files of another cluster could be
@@ -110,39 +115,49 @@ static int read_head(struct cli *cli, struct restoring *restoring)
     return cli->scope.failed ? cli_no_memory(cli) : init_check_name(cli, restoring->init.name);
 }
 
-static int check_chair(struct cli *cli, struct audit *audit, bool has_constitution)
+/* Sets cli->author to the restorer who has the recovery code. */
+static bool find_owner(struct cli *cli, struct answer restorers)
 {
-    enum conclave_code code = audit_chair(audit, slice_of_text(cli->author), cli->key.public_key);
-    if (has_constitution && (code == CONCLAVE_NOT_ACTIVE || code == CONCLAVE_NOT_CHAIR)) {
-        return cli_error(
-            cli, code,
-            "a holder of the power nodes must sign the restored cluster, or any active "
-            "member if nobody holds it: name that key file with --key FILE",
-            "\"%s\", the owner of the key %s, does not hold the power nodes in this "
-            "backup",
-            cli->author, cli->key_path);
+    answer_foreach (member, restorers, "") {
+        answer_foreach (key, member, "keys") {
+            if (key_answer_is(key, cli->key.public_key)) {
+                (void)snprintf(cli->author, sizeof cli->author, "%s", answer_text(member, "id"));
+                return true;
+            }
+        }
     }
+    return false;
+}
+
+static int check_signer(struct cli *cli, struct audit *audit, const struct restoring *restoring)
+{
+    const char *hint = scope_format(&cli->scope,
+                                    "this backup can be restored by %s: use --code, or --key FILE",
+                                    backup_access_names(&restoring->access, "keys.0"));
+    if (args_given(&cli->args, "code") && !find_owner(cli, restoring->access.restorers)) {
+        return cli_error(cli, CONCLAVE_NOT_CHAIR, hint,
+                         "this code cannot restore the backup, which ends at %s: its owner may not "
+                         "restore, or it was made later, or had been replaced",
+                         scope_time(&cli->scope, restoring->summary.time_ms));
+    }
+    enum conclave_code code = audit_chair(audit, slice_of_text(cli->author), cli->key.public_key);
     switch (code) {
     case CONCLAVE_OK:
         return 0;
     case CONCLAVE_UNKNOWN_AUTHOR:
-        return cli_error(
-            cli, code,
-            "name the key file of a chair, or of a holder of the power nodes, with --key",
-            "the key file %s belongs to \"%s\", who is not a member in this backup", cli->key_path,
-            cli->author);
+        return cli_error(cli, code, hint,
+                         "the key file %s belongs to \"%s\", who is not a member in this backup",
+                         cli->key_path, cli->author);
     case CONCLAVE_KEY_REVOKED:
-        return cli_error(cli, code, "name the key file that was valid when the backup was made",
-                         "in this backup, \"%s\" has another key than %s", cli->author,
-                         cli->key_path);
+        return cli_error(cli, code, hint, "in this backup, \"%s\" has another key than %s",
+                         cli->author, cli->key_path);
     case CONCLAVE_NOT_ACTIVE:
     case CONCLAVE_NOT_CHAIR:
-        return cli_error(cli, code,
-                         "a chair or an operator must sign "
-                         "the restored cluster: name their key file with --key FILE",
-                         "\"%s\", the owner of the key %s, is neither an active chair nor an "
-                         "operator in this backup",
-                         cli->author, cli->key_path);
+        return cli_error(cli, code, hint, "\"%s\", the owner of the key %s, %s in this backup",
+                         cli->author, cli->key_path,
+                         restoring->summary.has_constitution
+                             ? "does not hold the power nodes"
+                             : "is neither an active chair nor an operator");
     default:
         return cli_error(cli, code, NULL, "cannot read the chairs of the backup: %s",
                          conclave_code_text(code));
@@ -186,6 +201,24 @@ static int try_command(struct cli *cli, struct audit *audit, const struct init *
                                                                        : conclave_code_text(code));
 }
 
+static int open_records(struct cli *cli, struct restoring *restoring)
+{
+    const struct audit_summary *end = &restoring->summary;
+    TRY(private_part_open(cli, &restoring->access, &restoring->records));
+    if (restoring->records.json != NULL) {
+        const char *id = scope_hex(&cli->scope, slice_of(end->cluster_id, sizeof end->cluster_id));
+        mailer_set(
+            restoring->records, RECORDS_PLACE,
+            json_pack("{s:s, s:I}", "cluster", id, "index", (json_int_t)end->last_index + 1));
+    }
+    return 0;
+}
+
+static const char *mail_directory(struct cli *cli, const struct init *init)
+{
+    return scope_format(&cli->scope, "%s/mail", init->directory);
+}
+
 /* Creates the new cluster. Called when the backup is proven. */
 static int make_cluster(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,
                         void *context)
@@ -195,12 +228,17 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
     struct init *init = &restoring->init;
     struct audit_summary summary;
     audit_summary(audit, &summary);
+    restoring->summary = summary;
     TRY(check_dispute(cli, restoring, dispute));
-    TRY(check_chair(cli, audit, summary.has_constitution));
+    TRY(check_signer(cli, audit, restoring));
     if (summary.former_count == GENESIS_FORMER_MAX) {
         return cli_error(cli, CONCLAVE_LIMIT_REACHED, "",
                          "this cluster has been restored %u times, which is the maximum",
                          GENESIS_FORMER_MAX);
+    }
+    TRY(open_records(cli, restoring));
+    if (restoring->is_rehearsal) {
+        return 0;
     }
     memcpy(former->clusters, summary.former, sizeof former->clusters);
     memcpy(former->clusters[summary.former_count], summary.cluster_id, sizeof summary.cluster_id);
@@ -215,16 +253,14 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
     bool writes_files = init->out != NULL;
     if (writes_files) {
         TRY(init_make_directory(cli, init));
-    }
-    if (writes_files) {
         TRY(check_empty(cli, init));
     }
     TRY(init_sign(cli, init));
     TRY(try_command(cli, audit, init));
-    if (writes_files) {
-        TRY(init_write(cli, init));
+    if (writes_files && restoring->records.json != NULL) {
+        TRY(records_store(cli, mail_directory(cli, init), restoring->records));
     }
-    return 0;
+    return writes_files ? init_write(cli, init) : 0;
 }
 
 static void print_restored(struct cli *cli, const struct restoring *restoring)
@@ -240,6 +276,15 @@ static void print_restored(struct cli *cli, const struct restoring *restoring)
         output_field(
             output, "was",
             scope_hex(scope, slice_of(former->clusters[former->count - 1], AUTH_CLUSTER_ID_BYTES)));
+        if (restoring->records.json != NULL) {
+            uint64_t count = records_count_addresses(restoring->records);
+            output_field(output, "mail",
+                         scope_format(scope,
+                                      PLURAL_FORMAT
+                                      ", for conclave notify --serve --follow-settings --state %s",
+                                      PLURAL(count, "address", "addresses"),
+                                      mail_directory(cli, &restoring->init)));
+        }
         if (restoring->disputed) {
             output_field(output, "despite",
                          scope_format(scope, "the auditor's second opinion on entry %" PRIu64,
@@ -303,6 +348,19 @@ static int parse_despite(struct cli *cli, struct restoring *restoring)
     return 0;
 }
 
+int restore_load_signer(struct cli *cli)
+{
+    if (cli->key_loaded || !args_given(&cli->args, "code")) {
+        return session_load_key(cli);
+    }
+    if (args_given(&cli->args, "key")) {
+        return cli_usage(cli, "give only one of --code and --key");
+    }
+    TRY(enrol_read_code(cli, &cli->key));
+    cli->key_loaded = true;
+    return 0;
+}
+
 /* Verifies the backup and signs the command. Also writes the files, if there is a directory for
  * them. */
 static int restore(struct cli *cli, struct restoring *restoring, const char *path)
@@ -310,10 +368,12 @@ static int restore(struct cli *cli, struct restoring *restoring, const char *pat
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool named;
     TRY(parse_despite(cli, restoring));
+    /* A mistyped code is refused before the backup is read. */
+    TRY(args_given(&cli->args, "code") ? restore_load_signer(cli) : 0);
     TRY(check_backup(cli, restoring, path));
     TRY(tlog_named_cluster(cli, cluster_id, &named));
     TRY(read_head(cli, restoring));
-    TRY(session_load_key(cli));
+    TRY(restore_load_signer(cli));
     if (restoring->init.out != NULL) {
         /* check this before the verification, which takes minutes */
         TRY(init_check_new(cli, restoring->init.out));
@@ -323,12 +383,13 @@ static int restore(struct cli *cli, struct restoring *restoring, const char *pat
     const struct verify_wish wish = {.path = restoring->backup,
                                      .cluster_id = named ? cluster_id : NULL,
                                      .first_receipt = cli->args.word_count, /* no receipts */
+                                     .access = &restoring->access,
                                      .proven = make_cluster,
                                      .context = restoring};
     return verify_export(cli, &wish);
 }
 
-int restore_sign(struct cli *cli, const char *backup, struct init *init)
+int restore_sign(struct cli *cli, const char *backup, struct init *init, struct answer *records)
 {
     ASSERT(init->out == NULL);
     struct restoring *restoring = scope_allocate(&cli->scope, 1, sizeof *restoring);
@@ -338,6 +399,17 @@ int restore_sign(struct cli *cli, const char *backup, struct init *init)
     restoring->init = *init;
     int status = restore(cli, restoring, backup);
     *init = restoring->init;
+    *records = restoring->records;
+    return status;
+}
+
+int restore_rehearse(struct cli *cli, const char *backup, struct audit_summary *summary,
+                     struct answer *records)
+{
+    struct restoring restoring = {.is_rehearsal = true};
+    int status = restore(cli, &restoring, backup);
+    *summary = restoring.summary;
+    *records = restoring.records;
     return status;
 }
 
@@ -362,6 +434,7 @@ static int run_restore(struct cli *cli)
 static const struct args_option restore_options[] = {
     INIT_NODE_OPTION,
     INIT_OUT_OPTION,
+    RESTORE_CODE_OPTION,
     {.name = "name",
      .argument = "NAME",
      .help = "The cluster's name (default: the name in the backup)"},
@@ -376,13 +449,14 @@ static const struct args_option restore_options[] = {
 
 static const struct command restore_commands[] = {
     {.summary = "Create a new cluster that continues from a backup",
-     .usage = "FILE|DIR --node N=PEER,CLIENT... --out DIR [--key FILE] [--name NAME]",
+     .usage = "FILE|DIR --node N=PEER,CLIENT... --out DIR [--key FILE | --code] [--name NAME]",
      .details =
          "Verifies the backup, and writes the same files as `conclave init`: keys and "
-         "configurations of the nodes, and DIR/genesis, signed with the key of a chair or an "
-         "operator in the "
-         "backup (--key). Under a constitution that needs the power nodes; if nobody holds it, any "
-         "active member can sign. Then prints how to start the nodes: each needs the genesis, the "
+         "configurations of the nodes, and DIR/genesis, signed with the key file or the recovery "
+         "code of a chair or an operator in the backup. Under a constitution that needs the power "
+         "nodes; if nobody holds it, any active member can sign. A private part becomes the "
+         "mailer's directory DIR/mail. Then prints how to start the nodes: each needs the genesis, "
+         "the "
          "backup "
          "and an empty data directory, and continues from the end of the backup. The new cluster "
          "has all members, polls, ballots and decisions of the backup. Commands decided after the "

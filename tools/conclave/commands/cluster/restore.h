@@ -1,11 +1,28 @@
-/* Signs the genesis of a cluster that continues from a backup, for `conclave host found`. */
+/* The steps of `conclave restore` for other commands. The functions return 0, or the exit status.
+ * `records` gets the private part (services/mailer/records.h). It is missing, after a warning, if
+ * the backup has none for the signer. */
 #ifndef CONCLAVE_RESTORE_H
 #define CONCLAVE_RESTORE_H
 
 #include "commands/cluster/init.h"
+#include "proof/audit/audit.h"
 
-/* Verifies the backup as `conclave restore` does, makes the keys of the nodes in `init`, and signs
- * its command with the user's key. Writes no other file. Returns 0, or the exit status. */
-int restore_sign(struct cli *cli, const char *backup, struct init *init) MUST_USE;
+#define RESTORE_CODE_OPTION                                                                       \
+    {                                                                                             \
+        .name = "code", .help = "Use a recovery code, from standard input, instead of a key file" \
+    }
+
+/* Reads the recovery code or the key file into cli->key, unless that is done. For a code, only the
+ * following functions set cli->author. */
+int restore_load_signer(struct cli *cli) MUST_USE;
+
+/* Verifies the backup, makes the keys of the nodes in `init`, and signs its command. Writes no
+ * other file. */
+int restore_sign(struct cli *cli, const char *backup, struct init *init, struct answer *records)
+    MUST_USE;
+
+/* Makes the same checks, but signs and writes nothing. */
+int restore_rehearse(struct cli *cli, const char *backup, struct audit_summary *summary,
+                     struct answer *records) MUST_USE;
 
 #endif

@@ -169,7 +169,7 @@ static int sign_genesis(struct cli *cli, struct founding *founding, struct init 
     }
     /* The former cluster's files stay until the backup is proven. */
     init->nodes[0].key_path = home_path(cli, host, "restored.key");
-    TRY(restore_sign(cli, founding->backup, init));
+    TRY(restore_sign(cli, founding->backup, init, &(struct answer){0}));
     founding->backup = init->backup;
     TRY(remove_leftovers(cli, host));
     return host_move(cli, init->nodes[0].key_path, node_path(cli, host, "node.key"));

@@ -309,6 +309,9 @@ static int run_audit(struct verify *verify)
     if (wish->taken_ms != NULL) {
         *wish->taken_ms = convert_u64(verify->head, "taken");
     }
+    if (wish->access != NULL) {
+        TRY(backup_access_read(cli, verify->audit, wish->path, wish->access));
+    }
     return wish->proven != NULL ? wish->proven(cli, verify->audit, verify->dispute, wish->context)
                                 : verify_print(verify);
 }

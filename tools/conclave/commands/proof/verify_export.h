@@ -4,7 +4,7 @@
 
 #include "shell/frame/cli.h"
 
-#include "proof/audit/audit.h"
+#include "commands/proof/backup_access.h"
 
 /* The exit status if nothing is wrong, but not everything is proven. */
 #define VERIFY_IN_PART 8
@@ -26,6 +26,9 @@ struct verify_wish {
     const char *path;          /* "-": standard input */
     const uint8_t *cluster_id; /* the id of the expected cluster, 16 bytes; NULL: any */
     size_t first_receipt;      /* index of the first command-line argument that is a receipt */
+    /* If the proof holds, gets who could restore the backup, which the result then names; or NULL.
+     */
+    struct backup_access *access;
     /* Called instead of printing the result if the proof holds. `dispute` is the objection of the
      * second opinion, or NULL. Returns the exit status. May be NULL. */
     int (*proven)(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,

@@ -202,6 +202,9 @@ static void print_json(const struct verify *verify, const struct audit_summary *
         json_pack("{s:o, s:o, s:o}", "entry", names_json(unsigned_of_entries), "backup",
                   names_json(verify->backup ? verify_unsigned_of_backups : none), "export",
                   names_json(verify->backup ? none : verify_unsigned_of_exports)));
+    if (verify->wish->access != NULL) {
+        backup_access_print(verify->cli, verify->wish->access, object);
+    }
     output_json(&verify->cli->output, "verified", object);
 }
 
@@ -228,6 +231,9 @@ int verify_print(const struct verify *verify)
         print_tree(verify, &summary);
         verify_print_constitution(verify, &summary);
         print_not_proven(verify);
+    }
+    if (!output->json && verify->wish->access != NULL) {
+        backup_access_print(verify->cli, verify->wish->access, NULL);
     }
     return whole                                                  ? 0
            : verify->dispute != NULL || summary.false_results > 0 ? VERIFY_DISPUTED

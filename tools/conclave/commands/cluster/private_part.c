@@ -1,0 +1,129 @@
+/* See private_part.h. */
+#include "commands/cluster/private_part.h"
+
+#include <errno.h>
+#include <unistd.h>
+
+#include "common/json/convert.h"
+#include "services/mailer/records_fetch.h"
+#include "services/mailer/setup.h"
+#include "shell/files/kept_file.h"
+#include "shell/frame/warnings.h"
+
+#define LACKING                                                                                    \
+    "the members' mail addresses and choices, the relay's login and the off-site setting are not " \
+    "restored"
+#define DAMAGE_HINT "take that file from another copy. If you delete it instead, " LACKING
+
+static void collect_keys(struct answer restorers, struct buffer *keys)
+{
+    answer_foreach (member, restorers, "") {
+        answer_foreach (item, member, "keys") {
+            uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+            if (convert_hex_parse(answer_text(item, "key"), key, sizeof key)) {
+                buffer_append(keys, key, sizeof key);
+            }
+        }
+    }
+}
+
+/* Returns NULL, or the problem. */
+static const char *replace(const char *path, struct backup_private *part, struct answer restorers,
+                           struct answer records, const struct auth_key *signer)
+{
+    struct scope *scope = records.scope;
+    struct backup_private old;
+    struct buffer *keys = scope_buffer(scope, BACKUP_PRIVATE_BYTES_MAX);
+    struct buffer *contents = scope_buffer(scope, BACKUP_PRIVATE_BYTES_MAX);
+    struct buffer *file = scope_buffer(scope, BACKUP_PRIVATE_BYTES_MAX);
+    if (keys == NULL || contents == NULL || file == NULL) {
+        return conclave_code_text(CONCLAVE_NO_MEMORY);
+    }
+    /* A deleted address leaves a tombstone, so only a loss of data lowers this number. */
+    part->record_count = answer_count(records, "") -
+                         (answer_field(records, MIRROR_LIMITS).json != NULL);
+    if (kept_file_read(path, file) == CONCLAVE_OK &&
+        backup_private_read(buffer_slice(file), signer->public_key, &old) &&
+        old.record_count > part->record_count) {
+        return "the mailers have lost records that the old file has. To go on without them, move "
+               "that file away";
+    }
+    buffer_clear(file);
+    collect_keys(restorers, keys);
+    mailer_append_json(contents, records);
+    if (restorers.json == NULL || keys->size == 0) {
+        return "the node names nobody who may restore";
+    }
+    if (scope->failed || keys->status != CONCLAVE_OK || contents->status != CONCLAVE_OK ||
+        backup_private_write(part, keys, buffer_slice(contents), signer, file) != CONCLAVE_OK) {
+        return "the records are too large for the memory or the file";
+    }
+    return kept_file_write(path, buffer_slice(file)) == CONCLAVE_OK ? NULL : strerror(errno);
+}
+
+bool private_part_save(struct cli *cli, const char *directory, struct backup_private *part,
+                       struct answer restorers, bool has_mail)
+{
+    const char *path = scope_format(&cli->scope, "%s/" BACKUP_PRIVATE_NAME, directory);
+    struct answer records;
+    const char *problem = records_fetch(cli, &records);
+    if (records.json == NULL && !has_mail && access(path, F_OK) != 0) {
+        return false; /* the assembly needs no mailer */
+    }
+    if (problem == NULL) {
+        struct conclave_key reader = {0};
+        struct auth_key signer;
+        bool has_key = setup_read_key(cli, &reader);
+        auth_key_from_seed(&signer, reader.secret_key);
+        problem = has_key ? replace(path, part, restorers, records, &signer)
+                          : "the reader key cannot be read";
+        conclave_wipe_key(&reader);
+        auth_key_wipe(&signer);
+    }
+    if (problem != NULL) {
+        warnings_now(cli, "the log is saved, but not the mail addresses and logins (%s): %s", path,
+                     problem);
+    }
+    return problem == NULL;
+}
+
+bool private_part_is_lacking(const struct cli *cli, const struct backup_access *access)
+{
+    return access->state == PRIVATE_MISSING
+               ? access->has_mail && access->path != NULL && records_may_fetch(cli)
+               : access->state != PRIVATE_VALID;
+}
+
+int private_part_open(struct cli *cli, const struct backup_access *access, struct answer *records)
+{
+    *records = answer_borrow(&cli->scope, NULL);
+    if (access->state == PRIVATE_MISSING) {
+        warnings_now(cli, "the backup has no private part, so " LACKING);
+        return 0;
+    }
+    if (access->state == PRIVATE_DAMAGED) {
+        return cli_error(cli, CONCLAVE_NOT_PROVEN, DAMAGE_HINT, "%s %s", access->path,
+                         access->damage);
+    }
+    struct buffer *contents = scope_buffer(&cli->scope, BACKUP_PRIVATE_BYTES_MAX);
+    if (contents == NULL) {
+        return cli_no_memory(cli);
+    }
+    enum conclave_code code = backup_private_decrypt(&access->part, &cli->key, contents);
+    if (code == CONCLAVE_NOT_FOUND) {
+        warnings_now(cli, "%s is not encrypted to this key, so " LACKING ". It can be read by %s",
+                     access->path, backup_access_names(access, "private"));
+        return 0;
+    }
+    *records = mailer_parse(&cli->scope, buffer_slice(contents));
+    if (!json_is_object(records->json)) {
+        return code == CONCLAVE_NO_MEMORY ? cli_no_memory(cli)
+                                          : cli_error(cli, CONCLAVE_NOT_PROVEN, DAMAGE_HINT,
+                                                      "%s cannot be decrypted", access->path);
+    }
+    if (access->state == PRIVATE_OUTDATED) {
+        warnings_now(cli, "the mail addresses and logins are those of %s, not of the backup's end",
+                     scope_time(&cli->scope, access->part.time_ms));
+    }
+    return 0;
+}

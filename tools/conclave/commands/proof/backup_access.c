@@ -1,0 +1,192 @@
+/* See backup_access.h. */
+#include "commands/proof/backup_access.h"
+
+#include "common/json/convert.h"
+#include "proof/backup/backup_parts.h"
+#include "shell/files/kept_file.h"
+#include "shell/frame/warnings.h"
+
+#define NAMES_MAX 8u
+
+struct replayed {
+    struct audit *audit;
+    struct buffer *answer;
+};
+
+static enum conclave_code send_query(void *context, const char *method, struct slice params,
+                                     struct slice *answer)
+{
+    const struct replayed *replayed = context;
+    buffer_clear(replayed->answer);
+    enum conclave_code code = audit_query(replayed->audit, method, params, replayed->answer);
+    *answer = buffer_slice(replayed->answer);
+    return code;
+}
+
+static void ignore_failure(void *context, enum conclave_code code, const char *problem)
+{
+    (void)context;
+    (void)code;
+    (void)problem;
+}
+
+struct answer backup_access_restorers(struct source *source)
+{
+    struct answer all = answer_own(source->scope, json_array());
+    struct pager pager = pager_open(source, "id", "cluster.restorers", .is_quiet = true);
+    while (pager_next(&pager)) {
+        if (json_array_extend(all.json, answer_at(pager.page, "items").json) != 0) {
+            pager.code = CONCLAVE_NO_MEMORY;
+        }
+    }
+    return pager.code == CONCLAVE_OK ? all : answer_borrow(all.scope, NULL);
+}
+
+/* A removed host does not count, because its key may have been stolen. */
+static bool read_signed(struct slice file, struct answer nodes, struct backup_private *part)
+{
+    answer_foreach (node, nodes, "items") {
+        uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+        if (!answer_is(node, "role", "removed") &&
+            convert_hex_parse(answer_text(node, "reader"), key, sizeof key) &&
+            backup_private_read(file, key, part)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum private_state read_private(struct backup_access *access,
+                                       const struct backup_parts *parts, struct answer nodes)
+{
+    struct scope *scope = nodes.scope;
+    struct backup_private *part = &access->part;
+    struct buffer *file = scope_buffer(scope, BACKUP_PRIVATE_BYTES_MAX);
+    access->path = scope_format(scope, "%s/" BACKUP_PRIVATE_NAME, parts->directory);
+    enum conclave_code code = file == NULL ? CONCLAVE_NOT_FOUND
+                                           : kept_file_read(access->path, file);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return PRIVATE_MISSING;
+    }
+    if (code != CONCLAVE_OK) {
+        access->damage =
+            scope_format(scope, "cannot be read: %s", kept_file_why(scope, code, file));
+        return PRIVATE_DAMAGED;
+    }
+    if (!read_signed(buffer_slice(file), nodes, part) ||
+        !answer_is(answer_borrow(scope, parts->head), "cluster",
+                   scope_hex(scope, slice_of(part->cluster_id, sizeof part->cluster_id)))) {
+        access->damage = "is damaged, or was not written by a host of this cluster";
+        return PRIVATE_DAMAGED;
+    }
+    const char *sha256 = scope_hex(scope, slice_of(part->part_sha256, sizeof part->part_sha256));
+    return strcmp(sha256, parts->sha256) == 0 ? PRIVATE_VALID : PRIVATE_OUTDATED;
+}
+
+static void set_flags(const struct backup_access *access, struct answer member)
+{
+    bool has_code = false;
+    bool has_device = false;
+    bool decrypts = false;
+    answer_foreach (item, member, "keys") {
+        uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+        has_code = has_code || answer_is(item, "purpose", "code");
+        has_device = has_device || answer_is(item, "purpose", "device");
+        decrypts = decrypts || (access->state >= PRIVATE_OUTDATED &&
+                                convert_hex_parse(answer_text(item, "key"), key, sizeof key) &&
+                                backup_private_is_for(&access->part, key));
+    }
+    if (json_object_update_new(member.json, json_pack("{s:b, s:b, s:b}", "code", has_code, "device",
+                                                      has_device, "private", decrypts)) != 0) {
+        scope_fail(member.scope);
+    }
+}
+
+int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
+                       struct backup_access *access)
+{
+    struct replayed replayed = {audit, scope_buffer(&cli->scope, LIMIT_FRAME_BYTES)};
+    struct source source = {
+        .context = &replayed, .send = send_query, .report = ignore_failure, .scope = &cli->scope};
+    if (replayed.answer == NULL) {
+        return cli_no_memory(cli);
+    }
+    struct answer cluster = source_ask(&source, "cluster.get");
+    struct answer nodes = source_ask(&source, "node.list");
+    *access = (struct backup_access){.restorers = backup_access_restorers(&source),
+                                     .has_mail = answer_text(cluster, "mail_relay")[0] != '\0'};
+    if (access->restorers.json == NULL && source.code != CONCLAVE_UNKNOWN_METHOD) {
+        return cli_error(cli, CONCLAVE_INTERNAL, "", "cannot read who may restore %s: %s", path,
+                         conclave_code_text(source.code));
+    }
+    if (backup_is_incremental(path)) {
+        struct backup_parts parts;
+        struct codec_error error = {.text = ""};
+        enum conclave_code code = backup_parts_open(&parts, path, &error);
+        access->state = code == CONCLAVE_OK ? read_private(access, &parts, nodes) : PRIVATE_MISSING;
+        backup_parts_close(&parts);
+        TRY(code == CONCLAVE_OK ? 0 : cli_error(cli, code, "", "%s: %s", path, error.text));
+    }
+    answer_foreach (member, access->restorers, "") {
+        set_flags(access, member);
+    }
+    return cli->scope.failed ? cli_no_memory(cli) : 0;
+}
+
+/* --- Printing --- */
+
+const char *backup_access_names(const struct backup_access *access, const char *flag)
+{
+    struct builder names = builder_begin(access->restorers.scope);
+    size_t count = 0;
+    answer_foreach (member, access->restorers, "") {
+        if (answer_has(member, flag) && count++ < NAMES_MAX) {
+            builder_add_item(&names, ", ", answer_text(member, "id"));
+            builder_add(&names,
+                        answer_has(member, "code") ? " (recovery code)" : " (device key only)");
+        }
+    }
+    if (count > NAMES_MAX) {
+        builder_format(&names, " and %zu more", count - NAMES_MAX);
+    }
+    return count == 0 ? "nobody" : names.text;
+}
+
+static void warn(struct cli *cli, const struct backup_access *access)
+{
+    bool has_code = false;
+    answer_foreach (member, access->restorers, "") {
+        has_code = has_code || answer_has(member, "code");
+    }
+    if (!has_code) {
+        warnings_now(cli, "nobody who may restore this backup has a recovery code, and a key in a "
+                          "browser is useless without the cluster: keep a key file off the hosts, "
+                          "or make a code and back up again");
+    }
+    if (access->state == PRIVATE_DAMAGED) {
+        warnings_now(cli, "%s %s: back up again, or take it from another copy", access->path,
+                     access->damage);
+    }
+}
+
+void backup_access_print(struct cli *cli, const struct backup_access *access, json_t *result)
+{
+    static const char *const states[] = {"missing", "damaged", "outdated", "valid"};
+    struct scope *scope = &cli->scope;
+    bool is_usable = access->state >= PRIVATE_OUTDATED;
+    if (result != NULL) {
+        json_t *fields = json_pack("{s:O, s:{s:s, s:s?}}", "restorers", access->restorers.json,
+                                   "private", "state", states[access->state], "time",
+                                   is_usable ? scope_number(scope, access->part.time_ms) : NULL);
+        (void)json_object_update_new(result, fields);
+    } else if (!cli->output.quiet) {
+        const char *details = is_usable ? scope_format(scope, ", saved at %s for %s",
+                                                       scope_time(scope, access->part.time_ms),
+                                                       backup_access_names(access, "private"))
+                                        : "";
+        output_print(&cli->output, OUTPUT_PLAIN,
+                     "  can be restored by %s\n  private part (mail addresses and logins): %s%s\n",
+                     backup_access_names(access, "keys.0"), states[access->state], details);
+    }
+    warn(cli, access);
+}

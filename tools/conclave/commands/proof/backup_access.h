@@ -1,0 +1,42 @@
+/* Finds out who could restore a verified backup, and who could read its private part. */
+#ifndef CONCLAVE_BACKUP_ACCESS_H
+#define CONCLAVE_BACKUP_ACCESS_H
+
+#include "proof/audit/audit.h"
+#include "proof/backup/backup_private.h"
+#include "shell/frame/cli.h"
+
+enum private_state {
+    PRIVATE_MISSING,
+    PRIVATE_DAMAGED,  /* or unreadable, or not signed by a host of the backup's cluster */
+    PRIVATE_OUTDATED, /* valid, but saved with another part than the backup's last */
+    PRIVATE_VALID
+};
+
+/* cli->scope owns everything. */
+struct backup_access {
+    /* The items of cluster.restorers. Each also has the flags `code` and `device` for its keys, and
+     * `private` if one of them can decrypt. */
+    struct answer restorers;
+    bool has_mail;
+    enum private_state state;
+    const char *path;           /* of the private part; NULL: the backup is one file */
+    const char *damage;         /* with PRIVATE_DAMAGED: what is wrong with that file */
+    struct backup_private part; /* from PRIVATE_OUTDATED on */
+};
+
+/* Reads all items of cluster.restorers. The result is missing after a failure. */
+struct answer backup_access_restorers(struct source *source) MUST_USE;
+
+/* `audit` has replayed the backup at `path`. Returns 0 or the exit status. */
+int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
+                       struct backup_access *access) MUST_USE;
+
+/* Names the restorers who have the field `flag`, or the first of many, with their kinds of keys. */
+const char *backup_access_names(const struct backup_access *access, const char *flag);
+
+/* Prints the lines of `backup verify`, or adds its fields to `result` unless that is NULL. Warns if
+ * the backup is not enough for a restore. */
+void backup_access_print(struct cli *cli, const struct backup_access *access, json_t *result);
+
+#endif
