@@ -404,10 +404,10 @@ static enum conclave_code find_place(struct replica *replica, struct kv_transact
 {
     bool by_ballot = params->poll.size > 0 && params->member.size > 0;
     bool by_request = params->author.size > 0 && params->nonce.size > 0;
-    bool by_place = params->index > 0 && params->position != UINT64_MAX;
+    bool by_place = params->index > 0;
     bool half = (params->poll.size > 0) != (params->member.size > 0) ||
                 (params->author.size > 0) != (params->nonce.size > 0) ||
-                (params->index > 0) != (params->position != UINT64_MAX);
+                (params->index == 0 && params->position != UINT64_MAX);
     if (half || by_ballot + by_request + by_place != 1) {
         codec_error_set(error, "name the command by \"poll\" and \"member\", \"index\" and "
                                "\"position\", or \"author\" and \"nonce\"");
@@ -433,6 +433,13 @@ enum conclave_code tlog_locate(struct replica *replica, struct kv_transaction *t
     TRY(codec_decode_map(object, receipt_fields, COUNT_OF(receipt_fields), true, &params, error));
     TRY(find_place(replica, transaction, &params, &place, error));
     enum conclave_code rv = tree_entry_of_index(transaction, place.index, &entry);
+    if (place.position == UINT64_MAX) { /* the first leaf, which is the closing if there is one */
+        if (rv == CONCLAVE_OK) {
+            *number = entry.first;
+            return CONCLAVE_OK;
+        }
+        place.position = 0;
+    }
     if (rv == CONCLAVE_NOT_FOUND || (rv == CONCLAVE_OK && place.position >= entry.command_count)) {
         codec_error_set(error, "the log has no command at index %" PRIu64 ", position %" PRIu64,
                         place.index, place.position);
