@@ -110,7 +110,7 @@ bool local_node_has_copies(const struct cluster_view *view, const char *id)
     for (size_t i = 0; i < view->node_count; i++) {
         const struct cluster_node *node = &view->nodes[i];
         if (strcmp(node->node, id) != 0 && node->up && answer_is(node->status, "seat", "voter") &&
-            !answer_has(node->status, "refusal") && !answer_has(node->status, "catch_up")) {
+            answer_is(node->status, "refusal", "") && !answer_has(node->status, "catch_up")) {
             return true;
         }
     }
@@ -121,7 +121,7 @@ bool local_node_has_copies(const struct cluster_view *view, const char *id)
 static bool is_refused(const struct cluster_view *view, const char *id)
 {
     size_t place = find_place(view, id);
-    return place != SIZE_MAX && answer_has(view->nodes[place].status, "refusal");
+    return place != SIZE_MAX && answer_text(view->nodes[place].status, "refusal")[0] != '\0';
 }
 
 uint64_t local_node_patience_ms(const struct cli *cli)
