@@ -7,6 +7,7 @@
 #include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
+#include "governance/cluster/resume.h"
 #include "governance/command.h"
 #include "governance/group/group.h"
 #include "governance/internal_command.h"
@@ -68,6 +69,7 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
     }
     TRY(set_aside_begin(context, batch));
     TRY(replies_drop_old(context));
+    TRY(resume_if_restored(context));
     for (uint32_t i = 0; i < batch->close_count; i++) {
         struct slice id;
         if (codec_get_string(&batch->closes[i], &id) != CONCLAVE_OK) {

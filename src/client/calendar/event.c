@@ -129,6 +129,7 @@ bool event_of_poll(const struct event_view *view, struct answer poll, struct eve
     bool has_moved = answer_u64(poll, "hidden.round") > 1 &&
                      !answer_is(poll, "hidden.phase", "preparing");
     event->sequence = answer_u64(poll, "extended") + (has_moved ? 1 : 0) +
+                      (answer_has(poll, "restored.extended_to") ? 1 : 0) +
                       (event->cancelled ? 1 : 0);
     event->changed_ms = answer_u64(poll, event->cancelled ? "closed_at" : "opened_at");
     summarize(event, "calendar.vote", poll);

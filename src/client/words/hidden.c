@@ -49,11 +49,13 @@ const char *words_hidden_who(struct answer poll)
     const char *id = words_id(scope, has_sole_trustee(poll) ? "hidden.sole." : "hidden.who.", kind);
     const char *who = words_say(scope, id, "need", words_number(poll, "hidden.need"), "trustees",
                                 words_figure(scope, answer_count(poll, "hidden.trustees")));
+    const char *warning = answer_has(poll, "restored") ? words_say(scope, "restore.sealed") : "";
     if (!answer_has(poll, "hidden.one_operator")) {
-        return words_sentence(scope, who);
+        return words_sentences(scope, who, warning);
     }
     const char *name = words_name(scope, WORDS_MEMBER, answer_text(poll, "hidden.one_operator"));
-    return words_sentences(scope, who, words_say(scope, "hidden.one_operator", "member", name));
+    return words_sentences(scope, who, words_say(scope, "hidden.one_operator", "member", name),
+                           warning);
 }
 
 /* Names the trustees whose next command is missing. */

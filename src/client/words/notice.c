@@ -3,6 +3,7 @@
 
 #include "client/words/effect.h"
 #include "client/words/name.h"
+#include "client/words/restore.h"
 
 const char *words_notice_kind(struct answer notice)
 {
@@ -56,7 +57,8 @@ static const char *event_words(struct answer notice, const char *by, const char 
         return words_say(scope, "notices.call", "by", by, "call", version, "proposal", proposal);
     }
     if (answer_is(notice, "kind", "restore")) {
-        return words_say(scope, "notices.restore", "by", by);
+        return scope_join(scope, ": ", words_say(scope, "notices.restore", "by", by),
+                          words_lost_period(answer_at(notice, "restored")));
     }
     if (answer_is(notice, "kind", "dispute")) {
         return words_say(scope, "notices.dispute", "by", by);

@@ -38,7 +38,8 @@ const char *page_of_todo(struct answer item)
         {"apply", "/submit"},          {"applicant", "/members/{id}"},
         {"join", "/members/{id}"},     {"asks", "/people"},
         {"reconsider", "/polls/{id}"}, {"recovery", "/people"},
-        {"recover", "/people"},
+        {"recover", "/people"},        {"restored", "/notices"},
+        {"restorer", "/account"},
     };
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (answer_is(item, "kind", pages[i].kind)) {

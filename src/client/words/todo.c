@@ -1,6 +1,7 @@
 /* See todo.h. */
 #include "client/words/todo.h"
 
+#include "client/words/restore.h"
 #include "client/words/time.h"
 
 #define BEGUN "has begun"
@@ -50,8 +51,10 @@ const char *words_todo_short(struct answer item)
 const char *words_todo(struct answer item)
 {
     const char *id = find_detail(item).text;
-    return id != NULL ? words_say(item.scope, id)
-                      : of_kind(item, "todo.text.", words_label(answer_text(item, "kind")));
+    const char *text = id != NULL
+                           ? words_say(item.scope, id)
+                           : of_kind(item, "todo.text.", words_label(answer_text(item, "kind")));
+    return scope_join(item.scope, ": ", text, words_lost_period(item));
 }
 
 const char *words_todo_detailed(struct answer item)
@@ -62,7 +65,11 @@ const char *words_todo_detailed(struct answer item)
 
 const char *words_todo_note(struct answer item)
 {
-    return answer_is(item, "kind", "nominated") || answer_is(item, "kind", "postponed")
+    if (answer_is(item, "kind", "restored")) {
+        return words_lost_period(item);
+    }
+    return answer_is(item, "kind", "nominated") || answer_is(item, "kind", "postponed") ||
+                   answer_is(item, "kind", "restorer")
                ? words_todo(item)
                : answer_text(item, "detail");
 }

@@ -213,6 +213,9 @@ static enum conclave_code decode_envelope(struct genesis *genesis, const struct 
     genesis->rules = restores || body.rules != 0 ? (uint32_t)body.rules : STATE_VERSION_2;
     if (restores) {
         TRY(decode_former(&genesis->former, body.former, error));
+        if (memcmp(envelope->nonce.data, GENESIS_UPGRADE_MARK, strlen(GENESIS_UPGRADE_MARK)) == 0) {
+            genesis->rules = STATE_VERSION_6;
+        }
     }
     const msgpack_object *nodes;
     enum conclave_code rv =

@@ -58,7 +58,8 @@ struct genesis {
     uint32_t node_count;
     struct genesis_node nodes[LIMIT_NODES];
     struct slice chair, chair_key;
-    /* Initial state machine version (common/base/state_version.h); 0: that of the restored log. */
+    /* Initial state machine version (common/base/state_version.h). A restored log keeps its own
+     * if that is later, or if this is 0. */
     uint32_t rules;
     struct genesis_former former;
 };
@@ -66,6 +67,11 @@ struct genesis {
 /* The kinds of the two commands that found a cluster. */
 #define GENESIS_KIND         "genesis"
 #define GENESIS_RESTORE_KIND "cluster.restore"
+
+/* A cluster.restore whose nonce begins with this text upgrades an older log to STATE_VERSION_6. It
+ * is no field, because released clients refuse unknown fields, and need the command for receipts.
+ */
+#define GENESIS_UPGRADE_MARK "version6"
 
 /* Returns true if the envelope's kind is GENESIS_KIND or GENESIS_RESTORE_KIND, and its cluster id
  * is zero. */

@@ -114,9 +114,15 @@
 
 #define CLUSTER_GET(F)
 
+#define CLUSTER_RESTORERS(F) \
+    F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
 #define CLUSTER_QUERIES(Q) \
     Q(cluster_get, CLUSTER_GET, "cluster.get", .path = "cluster", .example = "{}") \
-    Q(cluster_logo, CLUSTER_GET, "cluster.logo", .example = "{}")
+    Q(cluster_logo, CLUSTER_GET, "cluster.logo", .example = "{}") \
+    Q(cluster_restorers, CLUSTER_RESTORERS, "cluster.restorers", \
+      .details = "Who could sign a restore now, in the order of admission.", .example = "{}")
 
 #define CLUSTER_CHANGED(F) \
     F(reads, WORD, REQUIRED, 0, 0, "public or members") \

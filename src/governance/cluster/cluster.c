@@ -232,6 +232,20 @@ enum conclave_code cluster_apply_genesis(struct machine_context *context, struct
     return code;
 }
 
+enum conclave_code cluster_raise_version(struct machine_context *context, struct slice author,
+                                         uint32_t version)
+{
+    bool had_repairs = context->head.state_version >= STATE_VERSION_5;
+    TRY(enter_version(context, author, version));
+    if (!had_repairs && version >= STATE_VERSION_5) {
+        TRY(events_begin_repairs(context));
+    }
+    if (version >= STATE_VERSION_6) {
+        TRY(node_trustees_follow(context)); /* one or two may be enough now */
+    }
+    return event_cluster_upgraded(context, version);
+}
+
 enum conclave_code cluster_apply_upgrade(struct machine_context *context,
                                          const struct command *command)
 {
@@ -247,16 +261,9 @@ enum conclave_code cluster_apply_upgrade(struct machine_context *context,
         return refuse(context, REFUSAL_VERSION_NOT_LATER, .got = body.rules,
                       .current = context->head.state_version);
     }
-    bool had_repairs = context->head.state_version >= STATE_VERSION_5;
-    TRY(enter_version(context, command->envelope->author, (uint32_t)body.rules));
-    if (!had_repairs && body.rules >= STATE_VERSION_5) {
-        TRY(events_begin_repairs(context));
-    }
-    if (body.rules >= STATE_VERSION_6) {
-        TRY(node_trustees_follow(context)); /* one or two may be enough now */
-    }
+    TRY(cluster_raise_version(context, command->envelope->author, (uint32_t)body.rules));
     context_set_result(context, "rules", body.rules);
-    return event_cluster_upgraded(context, context->head.state_version);
+    return CONCLAVE_OK;
 }
 
 enum conclave_code cluster_set_reads(struct machine_context *context, enum cluster_reads reads)

@@ -19,6 +19,10 @@ enum conclave_code cluster_parse_reads(struct machine_context *context, struct s
 enum conclave_code cluster_apply_genesis(struct machine_context *context, struct command *command)
     MUST_USE;
 
+/* Puts a later state machine version into force, and sends the event. */
+enum conclave_code cluster_raise_version(struct machine_context *context, struct slice author,
+                                         uint32_t version) MUST_USE;
+
 /* Returns whether the nonce ends with the epoch that the last cluster.time began. */
 bool cluster_time_has_epoch(const struct machine_head *head, struct slice nonce);
 

@@ -5,6 +5,7 @@
 #include "common/base/state_version.h"
 #include "governance/cluster/node.h"
 #include "governance/roster/member_change.h"
+#include "governance/state/cluster_record.h"
 #include "governance/state/share.h"
 
 #define FIRST_CHAIR 1u /* the member number of the chair in genesis */
@@ -75,15 +76,55 @@ enum conclave_code node_trustees_follow(struct machine_context *context)
     if (!list.follows_nodes) {
         return CONCLAVE_OK;
     }
-    TRY(find_least(context, list.count, &least));
+    TRY(find_least(context, list.is_lost ? 0 : list.count, &least));
     TRY(node_trustees_list(context->transaction, &list, node_ids));
-    return list.count >= least ? trustees_name(context, &list) : CONCLAVE_OK;
+    if (list.count < least) {
+        return CONCLAVE_OK;
+    }
+    TRY(trustees_set_following(context, true, false));
+    return trustees_name(context, &list);
 }
 
 enum conclave_code trustees_set(struct machine_context *context, const struct trustee_list *list)
 {
-    TRY(trustees_set_following(context, list->follows_nodes));
+    struct trustee_list named;
+    TRY(trustees_named(context->transaction, &named));
+    TRY(trustees_set_following(context, list->follows_nodes, list->follows_nodes && named.is_lost));
     return list->follows_nodes ? node_trustees_follow(context) : trustees_name(context, list);
+}
+
+static void share_of_node(struct key *share, uint64_t node_id)
+{
+    share_key(share, SHARE_NODE_TRUSTEES, 0);
+    key_u64(share, node_id);
+}
+
+enum conclave_code node_trustees_forget(struct machine_context *context)
+{
+    struct node_list nodes;
+    struct trustee_list named;
+    TRY(node_list_load(context->transaction, &nodes));
+    for (uint32_t i = 0; i < nodes.count; i++) { /* the new nodes use the same ids again */
+        struct key share;
+        share_of_node(&share, nodes.nodes[i].id);
+        TRY(store_remove_if_present(context->transaction, &share));
+    }
+    TRY(trustees_named(context->transaction, &named));
+    return trustees_set_following(context, named.follows_nodes, named.follows_nodes);
+}
+
+/* Finds the member who admitted the node, or else founded or restored the cluster with it. */
+static enum conclave_code find_operator(struct machine_context *context,
+                                        const struct node_record *node, uint32_t *member)
+{
+    struct cluster_record cluster;
+    bool key_ended;
+    *member = node->admitted_by != 0 ? node->admitted_by : FIRST_CHAIR;
+    if (node->admitted_by != 0 || context->head.state_version < STATE_VERSION_6) {
+        return CONCLAVE_OK;
+    }
+    TRY(cluster_load(context->transaction, &cluster));
+    return member_find(context->transaction, cluster.chair, member, &key_ended);
 }
 
 static enum conclave_code add_trustee(struct machine_context *context,
@@ -95,15 +136,15 @@ static enum conclave_code add_trustee(struct machine_context *context,
     bool full;
     memcpy(key, node->trustee.data, sizeof key);
     trustee_id_of_key(key, id);
-    share_key(&share, SHARE_NODE_TRUSTEES, 0);
-    key_u64(&share, node->id);
+    share_of_node(&share, node->id);
     TRY(share_is_full(context->transaction, &share, LIMIT_NODE_TRUSTEES, &full));
     if (full || context->head.members >= LIMIT_MEMBERS) {
         return CONCLAVE_OK;
     }
+    uint32_t runs_it;
+    TRY(find_operator(context, node, &runs_it));
     TRY(share_add(context, &share));
-    return trustee_insert(context, slice_of_text(id), key,
-                          node->admitted_by != 0 ? node->admitted_by : FIRST_CHAIR);
+    return trustee_insert(context, slice_of_text(id), key, runs_it);
 }
 
 enum conclave_code node_trustees_update(struct machine_context *context, uint64_t node_id)

@@ -23,6 +23,10 @@ enum conclave_code node_trustees_update(struct machine_context *context, uint64_
 /* Names the trustees of the present nodes, if the setting asks for that and they are enough. */
 enum conclave_code node_trustees_follow(struct machine_context *context) MUST_USE;
 
+/* Call this before a restore replaces the nodes. A list that follows them stays, because its
+ * trustees may come back. But the new nodes' trustees replace it as if it were empty. */
+enum conclave_code node_trustees_forget(struct machine_context *context) MUST_USE;
+
 /* Applies the setting `trustees`, as trustees_parse has read it. */
 enum conclave_code trustees_set(struct machine_context *context, const struct trustee_list *list)
     MUST_USE;

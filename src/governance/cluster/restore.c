@@ -1,8 +1,12 @@
 /* See restore.h. */
 #include "governance/cluster/restore.h"
 
+#include "common/base/state_version.h"
+#include "governance/cluster/cluster.h"
 #include "governance/cluster/node.h"
 #include "governance/cluster/node_token.h"
+#include "governance/cluster/node_trustees.h"
+#include "governance/cluster/resume.h"
 #include "governance/cluster/signers.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
@@ -65,6 +69,19 @@ static enum conclave_code check_power(struct machine_context *context, const str
                : refuse(context, REFUSAL_RESTORE_NOT_CHAIR, .member = author->id);
 }
 
+enum conclave_code restore_find_code(struct kv_transaction *transaction, struct slice id,
+                                     const uint8_t *public_key, bool *is_code)
+{
+    struct access_key key;
+    uint32_t member;
+    bool key_ended;
+    TRY(member_find(transaction, id, &member, &key_ended));
+    enum conclave_code code = access_key_load(transaction, public_key, &key);
+    *is_code = code == CONCLAVE_OK && key.member == member && key.purpose == PURPOSE_CODE &&
+               key.ended == MEMBER_KEY_IN_FORCE;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 /* Checks that the author may restore, and signed with a key in force. genesis_decode has verified
  * the signature with the key in the command. */
 static enum conclave_code check_chair(struct machine_context *context,
@@ -81,7 +98,11 @@ static enum conclave_code check_chair(struct machine_context *context,
     TRY(check_power(context, &chair));
     struct member_keys keys;
     TRY(member_keys_load(context->transaction, &chair, &keys));
-    return member_keys_find(&keys, genesis->chair_key.data) < keys.count
+    bool is_code = false;
+    if (genesis->rules != 0 || context->head.state_version >= STATE_VERSION_6) {
+        TRY(restore_find_code(context->transaction, chair.id, genesis->chair_key.data, &is_code));
+    }
+    return is_code || member_keys_find(&keys, genesis->chair_key.data) < keys.count
                ? CONCLAVE_OK
                : refuse(context, REFUSAL_RESTORE_KEY, .member = genesis->chair);
 }
@@ -150,12 +171,24 @@ enum conclave_code restore_apply(struct machine_context *context, struct command
     }
     TRY(check_former(context, &genesis.former));
     TRY(check_chair(context, &genesis, command));
+    if (genesis.rules > context->head.state_version) {
+        TRY(cluster_raise_version(context, genesis.chair, genesis.rules));
+    }
+    const bool has_outage = context->head.state_version >= STATE_VERSION_6;
+    if (has_outage) {
+        TRY(node_trustees_forget(context));
+    }
     TRY(forget_nodes(context));
     TRY(write_cluster(context, &genesis));
     TRY(restore_save(context, &genesis.former));
     memcpy(context->cluster_id, genesis.cluster_id, ENVELOPE_CLUSTER_BYTES);
     TRY(event_cluster_repaired(context, command));
-    TRY(notice_add(context, &(struct notice){.kind = NOTICE_RESTORE, .by = genesis.chair}));
+    TRY(notice_add(
+        context,
+        &(struct notice){.kind = NOTICE_RESTORE, .by = genesis.chair, .always = has_outage}));
+    if (has_outage) {
+        TRY(resume_prepare(context));
+    }
     if (has_constitution(context)) {
         TRY(workflow_restored(context));
     }

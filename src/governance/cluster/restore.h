@@ -12,10 +12,17 @@ enum conclave_code restore_may_sign(struct kv_transaction *transaction,
                                     const struct machine_head *head, const struct member *author,
                                     bool *may) MUST_USE;
 
+/* Sets `is_code` to whether the key is that of a recovery code in force of this member. */
+enum conclave_code restore_find_code(struct kv_transaction *transaction, struct slice id,
+                                     const uint8_t *public_key, bool *is_code) MUST_USE;
+
 /* Applies cluster.restore. `bytes` is the whole command, [envelope, signature].
  *
  * The cluster gets a new id and new nodes. Members, policies, proposals, polls, ballots, decisions
  * and replies stay. Sets `command->author` to the author's member number.
+ *
+ * From STATE_VERSION_6 on, a recovery code can sign, and open polls are extended (resume.h).
+ * GENESIS_UPGRADE_MARK upgrades an older log first, so that this holds for its backups too.
  *
  * Refuses a command that does not fit the state with BAD_VALUE, and others with UNKNOWN_AUTHOR,
  * NOT_CHAIR, KEY_REVOKED or an error of genesis_decode. */

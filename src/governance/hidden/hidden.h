@@ -61,6 +61,9 @@ enum conclave_code hidden_decide(struct machine_context *context, struct poll *p
 /* Ends the secret polls of a restored backup, and lets the sealed ones go on. */
 enum conclave_code hidden_restored(struct machine_context *context) MUST_USE;
 
+/* Starts the time of the trustees again, if the poll waits for them. */
+enum conclave_code hidden_await_again(struct machine_context *context, struct poll *poll) MUST_USE;
+
 /* --- Commands --- */
 
 /* Refuses poll.close if a chair may not close the poll now. */

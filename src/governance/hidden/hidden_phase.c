@@ -257,13 +257,18 @@ static enum conclave_code abandon(struct machine_context *context, struct poll *
     return code;
 }
 
+enum conclave_code hidden_await_again(struct machine_context *context, struct poll *poll)
+{
+    return poll_awaits_trustees(poll) && !poll_hidden_has_secret(&poll->hidden)
+               ? await_trustees(context, poll)
+               : CONCLAVE_OK;
+}
+
 /* The trustees must first be pointed to the new cluster, so their time starts again. So does an
  * unfinished ceremony, whose terms name the former cluster. */
 static enum conclave_code carry_over(struct machine_context *context, struct poll *poll)
 {
-    if (poll_awaits_trustees(poll) && !poll_hidden_has_secret(&poll->hidden)) {
-        TRY(await_trustees(context, poll));
-    }
+    TRY(hidden_await_again(context, poll));
     return poll->hidden.phase == PHASE_PREPARING ? begin_ceremony(context, poll) : CONCLAVE_OK;
 }
 

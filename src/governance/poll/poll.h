@@ -210,11 +210,13 @@ static inline bool poll_awaits_trustees(const struct poll *poll)
 
 /* Returns when a poll is due that does not wait for its trustees after a close. That is just after
  * its deadline. But the first key of a hidden poll must be ready within half of its time, or the
- * trustees could leave the voters only a moment. */
+ * trustees could leave the voters only a moment. Only a restore gives such a poll a `min_open_ms`.
+ */
 static inline uint64_t poll_regular_due(const struct poll *poll)
 {
     uint64_t half_ms = (poll->closes_at_ms - poll->opened_at_ms) / 2;
-    uint64_t key_by_ms = poll->opened_at_ms + (half_ms > HIDDEN_KEY_MS ? half_ms : HIDDEN_KEY_MS);
+    uint64_t least_ms = poll->min_open_ms > HIDDEN_KEY_MS ? poll->min_open_ms : HIDDEN_KEY_MS;
+    uint64_t key_by_ms = poll->opened_at_ms + (half_ms > least_ms ? half_ms : least_ms);
     bool lacks_key = poll->hidden.phase == PHASE_PREPARING && poll->hidden.round == 1;
     return (lacks_key && key_by_ms < poll->closes_at_ms ? key_by_ms : poll->closes_at_ms) + 1;
 }
@@ -366,6 +368,10 @@ static inline bool poll_waits(const struct poll *poll)
 {
     return poll->due_ms == POLL_DUE_NEVER;
 }
+
+/* Finds out the same without loading the poll. */
+enum conclave_code poll_find_waiting(struct kv_transaction *transaction, uint32_t number,
+                                     bool *waits) MUST_USE;
 
 /* Runs instead of a closing that was set aside, and ensures that the poll is never due again. Does
  * not load or save the poll, because the fault may be there. Returns only failures. */

@@ -113,18 +113,12 @@ enum conclave_code poll_let_wait(struct machine_context *context, struct slice i
     return kv_put(context->transaction, key_slice(&key), id);
 }
 
-/* Sets the due time of a loaded poll to POLL_DUE_NEVER if its closing was set aside. poll_let_wait
- * changes only the index DUE, not the poll's record. */
-static enum conclave_code note_waiting(struct kv_transaction *transaction, struct poll *poll)
+enum conclave_code poll_find_waiting(struct kv_transaction *transaction, uint32_t number,
+                                     bool *waits)
 {
     struct key key;
-    struct slice id;
-    due_key(&key, POLL_DUE_NEVER, poll->number);
-    enum conclave_code code = kv_get(transaction, key_slice(&key), &id);
-    if (code == CONCLAVE_OK) {
-        poll->due_ms = POLL_DUE_NEVER;
-    }
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    due_key(&key, POLL_DUE_NEVER, number);
+    return store_has(transaction, &key, waits);
 }
 
 enum conclave_code poll_hold_number(struct machine_context *context, uint32_t number,
@@ -139,7 +133,10 @@ enum conclave_code poll_hold_number(struct machine_context *context, uint32_t nu
     TRY(poll_flush(context));
     context->parts->uses_poll = true;
     TRY(poll_load(context->transaction, number, held));
-    return note_waiting(context->transaction, held);
+    bool waits = false; /* poll_let_wait changes only the index DUE, not the poll's record */
+    TRY(poll_find_waiting(context->transaction, number, &waits));
+    held->due_ms = waits ? POLL_DUE_NEVER : held->due_ms;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code poll_hold(struct machine_context *context, struct slice id, struct poll **poll)

@@ -12,7 +12,9 @@ enum poll_note_kind {
     NOTE_OPTION,     /* `item` is an index into poll.options; `member` is the candidate, or empty */
     NOTE_WITHDRAWAL, /* `item` likewise */
     NOTE_EXTENSION,  /* `item` counts from 0 */
-    NOTE_STATEMENT   /* `item` is from poll_statement_item */
+    NOTE_STATEMENT,  /* `item` is from poll_statement_item */
+    NOTE_RESTORE /* has only `to_ms`, the deadline from the latest restore; a later one replaces it
+                  */
 };
 
 struct poll_note {

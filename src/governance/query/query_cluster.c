@@ -11,6 +11,7 @@
 #include "governance/query/query_member.h"
 #include "governance/state/constitution.h"
 #include "governance/state/head.h"
+#include "governance/state/outage.h"
 #include "governance/state/query.h"
 #include "governance/state/replies.h"
 #include "governance/trustee/trustee.h"
@@ -42,19 +43,30 @@ static void write_nodes(struct buffer *answer, const struct node_list *list)
 }
 
 /* Writes the former clusters of a restored cluster, or nil. */
-static void write_restored(struct buffer *answer, const struct restore_record *restored)
+static enum conclave_code write_restored(const struct query *query,
+                                         const struct cluster_record *cluster,
+                                         const struct restore_record *restored)
 {
+    struct buffer *answer = query->answer;
+    struct outage outage;
     codec_write_text(answer, "restored");
     if (restored->count == 0) {
         codec_write_nil(answer);
-        return;
+        return CONCLAVE_OK;
     }
+    TRY(outage_latest(query->transaction, &outage));
     struct codec_map map = codec_map_begin(answer);
     pair_u64(answer, "index", restored->index);
     codec_write_text(answer, "clusters");
     codec_write_array(answer, restored->count);
     for (uint32_t i = 0; i < restored->count; i++) {
         codec_write_bytes(answer, slice_of(restored->clusters[i], ENVELOPE_CLUSTER_BYTES));
+    }
+    pair_string(answer, "by", cluster->chair);
+    if (outage.index != 0) {
+        TRY(outage_write(query, &outage, answer));
+    } else { /* older releases sign the backup's last time as `created` */
+        pair_u64(answer, "lost_from", cluster->created_ms);
     }
     if (restored->recovered) {
         codec_write_text(answer, "recovery");
@@ -65,6 +77,7 @@ static void write_restored(struct buffer *answer, const struct restore_record *r
         codec_map_end(recovery_map);
     }
     codec_map_end(map);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code write_constitution(const struct query *query)
@@ -133,7 +146,7 @@ enum conclave_code query_cluster_get(const struct query *query)
     }
     pair_u64(answer, "archive_before", archive_before);
     write_nodes(answer, &nodes);
-    write_restored(answer, &restored);
+    TRY(write_restored(query, &cluster, &restored));
     pair_bytes(answer, "digest", query->digest);
     pair_u64(answer, "time", head.time_ms);
     pair_u64(answer, "rules", head.state_version);

@@ -1,4 +1,4 @@
-/* notice.list, and the item for unread notices on the to-do list. */
+/* notice.list, and the items for unread notices on the to-do list. */
 #include <stdio.h>
 
 #include "common/schema/notice.h"
@@ -6,8 +6,11 @@
 #include "governance/notice/notice_record.h"
 #include "governance/query/query_member.h"
 #include "governance/query/todo/todo.h"
+#include "governance/state/outage.h"
 
 #define NUMBER_BYTES sizeof "4294967295"
+
+#define RESTORED_SHOWN_MS (UINT64_C(30) * 24 * 3600 * 1000)
 
 static struct slice number_text(char text[NUMBER_BYTES], uint32_t number)
 {
@@ -48,6 +51,23 @@ static void write_notice(struct buffer *item, uint32_t number, const struct noti
     pair_string(item, "reason", notice->reason);
     pair_u64(item, "index", notice->index);
     pair_u64(item, "time", notice->time_ms);
+}
+
+/* Writes the pair `restored` if the notice has an outage. */
+static enum conclave_code write_outage(const struct query *query,
+                                       const struct notice_record *notice, struct buffer *item)
+{
+    struct outage outage = {0};
+    if (notice->kind == NOTICE_RESTORE) {
+        TRY(outage_after(query->transaction, notice->index - 1, &outage));
+    }
+    if (outage.index == notice->index) {
+        codec_write_text(item, "restored");
+        struct codec_map map = codec_map_begin(item);
+        TRY(outage_write(query, &outage, item));
+        codec_map_end(map);
+    }
+    return CONCLAVE_OK;
 }
 
 /* The notices with numbers above `low`, up to `high`. */
@@ -98,7 +118,8 @@ enum conclave_code query_notice_list(const struct query *query)
             break;
         }
         write_notice(&page.item, number, &notice);
-        if (!page_claim_item(&page)) {
+        code = write_outage(query, &notice, &page.item);
+        if (code != CONCLAVE_OK || !page_claim_item(&page)) {
             break;
         }
     }
@@ -107,6 +128,24 @@ enum conclave_code query_notice_list(const struct query *query)
     }
     page_close(&page);
     return code;
+}
+
+/* Adds an item for a recent restore whose notice is unread. Empties `unread` if it has no other. */
+static enum conclave_code add_restored(const struct todo *todo, struct range *unread)
+{
+    struct outage outage;
+    char id[NUMBER_BYTES];
+    TRY(outage_latest(todo->query->transaction, &outage));
+    if (outage.notice <= unread->low || outage.until_ms == 0 ||
+        todo->now_ms > outage.until_ms + RESTORED_SHOWN_MS) {
+        return CONCLAVE_OK;
+    }
+    unread->low += unread->high - unread->low == 1 ? 1 : 0;
+    return todo_add(todo, &(struct todo_waiting){.kind = "restored",
+                                                 .id = number_text(id, outage.notice),
+                                                 .title = slice_of_text("Restored from a backup"),
+                                                 .since_ms = outage.until_ms,
+                                                 .outage = &outage});
 }
 
 enum conclave_code todo_notices(const struct todo *todo)
@@ -120,6 +159,7 @@ enum conclave_code todo_notices(const struct todo *todo)
     TRY(notice_latest(transaction, &unread.high));
     if (unread.high > 0) {
         TRY(notice_read_through(transaction, todo->member->number, &unread.low));
+        TRY(add_restored(todo, &unread));
     }
     if (unread.low >= unread.high) {
         return CONCLAVE_OK;

@@ -117,6 +117,7 @@ struct query;
     H("ballot.list", query_ballot_list)                 \
     H("cluster.get", query_cluster_get)                 \
     H("cluster.logo", query_cluster_logo)               \
+    H("cluster.restorers", query_cluster_restorers)     \
     H("comment.count", query_comment_count)             \
     H("comment.get", query_comment_get)                 \
     H("comment.list", query_comment_list)               \

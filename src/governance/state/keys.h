@@ -19,6 +19,7 @@
  *   REPLY_QUEUE     index u64                   timestamp, its keys in REPLY     replies.c
  *   NODE            node u64                    a node that a command changed    node.c
  *   RESTORE                                     the former clusters              cluster_record.c
+ *   RESTORE         index u64                   the period that a restore lost   outage.c
  *   REPLACEMENT                                 when failed voters are replaced  replacement.c
  *   ARCHIVE                                     which entries may be archived    cluster_archive.c
  *   EVENTS                                      first index with stored events   events.c

@@ -5,7 +5,8 @@
 #include "common/schema/trustee.h"
 #include "governance/state/events.h"
 
-#define TRUSTEE_VERSION 1u
+#define TRUSTEE_VERSION    1u
+#define FOLLOWS_LOST_NODES 2u /* stored instead of 1 for `follows_nodes`, if `is_lost` */
 
 #define TRUSTEE_RECORD(FIELD)   \
     FIELD(U32, operator_member) \
@@ -55,7 +56,9 @@ static enum conclave_code roster_load(struct kv_transaction *transaction, struct
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     roster->added = decode_u32(&decoder);
-    roster->named.follows_nodes = decode_u8(&decoder) != 0;
+    uint8_t following = decode_u8(&decoder);
+    roster->named.follows_nodes = following != 0;
+    roster->named.is_lost = following == FOLLOWS_LOST_NODES;
     uint8_t count = decode_u8(&decoder);
     while (roster->named.count < count && roster->named.count < LIMIT_TRUSTEES) {
         roster->named.members[roster->named.count++] = decode_u32(&decoder);
@@ -70,7 +73,7 @@ static enum conclave_code roster_save(struct machine_context *context, const str
     struct key key;
     struct buffer *record = record_begin(context, TRUSTEE_VERSION);
     encode_u32(record, roster->added);
-    encode_u8(record, roster->named.follows_nodes ? 1 : 0);
+    encode_u8(record, roster->named.is_lost ? FOLLOWS_LOST_NODES : roster->named.follows_nodes);
     encode_u8(record, (uint8_t)roster->named.count);
     for (uint32_t i = 0; i < roster->named.count; i++) {
         encode_u32(record, roster->named.members[i]);
@@ -200,14 +203,16 @@ enum conclave_code trustees_name(struct machine_context *context, const struct t
     return event_emit(context, "trustees.changed", &event);
 }
 
-enum conclave_code trustees_set_following(struct machine_context *context, bool follows_nodes)
+enum conclave_code trustees_set_following(struct machine_context *context, bool follows_nodes,
+                                          bool is_lost)
 {
     struct roster roster;
     TRY(roster_load(context->transaction, &roster));
-    if (roster.named.follows_nodes == follows_nodes) {
+    if (roster.named.follows_nodes == follows_nodes && roster.named.is_lost == is_lost) {
         return CONCLAVE_OK;
     }
     roster.named.follows_nodes = follows_nodes;
+    roster.named.is_lost = is_lost;
     return roster_save(context, &roster);
 }
 

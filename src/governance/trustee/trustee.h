@@ -23,6 +23,7 @@ struct trustee_list {
     uint32_t count; /* only the trustees of the nodes can be 1 or 2 */
     uint32_t members[LIMIT_TRUSTEES];
     bool follows_nodes; /* the setting is ["nodes"]: governance/cluster/node_trustees.h */
+    bool is_lost; /* it has followed the nodes of a former cluster, and none of this one yet */
 };
 
 /* Returns the place of a member in the list, or the list's `count` if it has none. */
@@ -70,9 +71,9 @@ enum conclave_code trustees_parse(struct machine_context *context, const msgpack
 enum conclave_code trustees_name(struct machine_context *context, const struct trustee_list *list)
     MUST_USE;
 
-/* Stores whether the named trustees follow the nodes. */
-enum conclave_code trustees_set_following(struct machine_context *context, bool follows_nodes)
-    MUST_USE;
+/* Stores whether the named trustees follow the nodes, and whether those nodes are lost. */
+enum conclave_code trustees_set_following(struct machine_context *context, bool follows_nodes,
+                                          bool is_lost) MUST_USE;
 
 /* Refuses rules with votes of this kind, "sealed" or "secret", unless trustees are named. */
 enum conclave_code trustees_require(struct machine_context *context, const char *kind) MUST_USE;

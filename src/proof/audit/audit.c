@@ -161,7 +161,12 @@ enum conclave_code audit_chair(struct audit *audit, struct slice id,
         return CONCLAVE_UNKNOWN_AUTHOR;
     }
     TRY(check_restorer(audit, id, person));
-    return audit_people_has_key(person, key) ? CONCLAVE_OK : CONCLAVE_KEY_REVOKED;
+    const struct audit_access *spare = audit_people_access(person, slice_of(key, AUDIT_KEY_BYTES));
+    bool is_code = spare != NULL && spare->purpose == AUDIT_CODE && !spare->ended;
+    if (audit->proof_only) {
+        TRY(audit_replay_has_code(&audit->replay, id, key, &is_code));
+    }
+    return is_code || audit_people_has_key(person, key) ? CONCLAVE_OK : CONCLAVE_KEY_REVOKED;
 }
 
 /* --- Commands --- */
@@ -289,7 +294,9 @@ static enum conclave_code process_restore(struct audit_case *command, struct sli
     }
     memcpy(audit->cluster_id, genesis.cluster_id, sizeof audit->cluster_id);
     audit->founded_index = command->index;
-    TRY(audit_constitution_restored(audit, audit_people_find(&audit->people, genesis.chair)));
+    if (!audit->proof_only) {
+        TRY(audit_opinion_restore(command));
+    }
     TRY(audit_nodes_found(audit, command->envelope->body));
     TRY(audit_hidden_restored(audit));
     return audit_record_restored(audit, command->index, bytes);

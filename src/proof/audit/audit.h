@@ -184,9 +184,10 @@ enum conclave_code audit_decision(struct audit *audit, const struct audit_publis
 enum conclave_code audit_covered(struct audit *audit, struct slice note,
                                  const struct merkle_proof *proof) MUST_USE;
 
-/* Checks that the member may sign a restore at the end of the log, with this key: as a chair, or
- * under a constitution with the power `nodes`, unless nobody who has joined has it. Errors:
- * UNKNOWN_AUTHOR, NOT_CHAIR, NOT_ACTIVE, KEY_REVOKED (the member has a different key). */
+/* Checks that the member may sign a restore at the end of the log, with this device key or key of a
+ * recovery code: as a chair, or under a constitution with the power `nodes`, unless nobody who has
+ * joined has it. Errors: UNKNOWN_AUTHOR, NOT_CHAIR, NOT_ACTIVE, KEY_REVOKED (the member has a
+ * different key). */
 enum conclave_code audit_chair(struct audit *audit, struct slice id,
                                const uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;
 

@@ -100,6 +100,7 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
     MUST_USE;
 enum conclave_code audit_opinion_before(const struct audit_case *command) MUST_USE;
 enum conclave_code audit_opinion_command(struct audit_case *command) MUST_USE;
+enum conclave_code audit_opinion_restore(const struct audit_case *command) MUST_USE;
 enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_entry *entry) MUST_USE;
 
 /* Finds the member's record as of the current place in the log. Sets `person` to NULL if there is

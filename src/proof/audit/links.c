@@ -65,11 +65,14 @@ void audit_links_apply(struct audit_links *links, const struct envelope *envelop
 {
     ASSERT(links != NULL && envelope != NULL);
     const msgpack_object *rules = value_get(envelope->body, "rules");
+    bool restore_upgrades = links->rules < AUDIT_RULES_OUTAGES &&
+                            slice_is_text(envelope->kind, "cluster.restore") &&
+                            slice_is_text(slice_of(envelope->nonce.data, 8), "version6");
     if (slice_is_text(envelope->kind, "genesis")) {
         links->rules = value_u64(rules, RULES_UNSAID);
-    } else if (slice_is_text(envelope->kind, "cluster.upgrade")) {
+    } else if (restore_upgrades || slice_is_text(envelope->kind, "cluster.upgrade")) {
         bool had_other_matters = links->rules < RULES_UPHOLDING;
-        links->rules = value_u64(rules, links->rules);
+        links->rules = restore_upgrades ? AUDIT_RULES_OUTAGES : value_u64(rules, links->rules);
         if (had_other_matters && links->rules >= RULES_UPHOLDING) {
             drop_other_matters(links);
         }

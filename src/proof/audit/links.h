@@ -19,6 +19,8 @@
  */
 #define AUDIT_RULES_CORRECTED 5u
 
+#define AUDIT_RULES_OUTAGES 6u /* first version in which a restore extends the open polls */
+
 #define AUDIT_LINK_ID_BYTES (2u * LIMIT_ID_BYTES + 2u) /* "poll/question", with its NUL */
 #define AUDIT_UPHELD_MAX    100u /* most items in `upheld_by`; later ones are dropped */
 
@@ -76,7 +78,7 @@ const char *audit_links_outcome(const struct audit_question *question, uint32_t 
 /* Frees the links. A zeroed struct is allowed. */
 void audit_links_close(struct audit_links *links);
 
-/* Updates the state machine version from an accepted genesis or cluster.upgrade. Ignores other
+/* Updates the state machine version from an accepted genesis, upgrade or restore. Ignores other
  * commands. */
 void audit_links_apply(struct audit_links *links, const struct envelope *envelope);
 

@@ -258,6 +258,25 @@ enum conclave_code audit_opinion_command(struct audit_case *command)
     return command->code == CONCLAVE_OK ? handle_accepted(command) : handle_refused(command);
 }
 
+enum conclave_code audit_opinion_restore(const struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    struct audit_people *people = &audit->people;
+    const struct audit_person *by = audit_people_find(people, command->envelope->author);
+    const uint64_t rules = audit->links.rules;
+    audit_links_apply(&audit->links, command->envelope);
+    if (audit->links.rules > rules) {
+        audit_trustees_follow(audit);
+        TRY(audit_policies_upgrade(&audit->policies, audit->links.rules));
+    }
+    if (audit->links.rules >= AUDIT_RULES_OUTAGES) {
+        audit->times.lost_from_ms = audit->times.before_ms;
+        people->trustees_lost = people->trustees_follow_nodes;
+    }
+    people->founder = by->number;
+    return audit_constitution_restored(audit, by);
+}
+
 /* Adds the polls that the cluster opened before this command. A command about a proposal can itself
  * cause a poll to open. That poll is added only before the next command, or at the end of the
  * entry. */
@@ -306,6 +325,10 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
 {
     enum conclave_code code = CONCLAVE_OK;
     audit_times_enter(&audit->times, entry->time_ms);
+    if (audit->times.lost_from_ms != 0) {
+        audit_polls_resume(&audit->polls, audit->times.lost_from_ms, audit->times.now_ms);
+        audit->times.lost_from_ms = 0;
+    }
     struct audit_moment moment = {entry->index, audit->times.now_ms, audit->links.rules};
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->close_count; i++) {
         audit_part_begin(audit, PART_CLOSING, i);

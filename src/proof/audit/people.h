@@ -117,6 +117,8 @@ struct audit_people {
     uint32_t turned_off_by;
     struct audit_trustees trustees; /* those that are named for later polls */
     bool trustees_follow_nodes;
+    bool trustees_lost; /* they are those of the nodes before a restore */
+    uint32_t founder;   /* the number of the member who founded or last restored the cluster */
 
     /* The affiliations of the members (constitution/affiliations.h): */
     uint64_t declarations;                       /* their number so far */

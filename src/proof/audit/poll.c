@@ -413,7 +413,7 @@ static enum conclave_code find_settled(const struct audit_polls *polls,
 {
     struct audit_sheet sheet = {0};
     enum conclave_code code = CONCLAVE_OK;
-    *settled = time_ms >= poll->cast_ms;
+    *settled = time_ms >= poll->cast_ms && time_ms >= poll->held_ms;
     for (unsigned q = 0; *settled && q < poll->question_count; q++) {
         const struct audit_rule *rule = &poll->questions[q].rule;
         *settled = rule->early && (rule->final || rule->close_when != NULL) &&

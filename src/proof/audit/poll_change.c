@@ -4,6 +4,8 @@
 #include "proof/audit/hidden/hidden.h"
 #include "proof/audit/value.h"
 
+#define DAY_MS UINT64_C(86400000)
+
 bool audit_changes_poll(struct slice kind)
 {
     return slice_is_text(kind, "poll.extend") || slice_is_text(kind, "poll.withdraw") ||
@@ -114,4 +116,22 @@ enum conclave_code audit_poll_change_apply(const struct audit_action *action)
         return audit_action_wrong(action, "the poll was not open");
     }
     return audit_action_is(action, "poll.extend") ? extend(action, poll) : withdraw(action, poll);
+}
+
+void audit_polls_resume(struct audit_polls *polls, uint64_t from_ms, uint64_t now_ms)
+{
+    for (struct audit_poll *poll = polls->first; poll != NULL; poll = poll->next) {
+        paged_enforce_limit(polls->heap);
+        if (poll->state != AUDIT_POLL_OPEN || poll->waits) {
+            continue;
+        }
+        if (audit_poll_is_paused(poll)) {
+            poll->hidden->since_ms = now_ms;
+        } else if (poll->closes_ms >= from_ms) {
+            uint64_t left_ms = poll->closes_ms - from_ms;
+            poll->closes_ms = now_ms + (left_ms < DAY_MS ? DAY_MS : left_ms);
+            poll->held_ms = now_ms + DAY_MS > poll->held_ms ? now_ms + DAY_MS : poll->held_ms;
+            poll->cast_ms = now_ms;
+        }
+    }
 }

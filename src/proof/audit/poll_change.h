@@ -23,4 +23,8 @@ enum conclave_code audit_withdrawal_check(const struct audit_action *action) MUS
  * end of the entry, in which a later command may have extended the poll. */
 uint64_t audit_first_deadline(const msgpack_object *shown);
 
+/* Extends the polls that took ballots at `from_ms`, when a backup ended, because the restored
+ * cluster runs from `now_ms` on. */
+void audit_polls_resume(struct audit_polls *polls, uint64_t from_ms, uint64_t now_ms);
+
 #endif

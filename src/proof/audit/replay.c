@@ -4,6 +4,7 @@
 #include "proof/audit/value.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
+#include "governance/cluster/restore.h"
 #include "governance/machine.h"
 #include "common/kv/kv_memory.h"
 
@@ -328,6 +329,16 @@ enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t inde
         return audit_is_failure(code) || code == CONCLAVE_BAD_VERSION ? code : CONCLAVE_BAD_REQUEST;
     }
     return kv_commit(transaction);
+}
+
+enum conclave_code audit_replay_has_code(const struct audit_replay *replay, struct slice id,
+                                         const uint8_t *key, bool *has)
+{
+    struct kv_transaction *transaction;
+    TRY(kv_begin(replay->kv, false, &transaction));
+    enum conclave_code code = restore_find_code(transaction, id, key, has);
+    kv_abort(transaction);
+    return code;
 }
 
 enum conclave_code audit_replay_may_restore(const struct audit_replay *replay, struct slice id,

@@ -122,6 +122,10 @@ enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t inde
 /* Returns true if this part of the last entry has ended a poll, or the first of its two rounds. */
 bool audit_replay_has_ended(const struct audit_replay *replay, struct part part);
 
+/* Asks the state machine whether `key` is that of the member's recovery code. */
+enum conclave_code audit_replay_has_code(const struct audit_replay *replay, struct slice id,
+                                         const uint8_t *key, bool *has) MUST_USE;
+
 /* Asks the state machine whether the member `id` may sign a restore after the last entry. */
 enum conclave_code audit_replay_may_restore(const struct audit_replay *replay, struct slice id,
                                             bool *may) MUST_USE;

@@ -14,6 +14,7 @@
 void audit_times_enter(struct audit_times *times, uint64_t stamp_ms)
 {
     ASSERT(times != NULL);
+    times->before_ms = times->next_ms;
     if (stamp_ms > times->latest_ms) {
         times->next_ms += stamp_ms - times->latest_ms;
         times->latest_ms = stamp_ms;

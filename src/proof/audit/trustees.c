@@ -83,7 +83,8 @@ enum conclave_code audit_trustees_announced(struct audit *audit, struct audit_no
                                   slice_of(node->trustee, AUDIT_KEY_BYTES), &trustee));
         node->trustees_added++;
         trustee->active = false;
-        trustee->run_by = node->admitted_by != NULL ? node->admitted_by : people->all[0];
+        uint32_t founder = audit->links.rules >= AUDIT_RULES_OUTAGES ? people->founder : 0;
+        trustee->run_by = node->admitted_by != NULL ? node->admitted_by : people->all[founder];
     }
     audit_trustees_follow(audit);
     return CONCLAVE_OK;
@@ -123,11 +124,12 @@ void audit_trustees_follow(struct audit *audit)
             named.all[named.count++] = trustee;
         }
     }
-    const uint32_t before = people->trustees.count;
+    const uint32_t before = people->trustees_lost ? 0 : people->trustees.count;
     const bool few_do = audit->links.rules >= RULES_FEW_TRUSTEES && before < LIMIT_TRUSTEES_LEAST &&
                         (before > 0 || present < LIMIT_TRUSTEES_LEAST);
     if (people->trustees_follow_nodes && named.count >= (few_do ? 1 : LIMIT_TRUSTEES_LEAST)) {
         people->trustees = named;
+        people->trustees_lost = false;
     }
 }
 
@@ -161,5 +163,6 @@ enum conclave_code audit_trustees_name(const struct audit_action *action, struct
         }
     }
     people->trustees = named;
+    people->trustees_lost = false;
     return CONCLAVE_OK;
 }

@@ -11,6 +11,7 @@
 #include "client/words/hidden.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
+#include "client/words/restore.h"
 #include "client/words/result.h"
 
 const char *lists_title(const struct facts *facts, struct answer decision)
@@ -40,6 +41,7 @@ static struct answer make_arithmetic(struct answer decision)
     words_add(texts, words_hidden_kind(decision));
     words_add_all(texts,
                   words_hidden_decision(decision, question_of(answer_at(decision, "tally")).names));
+    words_add_all(texts, words_restored(decision));
     return texts;
 }
 

@@ -63,6 +63,7 @@ const struct shape shapes_of_groups[] = {
         F("reason", TEXT, ""),
         F("index", NUMBER, ""),
         F("time", TIME, ""),
+        MAY("restored", OBJECT(F("lost_from", TIME, ""), F("lost_until", TIME, "")), ""),
         WORDS("notice_words")),
 
     END_OF_SHAPES

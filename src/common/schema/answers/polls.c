@@ -78,8 +78,13 @@ const struct shape shapes_of_polls[] = {
         F("category", NULLABLE(TEXT), ""),
         ALL_OF("binding"),
         F("asked", NULLABLE(BYTES(32)), ""),
+        MAY("restored", NAMED("restored_poll"), ""),
         MAY("hidden", NAMED("hidden"), "Only for a sealed or secret poll"),
         WORDS("poll_words")),
+    SHAPE("restored_poll", "The poll was undecided in a [restored](RECORD.md#restoring) backup.",
+        F("lost_from", TIME, "When the first such backup ends"),
+        MAY("lost_until", TIME, "When the cluster was last back, unless that ended the poll"),
+        MAY("extended_to", TIME, "The deadline that it got then")),
     SHAPE("binding", "Only for polls that opened under a constitution.",
         MAY("constitution", NUMBER, "Its version when the poll opened"),
         MAY("straw", FLAG, "A straw poll is never in force"),
@@ -141,6 +146,7 @@ const struct shape shapes_of_polls[] = {
         ALL_OF("binding"),
         MAY("in_force", FLAG, "Under a constitution: it was enacted, and not replaced"),
         MAY("recused", ID, ""),
+        MAY("restored", NAMED("restored_poll"), ""),
         F("roll_changes", LIST(OBJECT(
             F("member", ID, ""),
             F("what", WORD("suspended, retired, active, weight, classes, roles, revoked, "

@@ -162,7 +162,8 @@ const struct shape shapes_of_teamwork[] = {
             "The first such occurrence; nil: none has been called. Not in lists")),
 
     ANSWER("todo", PAGE(NAMED("todo_item"))),
-    SHAPE("todo_item", "", ITEM_OF("todo"), WORDS("todo_words")),
+    SHAPE("todo_item", "", ITEM_OF("todo"),
+        MAY("lost_from", TIME, "For `restored`"), MAY("lost_until", TIME, ""), WORDS("todo_words")),
 
     END_OF_SHAPES
 };

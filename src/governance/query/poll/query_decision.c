@@ -143,6 +143,7 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     if (poll_is_hidden(poll)) {
         TRY(query_write_hidden_decision(query, buffer, poll, decision->question));
     }
+    TRY(poll_restored_write(query, poll, buffer));
     return write_changes(query, buffer, poll);
 }
 

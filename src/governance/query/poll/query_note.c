@@ -3,6 +3,7 @@
 
 #include "governance/decision/poll_subjects.h"
 #include "governance/query/proposal/query_option.h"
+#include "governance/state/outage.h"
 
 /* Writes a note as a map. `text_key` is the name of its text. */
 static enum conclave_code write_note(const struct query *query, uint32_t poll,
@@ -41,6 +42,37 @@ enum conclave_code poll_notes_write(const struct query *query, const struct poll
     for (uint32_t i = 0; i < poll->extensions; i++) {
         TRY(write_note(query, poll->number, NOTE_EXTENSION, i, "reason", buffer));
     }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code poll_restored_write(const struct query *query, const struct poll *poll,
+                                       struct buffer *buffer)
+{
+    uint64_t end_index = poll->state == POLL_STATE_OPEN ? UINT64_MAX : poll->closed_index;
+    struct outage span = {0}; /* from the poll's first outage to its last */
+    struct outage next;
+    struct poll_note note;
+    TRY(outage_after(query->transaction, poll->index, &next));
+    while (next.index != 0 && next.index <= end_index) {
+        next.from_ms = span.index != 0 ? span.from_ms : next.from_ms;
+        span = next;
+        TRY(outage_after(query->transaction, span.index, &next));
+    }
+    if (span.index == 0) {
+        return CONCLAVE_OK;
+    }
+    TRY(poll_note_load(query->transaction, poll->number, NOTE_RESTORE, 0, &note));
+    codec_write_text(buffer, "restored");
+    struct codec_map map = codec_map_begin(buffer);
+    if (span.index == end_index) { /* a decision must not change when the outage ends */
+        pair_u64(buffer, "lost_from", span.from_ms);
+    } else {
+        TRY(outage_write(query, &span, buffer));
+    }
+    if (note.to_ms != 0) {
+        pair_u64(buffer, "extended_to", note.to_ms);
+    }
+    codec_map_end(map);
     return CONCLAVE_OK;
 }
 

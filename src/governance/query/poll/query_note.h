@@ -8,6 +8,10 @@
 enum conclave_code poll_notes_write(const struct query *query, const struct poll *poll,
                                     struct buffer *buffer) MUST_USE;
 
+/* Writes the pair `restored` if the poll was undecided at a restore. */
+enum conclave_code poll_restored_write(const struct query *query, const struct poll *poll,
+                                       struct buffer *buffer) MUST_USE;
+
 /* Writes the pair `options` of a question. */
 enum conclave_code poll_options_write(const struct query *query, const struct poll *poll,
                                       const struct poll_question *question, struct buffer *buffer)

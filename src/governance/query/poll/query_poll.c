@@ -102,6 +102,7 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     } else {
         codec_write_nil(buffer);
     }
+    TRY(poll_restored_write(query, poll, buffer));
     return poll_is_hidden(poll) ? query_write_hidden(query, buffer, poll) : CONCLAVE_OK;
 }
 

@@ -15,6 +15,7 @@
 #include "governance/query/query_member.h"
 #include "governance/query/todo/todo.h"
 #include "governance/state/head.h"
+#include "governance/state/outage.h"
 
 #define TURN_ITEMS  10u
 #define GROUP_VOTES 0u
@@ -205,6 +206,9 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
         .due = item->due_ms};
     struct codec_map map = codec_map_begin(&list->items);
     query_put_item(todo->query, &packed, &list->items);
+    if (item->outage != NULL) {
+        TRY(outage_write(todo->query, item->outage, &list->items));
+    }
     codec_map_end(map);
     entry.size = list->items.size - entry.offset;
     list->entries[list->count++] = entry;

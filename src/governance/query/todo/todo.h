@@ -26,10 +26,12 @@
     S(todo_joins)           /* joins that wait for confirmation */                         \
     S(todo_asks)            /* one item for all requests to join */                        \
     S(todo_recoveries)      /* recoveries that wait, or lack a confirmation */             \
-    S(todo_notices)         /* one item for all unread notices */                          \
+    S(todo_restorer)        /* for officers: nobody could restore a backup */              \
+    S(todo_notices)         /* one item for all unread notices, one for a restore */       \
     S(todo_meetings)        /* meetings within a week, also if moved or cancelled */
 
 struct member;
+struct outage;
 struct todo_list;
 
 /* The member whose list is made. */
@@ -48,11 +50,12 @@ struct todo_waiting {
     struct slice id;  /* id of the object to act on, such as a poll */
     /* The object's subject, such as "proposal/P-001" (state/subject.h), or empty. */
     struct slice on;
-    struct slice title; /* one line for people; cut to LIMIT_TITLE_BYTES */
-    const char *detail; /* a few more words, such as "2 answers are missing"; NULL: none */
-    uint32_t from;      /* number of the member who caused it; 0: the cluster or a chair */
-    uint64_t since_ms;  /* when the item became pending */
-    uint64_t due_ms;    /* its deadline; 0: none */
+    struct slice title;          /* one line for people; cut to LIMIT_TITLE_BYTES */
+    const char *detail;          /* a few more words, such as "2 answers are missing"; NULL: none */
+    uint32_t from;               /* number of the member who caused it; 0: the cluster or a chair */
+    uint64_t since_ms;           /* when the item became pending */
+    uint64_t due_ms;             /* its deadline; 0: none */
+    const struct outage *outage; /* only for `restored` */
 };
 
 /* Adds an item to the to-do list, and copies its texts. If the list gets too long, it keeps the

@@ -356,7 +356,8 @@ static uint64_t limit_of(const struct audit_poll *poll)
     /* The first key has half of the poll's time, or FIRST_KEY_MIN_MS of a shorter poll. */
     uint64_t whole_ms = poll->closes_ms - poll->opened_ms;
     uint64_t least_ms = whole_ms < FIRST_KEY_MIN_MS ? whole_ms : FIRST_KEY_MIN_MS;
-    return poll->opened_ms + (whole_ms / 2 > least_ms ? whole_ms / 2 : least_ms);
+    uint64_t limit_ms = poll->opened_ms + (whole_ms / 2 > least_ms ? whole_ms / 2 : least_ms);
+    return limit_ms > poll->held_ms ? limit_ms : poll->held_ms;
 }
 
 enum conclave_code audit_hidden_close(struct audit *audit, struct audit_poll *poll, bool by_hand,

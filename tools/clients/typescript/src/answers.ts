@@ -1118,6 +1118,9 @@ export type ClusterGetAnswer = {
   restored: {
     index: Integer;
     clusters: Array<Hex>;
+    by: string;
+    lost_from: Time;
+    lost_until?: Time;
     recovery?: {
       node: Integer;
       decided: Integer;
@@ -1637,6 +1640,7 @@ export type DecisionGetAnswer = {
   /** Under a constitution: it was enacted, and not replaced */
   in_force?: boolean;
   recused?: string;
+  restored?: RestoredPoll;
   /** While the poll was open; at most 1,000 joins and new links, and 100 others */
   roll_changes: Array<{
     member: string;
@@ -7254,6 +7258,10 @@ export type Notice = {
   reason: string;
   index: Integer;
   time: Time;
+  restored?: {
+    lost_from: Time;
+    lost_until: Time;
+  };
   /** With the parameter `words` */
   words?: NoticeWords;
 };
@@ -7647,6 +7655,16 @@ export type Delegations = {
   }>;
 };
 
+/** The poll was undecided in a [restored](RECORD.md#restoring) backup. */
+export type RestoredPoll = {
+  /** When the first such backup ends */
+  lost_from: Time;
+  /** When the cluster was last back, unless that ended the poll */
+  lost_until?: Time;
+  /** The deadline that it got then */
+  extended_to?: Time;
+};
+
 /** What a member says that an outcome means. It binds nobody. */
 export type Statement = {
   by: string;
@@ -7671,6 +7689,7 @@ export type DecisionWords = {
   /** Only for a straw poll, or a further call */
   kind: string;
   closed_early: string;
+  restored?: Array<string>;
   delegation: Array<string>;
   /** While a hidden poll takes ballots: who could learn an answer */
   secrecy?: string;
@@ -7711,6 +7730,7 @@ export type Decision = {
   /** Under a constitution: it was enacted, and not replaced */
   in_force?: boolean;
   recused?: string;
+  restored?: RestoredPoll;
   /** While the poll was open; at most 1,000 joins and new links, and 100 others */
   roll_changes: Array<{
     member: string;
@@ -7784,6 +7804,7 @@ export type PollWords = {
   /** Only for a straw poll, or a further call */
   kind: string;
   closed_early: string;
+  restored?: Array<string>;
   delegation: Array<string>;
   /** While a hidden poll takes ballots: who could learn an answer */
   secrecy?: string;
@@ -7844,6 +7865,7 @@ export type Poll = {
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
   asked: Hex | null;
+  restored?: RestoredPoll;
   /** Only for a sealed or secret poll */
   hidden?: Hidden;
   /** With the parameter `words` */
@@ -7904,6 +7926,7 @@ export type PollSummary = {
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
   asked: Hex | null;
+  restored?: RestoredPoll;
   /** Only for a sealed or secret poll */
   hidden?: Hidden;
   /** With the parameter `words` */
@@ -8352,7 +8375,9 @@ export type TodoItem = {
     | 'meeting'
     | 'reconsider'
     | 'nominated'
-    | 'postponed';
+    | 'postponed'
+    | 'restored'
+    | 'restorer';
   /** What to act on: the poll, proposal, meeting or member, or the number of the comment, task or latest notice */
   id: string;
   /** Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID */
@@ -8365,6 +8390,9 @@ export type TodoItem = {
   since: Time;
   /** Its deadline, or 0 */
   due: Time;
+  /** For `restored` */
+  lost_from?: Time;
+  lost_until?: Time;
   /** With the parameter `words` */
   words?: TodoWords;
 };
@@ -8644,6 +8672,16 @@ export type Hosting = {
   mail_reply_to?: string;
   /** The time zone of mails to members who have none */
   mail_zone?: string;
+};
+
+export type Restorer = {
+  id: string;
+  name: string;
+  kind: 'model' | 'person' | 'service';
+  keys: Array<{
+    key: Hex;
+    purpose: 'device' | 'code';
+  }>;
 };
 
 /** The first effect of an attached proposal. Its further effects are those of the new text. `id` is the main proposal. A track has neither `id` nor `revision`. */

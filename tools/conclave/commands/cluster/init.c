@@ -204,8 +204,6 @@ static void write_body(struct buffer *buffer, const struct cli *cli, const struc
     if (init->former != NULL) {
         write_former(buffer, init->former);
     }
-    /* A restored cluster keeps the state machine version of its backup. A new one has the
-     * latest. */
     if (init->former == NULL && STATE_VERSION_MAX > STATE_VERSION_2) {
         codec_write_text(buffer, "rules");
         codec_write_u64(buffer, STATE_VERSION_MAX);
@@ -278,6 +276,9 @@ static int sign_genesis(struct cli *cli, struct init *init)
         init->created_ms = clock_wall_ms(&clock_system);
     }
     randombytes_buf(nonce, sizeof nonce);
+    if (init->former != NULL) {
+        memcpy(nonce, GENESIS_UPGRADE_MARK, sizeof GENESIS_UPGRADE_MARK - 1);
+    }
     const struct envelope head = {
         .cluster = slice_of(no_cluster, sizeof no_cluster),
         .author = slice_of_text(init->chair),
@@ -468,7 +469,8 @@ static void print_next(struct cli *cli, const struct init *init, bool made)
     output_field(output, "id", hex);
     output_field(output, "nodes", peers);
     output_field(output, init->former == NULL ? "chair" : "restored by", init->chair);
-    output_field(output, made ? "new key" : "key", cli->key_path);
+    output_field(output, made ? "new key" : "key",
+                 cli->key_path[0] == '\0' ? "a recovery code" : cli->key_path);
     output_field(output, "directory", init->directory);
     output_field(output, "certificates", init->tls ? init->certs : "");
     if (output->quiet) {
@@ -491,9 +493,10 @@ static void print_next(struct cli *cli, const struct init *init, bool made)
     output_print(output, OUTPUT_BOLD,
                  "\n"
                  "Then check the cluster:\n");
-    char *key = realpath(cli->key_path, NULL);
+    const char *key_path = cli->key_path[0] == '\0' ? "YOUR_KEY_FILE" : cli->key_path;
+    char *key = realpath(key_path, NULL);
     output_print(output, OUTPUT_PLAIN,
-                 "  export CONCLAVE_KEY=%s CONCLAVE_ENDPOINTS=", key == NULL ? cli->key_path : key);
+                 "  export CONCLAVE_KEY=%s CONCLAVE_ENDPOINTS=", key == NULL ? key_path : key);
     free(key);
     for (size_t i = 0; i < init->node_count; i++) {
         output_print(output, OUTPUT_PLAIN, "%s%s", i == 0 ? "" : ",", init->nodes[i].client);

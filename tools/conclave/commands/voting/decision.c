@@ -4,6 +4,7 @@
 
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
+#include "client/words/restore.h"
 #include "shared/session/listing.h"
 #include "shared/session/session.h"
 #include "shared/discussion/discussion.h"
@@ -197,6 +198,7 @@ static int print_decision(struct cli *cli, struct answer decision)
     output_field(output, "first round", words_hidden_first(decision, WORDS_IDS_AND_TITLES));
     int status = print_changes(cli, decision);
     output_field(output, "poll", early);
+    output_field(output, "restored", words_list_join(words_restored(decision), "; "));
     output_field(output, "reason", answer_text(decision, "reason"));
     /* `replaced_by` is set only if the later decision is about another proposal. */
     output_field(output, "superseded by",

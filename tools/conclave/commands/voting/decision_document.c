@@ -11,6 +11,7 @@
 #include "client/words/outcome.h"
 #include "common/codec/utf8.h"
 #include "client/report/layout/escape.h"
+#include "client/words/restore.h"
 #include "shared/ballots/option_answer.h"
 #include "commands/voting/markdown_blocks.h"
 
@@ -199,6 +200,10 @@ static void add_outcome(cmark_node *document, struct answer decision)
         answer_foreach (text, words_hidden_decision(decision, WORDS_IDS_AND_TITLES), "") {
             block_line(line, " %s", words_sentence(text.scope, answer_text(text, "")));
         }
+    }
+    if (answer_has(decision, "restored")) {
+        block_line(block_add(document, CMARK_NODE_PARAGRAPH), "%s",
+                   words_sentence(decision.scope, words_list_join(words_restored(decision), "; ")));
     }
     const char *early = words_closed_early(decision);
     if (early[0] != '\0') {

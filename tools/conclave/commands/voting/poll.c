@@ -2,6 +2,7 @@
 
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
+#include "client/words/restore.h"
 #include "client/words/time.h"
 #include "shared/session/listing.h"
 #include "shared/session/own_clock.h"
@@ -170,6 +171,7 @@ static void print_poll(struct cli *cli, struct answer poll)
             words_time_left(poll.scope, answer_u64(poll, "closes_at"), own_clock_cluster_ms(cli));
         output_field(output, "closes", words_note(poll.scope, end_of(poll, NULL), left));
     }
+    output_field(output, "restored", words_list_join(words_restored(poll), "; "));
     answer_foreach (extension, poll, "extensions") {
         output_field(output, "extended",
                      answer_format(extension, "from {from:time} by {by}[: {reason}]"));

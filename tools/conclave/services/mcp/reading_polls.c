@@ -7,6 +7,7 @@
 #include "services/mcp/shown.h"
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
+#include "client/words/restore.h"
 #include "client/words/rule.h"
 #include "shared/ballots/option_answer.h"
 #include "common/json/convert.h"
@@ -20,6 +21,7 @@ void reading_add_kind(json_t *shown, struct answer poll)
 {
     reading_add_words(shown, "kind",
                       scope_join(poll.scope, "; ", words_hidden_kind(poll), words_poll_kind(poll)));
+    reading_add_words(shown, "restored", words_list_join(words_restored(poll), "; "));
 }
 
 void reading_add_words(json_t *shown, const char *name, const char *text)

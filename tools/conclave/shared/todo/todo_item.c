@@ -37,6 +37,8 @@ static const struct {
     {"moved", "meeting show {id}"},
     {"cancelled", "meeting show {id}"},
     {"notices", "notice acknowledge {id}"},
+    {"restored", "notice acknowledge {id}"},
+    {"restorer", "key code"},
     {"join", "member confirm {id} LETTERS"},
     {"recovery", "recovery list"},
     {"recover", "recovery confirm {id} --letters LETTERS"},

@@ -112,7 +112,8 @@ ClusterCounts = TypedDict("ClusterCounts", {"members": Integer, "invited": Integ
 ClusterGetAnswer_Restored_Recovery = TypedDict("ClusterGetAnswer_Restored_Recovery",
     {"node": Integer, "decided": Integer, "signed": Integer})
 ClusterGetAnswer_Restored = TypedDict("ClusterGetAnswer_Restored", {"index": Integer,
-    "clusters": list[Hex], "recovery": NotRequired[ClusterGetAnswer_Restored_Recovery]})
+    "clusters": list[Hex], "by": str, "lost_from": Time, "lost_until": NotRequired[Time],
+    "recovery": NotRequired[ClusterGetAnswer_Restored_Recovery]})
 ClusterGetAnswer = TypedDict("ClusterGetAnswer", {"index": Integer, "name": str,
     "logo": NotRequired[Hex], "site": NotRequired[str], "former_sites": NotRequired[list[str]],
     "acme": NotRequired[str], "acme_server": NotRequired[str], "proxies": NotRequired[str],
@@ -758,12 +759,14 @@ Act = TypedDict("Act", {"cluster.archive": NotRequired[ClusterArchiveQuoted],
     "proposal.repeat": NotRequired[ProposalRepeatQuoted],
     "proposal.transfer": NotRequired[ProposalTransferQuoted],
     "task.add": NotRequired[TaskAddQuoted]})
+Notice_Restored = TypedDict("Notice_Restored", {"lost_from": Time, "lost_until": Time})
 NoticeWords = TypedDict("NoticeWords", {"kind": str, "text": str})
 Notice = TypedDict("Notice", {"id": str, "number": Integer, "kind": Literal["constitution",
     "amendment", "call", "effect", "term", "restore", "act", "manager", "dispute", "renewal", "cap",
     "absence", "election"], "by": Optional[str], "power": Optional[str], "proposal": Optional[str],
     "group": NotRequired[str], "effect": Optional[Act], "version": Optional[Integer], "reason": str,
-    "index": Integer, "time": Time, "words": NotRequired[NoticeWords]})
+    "index": Integer, "time": Time, "restored": NotRequired[Notice_Restored],
+    "words": NotRequired[NoticeWords]})
 NoticeListAnswer = TypedDict("NoticeListAnswer", {"items": list[Notice], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Ask = TypedDict("Ask", {"id": str, "name": str, "key": Hex, "link": Integer, "time": Time,
@@ -877,6 +880,8 @@ Delegations_Carriers = TypedDict("Delegations_Carriers", {"member": str, "heads"
     "weight": Integer})
 Delegations = TypedDict("Delegations", {"steps": Integer, "quorum": bool, "carried": Votes,
     "lost": Delegations_Lost, "carriers": list[Delegations_Carriers]})
+RestoredPoll = TypedDict("RestoredPoll", {"lost_from": Time, "lost_until": NotRequired[Time],
+    "extended_to": NotRequired[Time]})
 DecisionGetAnswer_RollChanges = TypedDict("DecisionGetAnswer_RollChanges", {"member": str,
     "what": Literal["suspended", "retired", "active", "weight", "classes", "roles", "revoked",
     "applicant", "historic", "joined", "reinvited", "disputed", "recovered"], "index": Integer})
@@ -884,8 +889,8 @@ Statement = TypedDict("Statement", {"by": str, "time": Time, "text": str})
 HiddenDecision = TypedDict("HiddenDecision", {"mode": Literal["sealed", "secret"], "void": Integer,
     "illegal": Integer, "first": Optional[Tally], "changed": Integer})
 DecisionWords = TypedDict("DecisionWords", {"kind": str, "closed_early": str,
-    "delegation": list[str], "secrecy": NotRequired[str], "hidden": NotRequired[list[str]],
-    "outcome": str, "reason": str, "voters": list[str]})
+    "restored": NotRequired[list[str]], "delegation": list[str], "secrecy": NotRequired[str],
+    "hidden": NotRequired[list[str]], "outcome": str, "reason": str, "voters": list[str]})
 DecisionGetAnswer_RollGroups = TypedDict("DecisionGetAnswer_RollGroups", {"group": str,
     "heads": Integer, "weight": Integer})
 DecisionGetAnswer = TypedDict("DecisionGetAnswer", {"applied": Integer, "poll": str,
@@ -894,18 +899,20 @@ DecisionGetAnswer = TypedDict("DecisionGetAnswer", {"applied": Integer, "poll": 
     "delegation": Optional[Delegations], "superseded_by": Optional[str],
     "replaced_by": Optional[str], "upheld_by": list[str], "constitution": NotRequired[Integer],
     "straw": NotRequired[bool], "call": NotRequired[Integer], "in_force": NotRequired[bool],
-    "recused": NotRequired[str], "roll_changes": list[DecisionGetAnswer_RollChanges],
-    "statement": NotRequired[Statement], "hidden": NotRequired[HiddenDecision],
-    "words": NotRequired[DecisionWords], "earlier_statements": NotRequired[list[Statement]],
-    "enacted_index": NotRequired[Integer], "roll_groups": list[DecisionGetAnswer_RollGroups]})
+    "recused": NotRequired[str], "restored": NotRequired[RestoredPoll],
+    "roll_changes": list[DecisionGetAnswer_RollChanges], "statement": NotRequired[Statement],
+    "hidden": NotRequired[HiddenDecision], "words": NotRequired[DecisionWords],
+    "earlier_statements": NotRequired[list[Statement]], "enacted_index": NotRequired[Integer],
+    "roll_groups": list[DecisionGetAnswer_RollGroups]})
 Decision = TypedDict("Decision", {"poll": str, "question": str, "id": str, "outcome": Outcome,
     "text": str, "tally": Tally, "index": Integer, "time": Time, "reason": str,
     "closed_early": Optional[ClosedEarly], "delegation": Optional[Delegations],
     "superseded_by": Optional[str], "replaced_by": Optional[str], "upheld_by": list[str],
     "constitution": NotRequired[Integer], "straw": NotRequired[bool], "call": NotRequired[Integer],
     "in_force": NotRequired[bool], "recused": NotRequired[str],
-    "roll_changes": list[DecisionGetAnswer_RollChanges], "statement": NotRequired[Statement],
-    "hidden": NotRequired[HiddenDecision], "words": NotRequired[DecisionWords]})
+    "restored": NotRequired[RestoredPoll], "roll_changes": list[DecisionGetAnswer_RollChanges],
+    "statement": NotRequired[Statement], "hidden": NotRequired[HiddenDecision],
+    "words": NotRequired[DecisionWords]})
 DecisionListAnswer = TypedDict("DecisionListAnswer", {"items": list[Decision], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Poll_Roll = TypedDict("Poll_Roll", {"heads": Integer, "weight": Integer})
@@ -917,8 +924,9 @@ Hidden = TypedDict("Hidden", {"mode": Literal["sealed", "secret"], "phase": Lite
     "least": Integer, "open_within_ms": Integer, "open_by": Optional[Time],
     "closed_at": Optional[Time], "second_for_ms": Optional[Integer], "revisions": Integer,
     "key": Optional[Hex], "secret_keys": list[Hex], "void": Integer})
-PollWords = TypedDict("PollWords", {"kind": str, "closed_early": str, "delegation": list[str],
-    "secrecy": NotRequired[str], "hidden": NotRequired[list[str]]})
+PollWords = TypedDict("PollWords", {"kind": str, "closed_early": str,
+    "restored": NotRequired[list[str]], "delegation": list[str], "secrecy": NotRequired[str],
+    "hidden": NotRequired[list[str]]})
 Extension = TypedDict("Extension", {"by": str, "time": Time, "from": Time, "to": Time,
     "reason": str})
 Poll = TypedDict("Poll", {"applied": Integer, "id": str, "number": Integer, "title": str,
@@ -929,10 +937,11 @@ Poll = TypedDict("Poll", {"applied": Integer, "id": str, "number": Integer, "tit
     "voted": Integer, "quorum_missing": Integer, "roll_number": Integer, "electorate": list[str],
     "imported": Optional[PollOpenQuoted_Imported], "category": Optional[str],
     "constitution": NotRequired[Integer], "straw": NotRequired[bool], "call": NotRequired[Integer],
-    "asked": Optional[Hex], "hidden": NotRequired[Hidden], "words": NotRequired[PollWords],
-    "delegation": Optional[Delegations], "recused": NotRequired[str], "casting": NotRequired[bool],
-    "description": NotRequired[str], "extend_until": NotRequired[Time],
-    "extensions": NotRequired[list[Extension]], "questions": list[Tally]})
+    "asked": Optional[Hex], "restored": NotRequired[RestoredPoll], "hidden": NotRequired[Hidden],
+    "words": NotRequired[PollWords], "delegation": Optional[Delegations],
+    "recused": NotRequired[str], "casting": NotRequired[bool], "description": NotRequired[str],
+    "extend_until": NotRequired[Time], "extensions": NotRequired[list[Extension]],
+    "questions": list[Tally]})
 PollGetAnswer = Poll
 PollSummary = TypedDict("PollSummary", {"id": str, "number": Integer, "title": str,
     "state": Literal["open", "closed", "cancelled"], "author": str, "opened_at": Time,
@@ -942,7 +951,8 @@ PollSummary = TypedDict("PollSummary", {"id": str, "number": Integer, "title": s
     "voted": Integer, "quorum_missing": Integer, "roll_number": Integer, "electorate": list[str],
     "imported": Optional[PollOpenQuoted_Imported], "category": Optional[str],
     "constitution": NotRequired[Integer], "straw": NotRequired[bool], "call": NotRequired[Integer],
-    "asked": Optional[Hex], "hidden": NotRequired[Hidden], "words": NotRequired[PollWords]})
+    "asked": Optional[Hex], "restored": NotRequired[RestoredPoll], "hidden": NotRequired[Hidden],
+    "words": NotRequired[PollWords]})
 PollListAnswer = TypedDict("PollListAnswer", {"items": list[PollSummary], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Voter = TypedDict("Voter", {"member": str, "weight": Integer, "classes": list[str], "elector": bool,
@@ -1087,8 +1097,10 @@ TodoWords = TypedDict("TodoWords", {"what": str, "action": str, "due": str})
 TodoItem = TypedDict("TodoItem", {"kind": Literal["vote", "quorum", "question", "answered",
     "mention", "concern", "task", "reassign", "review", "discuss", "revise", "plan", "report",
     "repeat", "stuck", "apply", "applicant", "notices", "join", "recovery", "recover", "asks",
-    "moved", "cancelled", "meeting", "reconsider", "nominated", "postponed"], "id": str, "on": str,
-    "title": str, "detail": str, "since": Time, "due": Time, "words": NotRequired[TodoWords]})
+    "moved", "cancelled", "meeting", "reconsider", "nominated", "postponed", "restored",
+    "restorer"], "id": str, "on": str, "title": str, "detail": str, "since": Time, "due": Time,
+    "lost_from": NotRequired[Time], "lost_until": NotRequired[Time],
+    "words": NotRequired[TodoWords]})
 TodoAnswer = TypedDict("TodoAnswer", {"items": list[TodoItem], "index": Integer, "more": bool,
     "next": NotRequired[str], "recent": NotRequired[bool]})
 Trustee = TypedDict("Trustee", {"id": str, "key": Hex, "operator": str,

@@ -1,0 +1,86 @@
+/* See resume.h. */
+#include "governance/cluster/resume.h"
+
+#include "governance/hidden/hidden.h"
+#include "governance/notice/notice_record.h"
+#include "governance/poll/poll_note.h"
+#include "governance/state/head.h"
+#include "governance/state/outage.h"
+#include "governance/state/timer.h"
+#include "governance/workflow/workflow.h"
+
+/* The least time that voters get to learn of the restore, and to cast lost ballots again. */
+#define RECAST_MS (UINT64_C(24) * 3600 * 1000)
+
+enum conclave_code resume_prepare(struct machine_context *context)
+{
+    struct machine_head backup; /* this entry's own time is the restorer's choice */
+    TRY(head_load(context->transaction, &backup));
+    struct outage outage = {.index = context->index, .from_ms = backup.time_ms};
+    TRY(notice_latest(context->transaction, &outage.notice));
+    TRY(outage_save(context, &outage));
+    /* Any due timer makes the first leader write an entry, and this one is always harmless. */
+    return timer_set(context, context->head.time_ms, TIMER_VOTES, 0);
+}
+
+static enum conclave_code extend(struct machine_context *context, const struct outage *outage,
+                                 struct poll *poll)
+{
+    uint64_t least_ms = outage->until_ms + RECAST_MS;
+    uint64_t moved_ms = outage->until_ms + (poll->closes_at_ms - outage->from_ms);
+    const struct poll_note note = {.member = slice_of("", 0),
+                                   .text = slice_of("", 0),
+                                   .to_ms = moved_ms > least_ms ? moved_ms : least_ms};
+    poll->closes_at_ms = note.to_ms;
+    if (poll->opened_at_ms + poll->min_open_ms < least_ms) {
+        poll->min_open_ms = least_ms - poll->opened_at_ms;
+    }
+    TRY(poll_note_save(context, poll->number, NOTE_RESTORE, 0, &note));
+    TRY(poll_save_changed(context, poll));
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        TRY(workflow_vote_extended(context, poll->questions[i].proposal, poll->id, note.to_ms));
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code resume_poll(struct machine_context *context, const struct outage *outage,
+                                      uint32_t number)
+{
+    struct poll *poll = NULL;
+    bool waits = false;
+    TRY(poll_find_waiting(context->transaction, number, &waits));
+    if (waits) {
+        return CONCLAVE_OK; /* its closing was set aside, so even loading it may fail */
+    }
+    TRY(poll_hold_number(context, number, &poll));
+    if (poll_awaits_trustees(poll)) {
+        return hidden_await_again(context, poll);
+    }
+    /* A poll whose deadline is within the backup has lost no ballots. */
+    return poll->closes_at_ms < outage->from_ms ? CONCLAVE_OK : extend(context, outage, poll);
+}
+
+enum conclave_code resume_if_restored(struct machine_context *context)
+{
+    struct outage outage;
+    TRY(outage_latest(context->transaction, &outage));
+    if (outage.index == 0 || outage.until_ms != 0) {
+        return CONCLAVE_OK;
+    }
+    outage.until_ms = context->head.time_ms;
+    TRY(outage_save(context, &outage));
+    struct key prefix;
+    struct scan scan;
+    struct slice number;
+    key_begin(&prefix, KEY_POLL_STATE);
+    key_u8(&prefix, POLL_STATE_OPEN);
+    scan_begin(&scan, &prefix);
+    enum conclave_code code;
+    while ((code = scan_next(context->transaction, &scan, NULL, &number)) == CONCLAVE_OK) {
+        if (number.size != sizeof(uint32_t)) {
+            return CONCLAVE_CORRUPT;
+        }
+        TRY(resume_poll(context, &outage, load_be32(number.data)));
+    }
+    return code == CONCLAVE_NOT_FOUND ? poll_flush(context) : code;
+}
