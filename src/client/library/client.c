@@ -232,6 +232,7 @@ void client_clear_failure(struct conclave_client *client)
 {
     ASSERT(client != NULL);
     client->failure = (struct conclave_failure){.code = CONCLAVE_OK};
+    client->has_stranger = false;
 }
 
 enum conclave_code client_fail(struct conclave_client *client, enum conclave_code code,

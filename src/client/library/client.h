@@ -17,6 +17,7 @@
 #include "client/library/event_page.h"
 #include "client/library/guard.h"
 #include "client/library/http.h"
+#include "client/library/identity.h"
 #include "client/library/pin.h"
 #include "client/library/poll_view.h"
 #include "client/library/time.h"
@@ -69,10 +70,10 @@ struct conclave_client {
      * number. */
     uint16_t nonce_count;
     bool cluster_known;
-    uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
-    bool cluster_unconfirmed; /* the id is pinned (pin.h), and no node has reported it yet */
-    bool has_other_cluster;
-    uint8_t other_cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
+    struct client_identity cluster;
+    bool cluster_unconfirmed; /* no node has described the cluster yet: only its id is known */
+    bool has_stranger;        /* another cluster has answered in the current call */
+    struct client_identity stranger;
     struct conclave_failure failure;
     struct buffer command; /* the last signed command */
     /* the command of conclave_vote while its outcome is unknown; otherwise empty */
@@ -146,15 +147,22 @@ void client_sign_statement(const struct conclave_client *client, struct slice te
 struct client_hello {
     struct slice cluster, epoch, challenge; /* point into the answer */
     uint64_t time_ms, clock_ms, node_id;
+    struct client_identity identity;
 };
 
 enum conclave_code client_read_hello(struct slice answer, struct client_hello *hello) MUST_USE;
 
 /* Reads the answer to `hello` in `outcome`, and checks that it is from the client's cluster. Turns
  * the outcome into a failure otherwise. */
-enum conclave_code client_read_hello_for_proof(const struct conclave_client *client,
-                                               struct client_hello *hello,
-                                               struct client_rpc_outcome *outcome) MUST_USE;
+enum conclave_code client_check_hello(struct client_route route, struct client_hello *hello,
+                                      struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Sends and checks `hello`, unless the open connection is known to lead to the client's cluster. */
+enum conclave_code client_greet(struct client_route route, uint64_t deadline_ms,
+                                struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Makes client_greet ask again, because the cluster behind a gateway may have changed. */
+void client_doubt(struct conclave_client *client);
 
 /* Returns true for a temporary refusal: the node did not decide the request. */
 bool client_is_temporary_refusal(enum conclave_code code);

@@ -32,6 +32,7 @@ struct client_connection {
     bool answered;        /* the node has answered at least once */
     bool checked;         /* the node has passed the fork check (guard.h) */
     uint64_t checked_ms;  /* when it passed */
+    uint64_t greeted_ms;  /* when `hello` has shown the expected cluster; 0: not yet */
     bool distrusted;      /* a certificate of the node or of the client was refused */
     bool unread;          /* the connection failed before the node had read any request */
     struct buffer input;

@@ -136,7 +136,8 @@ static enum conclave_code join(struct conclave_client *client, uint64_t deadline
 {
     for (;;) {
         enum conclave_code rv = conclave_watch(client, &client->follow.watch_index);
-        if (rv == CONCLAVE_OK || client_now_ms() >= deadline_ms || client_is_interrupted(client)) {
+        if (rv == CONCLAVE_OK || rv == CONCLAVE_WRONG_CLUSTER || client_now_ms() >= deadline_ms ||
+            client_is_interrupted(client)) {
             return rv;
         }
         client_pause(client, RETRY_MS);

@@ -288,7 +288,7 @@ static enum conclave_code call(struct client_route route, const char *method, st
     bool with_token = strcmp(method, "submit") != 0 && strcmp(method, "hello") != 0;
     do {
         outcome->code =
-            route.connection == &route.client->watch /* only for the method `watch` */
+            route.connection == &route.client->watch && strcmp(method, "watch") == 0
                 ? gateway_watch(route, deadline_ms, outcome)
                 : gateway_exchange(route, method, params, with_token, deadline_ms, outcome);
     } while (takes_new_pins(route.connection->session));

@@ -57,7 +57,7 @@ enum conclave_code gateway_prove(struct client_route route, uint64_t deadline_ms
     gateway->token[0] = '\0';
     if (gateway_exchange(route, "hello", client_no_params, false, deadline_ms, outcome) !=
             CONCLAVE_OK ||
-        client_read_hello_for_proof(route.client, &hello, outcome) != CONCLAVE_OK) {
+        client_check_hello(route, &hello, outcome) != CONCLAVE_OK) {
         return outcome->code;
     }
     if (hello.clock_ms > clock_wall_ms(route.client->clock) + AHEAD_MAX_MS) {

@@ -4,6 +4,8 @@
 
 #define BELIEVED_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS
 #define TRY_MS            1000u
+/* The connection to a gateway can outlast its cluster, so its greeting expires. */
+#define GREETING_MS 30000u
 
 enum conclave_code client_read_hello(struct slice answer, struct client_hello *hello)
 {
@@ -22,8 +24,63 @@ enum conclave_code client_read_hello(struct slice answer, struct client_hello *h
     TRY(codec_parse(&tree, answer));
     enum conclave_code rv = codec_decode_map(&tree.root, fields, sizeof fields / sizeof fields[0],
                                              false, hello, &error);
+    if (rv == CONCLAVE_OK) {
+        client_identity_read(&hello->identity, &tree.root);
+        memcpy(hello->identity.id, hello->cluster.data, sizeof hello->identity.id);
+    }
     codec_tree_close(&tree);
     return rv;
+}
+
+enum conclave_code client_check_hello(struct client_route route, struct client_hello *hello,
+                                      struct client_rpc_outcome *outcome)
+{
+    struct conclave_client *client = route.client;
+    enum conclave_code rv = client_read_hello(outcome->result, hello);
+    if (rv != CONCLAVE_OK) {
+        outcome->answered = false;
+        return client_rpc_fail(outcome, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL,
+                               "the node's answer to hello has no cluster id");
+    }
+    if (!client->cluster_known) {
+        return CONCLAVE_OK;
+    }
+    if (memcmp(hello->identity.id, client->cluster.id, sizeof client->cluster.id) == 0) {
+        route.connection->greeted_ms = client_now_ms();
+        return CONCLAVE_OK;
+    }
+    client_doubt(client);
+    if (hello->identity.is_replaying) {
+        *outcome = (struct client_rpc_outcome){.code = CONCLAVE_UNREACHABLE,
+                                               .message = "a node of another cluster is starting"};
+        return outcome->code;
+    }
+    client->has_stranger = true;
+    client->stranger = hello->identity;
+    *outcome = (struct client_rpc_outcome){.code = CONCLAVE_WRONG_CLUSTER};
+    client_identity_explain(&client->stranger, client->cluster.id, outcome->message);
+    return outcome->code;
+}
+
+enum conclave_code client_greet(struct client_route route, uint64_t deadline_ms,
+                                struct client_rpc_outcome *outcome)
+{
+    struct client_hello hello;
+    uint64_t greeted_ms = route.connection->greeted_ms;
+    bool has_expired = route.endpoint->gateway != NULL &&
+                       client_now_ms() - greeted_ms > GREETING_MS;
+    if (!route.client->cluster_known || (greeted_ms != 0 && !has_expired)) {
+        return CONCLAVE_OK;
+    }
+    TRY(route.endpoint->transport->call(route, "hello", client_no_params, deadline_ms, outcome));
+    return client_check_hello(route, &hello, outcome);
+}
+
+void client_doubt(struct conclave_client *client)
+{
+    for (size_t i = 0; i < client->endpoint_count; i++) {
+        client->endpoints[i].connection.greeted_ms = 0;
+    }
 }
 
 /* Returns whether a majority of the endpoints confirm `time_ms`: their own time is later, or less
@@ -68,16 +125,10 @@ static enum conclave_code ask_hello(struct conclave_client *client, uint64_t dea
         return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, endpoint,
                            "the node's answer to hello has no cluster id");
     }
-    if (client->cluster_known &&
-        !slice_equal(hello.cluster, slice_of(client->cluster_id, sizeof client->cluster_id))) {
-        client->has_other_cluster = true;
-        memcpy(client->other_cluster_id, hello.cluster.data, sizeof client->other_cluster_id);
-        return client_fail(client, CONCLAVE_WRONG_CLUSTER, endpoint,
-                           "the node belongs to another cluster");
-    }
-    memcpy(client->cluster_id, hello.cluster.data, sizeof client->cluster_id);
+    client->cluster = hello.identity;
     client->cluster_known = true;
-    client->cluster_unconfirmed = false;
+    client->cluster_unconfirmed = hello.identity.is_replaying;
+    client->endpoints[client->current].connection.greeted_ms = client_now_ms();
     client->has_epoch = hello.epoch.size == CLIENT_EPOCH_BYTES;
     if (client->has_epoch) {
         memcpy(client->epoch, hello.epoch.data, sizeof client->epoch);
@@ -95,15 +146,9 @@ static enum conclave_code ask_hello(struct conclave_client *client, uint64_t dea
 void client_pin_cluster(struct conclave_client *client, const uint8_t id[CONCLAVE_CLUSTER_ID_BYTES])
 {
     ASSERT(client != NULL && !client->cluster_known && id != NULL);
-    memcpy(client->cluster_id, id, sizeof client->cluster_id);
+    memcpy(client->cluster.id, id, sizeof client->cluster.id);
     client->cluster_known = true;
     client->cluster_unconfirmed = true;
-}
-
-const uint8_t *client_other_cluster(const struct conclave_client *client)
-{
-    ASSERT(client != NULL);
-    return client->has_other_cluster ? client->other_cluster_id : NULL;
 }
 
 enum conclave_code client_confirm_cluster(struct conclave_client *client, uint64_t deadline_ms)
@@ -128,7 +173,7 @@ enum conclave_code conclave_cluster_id(struct conclave_client *client,
     if (!client->cluster_known || client->cluster_unconfirmed) {
         TRY(ask_hello(client, client_now_ms() + client->timeout_ms));
     }
-    memcpy(cluster_id, client->cluster_id, CONCLAVE_CLUSTER_ID_BYTES);
+    memcpy(cluster_id, client->cluster.id, CONCLAVE_CLUSTER_ID_BYTES);
     return CONCLAVE_OK;
 }
 

@@ -54,7 +54,7 @@ static enum conclave_code prove(struct client_route route, uint64_t deadline_ms,
 {
     struct client_hello hello;
     if (call(route, "hello", client_no_params, deadline_ms, outcome) != CONCLAVE_OK ||
-        client_read_hello_for_proof(route.client, &hello, outcome) != CONCLAVE_OK) {
+        client_check_hello(route, &hello, outcome) != CONCLAVE_OK) {
         return outcome->code;
     }
     if (hello.challenge.size != STATEMENT_CHALLENGE_BYTES || hello.node_id == 0) {

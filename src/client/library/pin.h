@@ -12,9 +12,6 @@
 void client_pin_cluster(struct conclave_client *client,
                         const uint8_t id[CONCLAVE_CLUSTER_ID_BYTES]);
 
-/* Returns the id with which another cluster has answered `hello`, or NULL if none has. */
-const uint8_t *client_other_cluster(const struct conclave_client *client);
-
 /* Is told that the client trusts `next` instead of `former` now, because a gateway has proven that
  * its certificate has a successor (common/tls/endorsement.h). Both are PEM. An empty `next` stands
  * for the system's CAs. Runs on the thread that uses the client. */

@@ -1,25 +1,6 @@
 /* The client's identity, which each transport proves in its own way. */
 #include "client/library/client.h"
 
-enum conclave_code client_read_hello_for_proof(const struct conclave_client *client,
-                                               struct client_hello *hello,
-                                               struct client_rpc_outcome *outcome)
-{
-    enum conclave_code rv = client_read_hello(outcome->result, hello);
-    if (rv != CONCLAVE_OK) {
-        outcome->answered = false;
-        return client_rpc_fail(outcome, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL,
-                               "the node's answer to hello has no cluster id");
-    }
-    if (client->cluster_known &&
-        !slice_equal(hello->cluster, slice_of(client->cluster_id, sizeof client->cluster_id))) {
-        outcome->answered = false;
-        return client_rpc_fail(outcome, CONCLAVE_WRONG_CLUSTER,
-                               "the node belongs to another cluster");
-    }
-    return CONCLAVE_OK;
-}
-
 void client_sign_statement(const struct conclave_client *client, struct slice text,
                            uint8_t signature[AUTH_SIGNATURE_BYTES])
 {

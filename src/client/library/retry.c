@@ -42,13 +42,20 @@ struct seen {
     /* the first node that failed the fork check (guard.h), and its outcome; NULL: none */
     const struct client_endpoint *forked;
     struct client_rpc_outcome fork;
-    bool passed; /* a node has passed the fork check */
+    const struct client_endpoint *stranger; /* one of another cluster (identity.h); NULL: none */
+    bool passed;                            /* a node has passed the fork check */
 };
 
 /* Returns true if a node has failed the fork check, and no other node has passed it. */
 static bool is_forked(const struct seen *seen)
 {
     return seen->forked != NULL && !seen->passed;
+}
+
+/* Returns true if another cluster has answered, and the client's own has shown no sign of life. */
+static bool is_replaced(const struct seen *seen)
+{
+    return seen->stranger != NULL && seen->refused == CONCLAVE_OK && !seen->taken;
 }
 
 bool client_read_map_head(struct slice params, uint32_t *count, size_t *head_bytes)
@@ -106,7 +113,26 @@ static void note_failure(struct client_route route, const struct client_rpc_outc
     if (has_failed && !route.connection->has_one_address) {
         (void)ip_filter_add(&route.endpoint->avoided, route.connection->peer);
     }
+    if (has_failed && route.endpoint->gateway != NULL) {
+        route.connection->greeted_ms = 0;
+    }
     route.client->lost = outcome->answered ? route.client->lost : route.endpoint;
+}
+
+/* Checks which cluster has answered `hello`, or has refused a command as one of another cluster. */
+static void check_cluster(struct client_route route, const struct client_call *call,
+                          uint64_t deadline_ms, struct client_rpc_outcome *outcome)
+{
+    struct client_hello hello;
+    struct client_rpc_outcome greeting;
+    if (outcome->code == CONCLAVE_OK && strcmp(call->method, "hello") == 0) {
+        outcome->code = client_check_hello(route, &hello, outcome);
+    } else if (call->command && outcome->code == CONCLAVE_WRONG_CLUSTER) {
+        client_doubt(route.client);
+        if (client_greet(route, deadline_ms, &greeting) == CONCLAVE_WRONG_CLUSTER) {
+            memcpy(outcome->message, greeting.message, sizeof outcome->message);
+        }
+    }
 }
 
 void client_try(struct conclave_client *client, struct client_endpoint *endpoint,
@@ -134,6 +160,12 @@ void client_try(struct conclave_client *client, struct client_endpoint *endpoint
             goto done;
         }
     }
+    /* A command needs no greeting, because it names its cluster. */
+    bool is_bound = client->cluster_known && !call->is_pinned;
+    if (is_bound && !call->command && strcmp(call->method, "hello") != 0 &&
+        client_greet(route, start_ms + wait_ms, outcome) != CONCLAVE_OK) {
+        goto done;
+    }
     struct buffer params;
     buffer_init(&params, LIMIT_FRAME_BYTES);
     write_params(&params, call->params,
@@ -154,6 +186,9 @@ void client_try(struct conclave_client *client, struct client_endpoint *endpoint
         }
     }
     buffer_close(&params);
+    if (is_bound) {
+        check_cluster(route, call, start_ms + wait_ms, outcome);
+    }
 done:
     connection->race = NULL;
     note_failure(route, outcome);
@@ -224,6 +259,9 @@ static bool record_outcome(const struct conclave_client *client, const struct cl
     seen->lasting = outcome->lasting;
     if (!outcome->answered) {
         seen->taken = seen->taken || outcome->sent_any;
+        if (outcome->code == CONCLAVE_WRONG_CLUSTER && client->has_stranger) {
+            seen->stranger = &client->endpoints[client->current];
+        }
         return outcome->code == CONCLAVE_NO_MEMORY || outcome->code == CONCLAVE_TOO_LARGE;
     }
     seen->taken = seen->taken || may_hide_copy(&client->endpoints[client->current], call, outcome);
@@ -310,6 +348,11 @@ static enum conclave_code give_up(struct conclave_client *client, const struct c
         return client_fail(client,
                            seen->taken && call->command ? CONCLAVE_UNKNOWN_OUTCOME : CONCLAVE_FORK,
                            seen->forked->address.text, seen->fork.message);
+    }
+    if (is_replaced(seen)) {
+        char text[CLIENT_IDENTITY_TEXT_BYTES];
+        client_identity_explain(&client->stranger, client->cluster.id, text);
+        return client_fail(client, CONCLAVE_WRONG_CLUSTER, seen->stranger->address.text, text);
     }
     enum conclave_code code = CONCLAVE_UNREACHABLE;
     bool is_gateway = client->endpoints[client->current].gateway != NULL;
@@ -484,7 +527,7 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         client->current = client_next_endpoint(client, client->current);
         seen.failures++;
         if (seen.failures % client->endpoint_count == 0) {
-            if (is_forked(&seen)) {
+            if (is_forked(&seen) || is_replaced(&seen)) {
                 return give_up(client, call, &seen);
             }
             back_off(client, &seen, call->deadline_ms);

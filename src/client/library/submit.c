@@ -156,7 +156,7 @@ static enum conclave_code sign_until(struct conclave_client *client, const char 
                                                                 : NOT_AFTER_AHEAD_MS;
     make_nonce(client, nonce, now_ms);
     const struct envelope head = {
-        .cluster = slice_of(client->cluster_id, sizeof client->cluster_id),
+        .cluster = slice_of(client->cluster.id, sizeof client->cluster.id),
         .author = slice_of_text(author),
         .nonce = slice_of(nonce, CONCLAVE_NONCE_BYTES),
         .not_after_ms = now_ms + ahead_ms,

@@ -48,6 +48,11 @@ enum conclave_code conclave_watch(struct conclave_client *client, uint64_t *inde
         client->watch_endpoint = client_next_endpoint(client, client->watch_endpoint);
     }
     client_connection_close(&client->watch);
+    if (client->has_stranger) { /* a query decides whether the own cluster is gone */
+        struct conclave_bytes hello;
+        TRY(conclave_query(client, "hello", NULL, 0, &hello));
+        return client_fail(client, CONCLAVE_UNREACHABLE, NULL, "no node could be watched");
+    }
     if (outcome.code == CONCLAVE_UNKNOWN_OUTCOME) {
         client->failure.code = CONCLAVE_UNREACHABLE;
     }
@@ -75,6 +80,7 @@ enum conclave_code conclave_next_event(struct conclave_client *client, uint64_t 
         return CONCLAVE_OK;
     }
     if (rv != CONCLAVE_UNKNOWN_OUTCOME) {
+        client_doubt(client);
         /* begin with another node at the next conclave_watch */
         client->watch_endpoint = client_next_endpoint(client, client->watch_endpoint);
         if (client->winner != NULL &&

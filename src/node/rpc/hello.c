@@ -5,6 +5,7 @@
 #include "node/rpc/answer.h"
 #include "node/rpc/view.h"
 #include "common/codec/writer.h"
+#include "common/codec/object.h"
 
 #define HELLO_PROTOCOL 1u
 
@@ -18,6 +19,23 @@ static const struct codec_field hello_fields[] = {
      AUTH_CLUSTER_ID_BYTES},
     {"client", CODEC_STRING, false, offsetof(struct hello_params, client), 0, LIMIT_NAME_BYTES},
 };
+
+/* Copies `restored` of cluster.get. Anybody may send `hello`, so it names a member only if reads
+ * are public. */
+static void write_restored(struct buffer *answer, const msgpack_object *restored, bool reads_public)
+{
+    codec_write_text(answer, "restored");
+    struct codec_map map = codec_map_begin(answer);
+    for (uint32_t i = 0; i < restored->via.map.size; i++) {
+        const msgpack_object_kv *pair = &restored->via.map.ptr[i];
+        struct slice key = slice_of(pair->key.via.str.ptr, pair->key.via.str.size);
+        if (!slice_is_text(key, "recovery") && (reads_public || !slice_is_text(key, "by"))) {
+            codec_write_string(answer, key);
+            codec_write_object(answer, &pair->val);
+        }
+    }
+    codec_map_end(map);
+}
 
 void hello_handle(struct rpc_request *request)
 {
@@ -86,6 +104,12 @@ void hello_handle(struct rpc_request *request)
     if (cluster.acme.size > 0) {
         codec_write_text(answer, "acme");
         codec_write_bool(answer, true);
+    }
+    if (!slice_equal(cluster.id, slice_of(own, AUTH_CLUSTER_ID_BYTES))) {
+        codec_write_text(answer, "replaying");
+        codec_write_bool(answer, true);
+    } else if (cluster.restored != NULL && cluster.restored->type == MSGPACK_OBJECT_MAP) {
+        write_restored(answer, cluster.restored, reads_public);
     }
     view_cluster_close(&cluster);
     if (rv != CONCLAVE_OK) {

@@ -95,13 +95,15 @@ static enum conclave_code decode_cluster(struct view_cluster *cluster)
         {"name", CODEC_STRING, true, offsetof(struct view_cluster, name), 0, 0},
         {"nodes", CODEC_ARRAY, true, offsetof(struct view_cluster, nodes), 0, 0},
         {"acme", CODEC_STRING, false, offsetof(struct view_cluster, acme), 0, 0},
+        {"cluster", CODEC_BYTES, false, offsetof(struct view_cluster, id), 0, 0},
+        {"restored", CODEC_ANY, false, offsetof(struct view_cluster, restored), 0, 0},
     };
     enum conclave_code rv = codec_parse(&cluster->tree, buffer_slice(&cluster->answer));
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL;
     }
     struct codec_error error;
-    rv = codec_decode_map(&cluster->tree.root, fields, 3, false, cluster, &error);
+    rv = codec_decode_map(&cluster->tree.root, fields, 5, false, cluster, &error);
     return rv == CONCLAVE_OK ? rv : CONCLAVE_INTERNAL;
 }
 

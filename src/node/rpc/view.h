@@ -27,10 +27,11 @@ void view_halted(struct rpc *rpc, struct answer_error *error, const char *what);
 /* The cluster in this node's current state, an answer of `cluster.get`. Before genesis is applied,
  * the name is empty and nodes is NULL. */
 struct view_cluster {
-    struct slice name;
-    struct slice acme;           /* empty: not set */
-    const msgpack_object *nodes; /* an array of [id, peer address, client address, key or nil] */
-    struct buffer answer;        /* the memory of the fields above */
+    struct slice id, name;
+    const msgpack_object *restored; /* a map if the cluster was restored; else nil or NULL */
+    struct slice acme;              /* empty: not set */
+    const msgpack_object *nodes;    /* an array of [id, peer address, client address, key or nil] */
+    struct buffer answer;           /* the memory of the fields above */
     struct codec_tree tree;
 };
 

@@ -4,6 +4,7 @@
 #define CONCLAVE_TOP_H
 
 #include "commands/cluster/cluster_view.h"
+#include "shared/session/restored.h"
 
 #define TOP_BOUNDS 32u
 
@@ -35,6 +36,7 @@ struct top {
     struct answer polls; /* the first page of the open polls; missing if it is unknown */
     struct top_counts counts;
     struct top_rates rates;
+    struct restored_news news;
 };
 
 /* Asks all nodes for their status, and one of them for polls and counters. Computes the rates since

@@ -11,7 +11,9 @@
 #include "client/library/connection.h"
 #include "commands/cluster/top.h"
 #include "shell/terminal/text.h"
+#include "shared/session/session.h"
 
+#define HELLO_MS     500u
 #define KEYS_WAIT_MS 50
 
 /* Defines the colour pairs of ncurses by the colours' numbers in escape codes. */
@@ -78,6 +80,9 @@ static void draw(const struct output *output, const struct top *top)
     page.width = (size_t)COLS;
     page.color = output->color;
     struct scope scope = {.parent = top->scope.parent};
+    if (top->news.text[0] != '\0') {
+        output_words(&page, 0, top->news.text);
+    }
     top_print(&page, &scope, top, cluster_view_log_time(&top->view));
     scope_clear(&scope);
     if (fclose(page.file) == 0) {
@@ -110,6 +115,22 @@ static bool wait_keys(const struct output *output, const struct top *top, uint64
     return true;
 }
 
+/* Returns false if another cluster answers, to which the command cannot move. */
+static bool follow_restore(struct cli *cli, struct top *top)
+{
+    uint8_t id[CONCLAVE_CLUSTER_ID_BYTES];
+    conclave_set_timeout(cli->client, HELLO_MS);
+    bool is_there = conclave_cluster_id(cli->client, id) == CONCLAVE_OK &&
+                    cli_ask(cli, "hello", .scope = &top->scope, .is_quiet = true).json != NULL;
+    conclave_set_timeout(cli->client, cli->timeout_ms);
+    enum restored_step step = is_there ? RESTORED_NO : restored_follow(cli, &top->news);
+    if (step == RESTORED_MOVED) {
+        cluster_view_close(&top->view);
+        top->view = (struct cluster_view){.leader = SIZE_MAX};
+    }
+    return step != RESTORED_NO || client_stranger(cli->client) == NULL;
+}
+
 int top_screen(struct cli *cli, struct top *top, uint64_t interval_ms)
 {
     SCREEN *screen = newterm(NULL, stdout, stdin);
@@ -134,8 +155,8 @@ int top_screen(struct cli *cli, struct top *top, uint64_t interval_ms)
             draw(&cli->output, top);
             more = wait_keys(&cli->output, top, until_ms);
         }
-    } while (more && status == 0);
+    } while (more && status == 0 && follow_restore(cli, top));
     (void)endwin();
     delscreen(screen);
-    return status;
+    return more && status == 0 ? cli_failure(cli, NULL) : status;
 }

@@ -12,12 +12,14 @@
 #include "common/schema/schema.h"
 #include "shared/counts/count.h"
 #include "commands/voting/todo_watch.h"
+#include "shared/session/restored.h"
 
 #define EVENT_WAIT_MS 1000u
 #define RECONNECT_MS  200u
 #define RECONNECT_MAX 2000u
 
 struct watching {
+    struct restored_news news;
     const char *poll;           /* show only this poll's events; NULL: all */
     struct conclave_place from; /* the place in the log at which to start; index 0: from now on */
     uint64_t events_left;
@@ -129,7 +131,9 @@ static int begin(struct cli *cli, const struct conclave_place *from, uint64_t gi
 {
     uint64_t wait_ms = RECONNECT_MS;
     for (;;) {
-        enum conclave_code code = conclave_follow(cli->client, from, from == NULL);
+        uint8_t id[CONCLAVE_CLUSTER_ID_BYTES]; /* a client that knows it notices a restore */
+        enum conclave_code code = conclave_cluster_id(cli->client, id);
+        code = code == CONCLAVE_OK ? conclave_follow(cli->client, from, from == NULL) : code;
         if (code == CONCLAVE_OK) {
             return 0;
         }
@@ -176,10 +180,20 @@ static int follow_next(struct cli *cli, struct watching *watching)
     struct conclave_event event;
     enum conclave_code code = conclave_follow_next(
         cli->client, left_ms < EVENT_WAIT_MS ? left_ms : EVENT_WAIT_MS, &event);
+    struct conclave_place place = conclave_follow_place(cli->client);
+    enum restored_step step = code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_OUTCOME
+                                  ? RESTORED_NO
+                                  : restored_follow(cli, &watching->news);
     bool was_lost = watching->lost;
     watching->lost = false;
     if (code == CONCLAVE_OK) {
         show_event(cli, watching, slice_of(event.packed.data, event.packed.size));
+    } else if (step == RESTORED_MOVED) {
+        TRY(begin(cli, NULL, watching->until_ms)); /* learns where the backup ends */
+        place = restored_place(cli, place);
+        return place.index == 0 ? 0 : begin(cli, &place, watching->until_ms);
+    } else if (step == RESTORED_WAITS) {
+        (void)poll(NULL, 0, RECONNECT_MAX);
     } else if (code == CONCLAVE_NOT_FOUND) {
         return skip_gap(cli, watching);
     } else if (conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE)) {
@@ -220,7 +234,9 @@ static bool parse_place(struct scope *scope, const char *text, struct conclave_p
 
 static int run_watch(struct cli *cli)
 {
-    struct watching watching = {.poll = args_text(&cli->args, "poll"), .until_ms = UINT64_MAX};
+    struct watching watching = {.poll = args_text(&cli->args, "poll"),
+                                .until_ms = UINT64_MAX,
+                                .news.file = cli->output.error};
     const char *duration = args_text(&cli->args, "for");
     const char *from = args_text(&cli->args, "from");
     uint64_t ms;

@@ -169,6 +169,11 @@ static int choose_and_write(struct cli *cli, struct login *login)
                        ? earlier->key
                        : new_key_path(&cli->settings, context->name, &all);
     context->member = login->member;
+    if (earlier != NULL && answer_has(login->hello, "restored")) {
+        const char *id =
+            scope_hex(&cli->settings, slice_of(earlier->cluster, sizeof earlier->cluster));
+        context->first_cluster = earlier->first_cluster != NULL ? earlier->first_cluster : id;
+    }
     context->asked_as = is_stranger(login) ? login->joining.name : NULL;
     if (earlier != NULL && earlier->ca != NULL && login->has_link_ca) {
         context->ca = earlier->ca; /* only the user may change what a context trusts */

@@ -11,6 +11,7 @@
 #include "shell/files/directory.h"
 #include "shared/session/target.h"
 #include "commands/people/enrol.h"
+#include "client/library/identity.h"
 
 #define BLANKS " \t\r\n"
 
@@ -153,6 +154,16 @@ static int check_cluster(struct cli *cli, const struct login *login, const struc
     const struct saved_context *pinned = find_pinned(login, all);
     if (pinned == NULL) {
         return 0;
+    }
+    if (client_identity_continues(client_identity(cli->client), pinned->cluster)) {
+        char text[CLIENT_IDENTITY_TEXT_BYTES];
+        client_identity_explain(client_identity(cli->client), pinned->cluster, text);
+        return cli_error(
+            cli, CONCLAVE_WRONG_CLUSTER,
+            scope_format(&cli->scope,
+                         "if an officer confirms the new id, add --name %s --cluster %s",
+                         pinned->name, id),
+            "%s", text);
     }
     static const char other_name[] = "if this is another assembly, choose another name with --name";
     const char *hint =

@@ -13,6 +13,7 @@
 #include "shell/frame/cli.h"
 #include "client/answer/format.h"
 #include "commands/proof/witness_state.h"
+#include "shared/session/restored.h"
 
 #define INTERVAL_MS     10000u
 #define INTERVAL_MS_MIN 100u
@@ -24,8 +25,9 @@ struct witnessing {
     bool once;
     /* the pause between checks, and the monotonic time at which to stop */
     uint64_t interval_ms, until_ms;
-    uint64_t left; /* checkpoints to cosign before the end */
-    bool lost;     /* no node answered, which was reported */
+    uint64_t left;     /* checkpoints to cosign before the end */
+    bool has_distrust; /* likewise, a certificate was refused */
+    bool lost;         /* no node answered, which was reported */
 };
 
 static uint64_t now_ms(void)
@@ -124,11 +126,8 @@ static int check_cluster(struct witnessing *witnessing, enum conclave_code *code
         memcmp(reported, witnessing->state.signers.nodes.cluster_id, sizeof reported) == 0) {
         return 0;
     }
-    const char *has = scope_hex(&cli->scope, slice_of(reported, sizeof reported));
-    return cli_error(
-        cli, CONCLAVE_WRONG_CLUSTER, "use a separate directory for each cluster",
-        "these nodes belong to the cluster %s, and the witness in %s follows another cluster", has,
-        witnessing->state.directory);
+    return restored_refuse(cli, witnessing->state.signers.nodes.cluster_id,
+                           "use a separate directory for each cluster");
 }
 
 /* Processes the newest checkpoint. Returns 0, or the exit status of a reported error. `code` is a
@@ -160,12 +159,17 @@ static void report_connection(struct witnessing *witnessing, enum conclave_code 
                               const char *why)
 {
     const struct output *output = &witnessing->cli->output;
+    bool has_distrust = code == CONCLAVE_UNREACHABLE &&
+                        client_has_distrust(witnessing->cli->client);
     if (code == CONCLAVE_OK && witnessing->lost && !output->quiet) {
         fprintf(output->error, "conclave: the cluster answers again\n");
+    } else if (has_distrust && !witnessing->has_distrust) {
+        (void)cli_query_failure(witnessing->cli, code); /* its hint explains a restore */
     } else if (code != CONCLAVE_OK && !witnessing->lost && !output->quiet) {
         fprintf(output->error, "conclave: %s; trying again\n", why);
     }
     witnessing->lost = code != CONCLAVE_OK;
+    witnessing->has_distrust = has_distrust;
 }
 
 static int follow(struct witnessing *witnessing)
@@ -174,6 +178,9 @@ static int follow(struct witnessing *witnessing)
         enum conclave_code code = CONCLAVE_OK;
         struct codec_error error = {.text = ""};
         TRY(look(witnessing, &code, &error));
+        if (code == CONCLAVE_WRONG_CLUSTER) {
+            return cli_query_failure(witnessing->cli, code);
+        }
         if (code != CONCLAVE_OK && (witnessing->once || !is_temporary(code))) {
             return cli_error(witnessing->cli, code, NULL, "%s", error.text);
         }
@@ -282,8 +289,10 @@ static const struct command witness_commands[] = {
                 "in DIR/evidence. The witness follows the first cluster that it meets, or the one "
                 "in --cluster. Exit status: 0 if all checkpoints were consistent, 1 after a fork, "
                 "5 with --once if no node answers or the cluster has no final checkpoint.",
-     .manual = "The exit status is also 1 if a checkpoint is missing, 2 if the directory is "
-               "damaged, and 4 if the cluster has another id.",
+     .manual =
+         "The exit status is also 1 if a checkpoint is missing, 2 if the directory is "
+         "damaged, and 4 if the cluster has another id. After a restore, name the new id with "
+         "--cluster: the witness keeps its key and the old checkpoints, and goes on in DIR/ID.",
      .examples = "conclave witness ./watching --once\n"
                  "conclave witness ./watching --name witness.example.org "
                  "--cluster 59a7b4e3562e6d723599209c00ddf91e\n",

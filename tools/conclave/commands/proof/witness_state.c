@@ -15,6 +15,7 @@
 #include "shell/files/kept_file.h"
 #include "common/json/convert.h"
 #include "shared/keys/key.h"
+#include "shared/session/restored.h"
 
 #define GENESIS_HEAD      "conclave-genesis-v1 "
 #define GENESIS_BYTES_MAX (2u * LIMIT_COMMAND_BYTES)
@@ -181,14 +182,11 @@ static int fetch_genesis(struct cli *cli, struct witness_state *state, const cha
     return status;
 }
 
-static int load_cluster(struct cli *cli, struct witness_state *state)
+static int load_genesis(struct cli *cli, struct witness_state *state)
 {
     const char *path = "";
-    uint8_t named_id[AUTH_CLUSTER_ID_BYTES];
-    bool named = false;
     struct buffer text;
     TRY(join(cli, state, &path, "genesis"));
-    TRY(tlog_named_cluster(cli, named_id, &named));
     buffer_init(&text, 2u * GENESIS_BYTES_MAX);
     int status = read_file(cli, path, &text);
     if (status == 0) {
@@ -196,12 +194,34 @@ static int load_cluster(struct cli *cli, struct witness_state *state)
                                : fetch_genesis(cli, state, path);
     }
     buffer_close(&text);
-    if (status == 0 && named &&
-        memcmp(named_id, state->signers.nodes.cluster_id, AUTH_CLUSTER_ID_BYTES) != 0) {
-        status = cli_error(cli, CONCLAVE_WRONG_CLUSTER, "use a separate directory for each cluster",
-                           "the witness in %s follows another cluster", state->directory);
-    }
     return status;
+}
+
+/* The directory pins its cluster. If the user names one that was restored from it, goes on in a
+ * subdirectory, because the old checkpoints prove what was lost. */
+static int load_cluster(struct cli *cli, struct witness_state *state)
+{
+    const uint8_t *first = state->signers.nodes.cluster_id;
+    uint8_t id[AUTH_CLUSTER_ID_BYTES];
+    bool named = false;
+    TRY(tlog_named_cluster(cli, id, &named));
+    TRY(load_genesis(cli, state));
+    if (!named || memcmp(id, first, sizeof id) == 0) {
+        return 0;
+    }
+    const char *directory = scope_join(&cli->scope, "/", state->directory,
+                                       scope_hex(&cli->scope, slice_of(id, sizeof id)));
+    if (access(directory, F_OK) != 0) {
+        TRY(tlog_cluster(cli, id));
+        if (!client_identity_continues(client_identity(cli->client), first)) {
+            return cli_error(cli, CONCLAVE_WRONG_CLUSTER,
+                             "use a separate directory for each cluster",
+                             "the witness in %s follows another cluster", state->directory);
+        }
+    }
+    state->directory = directory;
+    TRY(make_directory(cli, directory));
+    return load_genesis(cli, state);
 }
 
 /* --- Signers of checkpoints --- */

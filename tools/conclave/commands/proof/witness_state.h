@@ -7,6 +7,7 @@
  *   signers/N      the links from genesis to the signers of checkpoint N, one a line in base64url;
  *                  missing if the nodes in genesis signed it
  *   evidence/...   two checkpoints that contradict each other, and the cluster's proof
+ *   ID/            the same files but the key, for a cluster that was restored from this one
  *   LOCK           locked by the running witness, because one key must not sign two histories
  *
  * `checkpoint` is synced before the cosignature is written to `cosigned`. So a witness that was

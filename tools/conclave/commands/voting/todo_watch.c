@@ -22,6 +22,7 @@
 #include "shared/todo/notices.h"
 #include "commands/voting/todo.h"
 #include "shared/todo/todo_item.h"
+#include "shared/session/restored.h"
 
 #define READ_GAP_MS   1000u  /* least time between two queries for the list */
 #define REMIND_GAP_MS 1000u  /* least time between two checks for reminders */
@@ -31,6 +32,7 @@
 #define CHANGE_COLUMN 17u /* column of an item's text, after "17:00  reminder  " */
 
 struct following {
+    struct restored_news news;
     const char *member;
     uint64_t changes_left;
     uint64_t until_ms;    /* when to stop watching, on the monotonic clock */
@@ -282,7 +284,11 @@ static int read_list(struct cli *cli, struct following *following, bool connect)
             }
             return 0;
         }
-        if (!may_pass(code) || clock_ms() >= give_up_ms) {
+        enum restored_step step = following->items == NULL ? RESTORED_NO
+                                                           : restored_follow(cli, &following->news);
+        if (step == RESTORED_MOVED) {
+            connect = true;
+        } else if ((step == RESTORED_NO && !may_pass(code)) || clock_ms() >= give_up_ms) {
             return cli_failure(cli, NULL);
         }
         tell_lost(cli, following);
@@ -313,6 +319,7 @@ int todo_watch(struct cli *cli, uint64_t changes_left, uint64_t until_ms)
 {
     struct following following = {.changes_left = changes_left,
                                   .until_ms = until_ms,
+                                  .news.file = cli->output.error,
                                   .list.parent = &cli->scope,
                                   .round.parent = &cli->scope};
     if (args_given(&cli->args, "poll")) {

@@ -352,9 +352,19 @@ static int begin(void *context, struct service *service, const char *cluster)
     struct wake *wake = context;
     const struct wake_settings *settings = wake->settings;
     struct scope *scope = &wake->cli->scope;
+    /* A restored cluster gets a new ledger, because finished work may be lost. The budget stays. */
+    json_t *former = wake->ledger == NULL ? NULL : scope_json(scope, wake->ledger);
+    wake->ledger = NULL;
+    items_forget(&wake->source);
+    state_close(&wake->exclusion);
+    state_close(&wake->state);
     TRY(lock_member(wake,
                     scope_format(scope, "%.*s-%s", CLUSTER_DIGITS, cluster, settings->member)));
     TRY(recover(wake));
+    json_t *runs = json_object_get(former, "runs");
+    if (runs != NULL && json_object_set(wake->ledger, "runs", runs) != 0) {
+        return cli_no_memory(wake->cli);
+    }
     if (!settings->once) {
         say(wake, "agent.ready", json_pack("{s:s}", "member", settings->member),
             scope_format(scope, "waiting for work, with a budget of %s", settings->budget));

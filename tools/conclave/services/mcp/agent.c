@@ -65,9 +65,8 @@ static const char *advice_on(enum conclave_code code)
     case CONCLAVE_UNKNOWN_AUTHOR:
     case CONCLAVE_BAD_SIGNATURE:
     case CONCLAVE_PROOF_NEEDED:
+    case CONCLAVE_WRONG_CLUSTER:
         return ". Only the person who runs this server can mend this: tell them";
-    case CONCLAVE_WRONG_CLUSTER: /* the cluster has a new id: it was restored or created again */
-        return ". The person who runs this server must restart it: tell them";
     default:
         return "";
     }

@@ -18,6 +18,7 @@
 #include "shared/session/session.h"
 #include "client/mcp/serve.h"
 #include "services/mcp/woken.h"
+#include "shared/session/restored.h"
 
 #define TOOLS_MAX 48u
 
@@ -99,6 +100,35 @@ static void add_warnings(struct agent *agent, struct mcp_result *result)
     json_decref(warnings);
 }
 
+/* Tells the model if a restore has made its call fail. The call is not repeated, because the model
+ * has chosen it for the former cluster. */
+static void follow_restore(struct agent *agent, struct mcp_result *result)
+{
+    struct cli *cli = agent->cli;
+    struct restored_news news = {.file = stderr};
+    uint8_t id[CONCLAVE_CLUSTER_ID_BYTES];
+    if (conclave_last_failure(cli->client)->code == CONCLAVE_OK) {
+        (void)!conclave_cluster_id(cli->client, id); /* a client that knows it notices a restore */
+    }
+    if (result->outcome == MCP_DONE || conclave_last_failure(cli->client)->code == CONCLAVE_OK) {
+        return;
+    }
+    enum conclave_code code = conclave_last_failure(cli->client)->code;
+    bool is_cut_off = code == CONCLAVE_WRONG_CLUSTER || code == CONCLAVE_UNREACHABLE ||
+                      code == CONCLAVE_UNAUTHORISED;
+    bool has_moved = is_cut_off && restored_follow(cli, &news) == RESTORED_MOVED;
+    if (has_moved) {
+        todo_wait_end(agent);
+        (void)json_object_clear(agent->todo_shown);
+    }
+    if (news.text[0] != '\0') {
+        mcp_result_close(result);
+        agent_fail(result, "%s (%s). %s", news.text, conclave_code_name(code),
+                   has_moved ? "Call `todo`, because some of your work may be lost"
+                             : "Only the person who runs this server may do that: tell them");
+    }
+}
+
 /* Checks the arguments, and runs the tool. */
 static void run_tool(void *context, const struct mcp_tool *tool, const struct mcp_call *call,
                      struct mcp_result *result)
@@ -107,11 +137,16 @@ static void run_tool(void *context, const struct mcp_tool *tool, const struct mc
     const struct agent_tool *agent_tool = tool->details;
     struct answer schema = answer_own(agent_scope(agent), arguments_schema(agent_tool));
     json_t *arguments = arguments_check(schema, call->arguments, result);
-    if (arguments != NULL && resolve_members(agent, agent_tool, arguments, result)) {
+    if (arguments != NULL && restored_check_named(agent->cli) != 0) {
+        agent_read_error(agent, result);
+    } else if (arguments != NULL && resolve_members(agent, agent_tool, arguments, result)) {
         struct mcp_call checked = *call;
         checked.arguments = arguments;
         check_times(agent, call->arguments, arguments);
         agent_tool->run(agent, agent_tool, &checked, result);
+    }
+    if (arguments != NULL && agent->cli->client != NULL) {
+        follow_restore(agent, result);
     }
     add_warnings(agent, result);
 }

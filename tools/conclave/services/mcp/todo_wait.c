@@ -5,6 +5,7 @@
 #include "common/json/convert.h"
 #include "shared/session/session.h"
 #include "shared/todo/todo_item.h"
+#include "client/library/client.h"
 
 #define READ_GAP_MS  1000u /* least time between two queries for the list */
 #define RETRY_GAP_MS 2000u /* least time between two attempts to start a watch */
@@ -33,6 +34,9 @@ static void connect_watch(struct agent *agent)
                           conclave_watch(watch->client, &index) == CONCLAVE_OK;
     if (!watch->is_connected) {
         agent_read_error(agent, NULL); /* drops it: the last query reports a lasting failure */
+    }
+    if (cli->client != NULL) {
+        client_doubt(cli->client);
     }
     watch->retry_ms = clock_ms() + RETRY_GAP_MS;
     watch->is_dirty = true;
@@ -64,6 +68,10 @@ bool todo_wait_has_news(void *context)
         read_events(agent);
     } else if (clock_ms() >= watch->retry_ms) {
         connect_watch(agent);
+        if (!watch->is_connected && watch->client != NULL &&
+            (client_stranger(watch->client) != NULL || client_has_distrust(watch->client))) {
+            return true; /* the query tells the model */
+        }
     }
     /* Without a watch the cluster is probably down, and each query would delay other calls. */
     return watch->is_connected && watch->is_dirty && clock_ms() - watch->read_ms >= READ_GAP_MS;
@@ -98,7 +106,8 @@ void todo_wait_run(struct agent *agent, const struct agent_tool *tool, const str
                            ? TODO_WAIT_SECONDS
                            : convert_u64(call->arguments, "seconds");
     bool is_empty = json_array_size(json_object_get(result->value, "items")) == 0;
-    if (!call->is_last && seconds > 0 && (has_failed ? is_resumed : is_empty)) {
+    bool may_pass = is_resumed && client_stranger(cli->client) == NULL;
+    if (!call->is_last && seconds > 0 && (has_failed ? may_pass : is_empty)) {
         mcp_result_close(result);
         result->outcome = MCP_WAITS;
         result->wait_ms = (seconds < TODO_WAIT_SECONDS ? seconds : TODO_WAIT_SECONDS) * 1000u;

@@ -4,6 +4,7 @@
 #include "services/notify/news.h"
 
 #include "shared/session/session.h"
+#include "shared/session/restored.h"
 
 #define BURST_MESSAGES 20u
 #define MESSAGE_GAP_MS UINT64_C(180000)
@@ -144,6 +145,9 @@ enum conclave_code news_find(struct cli *cli, const char *cluster, struct answer
         .takes_all = is_first || debt_ms + 2 * MESSAGE_GAP_MS > burst_ms,
     };
     enum conclave_code code = is_first ? add_open_polls(&search) : CONCLAVE_OK;
+    if (is_first && answer_has(told, "cluster") && client_identity(cli->client)->index > 0) {
+        search.place = restored_place(cli, search.place); /* announces the restore */
+    }
     if (!is_first && debt_ms + MESSAGE_GAP_MS > burst_ms) {
         news->wake_ms = full_ms + MESSAGE_GAP_MS - burst_ms;
     } else if (code == CONCLAVE_OK) {

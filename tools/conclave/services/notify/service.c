@@ -10,6 +10,7 @@
 
 #include <poll.h>
 #include <signal.h>
+#include <sodium.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +24,7 @@
 #include "services/notify/deliver.h"
 #include "services/notify/news.h"
 #include "services/notify/schedule.h"
+#include "shared/session/restored.h"
 
 #define READ_GAP_MS  10u /* least time between two reads of any to-do lists */
 #define RETRY_MS     1000u
@@ -37,6 +39,9 @@ struct service {
     struct schedule schedule;
     struct concern_memory concerns;
     struct conclave_place stored_place;
+    char cluster[2 * CONCLAVE_CLUSTER_ID_BYTES + 1];
+    struct restored_news news;
+    bool has_moved;          /* the client is now that of a restored cluster: begin again */
     bool lost;               /* no node answers, and the user was told */
     uint64_t read_next_ms;   /* no list is read before this monotonic time */
     uint64_t events_next_ms; /* no events are read before this time */
@@ -60,7 +65,8 @@ bool service_is_stopping(void)
 static bool goes_on(const struct service *service)
 {
     const struct service_hooks *hooks = service->hooks;
-    return !stopping && (hooks->goes_on == NULL || hooks->goes_on(hooks->context));
+    return !stopping && !service->has_moved &&
+           (hooks->goes_on == NULL || hooks->goes_on(hooks->context));
 }
 
 static uint64_t clock_ms(void)
@@ -70,7 +76,7 @@ static uint64_t clock_ms(void)
 
 bool service_is_outage(enum conclave_code code)
 {
-    return code == CONCLAVE_UNKNOWN_OUTCOME ||
+    return code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_WRONG_CLUSTER ||
            conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE);
 }
 
@@ -78,7 +84,15 @@ bool service_is_outage(enum conclave_code code)
 static bool is_temporary(struct service *service, enum conclave_code code)
 {
     struct cli *cli = service->delivery.cli;
-    bool is_outage = service_is_outage(code);
+    service->news.file = cli->output.error;
+    enum restored_step step =
+        service->delivery.cluster == NULL ? RESTORED_NO : restored_follow(cli, &service->news);
+    if (step != RESTORED_NO) {
+        service->has_moved = step == RESTORED_MOVED;
+        service->events_next_ms = clock_ms() + RETRY_MS;
+        return true;
+    }
+    bool is_outage = service_is_outage(code) && code != CONCLAVE_WRONG_CLUSTER;
     if (is_outage && !service->lost) {
         fprintf(cli->output.error, "conclave: the cluster does not answer: %s; trying again\n",
                 conclave_last_failure(cli->client)->message);
@@ -204,7 +218,7 @@ static int handle_events(struct service *service, uint64_t wait_ms)
     uint64_t end_ms = clock_ms() + wait_ms + EVENTS_MS;
     enum conclave_code code = CONCLAVE_OK;
     bool has_events = false;
-    if (clock_ms() < service->events_next_ms) {
+    if (service->has_moved || clock_ms() < service->events_next_ms) {
         (void)poll(NULL, 0, (int)wait_ms);
         return 0;
     }
@@ -234,8 +248,9 @@ static int store_place(struct service *service)
 {
     struct delivery *delivery = &service->delivery;
     struct conclave_place place = conclave_follow_place(delivery->cli->client);
-    if (delivery->state == NULL || (place.index == service->stored_place.index &&
-                                    place.position == service->stored_place.position)) {
+    if (delivery->state == NULL || place.index == 0 ||
+        (place.index == service->stored_place.index &&
+         place.position == service->stored_place.position)) {
         return 0;
     }
     service->place_next_ms = clock_ms() + SCHEDULE_JOIN_MS; /* because the loop below is slow */
@@ -340,6 +355,19 @@ static int follow(struct service *service)
 
 /* --- Start --- */
 
+/* Asks for the cluster's id. A starting node does not know yet whether it was restored, so that
+ * case needs a query which waits for its log. */
+static enum conclave_code find_cluster(struct conclave_client *client,
+                                       uint8_t id[CONCLAVE_CLUSTER_ID_BYTES])
+{
+    struct conclave_bytes answer;
+    TRY(conclave_cluster_id(client, id));
+    if (client_identity(client)->is_replaying) {
+        TRY(conclave_query(client, "cluster.get", NULL, 0, &answer));
+    }
+    return conclave_cluster_id(client, id);
+}
+
 /* Finds out which cluster answers, reads the stored position, and starts to follow the events.
  * Tries again until a node answers, unless `once` is set. */
 static int begin(struct service *service, bool once)
@@ -347,12 +375,12 @@ static int begin(struct service *service, bool once)
     struct delivery *delivery = &service->delivery;
     struct cli *cli = delivery->cli;
     uint8_t id[CONCLAVE_CLUSTER_ID_BYTES];
-    while (goes_on(service)) {
-        enum conclave_code code = conclave_cluster_id(cli->client, id);
+    for (service->has_moved = false; goes_on(service); service->has_moved = false) {
+        enum conclave_code code = find_cluster(cli->client, id);
         if (code == CONCLAVE_OK) {
-            if (delivery->cluster == NULL) {
-                delivery->cluster = scope_hex(&cli->scope, slice_of(id, sizeof id));
-            }
+            TRY(restored_check_named(cli));
+            delivery->cluster =
+                sodium_bin2hex(service->cluster, sizeof service->cluster, id, sizeof id);
             if (delivery->state != NULL) {
                 TRY(state_read_place(cli, delivery->state, delivery->cluster,
                                      &service->stored_place));
@@ -525,7 +553,14 @@ static int serve_recipients(struct service *service, const struct config *config
         }
     }
     qsort(delivery->members, delivery->count, sizeof(struct served *), compare_members);
-    return once ? serve_all(service) : follow(service);
+    TRY(once ? serve_all(service) : follow(service));
+    while (service->has_moved) {
+        concern_forget(&service->concerns);
+        TRY(begin(service, false));
+        mark_all(service);
+        TRY(follow(service));
+    }
+    return 0;
 }
 
 int service_run(struct cli *cli, const struct state *state, const struct config *config,
@@ -578,8 +613,8 @@ int service_remove(struct service *service, const char *member)
     return state_delete_member(delivery->cli, delivery->state, member);
 }
 
-int service_run_hooked(struct cli *cli, const struct state *state,
-                       const struct service_hooks *hooks)
+static int run_hooked(struct cli *cli, const struct state *state, const struct service_hooks *hooks,
+                      bool *has_moved)
 {
     ASSERT(cli != NULL && cli->client != NULL && hooks != NULL);
     ASSERT((state == NULL) == (hooks->take_list != NULL));
@@ -593,17 +628,29 @@ int service_run_hooked(struct cli *cli, const struct state *state,
         .schedule = {.delivery = &service.delivery, .refresh_ms = hooks->refresh_ms},
         .concerns = {.gap_ms = hooks->events_gap_ms}};
     struct delivery *delivery = &service.delivery;
-    if (hooks->goes_on == NULL) {
-        service_catch_signals();
-    }
     int status = begin(&service, hooks->once);
     if (status == 0 && goes_on(&service)) {
-        status = hooks->begin(hooks->context, &service, delivery->cluster);
+        status = hooks->begin(hooks->context, &service,
+                              scope_format(&cli->scope, "%s", delivery->cluster));
         mark_all(&service); /* the stored place may have been lost */
         if (status == 0) {
             status = hooks->once ? serve_all(&service) : follow(&service);
         }
     }
+    *has_moved = service.has_moved;
     close_service(&service);
     return status;
+}
+
+int service_run_hooked(struct cli *cli, const struct state *state,
+                       const struct service_hooks *hooks)
+{
+    bool has_moved;
+    if (hooks->goes_on == NULL) {
+        service_catch_signals();
+    }
+    do {
+        TRY(run_hooked(cli, state, hooks, &has_moved));
+    } while (has_moved && hooks->goes_on == NULL);
+    return 0;
 }

@@ -19,7 +19,8 @@ struct service;
 /* The functions that return an int return 0 or the exit status. All but `begin` may be NULL. */
 struct service_hooks {
     void *context;
-    /* Is called once, when the cluster is known. `cluster` is its id in hexadecimal digits. */
+    /* Is called when the cluster is known. `cluster` is its id in hexadecimal digits. After a
+     * restore the service begins again without recipients, or returns 0 if it has `goes_on`. */
     int (*begin)(void *context, struct service *service, const char *cluster);
     /* Handles an event. `after` is the place that follows it. After a crash, events may come again
      * from the last place at which `is_stored` was true. */

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -13,6 +14,8 @@
 #include "shell/files/kept_file.h"
 #include "common/json/bounds.h"
 #include "services/notify/message.h"
+#include "shared/session/restored.h"
+#include "common/json/convert.h"
 
 #define FILE_BYTES_MAX  (16u * 1024u * 1024u)
 #define FILE_VALUES_MAX 1000000u
@@ -163,20 +166,31 @@ void state_close(struct state *state)
 
 /* --- The position in the event stream --- */
 
+static bool is_former(const struct cli *cli, const char *cluster)
+{
+    uint8_t id[CONCLAVE_CLUSTER_ID_BYTES];
+    return convert_hex_parse(cluster, id, sizeof id) &&
+           client_identity_continues(client_identity(cli->client), id);
+}
+
 int state_read_place(struct cli *cli, const struct state *state, const char *cluster,
                      struct conclave_place *place)
 {
     struct scope scope = {.parent = &cli->scope};
     struct answer object = answer_borrow(&scope, NULL);
     int status = state_read(cli, state, "", "place", &object);
-    if (object.json != NULL && !answer_is(object, "cluster", cluster)) {
+    *place = (struct conclave_place){.index = answer_u64(object, "index"),
+                                     .position = answer_u64(object, "position")};
+    bool is_other = object.json != NULL && !answer_is(object, "cluster", cluster);
+    if (is_other &&
+        is_former(cli, answer_text(object, answer_has(object, "origin") ? "origin" : "cluster"))) {
+        *place = restored_place(cli, *place);
+    } else if (is_other) {
         status = cli_error(cli, CONCLAVE_WRONG_CLUSTER,
                            "use a directory for each cluster: --state DIR",
                            "%s belongs to the cluster %s, and these nodes to %s", state->directory,
                            answer_text(object, "cluster"), cluster);
     }
-    *place = (struct conclave_place){.index = answer_u64(object, "index"),
-                                     .position = answer_u64(object, "position")};
     scope_clear(&scope);
     return status;
 }
@@ -184,9 +198,14 @@ int state_read_place(struct cli *cli, const struct state *state, const char *clu
 int state_write_place(struct cli *cli, const struct state *state, const char *cluster,
                       const struct conclave_place *place)
 {
+    char origin[2 * CONCLAVE_CLUSTER_ID_BYTES + 1];
+    (void)sodium_bin2hex(origin, sizeof origin,
+                         client_identity_origin(client_identity(cli->client)),
+                         CONCLAVE_CLUSTER_ID_BYTES);
     return state_write(cli, state, "", "place",
-                       json_pack("{s:s, s:I, s:I}", "cluster", cluster, "index",
-                                 (json_int_t)place->index, "position",
+                       json_pack("{s:s, s:s*, s:I, s:I}", "cluster", cluster, "origin",
+                                 client_identity(cli->client)->former_count == 0 ? NULL : origin,
+                                 "index", (json_int_t)place->index, "position",
                                  (json_int_t)place->position));
 }
 

@@ -56,7 +56,8 @@ int state_delete(struct cli *cli, const struct state *state, const char *folder,
     MUST_USE;
 
 /* Reads the stored position in the event stream. It has index 0 if there is none yet. Refuses the
- * files of another cluster. Returns 0 or the exit status. */
+ * files of another cluster, unless this one was restored from the same log. Returns 0 or the exit
+ * status. */
 int state_read_place(struct cli *cli, const struct state *state, const char *cluster,
                      struct conclave_place *place) MUST_USE;
 int state_write_place(struct cli *cli, const struct state *state, const char *cluster,

@@ -36,6 +36,7 @@ static const struct {
     {"assembly", offsetof(struct saved_context, assembly), false},
     {"member", offsetof(struct saved_context, member), false},
     {"asked_as", offsetof(struct saved_context, asked_as), false},
+    {"first_cluster", offsetof(struct saved_context, first_cluster), false},
 };
 
 #define TEXT_COUNT (sizeof texts / sizeof texts[0])
@@ -472,12 +473,8 @@ const char *contexts_hint_for_other_cluster(struct scope *scope,
                                             const struct saved_context *context,
                                             const uint8_t other[CONCLAVE_CLUSTER_ID_BYTES])
 {
-    return scope_format(scope,
-                        "the context %s is for the cluster %s. A cluster gets a new id when it is "
-                        "restored from a backup. If an officer confirms the new id, run `conclave "
-                        "login %s --name %s --cluster %s`",
-                        context->name,
-                        scope_hex(scope, slice_of(context->cluster, sizeof context->cluster)),
-                        shell_word(scope, context->address), context->name,
-                        scope_hex(scope, slice_of(other, CONCLAVE_CLUSTER_ID_BYTES)));
+    return scope_format(
+        scope, "if an officer confirms the new id, run `conclave login %s --name %s --cluster %s`",
+        shell_word(scope, context->address), context->name,
+        scope_hex(scope, slice_of(other, CONCLAVE_CLUSTER_ID_BYTES)));
 }

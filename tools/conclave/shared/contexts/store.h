@@ -26,7 +26,9 @@ struct saved_context {
     const char *ca, *certificate, *certificate_key; /* NULL: none */
     const char *assembly, *member;                  /* as at the last login; NULL: unknown */
     const char *asked_as; /* the name with which a stranger has asked to join, or NULL */
-    const char *problem;  /* why the file cannot be used; only `name` is set then. NULL: it can */
+    /* The id before the first accepted restore, which names state directories; NULL: `cluster`. */
+    const char *first_cluster;
+    const char *problem; /* why the file cannot be used; only `name` is set then. NULL: it can */
 };
 
 struct contexts {

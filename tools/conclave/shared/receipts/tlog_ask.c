@@ -10,6 +10,7 @@
 #include "common/json/convert.h"
 #include "shared/contexts/store.h"
 #include "shared/session/target.h"
+#include "shared/session/restored.h"
 
 #define GENESIS_ENTRIES 8u /* entries read to find genesis, the first entry with commands */
 #define BEHIND_WAIT_MS  50
@@ -44,11 +45,7 @@ int tlog_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES])
         return cli_failure(cli, NULL);
     }
     if (named && memcmp(id, reported, sizeof reported) != 0) {
-        return cli_error(cli, CONCLAVE_WRONG_CLUSTER,
-                         "connect to the nodes of that cluster with --endpoint",
-                         "these nodes belong to the cluster %s, not to %s",
-                         scope_hex(&cli->scope, slice_of(reported, sizeof reported)),
-                         scope_hex(&cli->scope, slice_of(id, AUTH_CLUSTER_ID_BYTES)));
+        return restored_refuse(cli, id, "connect to the nodes of that cluster with --endpoint");
     }
     memcpy(id, reported, sizeof reported);
     return 0;

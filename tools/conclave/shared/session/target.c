@@ -12,8 +12,10 @@
 #include "shell/frame/endpoint_kind.h"
 #include "shared/hosts/assembly.h"
 #include "shell/terminal/shell_word.h"
+#include "client/library/identity.h"
 
 #define DEFAULT_ENDPOINTS "127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203"
+#define NEW_CA            "if the cluster was restored from a backup, get its new CA from an officer, and "
 
 static const char *not_empty(const char *text)
 {
@@ -168,22 +170,42 @@ const char *target_state_suffix(struct cli *cli)
         return "";
     }
     struct scope *scope = &cli->scope;
-    const char *cluster = scope_hex(scope, slice_of(context->cluster, sizeof context->cluster));
+    const char *cluster =
+        context->first_cluster != NULL
+            ? context->first_cluster
+            : scope_hex(scope, slice_of(context->cluster, sizeof context->cluster));
     const char *member = describe_member(scope, &(struct saved_context){.key = cli->key_path});
     return scope_format(scope, "-%s", scope_join(scope, "-", cluster, member));
+}
+
+const char *target_hint_for_id(const struct cli *cli, struct scope *scope, const uint8_t *id)
+{
+    return scope_format(scope, "if an officer confirms the new id, run this again with %s%s",
+                        args_given(&cli->args, "cluster") || args_given(&cli->args, "context")
+                            ? "--cluster "
+                            : "CONCLAVE_CLUSTER=",
+                        scope_hex(scope, slice_of(id, CONCLAVE_CLUSTER_ID_BYTES)));
 }
 
 const char *target_hint(const struct cli *cli, struct scope *scope, enum conclave_code code)
 {
     const struct saved_context *context = cli->context;
+    const struct client_identity *other =
+        cli->client == NULL || code != CONCLAVE_WRONG_CLUSTER ? NULL : client_stranger(cli->client);
+    bool has_distrust = (code == CONCLAVE_UNAUTHORISED || code == CONCLAVE_UNREACHABLE) &&
+                        cli->client != NULL && cli->ca != NULL && client_has_distrust(cli->client);
     if (context == NULL) {
-        return NULL;
+        return other != NULL && other->former_count > 0 ? target_hint_for_id(cli, scope, other->id)
+               : has_distrust                           ? NEW_CA "name it with --ca FILE"
+                                                        : NULL;
     }
     const char *login = scope_format(scope, "conclave login %s --name %s",
                                      shell_word(scope, context->address), context->name);
-    const uint8_t *other = cli->client == NULL ? NULL : client_other_cluster(cli->client);
-    if (code == CONCLAVE_WRONG_CLUSTER && other != NULL) {
-        return contexts_hint_for_other_cluster(scope, context, other);
+    if (other != NULL) {
+        return contexts_hint_for_other_cluster(scope, context, other->id);
+    }
+    if (has_distrust) {
+        return scope_format(scope, NEW_CA "run `%s --ca FILE --cluster NEW-ID`", login);
     }
     if (code == CONCLAVE_UNREACHABLE) {
         return scope_format(scope,
@@ -227,6 +249,18 @@ static int read_tls(struct cli *cli)
         contexts_complete_tls(cli, cli->context);
     }
     return 0;
+}
+
+int target_reread_context(struct cli *cli)
+{
+    struct saved_context *context = scope_allocate(&cli->settings, 1, sizeof *context);
+    if (context == NULL) {
+        return cli_no_memory(cli);
+    }
+    TRY(contexts_open(cli, cli->context->name, context));
+    cli->context = context;
+    TRY(read_tls(cli));
+    return read_endpoints(cli);
 }
 
 static int check_certificate(struct cli *cli)

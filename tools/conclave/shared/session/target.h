@@ -46,4 +46,11 @@ const char *target_state_suffix(struct cli *cli);
 /* Returns the hint for an error whose cure is to log in again, or NULL. */
 const char *target_hint(const struct cli *cli, struct scope *scope, enum conclave_code code);
 
+/* Returns how the user accepts the new id of a restored cluster without a context. */
+const char *target_hint_for_id(const struct cli *cli, struct scope *scope, const uint8_t *id);
+
+/* Reads the command's context again, with its endpoints and TLS files. Closes the client. Returns 0
+ * or the exit status. */
+int target_reread_context(struct cli *cli) MUST_USE;
+
 #endif
