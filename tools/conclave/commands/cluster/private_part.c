@@ -112,7 +112,7 @@ int private_part_open(struct cli *cli, const struct backup_access *access, struc
     enum conclave_code code = backup_private_decrypt(&access->part, &cli->key, contents);
     if (code == CONCLAVE_NOT_FOUND) {
         warnings_now(cli, "%s is not encrypted to this key, so " LACKING ". It can be read by %s",
-                     access->path, backup_access_names(access, "private"));
+                     access->path, backup_access_names(access, true));
         return 0;
     }
     *records = mailer_parse(&cli->scope, buffer_slice(contents));

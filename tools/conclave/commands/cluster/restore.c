@@ -133,7 +133,7 @@ static int check_signer(struct cli *cli, struct audit *audit, const struct resto
 {
     const char *hint = scope_format(&cli->scope,
                                     "this backup can be restored by %s: use --code, or --key FILE",
-                                    backup_access_names(&restoring->access, "keys.0"));
+                                    backup_access_names(&restoring->access, false));
     if (args_given(&cli->args, "code") && !find_owner(cli, restoring->access.restorers)) {
         return cli_error(cli, CONCLAVE_NOT_CHAIR, hint,
                          "this code cannot restore the backup, which ends at %s: its owner may not "
@@ -299,6 +299,9 @@ static void print_restored(struct cli *cli, const struct restoring *restoring)
                                       "from %s; a majority has signed the log up to entry %" PRIu64,
                                       node, former->decided_index));
         }
+    }
+    if (args_given(&cli->args, "code")) {
+        cli->key_path[0] = '\0'; /* there is no key file to name */
     }
     init_print(cli, &restoring->init, false);
 }

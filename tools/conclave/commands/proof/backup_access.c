@@ -83,21 +83,24 @@ static enum private_state read_private(struct backup_access *access,
     return strcmp(sha256, parts->sha256) == 0 ? PRIVATE_VALID : PRIVATE_OUTDATED;
 }
 
+static bool can_decrypt(const struct backup_access *access, struct answer item)
+{
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+    return access->state >= PRIVATE_OUTDATED &&
+           convert_hex_parse(answer_text(item, "key"), key, sizeof key) &&
+           backup_private_is_for(&access->part, key);
+}
+
 static void set_flags(const struct backup_access *access, struct answer member)
 {
     bool has_code = false;
-    bool has_device = false;
     bool decrypts = false;
     answer_foreach (item, member, "keys") {
-        uint8_t key[AUTH_PUBLIC_KEY_BYTES];
         has_code = has_code || answer_is(item, "purpose", "code");
-        has_device = has_device || answer_is(item, "purpose", "device");
-        decrypts = decrypts || (access->state >= PRIVATE_OUTDATED &&
-                                convert_hex_parse(answer_text(item, "key"), key, sizeof key) &&
-                                backup_private_is_for(&access->part, key));
+        decrypts = decrypts || can_decrypt(access, item);
     }
-    if (json_object_update_new(member.json, json_pack("{s:b, s:b, s:b}", "code", has_code, "device",
-                                                      has_device, "private", decrypts)) != 0) {
+    if (json_object_update_new(
+            member.json, json_pack("{s:b, s:b}", "code", has_code, "private", decrypts)) != 0) {
         scope_fail(member.scope);
     }
 }
@@ -115,7 +118,7 @@ int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
     struct answer nodes = source_ask(&source, "node.list");
     *access = (struct backup_access){.restorers = backup_access_restorers(&source),
                                      .has_mail = answer_text(cluster, "mail_relay")[0] != '\0'};
-    if (access->restorers.json == NULL && source.code != CONCLAVE_UNKNOWN_METHOD) {
+    if (access->restorers.json == NULL) {
         return cli_error(cli, CONCLAVE_INTERNAL, "", "cannot read who may restore %s: %s", path,
                          conclave_code_text(source.code));
     }
@@ -135,15 +138,20 @@ int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
 
 /* --- Printing --- */
 
-const char *backup_access_names(const struct backup_access *access, const char *flag)
+const char *backup_access_names(const struct backup_access *access, bool must_decrypt)
 {
     struct builder names = builder_begin(access->restorers.scope);
     size_t count = 0;
     answer_foreach (member, access->restorers, "") {
-        if (answer_has(member, flag) && count++ < NAMES_MAX) {
-            builder_add_item(&names, ", ", answer_text(member, "id"));
-            builder_add(&names,
-                        answer_has(member, "code") ? " (recovery code)" : " (device key only)");
+        const char *means = NULL;
+        answer_foreach (key, member, "keys") {
+            bool is_code = answer_is(key, "purpose", "code");
+            if ((means == NULL || is_code) && (!must_decrypt || can_decrypt(access, key))) {
+                means = is_code ? "{id} (recovery code)" : "{id} (device key only)";
+            }
+        }
+        if (means != NULL && count++ < NAMES_MAX) {
+            builder_add_item(&names, ", ", answer_format(member, means));
         }
     }
     if (count > NAMES_MAX) {
@@ -182,11 +190,11 @@ void backup_access_print(struct cli *cli, const struct backup_access *access, js
     } else if (!cli->output.quiet) {
         const char *details = is_usable ? scope_format(scope, ", saved at %s for %s",
                                                        scope_time(scope, access->part.time_ms),
-                                                       backup_access_names(access, "private"))
+                                                       backup_access_names(access, true))
                                         : "";
         output_print(&cli->output, OUTPUT_PLAIN,
                      "  can be restored by %s\n  private part (mail addresses and logins): %s%s\n",
-                     backup_access_names(access, "keys.0"), states[access->state], details);
+                     backup_access_names(access, false), states[access->state], details);
     }
     warn(cli, access);
 }

@@ -15,8 +15,8 @@ enum private_state {
 
 /* cli->scope owns everything. */
 struct backup_access {
-    /* The items of cluster.restorers. Each also has the flags `code` and `device` for its keys, and
-     * `private` if one of them can decrypt. */
+    /* The items of cluster.restorers. Each also has the flags `code`, if one of its keys is a
+     * recovery code, and `private`, if one can decrypt. */
     struct answer restorers;
     bool has_mail;
     enum private_state state;
@@ -32,8 +32,8 @@ struct answer backup_access_restorers(struct source *source) MUST_USE;
 int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
                        struct backup_access *access) MUST_USE;
 
-/* Names the restorers who have the field `flag`, or the first of many, with their kinds of keys. */
-const char *backup_access_names(const struct backup_access *access, const char *flag);
+/* Names the restorers, or the first of many, with their kinds of keys. */
+const char *backup_access_names(const struct backup_access *access, bool must_decrypt);
 
 /* Prints the lines of `backup verify`, or adds its fields to `result` unless that is NULL. Warns if
  * the backup is not enough for a restore. */
