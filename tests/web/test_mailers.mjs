@@ -87,6 +87,14 @@ test('three hosts share their mail', async (t) => {
     assert.equal(assembly.stored(3, 'first'), null);
   });
 
+  await step('the off-site setting is copied, and any host saves a private part', async () => {
+    fs.writeFileSync(hosts.file('offsite'), '{"given":1}');
+    fs.renameSync(hosts.file('offsite'), assembly.state(2, 'offsite.json'));
+    await hosts.until('all have it', () => ALL.every((n) => assembly.stored(n, 'offsite')));
+    const save = ['backup', 'save', '--incremental', hosts.file('parts')];
+    assert.ok((await hosts.json(save, { environment: hosts.backupVariables(3) })).private);
+  });
+
   await step('a restart is no takeover', async () => {
     const takeovers = () => assembly.log(2).split(ACTIVE).length;
     const before = takeovers();

@@ -11,17 +11,21 @@ export const PARTS = ['node', 'web', 'trustee'];
 
 export class Assembly {
   // Founds three hosts whose nodes and gateways run. `mailer` has further options for the mailers.
-  static async found(t, ...mailer) {
+  static found(t, ...mailer) {
+    return Assembly.foundHosts(t, [1, 2, 3], mailer);
+  }
+
+  static async foundHosts(t, ids, mailer = []) {
     const hosts = await Hosts.open(t);
     const assembly = Object.assign(new Assembly(), { hosts, mailer });
     t.after(() => Promise.all([1, 2, 3, 4].map((n) => hosts.stop(n, ['mail']))));
     assembly.relay = await Relay.start(t, hosts.directory, { tls: 'smtps', login: LOGIN });
     assembly.relay.log = () => hosts.logTails();
-    const { token, invitation } = await hosts.found(1, '--nodes', '3', ...assembly.listen(1));
+    const { token, invitation } = await hosts.found(1, '--nodes', String(ids.length), ...assembly.listen(1));
     assembly.token = token;
     hosts.start(1, PARTS);
-    for (const n of [2, 3]) await assembly.join(n);
-    await hosts.voters([1, 2, 3]);
+    for (const n of ids.slice(1)) await assembly.join(n);
+    await hosts.voters(ids);
     await hosts.json(['join'], { input: invitation });
     assembly.cluster = Buffer.from((await hosts.json(['cluster', 'show'])).cluster, 'hex');
     return assembly;

@@ -20,9 +20,10 @@ struct draft {
     struct mailer *mailer;
     struct scope *scope;
     struct answer fields, letter;
-    struct answer member; /* the answer of member.get */
-    struct answer todo;   /* the member's list, once it was needed */
-    const char *group;    /* the cluster's name */
+    struct answer member;   /* the answer of member.get */
+    struct answer todo;     /* the member's list, once it was needed */
+    struct answer restored; /* that field of cluster.get */
+    const char *group;      /* the cluster's name */
     uint64_t now_ms;
     bool has_failed; /* a query was not answered */
     struct mime_mail *mail;
@@ -138,6 +139,9 @@ static const char *say_result(struct draft *draft, struct answer item)
         return NULL;
     }
     struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", id)));
+    if (answer_is(poll, "state", "open")) { /* a restore has undone its close */
+        return NULL;
+    }
     struct builder lines = builder_begin(scope);
     builder_add(&lines, words_say(scope, "mail.result.text", "title", safe(poll, "title")));
     answer_foreach (outcome, words_poll_outcomes(poll), "") {
@@ -170,7 +174,9 @@ static const char *say_receipt(struct draft *draft, struct answer item)
 {
     struct scope *scope = draft->scope;
     struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))));
-    if (poll.json == NULL) {
+    bool is_lost = answer_u64(item, "time") > answer_u64(draft->restored, "lost_from") &&
+                   answer_u64(item, "time") < answer_u64(draft->restored, "lost_until");
+    if (poll.json == NULL || is_lost) {
         return NULL;
     }
     say(draft,
@@ -339,6 +345,45 @@ static void write_warning(struct draft *draft)
     }
 }
 
+static void say_reopened(struct draft *draft, struct answer poll)
+{
+    struct scope *scope = draft->scope;
+    say(draft,
+        words_say(scope, "mail.restored.vote", "title", safe(poll, "title"), "time",
+                  words_date(scope, answer_u64(poll, "closes_at"))),
+        answer_format(poll, "/polls/{id}"));
+    if (answer_has(poll, "hidden")) {
+        say(draft, words_sentence(scope, words_say(scope, "restore.sealed")), NULL);
+    }
+}
+
+static void write_restored(struct draft *draft)
+{
+    struct scope *scope = draft->scope;
+    if (answer_has(draft->fields, "inviter")) { /* nobody has confirmed the address */
+        return;
+    }
+    draft->token = "";
+    draft->mail->subject = words_say(scope, "mail.restored.subject", "group", draft->group);
+    say(draft,
+        words_say(scope, "mail.restored.text", "group", draft->group, "from",
+                  words_date(scope, answer_u64(draft->restored, "lost_from")), "until",
+                  words_date(scope, answer_u64(draft->restored, "lost_until"))),
+        NULL);
+    struct pager polls = pager_open(
+        cli_source(draft->mailer->cli), "id", "poll.list",
+        PARAMS(param_text("state", "open"), param_text("member", answer_text(draft->member, "id"))),
+        .scope = scope, .is_quiet = true);
+    pager_foreach (poll, &polls) {
+        if (answer_has(poll, "restored") && !answer_is(poll, "hidden.mode", "secret") &&
+            !answer_is(poll, "hidden.phase", "opening")) {
+            say_reopened(draft, answer_keep(scope, poll));
+        }
+    }
+    draft->has_failed = polls.code != CONCLAVE_OK;
+    say(draft, words_say(scope, "mail.restored.keys"), "/account");
+}
+
 /* Asks the cluster nothing, because it may have no quorum. */
 static void write_alarm(struct draft *draft, const struct mailbox *box)
 {
@@ -400,7 +445,7 @@ enum compose_outcome compose(struct mailer *mailer, struct mailbox *box, struct 
         {"news", write_news},       {"digest", write_news},
         {"warning", write_warning}, {"invitation", write_invitation},
         {"lost", write_lost},       {"confirmation", write_confirmation},
-        {"request", write_request},
+        {"request", write_request}, {"restored", write_restored},
     };
     struct scope *scope = letter.scope;
     struct answer fields = mailbox_fields(scope, box);
@@ -426,7 +471,9 @@ enum compose_outcome compose(struct mailer *mailer, struct mailbox *box, struct 
     }
     draft.member = ask(&draft, "member.get", PARAMS(param_text("id", box->recipient.member)));
     if (!draft.has_failed) {
-        draft.group = safe(ask(&draft, "cluster.get", NULL), "name");
+        struct answer cluster = ask(&draft, "cluster.get", NULL);
+        draft.group = safe(cluster, "name");
+        draft.restored = answer_at(cluster, "restored");
     }
     if (draft.has_failed) {
         return COMPOSE_LATER;

@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "client/answer/fields.h"
+#include "client/library/identity.h"
 #include "services/mailer/allowance.h"
 #include "services/mailer/stamps.h"
 
@@ -322,7 +323,7 @@ static const char *topic_of(struct answer item)
     return is_about_ballot(item) ? "votes" : "digest";
 }
 
-void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer item,
+static void add_todo(struct mailer *mailer, struct mailbox *box, struct answer item,
                      uint64_t notice)
 {
     uint64_t due_ms = answer_u64(item, "due");
@@ -341,6 +342,30 @@ void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer i
                    json_boolean(mailer_is_straw(mailer, answer_text(item, "id"))));
     }
     add_news(mailer, box, news, due_ms);
+}
+
+/* After a restore, `told` is missing or describes the lost log. Items from before the backup's end
+ * then look new, although they were mailed. */
+void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer items,
+                     uint64_t notice)
+{
+    struct answer fields = mailbox_fields(items.scope, box);
+    uint64_t end_ms = client_identity(mailer->cli->client)->lost_from_ms;
+    bool skips_old = end_ms != 0 && mailer->follows && !answer_has(fields, "told");
+    answer_foreach (item, items, "") {
+        if (answer_is(item, "kind", "restored")) {
+            skips_old = true;
+            (void)json_object_del(box->json, "seen");
+            (void)letter_add(mailer, items.scope, box, "restored", "restored",
+                             mailer_now_ms(mailer));
+        }
+    }
+    answer_foreach (item, items, "") {
+        if (!answer_is(item, "kind", "restored") &&
+            (!skips_old || answer_u64(item, "since") > end_ms)) {
+            add_todo(mailer, box, item, notice);
+        }
+    }
 }
 
 void letters_remind(struct mailer *mailer, struct scope *scope, struct mailbox *box,

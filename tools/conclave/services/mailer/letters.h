@@ -2,7 +2,7 @@
  *
  *     id                for the Message-ID
  *     kind              "news", "digest", "invitation", "confirmation", "lost", "request" (to an
- *                       officer, for a recovery), "warning" or "alarm"
+ *                       officer, for a recovery), "warning", "alarm" or "restored"
  *     key               a second letter with this key is not added while this one waits
  *     since, at         when it was first due, and when its next attempt is
  *     attempts          how often the relay has deferred it
@@ -48,8 +48,9 @@ void letters_warn_invited(struct mailer *mailer, struct scope *scope, struct mai
 /* Replaces a warning without `to` by its copies. */
 void letters_address_warning(struct mailer *mailer, struct mailbox *box, struct answer warning);
 
-/* Adds the letters for an item that plan.h has planned. `notice` is the result of notices_told. */
-void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer item,
+/* Adds the letters for the items that plan.h has planned. `notice` is the result of notices_told.
+ */
+void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer items,
                      uint64_t notice);
 
 /* Adds an officer's reminder of a poll. */

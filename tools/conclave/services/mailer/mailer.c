@@ -12,7 +12,6 @@
 #include "common/json/bounds.h"
 #include "services/mailer/alarms.h"
 #include "services/mailer/setup.h"
-#include "services/mailer/mirror.h"
 #include "services/mailer/siblings.h"
 #include "services/mailer/watch.h"
 #include "shared/session/own_clock.h"
@@ -220,9 +219,7 @@ static int hand_over(void *context, const char *member, const struct plan *plan,
     struct mailbox *box = mailbox_find(mailer, member);
     ASSERT(box != NULL); /* only members with a mailbox are served */
     struct scope scope = {.parent = &mailer->cli->scope};
-    answer_foreach (item, answer_borrow(&scope, plan->items), "") {
-        letters_of_todo(mailer, box, item, notice);
-    }
+    letters_of_todo(mailer, box, answer_borrow(&scope, plan->items), notice);
     if (mailer->follows) {
         mailer_set(mailbox_fields(&scope, box), "told", json_incref(plan->told.items));
         mailbox_changed(mailer, box);
@@ -279,20 +276,6 @@ static int work(void *context, uint64_t wait_ms)
 
 /* --- Start --- */
 
-/* After a restore, the cluster has another id and a shorter log, but the same members. */
-static int drop_foreign_place(struct mailer *mailer)
-{
-    struct scope scope = {.parent = &mailer->cli->scope};
-    struct answer place = mirror_place(mailer, &scope);
-    const char *cluster =
-        scope_hex(&scope, slice_of(mailer->cluster_id, sizeof mailer->cluster_id));
-    if (place.json != NULL && !answer_is(place, "cluster", cluster)) {
-        mailer->status = state_delete(mailer->cli, mailer->state, "", "place");
-    }
-    scope_clear(&scope);
-    return mailer->status;
-}
-
 /* Runs the service whenever this mailer is active and the cluster has a quorum. */
 static int follow_settings(struct running *running, const struct service_hooks *hooks)
 {
@@ -306,7 +289,6 @@ static int follow_settings(struct running *running, const struct service_hooks *
     while (!service_is_stopping()) {
         TRY(work(running, IDLE_MS));
         if (goes_on(running)) {
-            TRY(drop_foreign_place(mailer));
             int status = service_run_hooked(mailer->cli, mailer->state, hooks);
             mailbox_use_service(mailer, NULL);
             TRY(status);

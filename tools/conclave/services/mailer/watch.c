@@ -21,7 +21,8 @@ struct watch {
     struct worker worker;
     struct conclave_client *client;
     uint64_t quorum_until_ms, survey_ms; /* monotonic */
-    uint64_t index;                      /* the log index of the newest answer */
+    bool has_told_of_stranger;
+    uint64_t index; /* the log index of the newest answer */
 };
 
 static uint64_t clock_ms(void)
@@ -58,6 +59,11 @@ static struct answer read_assembly(struct watch *watch, struct scope *scope, boo
     struct answer cluster = source_ask(&source, "cluster.get");
     if (cluster.json != NULL) {
         watch->quorum_until_ms = clock_ms() + QUORUM_MS;
+    } else if (source.code == CONCLAVE_WRONG_CLUSTER && !watch->has_told_of_stranger) {
+        watch->has_told_of_stranger = true;
+        fprintf(watch->mailer->cli->output.error,
+                "conclave: %s\nhint: restart the mailer for that cluster\n",
+                conclave_last_failure(watch->client)->message);
     } else if (source.code == CONCLAVE_BAD_SIGNATURE) { /* the host's node was removed */
         return answer_own(scope, json_pack("{s:i}", "own", 0));
     } else {
