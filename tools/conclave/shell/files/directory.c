@@ -3,11 +3,16 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
+
+#include "common/base/temporary_file.h"
+#include "shell/frame/program.h"
 
 #define PATH_BYTES 4096u
 
@@ -73,4 +78,44 @@ bool directory_make_parents(const char *path)
     }
     errno = cause;
     return cause == 0;
+}
+
+/* A shell that removes a directory when it reads a line or the end of its input. Our later children
+ * inherit the pipe, so after Ctrl-C it waits until none of them can write files. */
+struct remover {
+    struct program program;
+    int pipe[2];
+    char path[PATH_MAX];
+};
+
+static void remove_now(void *data)
+{
+    struct remover *remover = data;
+    if (write(remover->pipe[1], "\n", 1) == 1) {
+        (void)waitpid(remover->program.id, NULL, 0);
+    }
+    (void)close(remover->pipe[0]);
+    (void)close(remover->pipe[1]);
+}
+
+const char *directory_make_temporary(struct scope *scope)
+{
+    struct remover *remover = scope_allocate(scope, 1, sizeof *remover);
+    if (remover == NULL) {
+        return NULL;
+    }
+    (void)snprintf(remover->path, sizeof remover->path, "%s/conclave-XXXXXX",
+                   directory_absolute_path(scope, temporary_file_directory()));
+    if (mkdtemp(remover->path) == NULL || pipe(remover->pipe) != 0) {
+        return NULL;
+    }
+    const struct program_options options = {
+        .words = (const char *const[]){"/bin/sh", "-c", "read -r line; command -p rm -rf \"$0\"",
+                                       remover->path, NULL},
+        .variables = (const char *const[]){NULL},
+        .files = {remover->pipe[0]}};
+    (void)fcntl(remover->pipe[1], F_SETFD, FD_CLOEXEC);
+    bool has_started = program_start(scope, &options, &remover->program) == NULL;
+    (void)fcntl(remover->pipe[1], F_SETFD, 0);
+    return has_started && scope_own(scope, remover, remove_now) != NULL ? remover->path : NULL;
 }

@@ -22,4 +22,8 @@ const char *directory_absolute_path(struct scope *scope, const char *path);
  * failure. */
 bool directory_make_parents(const char *path);
 
+/* Makes a private directory that is removed with its contents when the scope is cleared, or when
+ * the process ends in any way. Returns its absolute path, or NULL with errno set. */
+const char *directory_make_temporary(struct scope *scope);
+
 #endif

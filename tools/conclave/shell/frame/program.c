@@ -136,7 +136,9 @@ const char *program_start(struct scope *scope, const struct program_options *opt
     int cause = files[0] < 0 ? errno : 0;
     if (cause == 0) {
         const char **joined = join_variables(scope, options->variables);
-        cause = joined == NULL ? ENOMEM : start(options->words, joined, files, true, &child);
+        cause = joined == NULL
+                    ? ENOMEM
+                    : start(options->words, joined, files, !options->is_foreground, &child);
     }
     if (has_input && files[0] >= 0) {
         (void)close(files[0]);
@@ -194,11 +196,16 @@ const char *program_problem(struct scope *scope, const struct program *program)
                              : explain(scope, "", 0, program->status);
 }
 
-static const char *read_output(struct scope *scope, int fd)
+const char *program_take_output(struct scope *scope, int fd)
 {
+    if (fd < 0) {
+        return "";
+    }
     off_t size = lseek(fd, 0, SEEK_END);
     char *text = size < 0 ? NULL : scope_allocate(scope, (size_t)size + 1, 1);
-    return text != NULL && pread(fd, text, (size_t)size, 0) == size ? text : "";
+    bool is_read = text != NULL && pread(fd, text, (size_t)size, 0) == size;
+    (void)close(fd);
+    return is_read ? text : "";
 }
 
 const char *program_ask(struct scope *scope, const char *const *words, struct slice input,
@@ -214,11 +221,7 @@ const char *program_ask(struct scope *scope, const char *const *words, struct sl
                               : start(words, (const char *const *)environ, files, false, &child);
     while (cause == 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) {
     }
-    *output = "";
-    if (output_fd >= 0) {
-        *output = read_output(scope, output_fd);
-        (void)close(output_fd);
-    }
+    *output = program_take_output(scope, output_fd);
     if (input_fd >= 0) {
         (void)close(input_fd);
     }

@@ -26,6 +26,7 @@ struct program_options {
      * number of an earlier entry that is set. files[0] replaces `input`. */
     int files[PROGRAM_FILES];
     uint64_t timeout_ms;
+    bool is_foreground; /* it stays in our process group, so that Ctrl-C ends it too */
 };
 
 /* Starts a program. Returns NULL, or the reason why it cannot be run. */
@@ -50,6 +51,9 @@ void program_wait(struct program *program);
 
 /* Returns why a program that has ended has failed, or NULL if it ended with status 0. */
 const char *program_problem(struct scope *scope, const struct program *program) MUST_USE;
+
+/* Returns the text that a program has written to a file, and closes the file. `fd` may be -1. */
+const char *program_take_output(struct scope *scope, int fd);
 
 /* Runs a program in the foreground, so that it can use the terminal and Ctrl-C ends it. Waits
  * without a limit, and sets `output` to the program's standard output. Returns as program_problem
