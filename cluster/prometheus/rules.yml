@@ -148,6 +148,13 @@ groups:
           summary: 'The backup on {{ $labels.instance }} fails its verification with status {{ $value }}'
           description: '`conclave restore` would refuse it. `journalctl -u "conclave-backup*"` says why.'
 
+      - alert: ConclaveBackupIncomplete
+        expr: conclave_backup_copy_failed == 1 or conclave_backup_private_outdated == 1
+        labels: { severity: warning }
+        annotations:
+          summary: 'The backup on {{ $labels.instance }} lacks its off-site copy or the mail addresses'
+          description: '`conclave status --check` says which, and why.'
+
       - alert: ConclaveBackupOld
         expr: time() - (conclave_backup_saved_timestamp_seconds > 0) > 2 * 86400
         labels: { severity: warning }

@@ -22,6 +22,26 @@ tests:
               summary: The backup on disputed fails its verification with status 9
               description: '`conclave restore` would refuse it. `journalctl -u "conclave-backup*"` says why.'
 
+  - name: a failed copy and missing addresses are warnings
+    interval: 1h
+    input_series:
+      - { series: 'conclave_backup_copy_failed{instance="a"}', values: '0' }
+      - { series: 'conclave_backup_copy_failed{instance="b"}', values: '1' }
+      - { series: 'conclave_backup_copy_failed{instance="c"}', values: '0' }
+      - { series: 'conclave_backup_private_outdated{instance="c"}', values: '1' }
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: ConclaveBackupIncomplete
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: b }
+            exp_annotations:
+              summary: The backup on b lacks its off-site copy or the mail addresses
+              description: '`conclave status --check` says which, and why.'
+          - exp_labels: { severity: warning, instance: c }
+            exp_annotations:
+              summary: The backup on c lacks its off-site copy or the mail addresses
+              description: '`conclave status --check` says which, and why.'
+
   - name: a cluster without a verified backup is a warning after an hour
     interval: 1h
     input_series:

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -39,6 +40,12 @@ bool trouble_backup_read(const char *path, struct trouble_backup *backup)
     uint64_t status = find_metric(text, "\nconclave_backup_verify_status", 1);
     backup->has_failed = status != 0 && status != STATUS_UNSIGNED;
     backup->saved_ms = find_metric(text, "\nconclave_backup_saved_timestamp_seconds", 0) * 1000;
+    backup->lacks_private = find_metric(text, "\nconclave_backup_private_outdated", 0) != 0;
+    backup->is_copied = find_metric(text, "\nconclave_backup_copy_failed", 1) == 0;
+    const char *problem = strstr(text, TROUBLE_COPY_PROBLEM);
+    problem = problem == NULL ? "" : problem + strlen(TROUBLE_COPY_PROBLEM);
+    (void)snprintf(backup->copy_problem, sizeof backup->copy_problem, "%.*s",
+                   (int)strcspn(problem, "\n"), problem);
     return size >= 0;
 }
 
@@ -52,6 +59,11 @@ bool trouble_backup_report(struct conclave_client *client, const char *path, con
     }
     uint64_t since_ms = backup.saved_ms != 0 ? backup.saved_ms : (uint64_t)key.st_mtime * 1000;
     bool is_old = clock_wall_ms(&clock_system) > since_ms + (hours + OVERDUE_HOURS) * HOUR_MS;
-    const char *state = backup.has_failed ? "failed" : is_old ? "old" : "ok";
-    return trouble_report(client, &(struct trouble_report){"backup", state, backup.saved_ms, NULL});
+    const char *state = backup.has_failed                ? "failed"
+                        : is_old                         ? "old"
+                        : backup.copy_problem[0] != '\0' ? "uncopied"
+                        : backup.lacks_private           ? "incomplete"
+                                                         : "ok";
+    return trouble_report(
+        client, &(struct trouble_report){"backup", state, backup.saved_ms, backup.copy_problem});
 }

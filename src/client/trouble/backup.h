@@ -4,9 +4,17 @@
 
 #include <conclave/client.h>
 
+#include "common/auth/node_author.h"
+
+/* Begins the comment among the metrics that says why the off-site copy has failed. */
+#define TROUBLE_COPY_PROBLEM "# The copy has failed: "
+
 struct trouble_backup {
     bool has_failed;
-    uint64_t saved_ms; /* of the last backup that was verified; 0: none */
+    uint64_t saved_ms;  /* of the last backup that was verified; 0: none */
+    bool lacks_private; /* the private part is missing or outdated */
+    bool is_copied;
+    char copy_problem[LIMIT_HOST_DETAIL_BYTES + 1]; /* "": none */
 };
 
 /* Reads the file of metrics, which may be anything. Returns false if it cannot be

@@ -15,8 +15,9 @@
 struct trouble_report {
     /* "gateway" or "mailer": the program runs. "certificate", "mail" or "backup": its work. */
     const char *service;
-    const char *state; /* NULL: "ok". Otherwise "failed", and for a backup also "old" */
-    uint64_t time_ms;  /* when the certificate expires, or the backup was saved; 0: unknown */
+    /* NULL: "ok". Otherwise "failed", and for a backup also "old", "uncopied" or "incomplete". */
+    const char *state;
+    uint64_t time_ms; /* when the certificate expires, or the backup was saved; 0: unknown */
     /* The reason of a failure, or NULL. Only members can read it. It may be any bytes: it is cut to
      * a short line, and words with an @ are left out. */
     const char *detail;

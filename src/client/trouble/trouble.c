@@ -163,8 +163,8 @@ static const char *judge_report(struct answer node, struct answer report)
     if (answer_is(report, "state", "failed")) {
         return "failed";
     }
-    if (answer_is(report, "service", "backup") && answer_is(report, "state", "old")) {
-        return answer_u64(report, "time") == 0 ? "missing" : "old";
+    if (answer_is(report, "service", "backup") && !answer_is(report, "state", "ok")) {
+        return answer_u64(report, "time") == 0 ? "missing" : answer_text(report, "state");
     }
     return answer_is(report, "service", "certificate") && is_soon(node, answer_u64(report, "time"))
                ? "expires"

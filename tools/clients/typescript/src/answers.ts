@@ -2801,7 +2801,7 @@ export type Peer = {
 export type ServiceReport = {
   service: 'gateway' | 'mailer' | 'backup' | 'certificate' | 'mail';
   /** `none`: it is expected, and has not reported */
-  state: 'ok' | 'failed' | 'old' | 'none';
+  state: 'ok' | 'failed' | 'old' | 'uncopied' | 'incomplete' | 'none';
   /** Of the report, or else since the node has started */
   age_ms: Integer;
   /** As reported, or 0 */

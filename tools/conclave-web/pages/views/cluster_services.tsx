@@ -19,7 +19,7 @@ function Service({ node, name }: { node: Api.NodeHealth; name: Api.ServiceReport
   if (name === 'certificate') return time ? t('until {date}', { date: dateOf(time) }) : '–';
   if (name !== 'backup') return isProgram ? t('running##of a program') : t('nothing stuck');
   const saved = time ? fromNow(time) : t('none yet##backup');
-  return report.state === 'old' ? <Badge tone="bad">{saved}</Badge> : saved;
+  return report.state !== 'ok' ? <Badge tone="bad">{saved}</Badge> : saved;
 }
 
 export function Services({ nodes }: { nodes: Api.NodeHealth[] }) {

@@ -51,7 +51,8 @@ static json_t *describe(struct cli *cli, struct host *host)
                                 : answer_borrow(scope, NULL);
     hosting_learn(cli, host, cluster);
     struct answer troubles;
-    const char *health = find_health(cli, host, backup.has_failed, &troubles);
+    const char *health =
+        find_health(cli, host, backup.has_failed || backup.copy_problem[0] != '\0', &troubles);
     return json_pack("{s:s, s:s, s:s, s:s?, s:s?, s:s?, s:s, s:s?, s:o, s:s, s:b, s:O}", "name",
                      host->name, "node", scope_number(scope, host->node_id), "cluster",
                      scope_hex(scope, slice_of(host->cluster, sizeof host->cluster)), "peer_port",
