@@ -11,7 +11,11 @@
 #include "shell/terminal/progress.h"
 #include "shared/receipts/tlog_ask.h"
 #include "shared/session/session.h"
+#include "services/mailer/records_fetch.h"
+#include "commands/cluster/backup_next.h"
+#include "commands/cluster/offsite.h"
 #include "commands/cluster/private_part.h"
+#include "commands/cluster/restore.h"
 #include "commands/proof/verify_export.h"
 
 #define HOURS_MAX 8760u
@@ -38,34 +42,50 @@ int backup_check(struct cli *cli, const char *path)
     return code == CONCLAVE_OK ? 0 : cli_error(cli, code, hint, "%s: %s", path, error.text);
 }
 
-/* Writes the result of a verification in the text format of Prometheus. `taken_ms` is 0 if the
- * backup was not proven. */
-static int write_metrics(struct cli *cli, const char *path, int verify_status, uint64_t taken_ms,
-                         bool lacks_private)
+struct result {
+    int status;        /* of the verification */
+    uint64_t taken_ms; /* 0: the backup was not proven */
+    bool lacks_private;
+    const char *copy_problem; /* from offsite_copy */
+};
+
+static void add_gauge(struct cli *cli, struct builder *text, const char *name, uint64_t value,
+                      const char *help)
 {
     const char *assembly = args_text(&cli->args, "assembly");
     const char *labels =
         assembly == NULL ? "" : scope_format(&cli->scope, "{assembly=\"%s\"}", assembly);
-    const char *text = scope_format(
-        &cli->scope,
-        "# HELP conclave_backup_verify_status The exit status of conclave backup verify.\n"
-        "# TYPE conclave_backup_verify_status gauge\n"
-        "conclave_backup_verify_status%s %d\n"
-        "# HELP conclave_backup_saved_timestamp_seconds When the verified backup was "
-        "saved; 0 if it is not proven.\n"
-        "# TYPE conclave_backup_saved_timestamp_seconds gauge\n"
-        "conclave_backup_saved_timestamp_seconds%s %" PRIu64 "\n",
-        labels, verify_status, labels, taken_ms / 1000);
-    if (lacks_private) {
-        text = scope_format(
-            &cli->scope,
-            "%s# HELP conclave_backup_private_outdated The mail addresses were not saved.\n"
-            "# TYPE conclave_backup_private_outdated gauge\n"
-            "conclave_backup_private_outdated%s 1\n",
-            text, labels);
+    builder_format(text, "# HELP %s %s\n# TYPE %s gauge\n%s%s %" PRIu64 "\n", name, help, name,
+                   name, labels, value);
+}
+
+static bool has_copy_failed(const struct result *result)
+{
+    return result->copy_problem != NULL && result->copy_problem[0] != '\0';
+}
+
+/* Writes a result in the text format of Prometheus. */
+static int write_metrics(struct cli *cli, const char *path, const struct result *result)
+{
+    struct builder text = builder_begin(&cli->scope);
+    add_gauge(cli, &text, "conclave_backup_verify_status", (uint64_t)result->status,
+              "The exit status of conclave backup verify.");
+    add_gauge(cli, &text, "conclave_backup_saved_timestamp_seconds", result->taken_ms / 1000,
+              "When the verified backup was saved; 0 if it is not proven.");
+    if (result->lacks_private) {
+        add_gauge(cli, &text, "conclave_backup_private_outdated", 1,
+                  "The mail addresses were not saved.");
+    }
+    if (result->copy_problem != NULL) {
+        add_gauge(cli, &text, "conclave_backup_copy_failed", has_copy_failed(result),
+                  "Whether the off-site copy has failed.");
+    }
+    if (has_copy_failed(result)) {
+        builder_format(&text, TROUBLE_COPY_PROBLEM "%s\n",
+                       scope_safe(&cli->scope, result->copy_problem));
     }
     return cli->scope.failed ? cli_no_memory(cli)
-                             : out_file_write(cli, path, slice_of_text(text), NULL);
+                             : out_file_write(cli, path, slice_of_text(text.text), NULL);
 }
 
 static int check_assembly(struct cli *cli)
@@ -86,7 +106,8 @@ static int run_save(struct cli *cli)
     int status = backup_run_save(cli);
     if (status != 0 && metrics != NULL) {
         (void)trouble_backup_read(metrics, &last);
-        (void)write_metrics(cli, metrics, status, last.saved_ms, false);
+        (void)write_metrics(cli, metrics,
+                            &(struct result){.status = status, .taken_ms = last.saved_ms});
     }
     return status;
 }
@@ -105,29 +126,55 @@ static int run_report(struct cli *cli)
                            "%s could not be reported", path);
 }
 
-static int run_verify(struct cli *cli)
+/* A directory that is to be copied is locked first, so that it gets no part that is not verified.
+ */
+static int verify_and_copy(struct cli *cli, struct backup_next *locked, struct result *result)
 {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool named;
-    uint64_t taken_ms = 0;
-    const char *metrics = args_text(&cli->args, "metrics");
+    struct audit_summary summary;
     struct backup_access access = {.state = PRIVATE_MISSING};
     struct verify_wish wish = {.path = args_word(&cli->args, 0),
                                .first_receipt = 1,
-                               .taken_ms = &taken_ms,
+                               .taken_ms = &result->taken_ms,
+                               .summary = &summary,
                                .access = &access};
-    TRY(check_assembly(cli));
-    int status = tlog_named_cluster(cli, cluster_id, &named);
-    if (status == 0) {
-        status = backup_check(cli, wish.path);
-    }
+    TRY(tlog_named_cluster(cli, cluster_id, &named));
+    TRY(backup_check(cli, wish.path));
+    TRY(locked == NULL ? 0 : backup_next_open(cli, locked, wish.path));
     wish.cluster_id = named ? cluster_id : NULL;
-    if (status == 0) {
-        status = verify_export(cli, &wish);
+    int status = verify_export(cli, &wish);
+    result->lacks_private = private_part_is_lacking(cli, &access);
+    if (locked != NULL && (status == 0 || status == VERIFY_IN_PART)) {
+        result->copy_problem =
+            offsite_copy(cli, &locked->earlier, &summary,
+                         access.state >= PRIVATE_OUTDATED ? access.part.time_ms : 0);
     }
-    int written = metrics == NULL ? 0
-                                  : write_metrics(cli, metrics, status, taken_ms,
-                                                  private_part_is_lacking(cli, &access));
+    return status;
+}
+
+static int run_verify(struct cli *cli)
+{
+    const char *metrics = args_text(&cli->args, "metrics");
+    const char *remote = args_text(&cli->args, "copy-to");
+    struct backup_next locked = {.lock = -1};
+    struct result result = {.status = 0};
+    TRY(check_assembly(cli));
+    if (remote != NULL ? remote[0] != '/' && !rclone_is_remote(remote)
+                       : args_given(&cli->args, "rclone-config")) {
+        return cli_usage(cli, "give --copy-to with REMOTE:PATH, or with an absolute path");
+    }
+    if (args_given(&cli->args, "copy") && !records_may_fetch(cli)) {
+        return cli_usage(cli, "--copy needs the reader key of a host: use --copy-to");
+    }
+    bool copies = remote != NULL || args_given(&cli->args, "copy");
+    int status = result.status = verify_and_copy(cli, copies ? &locked : NULL, &result);
+    backup_next_close(&locked);
+    int written = metrics == NULL ? 0 : write_metrics(cli, metrics, &result);
+    if (has_copy_failed(&result)) {
+        return cli_error(cli, CONCLAVE_IO, "", "the backup is verified, but not copied: %s",
+                         result.copy_problem);
+    }
     return written != 0 && (status == 0 || status == VERIFY_IN_PART) ? written : status;
 }
 
@@ -141,6 +188,19 @@ static const struct args_option verify_options[] = {
     {.name = "assembly",
      .argument = "NAME",
      .help = "Give the metrics this label, on a machine that backs up several assemblies"},
+    {.name = "copy-to",
+     .argument = "REMOTE:PATH",
+     .help = "Copy the verified directory with rclone, into a folder of its own there"},
+    OFFSITE_CONFIG_OPTION,
+    {.name = "copy", .help = "Copy it to the remote of `conclave host backup --copy-to`, if any"},
+    ARGS_END};
+
+static const struct args_option rehearse_options[] = {
+    RESTORE_CODE_OPTION,
+    OFFSITE_CONFIG_OPTION,
+    {.name = "cluster", .argument = "ID", .help = "The expected cluster (CONCLAVE_CLUSTER)"},
+    {.name = "name", .argument = "NAME", .help = "The assembly, if there are several"},
+    {.name = "despite-entry", .argument = "INDEX", .help = "As for `conclave restore`"},
     ARGS_END};
 
 static const struct args_option report_options[] = {
@@ -192,7 +252,7 @@ static const struct command backup_commands[] = {
      .run = backup_run_inspect},
     {.verb = "verify",
      .summary = "Verify a backup without a server: every byte, signature, decision and root",
-     .usage = "FILE|DIR [RECEIPT ...] [--cluster ID] [--metrics FILE]",
+     .usage = "FILE|DIR [RECEIPT ...] [--cluster ID] [--metrics FILE] [--copy-to REMOTE:PATH]",
      .details =
          "Checks the checksum, and then everything that `conclave verify --export` checks: the "
          "signature and decision of every command, a recount of every poll, and the Merkle tree "
@@ -205,13 +265,27 @@ static const struct command backup_commands[] = {
          "proof holds but the auditor's second opinion on rights, steps or counts differs, or "
          "trustees have signed a false result.",
      .manual = "The metrics are the exit status and the time at which the backup was saved. The "
-               "systemd unit conclave-backup.timer saves and verifies a backup every night.",
+               "systemd unit conclave-backup.timer saves and verifies a backup every night. A "
+               "failed copy has the exit status 1, and a metric of its own. A copy never replaces "
+               "or deletes a part.",
      .examples = "conclave backup verify hive.backup --cluster 59a7b4e3562e6d723599209c00ddf91e\n"
                  "conclave backup verify hive.backup ./receipts/*.tlog-proof\n",
      .options = verify_options,
      .words_min = 1,
      .words_max = CLI_WORDS_ANY,
      .run = run_verify},
+    {.verb = "rehearse",
+     .summary = "Fetch, replay and decrypt a backup as a restore would, and change nothing",
+     .usage = "[FILE|DIR|REMOTE:PATH] (--code | --key FILE) [--rclone-config FILE]",
+     .details = "Says what would come back, and fails if this code or key could not restore. Of "
+                "the copies at a remote, or in a download of it, takes the newest intact one of "
+                "the newest cluster, unless you name a folder. On a host, the default is the "
+                "assembly's remote. Downloads go to TMPDIR or /var/tmp, and are removed. The exit "
+                "status is that of `conclave restore`.",
+     .examples = "conclave backup rehearse store:backups/hive --code\n",
+     .options = rehearse_options,
+     .words_max = 1,
+     .run = backup_run_rehearse},
     {.verb = "report",
      .summary = "Tell this host's node whether the last backup has failed or is old",
      .usage = "FILE [--hours N]",

@@ -407,11 +407,12 @@ int restore_sign(struct cli *cli, const char *backup, struct init *init, struct 
 }
 
 int restore_rehearse(struct cli *cli, const char *backup, struct audit_summary *summary,
-                     struct answer *records)
+                     struct backup_access *access, struct answer *records)
 {
     struct restoring restoring = {.is_rehearsal = true};
     int status = restore(cli, &restoring, backup);
     *summary = restoring.summary;
+    *access = restoring.access;
     *records = restoring.records;
     return status;
 }

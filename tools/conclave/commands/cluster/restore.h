@@ -5,7 +5,7 @@
 #define CONCLAVE_RESTORE_H
 
 #include "commands/cluster/init.h"
-#include "proof/audit/audit.h"
+#include "commands/proof/backup_access.h"
 
 #define RESTORE_CODE_OPTION                                                                       \
     {                                                                                             \
@@ -23,6 +23,6 @@ int restore_sign(struct cli *cli, const char *backup, struct init *init, struct 
 
 /* Makes the same checks, but signs and writes nothing. */
 int restore_rehearse(struct cli *cli, const char *backup, struct audit_summary *summary,
-                     struct answer *records) MUST_USE;
+                     struct backup_access *access, struct answer *records) MUST_USE;
 
 #endif

@@ -1,6 +1,7 @@
 /* conclave host: the table of its commands and options. */
 #include "commands/host/host_commands.h"
 
+#include "commands/cluster/offsite.h"
 #include "commands/cluster/cluster_upgrade.h"
 #include "shell/frame/cli.h"
 #include "commands/host/system.h"
@@ -120,6 +121,13 @@ static const struct args_option mail_options[] = {
     DIR_OPTION,
     ARGS_END};
 
+static const struct args_option backup_options[] = {
+    {.name = "copy-to",
+     .argument = "REMOTE:PATH",
+     .help = "From now on, all hosts copy their backups to this remote of rclone; `off` ends that"},
+    OFFSITE_CONFIG_OPTION,
+    ARGS_END};
+
 static const struct args_option upgrade_options[] = {
     ALSO_OPTION("Then do the same on this machine, by ssh"),
     {.name = "raise",
@@ -219,9 +227,16 @@ static const struct command host_commands[] = {
      .run = host_run_env},
     {.verb = "backup",
      .summary = "Run the nightly backup now, for all assemblies or for one",
-     .usage = "[NAME]",
-     .details = "A backup that fails does not stop the others, but the exit status is then not 0.",
-     .examples = "sudo conclave host backup\n",
+     .usage = "[NAME] [--copy-to REMOTE:PATH [--rclone-config FILE]]",
+     .details =
+         "A backup that fails does not stop the others, but the exit status is then not 0.\n\n"
+         "Give --copy-to once, on any host. It tries the remote first. Its type must be s3, b2, "
+         "sftp or webdav, or crypt on one of these, with the login in the configuration itself. "
+         "Keep that login with your recovery code, because a restore needs it.",
+     .examples =
+         "sudo conclave host backup\n"
+         "sudo conclave host backup --copy-to store:backups/hive --rclone-config rclone.conf\n",
+     .options = backup_options,
      .words_max = 1,
      .run = host_run_backup},
     {.verb = "upgrade",

@@ -306,6 +306,9 @@ static int run_audit(struct verify *verify)
     int status = read_lines(verify);
     audit_set_checker(verify->audit, (struct audit_checker){.defer = NULL});
     TRY(status);
+    if (wish->summary != NULL) {
+        audit_summary(verify->audit, wish->summary);
+    }
     if (wish->taken_ms != NULL) {
         *wish->taken_ms = convert_u64(verify->head, "taken");
     }

@@ -35,6 +35,7 @@ struct verify_wish {
                   void *context);
     void *context;
     uint64_t *taken_ms; /* if the proof holds, gets the time at which a backup was saved; or NULL */
+    struct audit_summary *summary; /* likewise, gets the result of the replay */
 };
 
 /* Verifies an export or a backup, and compares it with the receipts. Prints the result. Returns the

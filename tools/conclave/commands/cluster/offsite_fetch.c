@@ -1,0 +1,253 @@
+/* Chooses among the chains of a remote, and downloads one. See offsite.h.
+ *
+ * The happy path is: read all labels -> choose the newest chain of the newest cluster -> download
+ * it -> replay it, and compare the result with its label. After a damaged chain, the next one of
+ * the same cluster is tried. Any other doubt is an error that lists the chains. */
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "commands/cluster/backup.h"
+#include "commands/cluster/offsite.h"
+#include "commands/proof/verify_export.h"
+#include "shared/hosts/assembly.h"
+#include "shared/receipts/tlog_ask.h"
+#include "shell/files/directory.h"
+#include "shell/frame/warnings.h"
+
+struct fetch {
+    struct cli *cli;
+    struct rclone rclone; /* its root is NULL for a local source */
+    const char *directory;
+    struct answer chains; /* their labels, each with its `folder`, and `excluded` */
+};
+
+static const char *describe(const struct fetch *fetch, struct answer chain)
+{
+    return scope_join(chain.scope, " ",
+                      rclone_path(chain.scope, fetch->rclone.name, answer_text(chain, "folder")),
+                      answer_format(chain, "({name}, up to entry {to} at {time:time})"));
+}
+
+static int refuse(const struct fetch *fetch, enum conclave_code code, const char *problem)
+{
+    struct builder hint = builder_begin(&fetch->cli->scope);
+    answer_foreach (chain, fetch->chains, "") {
+        builder_format(&hint, "%s %s", chain_index == 0 ? "you can name a folder:" : ";",
+                       scope_safe(hint.scope, describe(fetch, chain)));
+    }
+    return cli_error(fetch->cli, code, hint.text, "%s: %s", fetch->rclone.name, problem);
+}
+
+/* Downloads the files of a folder that match a pattern of rclone. */
+static int download(struct fetch *fetch, const char *folder, const char *pattern)
+{
+    struct rclone *rclone = &fetch->rclone;
+    if (rclone->root == NULL) {
+        return 0;
+    }
+    const char *problem = rclone_run(rclone, "", "copy", "--max-depth=2", "--use-server-modtime",
+                                     "--include", pattern,
+                                     rclone_path(rclone->scope, rclone->root, folder),
+                                     rclone_path(rclone->scope, fetch->directory, folder));
+    return problem == NULL
+               ? 0
+               : refuse(fetch, rclone->is_missing ? CONCLAVE_NOT_FOUND : CONCLAVE_IO, problem);
+}
+
+static int download_chain(struct fetch *fetch, const char *folder)
+{
+    return download(fetch, folder, "/{*.backup," BACKUP_PARTS_LATEST "," BACKUP_PRIVATE_NAME "}");
+}
+
+/* --- The choice --- */
+
+static void read_labels(struct fetch *fetch)
+{
+    struct cli *cli = fetch->cli;
+    struct directory entries;
+    if (!directory_read(&cli->scope, fetch->directory, NULL, &entries)) {
+        return; /* a backup in one file, or a path that the verification will report */
+    }
+    for (size_t i = 0; i < entries.count; i++) {
+        const char *folder = strcmp(entries.names[i], ".") == 0 ? "" : entries.names[i];
+        const char *path = scope_join(&cli->scope, "/", fetch->directory, folder, OFFSITE_LABEL);
+        if (strcmp(folder, "..") == 0 || access(path, F_OK) != 0) {
+            continue;
+        }
+        json_t *label = host_read_json(cli, path).json;
+        if (json_object_set_new(label, "folder", json_string(folder)) != 0 ||
+            json_array_append(fetch->chains.json, label) != 0) {
+            warnings_now(cli, "the file " OFFSITE_LABEL " in the folder \"%s\" is damaged", folder);
+        }
+    }
+}
+
+/* Excludes the chains that have another value in this field. */
+static void keep_only(const struct fetch *fetch, const char *field, const char *value)
+{
+    answer_foreach (chain, fetch->chains, "") {
+        if (!answer_is(chain, field, value)) {
+            (void)json_object_set_new(chain.json, "excluded", json_true());
+        }
+    }
+}
+
+static bool is_newer(struct answer chain, struct answer other)
+{
+    static const char *const order[] = {"restores", "time", "to", "private", "taken"};
+    for (size_t i = 0; i < sizeof order / sizeof *order; i++) {
+        if (answer_u64(chain, order[i]) != answer_u64(other, order[i])) {
+            return answer_u64(chain, order[i]) > answer_u64(other, order[i]);
+        }
+    }
+    return false;
+}
+
+static struct answer find_newest(const struct fetch *fetch)
+{
+    struct answer newest = answer_borrow(fetch->chains.scope, NULL);
+    answer_foreach (chain, fetch->chains, "") {
+        newest = !answer_has(chain, "excluded") && is_newer(chain, newest) ? chain : newest;
+    }
+    return newest;
+}
+
+/* Excludes all clusters but one. `cluster` is the id that the user wants, or NULL. */
+static int choose_cluster(const struct fetch *fetch, const uint8_t *cluster)
+{
+    const char *name = args_text(&fetch->cli->args, "name");
+    if (cluster != NULL) {
+        keep_only(fetch, "cluster",
+                  scope_hex(&fetch->cli->scope, slice_of(cluster, AUTH_CLUSTER_ID_BYTES)));
+    }
+    answer_foreach (chain, fetch->chains, "") {
+        if (cluster == NULL && name != NULL && answer_is(chain, "name", name)) {
+            keep_only(fetch, "name", name);
+            break;
+        }
+    }
+    struct answer newest = find_newest(fetch);
+    if (newest.json == NULL) {
+        return refuse(fetch, CONCLAVE_NOT_FOUND, "it has no copy of the expected cluster");
+    }
+    answer_foreach (chain, fetch->chains, "") {
+        if (answer_has(chain, "excluded")) {
+            continue;
+        }
+        if (!answer_is(chain, "origin", answer_text(newest, "origin"))) {
+            return refuse(fetch, CONCLAVE_USAGE, "it has copies of different assemblies");
+        }
+        if (answer_u64(chain, "time") > answer_u64(newest, "time")) {
+            return refuse(fetch, CONCLAVE_USAGE,
+                          "a restored cluster ends before an earlier one, so either may be meant");
+        }
+    }
+    keep_only(fetch, "cluster", answer_text(newest, "cluster"));
+    return 0;
+}
+
+/* --- The chosen chain --- */
+
+static int check_label(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,
+                       void *label)
+{
+    (void)dispute; /* the restore judges it */
+    struct audit_summary summary;
+    audit_summary(audit, &summary);
+    json_t *corrected = scope_json(&cli->scope, json_copy(label));
+    bool is_true = json_object_update(corrected, offsite_facts(&cli->scope, &summary).json) == 0 &&
+                   json_equal(corrected, label);
+    return is_true ? 0
+                   : cli_error(cli, CONCLAVE_NOT_PROVEN, "",
+                               "the parts are not those that " OFFSITE_LABEL " describes");
+}
+
+static int try_chain(struct fetch *fetch, struct answer chain, const char **backup)
+{
+    struct cli *cli = fetch->cli;
+    const char *folder = answer_text(chain, "folder");
+    *backup = scope_format(&cli->scope, "%s/" BACKUP_PART_NAME,
+                           rclone_path(&cli->scope, fetch->directory, folder),
+                           (unsigned)answer_u64(chain, "part"));
+    struct backup_access access;
+    const struct verify_wish wish = {.path = *backup,
+                                     .first_receipt = cli->args.word_count,
+                                     .access = &access,
+                                     .proven = check_label,
+                                     .context = chain.json};
+    TRY(backup_check(cli, *backup));
+    TRY(verify_export(cli, &wish));
+    bool has_lost_private = answer_u64(chain, "private") != 0 && access.state < PRIVATE_OUTDATED;
+    return has_lost_private
+               ? cli_error(cli, CONCLAVE_NOT_PROVEN, "", "the private part is missing or damaged")
+               : 0;
+}
+
+static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char **backup)
+{
+    struct cli *cli = fetch->cli;
+    if (fetch->directory == NULL) {
+        fetch->directory = directory_make_temporary(&cli->scope);
+    }
+    if (fetch->directory == NULL) {
+        return cli_error(cli, CONCLAVE_IO, "name another directory in TMPDIR",
+                         "cannot make a temporary directory: %s", strerror(errno));
+    }
+    fetch->chains = answer_own(&cli->scope, json_array());
+    TRY(download(fetch, "", OFFSITE_LABEL));
+    read_labels(fetch);
+    if (answer_count(fetch->chains, "") == 0) { /* an ordinary backup, perhaps copied by hand */
+        *backup = fetch->directory;
+        TRY(download_chain(fetch, ""));
+        bool is_empty = fetch->rclone.root != NULL &&
+                        access(host_path(cli, *backup, BACKUP_PARTS_LATEST), F_OK) != 0;
+        return is_empty ? refuse(fetch, CONCLAVE_NOT_FOUND, "it has no complete copy") : 0;
+    }
+    TRY(choose_cluster(fetch, cluster));
+    for (struct answer chain; (chain = find_newest(fetch)).json != NULL;) {
+        TRY(download_chain(fetch, answer_text(chain, "folder")));
+        if (try_chain(fetch, chain, backup) == 0) {
+            bool is_silent = cli->output.json || cli->output.quiet;
+            output_field(&cli->output, "copy", is_silent ? "" : describe(fetch, chain));
+            return 0;
+        }
+        warnings_now(cli, "leaving out the damaged copy %s", describe(fetch, chain));
+        (void)json_object_set_new(chain.json, "excluded", json_true());
+    }
+    return refuse(
+        fetch, CONCLAVE_NOT_PROVEN,
+        "all copies of this cluster are damaged: download one, and name its last good part");
+}
+
+int offsite_fetch(struct cli *cli, const char *source, const char *directory, const char **backup)
+{
+    uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
+    bool is_named;
+    struct fetch fetch = {.cli = cli, .rclone = rclone_open(cli, source), .directory = directory};
+    if (!rclone_is_remote(source) || access(source, F_OK) == 0) {
+        fetch.rclone.root = NULL;
+        fetch.directory = source;
+    }
+    TRY(tlog_named_cluster(cli, cluster, &is_named));
+    return fetch_newest(&fetch, is_named ? cluster : NULL, backup);
+}
+
+int offsite_fetch_own(struct cli *cli, const char **backup)
+{
+    struct fetch fetch = {.cli = cli};
+    struct host host;
+    const char *name = args_text(&cli->args, "name");
+    if (name == NULL && assembly_names(cli).count != 1) {
+        return cli_usage(cli, "name a backup or a remote, or with --name an assembly of this host");
+    }
+    TRY(assembly_open(cli, name != NULL ? name : assembly_only_name(cli), &host));
+    struct answer setting =
+        host_read_json(cli, host_path(cli, host.places.mail_state, OFFSITE_SETTING));
+    const char *problem = answer_has(setting, "remote")
+                              ? rclone_open_setting(&fetch.rclone, setting)
+                              : "this assembly has no off-site copy, or you are not root";
+    return problem == NULL
+               ? fetch_newest(&fetch, host.cluster, backup)
+               : cli_error(cli, CONCLAVE_CONFIG, "name a backup or a remote", "%s", problem);
+}
