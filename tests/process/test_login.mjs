@@ -145,7 +145,7 @@ test('login and contexts', async (t) => {
     const stored = JSON.parse(fs.readFileSync(file));
     fs.writeFileSync(file, JSON.stringify({ ...stored, cluster: 'ab'.repeat(16) }));
     for (const args of [['vote', 'tea', 'q=no', '--yes'], ['poll', 'list'], ['watch'], ['member', 'rename', 'Eve'], ['login', url]]) {
-      assert.match(await ada.refusal(args), /wrong_cluster\)\n.*restored from a backup/, args[0]);
+      assert.match(await ada.refusal(args), /wrong_cluster\)\n.*confirms the new id/, args[0]);
     }
     assert.match(await ada.refusal(['login', url, '--cluster', 'cd'.repeat(16)]), /wrong_cluster/);
     await ada.paste(/`(conclave login .*)`/.exec(await ada.refusal(['todo']))[1]);

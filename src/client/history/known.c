@@ -92,8 +92,7 @@ void known_read_remembered(struct known *known, const struct known_cluster *clus
     read_file(known, cluster, REMEMBERED_NAME);
 }
 
-/* Returns the log index in the name of a receipt, or 0 for other names. */
-static uint64_t index_in_name(const char *name)
+uint64_t known_index_in_name(const char *name)
 {
     const char *suffix = strrchr(name, '.');
     if (suffix == NULL || strcmp(suffix, KNOWN_RECEIPT_SUFFIX) != 0) {
@@ -115,7 +114,7 @@ void known_read_newest_receipt(struct known *known, const struct known_cluster *
     }
     const struct dirent *entry;
     while ((entry = readdir(directory)) != NULL) {
-        uint64_t index = index_in_name(entry->d_name);
+        uint64_t index = known_index_in_name(entry->d_name);
         if (index > highest) {
             highest = index;
             builder_cut(&newest, 0);

@@ -41,6 +41,9 @@ void known_verify(struct known *known, const struct known_cluster *cluster, stru
 void known_read_remembered(struct known *known, const struct known_cluster *cluster);
 void known_read_newest_receipt(struct known *known, const struct known_cluster *cluster);
 
+/* Returns the log index in the name of a receipt's file, or 0 for another name. */
+uint64_t known_index_in_name(const char *name);
+
 /* Stores the remembered checkpoint. Returns false on failure, with errno set. */
 bool known_remember(const struct known *known, const struct known_cluster *cluster) MUST_USE;
 

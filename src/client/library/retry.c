@@ -43,6 +43,7 @@ struct seen {
     const struct client_endpoint *forked;
     struct client_rpc_outcome fork;
     const struct client_endpoint *stranger; /* one of another cluster (identity.h); NULL: none */
+    bool is_alive;                          /* another endpoint has got a request in this round */
     bool passed;                            /* a node has passed the fork check */
 };
 
@@ -53,9 +54,9 @@ static bool is_forked(const struct seen *seen)
 }
 
 /* Returns true if another cluster has answered, and the client's own has shown no sign of life. */
-static bool is_replaced(const struct seen *seen)
+static bool is_replaced(const struct client_call *call, const struct seen *seen)
 {
-    return seen->stranger != NULL && seen->refused == CONCLAVE_OK && !seen->taken;
+    return seen->stranger != NULL && !seen->is_alive && !(seen->taken && call->command);
 }
 
 bool client_read_map_head(struct slice params, uint32_t *count, size_t *head_bytes)
@@ -257,6 +258,7 @@ static bool record_outcome(const struct conclave_client *client, const struct cl
     }
     seen->hopeless = outcome->lasting != CONCLAVE_OK ? seen->hopeless + 1 : 0;
     seen->lasting = outcome->lasting;
+    seen->is_alive = seen->is_alive || outcome->answered || outcome->sent_any;
     if (!outcome->answered) {
         seen->taken = seen->taken || outcome->sent_any;
         if (outcome->code == CONCLAVE_WRONG_CLUSTER && client->has_stranger) {
@@ -349,7 +351,7 @@ static enum conclave_code give_up(struct conclave_client *client, const struct c
                            seen->taken && call->command ? CONCLAVE_UNKNOWN_OUTCOME : CONCLAVE_FORK,
                            seen->forked->address.text, seen->fork.message);
     }
-    if (is_replaced(seen)) {
+    if (is_replaced(call, seen)) {
         char text[CLIENT_IDENTITY_TEXT_BYTES];
         client_identity_explain(&client->stranger, client->cluster.id, text);
         return client_fail(client, CONCLAVE_WRONG_CLUSTER, seen->stranger->address.text, text);
@@ -527,9 +529,11 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         client->current = client_next_endpoint(client, client->current);
         seen.failures++;
         if (seen.failures % client->endpoint_count == 0) {
-            if (is_forked(&seen) || is_replaced(&seen)) {
+            if (is_forked(&seen) || is_replaced(call, &seen)) {
                 return give_up(client, call, &seen);
             }
+            seen.stranger = NULL;
+            seen.is_alive = false;
             back_off(client, &seen, call->deadline_ms);
         }
     }

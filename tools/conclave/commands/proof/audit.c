@@ -13,7 +13,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "common/auth/genesis.h"
 #include "common/base/clock.h"
 #include "shell/frame/cli.h"
 #include "shell/files/kept_file.h"
@@ -21,6 +20,10 @@
 #include "proof/audit/value.h"
 #include "shared/receipts/receipt_print.h"
 #include "shared/receipts/receipts.h"
+#include "shared/receipts/lost.h"
+#include "shared/receipts/present.h"
+#include "shared/session/receipts_guard.h"
+#include "client/library/identity.h"
 
 #define BEHIND_AGAIN_MS 200
 #define BEHIND_MAX_MS   3000u
@@ -30,7 +33,8 @@ struct auditing {
     const char *directory;
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     struct audit_signers signers; /* the signers in genesis */
-    struct buffer founding;       /* the genesis command */
+    const char *root;             /* has the directories of former clusters */
+    struct answer losses;         /* of lost_find */
     struct tlog_checkpoint now;   /* the cluster's newest final checkpoint */
     size_t held, contradicted;
     const char *first; /* the message about the first contradiction */
@@ -294,11 +298,16 @@ static bool check_ballot(struct auditing *auditing, const struct audit_receipt *
 /* Checks one receipt. Returns false with the reason in `why` if the cluster contradicts it. */
 static bool check(struct auditing *auditing, const struct audit_receipt *proven)
 {
-    bool consistent = false;
+    /* The checkpoint of a former cluster may reach beyond its backup, so only the leaf is checked.
+     */
+    bool is_former =
+        memcmp(proven->signers.nodes.cluster_id, auditing->cluster_id, AUTH_CLUSTER_ID_BYTES) != 0;
+    bool consistent = is_former;
     bool included = false;
     struct tlog_proof proof = {.proof = {.count = 0}};
-    if (!check_size(auditing, proven) || !check_inclusion(auditing, proven, &included) ||
-        !check_consistency(auditing, proven, &consistent, &proof)) {
+    if ((!is_former && !check_size(auditing, proven)) ||
+        !check_inclusion(auditing, proven, &included) ||
+        (!is_former && !check_consistency(auditing, proven, &consistent, &proof))) {
         return false;
     }
     if (!included) {
@@ -339,25 +348,23 @@ static void report(struct auditing *auditing, const char *path, const struct aud
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
-/* Opens a receipt of this cluster, or of a former cluster from whose backup this one was restored.
- * The former cluster's log is the beginning of this one's. */
-static enum conclave_code open_receipt(const struct auditing *auditing,
-                                       struct audit_receipt *proven, struct slice text,
-                                       struct codec_error *error)
+/* Prints what a restore has lost. That counts as a contradiction while it needs attention. */
+static void report_loss(struct auditing *auditing, struct answer loss)
 {
-    struct genesis genesis;
-    struct codec_error other;
-    enum conclave_code code = audit_receipt_open_with(proven, text, auditing->cluster_id,
-                                                      auditing->cli->chair_key, error);
-    if (code != CONCLAVE_NOT_PROVEN ||
-        genesis_decode(&genesis, buffer_slice(&auditing->founding), &other) != CONCLAVE_OK) {
-        return code;
+    const struct output *output = &auditing->cli->output;
+    auditing->held++;
+    if (answer_has(loss, "matters") && auditing->contradicted++ == 0) {
+        auditing->first = answer_text(loss, "text");
     }
-    for (uint32_t i = 0; i < genesis.former.count && code == CONCLAVE_NOT_PROVEN; i++) {
-        code = audit_receipt_open_with(proven, text, genesis.former.clusters[i],
-                                       auditing->cli->chair_key, &other);
+    if (output->json) {
+        (void)json_array_append_new(auditing->list,
+                                    json_pack("{s:s, s:b, s:b, s:s}", "file",
+                                              answer_text(loss, "file"), "consistent", false,
+                                              "lost", true, "why", answer_text(loss, "text")));
+    } else if (answer_has(loss, "matters") || !output->quiet) {
+        output_print(output, OUTPUT_BAD, "%-12s ", "lost");
+        output_print(output, OUTPUT_PLAIN, "%s\n", answer_format(loss, "{file}\n    {text}"));
     }
-    return code;
 }
 
 static bool audit_one(const char *name, void *context)
@@ -372,6 +379,11 @@ static bool audit_one(const char *name, void *context)
         auditing->status = cli_usage(auditing->cli, "the path of %s is too long", name);
         return false;
     }
+    answer_foreach (loss, auditing->losses, "") {
+        if (answer_is(loss, "file", scope_safe(&auditing->scope, path))) {
+            return true;
+        }
+    }
     auditing->held++;
     buffer_init(&text, RECEIPT_BYTES_MAX);
     enum conclave_code code = kept_file_read(path, &text);
@@ -385,7 +397,7 @@ static bool audit_one(const char *name, void *context)
         codec_error_set(&error, "%s", kept_file_why(&auditing->scope, code, &text));
         code = CONCLAVE_NOT_PROVEN;
     } else {
-        code = open_receipt(auditing, &proven, buffer_slice(&text), &error);
+        code = present_open(auditing->cli, &proven, buffer_slice(&text), &error);
     }
     if (code == CONCLAVE_OK) {
         bool good = check(auditing, &proven);
@@ -412,8 +424,10 @@ static int choose_directory(struct auditing *auditing)
     struct cli *cli = auditing->cli;
     const char *given = args_text(&cli->args, "receipts");
     struct stat information;
+    auditing->root = given;
     if (given == NULL) {
         const char *why;
+        auditing->root = receipts_root(&cli->scope, &why);
         auditing->directory = receipts_directory(&cli->scope, auditing->cluster_id, &why);
         return auditing->directory != NULL ? 0
                                            : cli_usage(cli, "this machine keeps no receipts: name "
@@ -459,12 +473,39 @@ static int conclude(struct auditing *auditing)
     }
     if (!output->json && !output->quiet) {
         output_print(output, OUTPUT_PLAIN,
-                     "%zu receipt%s, all in the log of %" PRIu64
+                     "%zu receipt%s, all%s in the log of %" PRIu64
                      " leaves with the root %s..., signed by nodes %s\n",
-                     auditing->held, auditing->held == 1 ? "" : "s", now->size,
+                     auditing->held, auditing->held == 1 ? "" : "s",
+                     answer_count(auditing->losses, "") > 0 ? " but the lost ones" : "", now->size,
                      tlog_root(&auditing->cli->scope, &now->root), signers);
     }
     return 0;
+}
+
+/* Audits the receipts that the user has kept under the former ids of a restored cluster. */
+static int audit_former(struct auditing *auditing)
+{
+    struct cli *cli = auditing->cli;
+    const struct client_identity *cluster = client_identity(cli->client);
+    const char *own = auditing->directory;
+    enum conclave_code code = lost_find(cli, auditing->root, auditing->losses);
+    if (code != CONCLAVE_OK) {
+        return cli_query_failure(cli, code);
+    }
+    answer_foreach (loss, auditing->losses, "") {
+        report_loss(auditing, loss);
+    }
+    for (uint32_t i = 0; i < cluster->former_count && auditing->status == 0; i++) {
+        const char *id =
+            scope_hex(&cli->scope, slice_of(cluster->former[i], AUTH_CLUSTER_ID_BYTES));
+        auditing->directory = scope_join(&cli->scope, "/", auditing->root, id);
+        code = kept_directory_each(auditing->directory, RECEIPTS_SUFFIX, audit_one, auditing);
+        if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
+            return cli_error(cli, code, "", "%s cannot be read", auditing->directory);
+        }
+    }
+    auditing->directory = own;
+    return auditing->status;
 }
 
 static int run(struct auditing *auditing)
@@ -472,17 +513,18 @@ static int run(struct auditing *auditing)
     struct codec_error error = {.text = "out of memory"};
     TRY(tlog_cluster(auditing->cli, auditing->cluster_id));
     TRY(choose_directory(auditing));
-    TRY(tlog_nodes(auditing->cli, auditing->cluster_id, &auditing->signers, &auditing->founding));
+    TRY(tlog_nodes(auditing->cli, auditing->cluster_id, &auditing->signers, NULL));
     enum conclave_code code =
         tlog_newest(auditing->cli, &auditing->signers, &auditing->now, &error);
     if (code != CONCLAVE_OK) {
         return cli_error(auditing->cli, code, NULL, "%s", error.text);
     }
+    TRY(audit_former(auditing));
     code = kept_directory_each(auditing->directory, RECEIPTS_SUFFIX, audit_one, auditing);
     if (auditing->status != 0) {
         return auditing->status;
     }
-    if (code != CONCLAVE_OK || auditing->held == 0) {
+    if ((code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) || auditing->held == 0) {
         return cli_error(
             auditing->cli, code == CONCLAVE_OK ? CONCLAVE_NOT_FOUND : code,
             "`conclave vote` keeps a receipt of each ballot, and `conclave receipt` gets others",
@@ -501,11 +543,10 @@ static int run_audit(struct cli *cli)
     auditing->scope.parent = &cli->scope;
     auditing->list = scope_json(&cli->scope, json_array());
     tlog_checkpoint_init(&auditing->now);
-    buffer_init(&auditing->founding, LIMIT_FRAME_BYTES);
+    auditing->losses = answer_own(&cli->scope, json_array());
     int status = run(auditing);
     scope_clear(&auditing->scope);
     tlog_checkpoint_close(&auditing->now);
-    buffer_close(&auditing->founding);
     return status;
 }
 
@@ -530,7 +571,9 @@ static const struct command audit_commands[] = {
                 "status: 0 if all receipts are consistent with the log, 1 if one is not, 2 for "
                 "wrong usage, 3 if there are no receipts, 5 if no node answers.",
      .manual = "A ballot must still count, unless a later one has replaced it. The exit status is "
-               "4 if the cluster has another id.",
+               "4 if the cluster has another id. After a restore, the receipts under former ids "
+               "are checked too. A lost ballot gives the status 1 until it is cast again or its "
+               "poll is over; another loss for 30 days.",
      .examples = "conclave audit\n"
                  "conclave audit --receipts ./receipts --endpoint 127.0.0.1:7201 "
                  "--cluster 59a7b4e3562e6d723599209c00ddf91e\n",

@@ -28,6 +28,7 @@ static const struct args_option verify_options[] = {
      .argument = "ID",
      .help = "The id of the expected cluster, 32 hex digits (CONCLAVE_CLUSTER; default: the id in "
              "the export)"},
+    {.name = "offline", .help = "Do not ask whether the present log still has the receipts"},
     {.name = "public-key",
      .argument = "KEY",
      .help = "The author's public key, as printed by `conclave key show`, or a key file: also "
@@ -45,7 +46,9 @@ static const struct command verify_commands[] = {
      .details =
          "RECEIPT: checks that a majority of the cluster's nodes has signed the checkpoint in the "
          "receipt, that the command is in the signed tree, and that nothing was changed. Then "
-         "shows what the receipt proves. You only need to trust the cluster's id.\n\n"
+         "shows what the receipt proves. You only need to trust the cluster's id. If you are "
+         "logged in or name endpoints, and the cluster answers, its present log must have the "
+         "command too.\n\n"
          "--export: checks every command's signature with the key that its author had at that "
          "time, decides every command again, recounts every poll, and compares the results with "
          "the published decisions. The tree over all commands must have the root that the nodes "

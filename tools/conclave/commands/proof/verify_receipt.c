@@ -4,6 +4,11 @@
 #include "shared/session/session.h"
 #include "shared/keys/key.h"
 #include "shared/receipts/receipt_print.h"
+#include "shared/receipts/present.h"
+#include "shared/session/target.h"
+#include "client/library/identity.h"
+
+#define REACH_MS 3000u
 
 /* The hint for an invalid receipt. */
 #define NOT_PROVEN_HINT                                                                        \
@@ -24,8 +29,43 @@ static int check_author(struct cli *cli, const char *path, const struct audit_re
                      path, text);
 }
 
-static int verify_one(struct cli *cli, const char *path, const uint8_t *cluster_id,
-                      const uint8_t *public_key, const uint8_t *chair_key)
+/* Asks the user's cluster, if there is one. Returns why its log is not at hand, or NULL. */
+static const char *reach(struct cli *cli)
+{
+    uint8_t id[AUTH_CLUSTER_ID_BYTES];
+    cli->may_be_anonymous = true;
+    if (args_given(&cli->args, "offline") ||
+        (cli->context == NULL && !cli->uses_host && !target_names_endpoints(cli)) ||
+        session_connect(cli) != 0) {
+        return "no cluster was asked";
+    }
+    conclave_set_timeout(cli->client,
+                         args_given(&cli->args, "timeout") ? cli->timeout_ms : REACH_MS);
+    bool answers = cli_ask(cli, "cluster.get", .is_fresh = true, .is_quiet = true).json != NULL &&
+                   conclave_cluster_id(cli->client, id) == CONCLAVE_OK;
+    conclave_set_timeout(cli->client, cli->timeout_ms);
+    return answers ? NULL
+                   : scope_format(&cli->scope, "%s", conclave_last_failure(cli->client)->message);
+}
+
+/* Holds a receipt against the present log, unless `why_not` is set or gets set. */
+static int check_present(struct cli *cli, const char *path, const struct audit_receipt *proven,
+                         const char **why_not)
+{
+    const struct client_identity *other = cli->client == NULL ? NULL : client_stranger(cli->client);
+    if (other != NULL && client_identity_continues(other, proven->signers.nodes.cluster_id) &&
+        proven->leaf.index >= other->index) {
+        return cli_failure(cli, NULL); /* lost in a restore that the user has not accepted yet */
+    }
+    if (*why_not == NULL && !present_is_related(cli, proven)) {
+        *why_not = "your nodes belong to another cluster";
+    }
+    return *why_not == NULL ? present_prove(cli, proven, path) : 0;
+}
+
+static int verify_one(struct cli *cli, const char *path, const char *why_not,
+                      const uint8_t *cluster_id, const uint8_t *public_key,
+                      const uint8_t *chair_key)
 {
     struct buffer text;
     struct audit_receipt proven;
@@ -36,8 +76,13 @@ static int verify_one(struct cli *cli, const char *path, const uint8_t *cluster_
         buffer_close(&text);
         return status;
     }
+    bool names_present =
+        why_not == NULL && cluster_id != NULL &&
+        memcmp(cluster_id, client_identity(cli->client)->id, AUTH_CLUSTER_ID_BYTES) == 0;
     enum conclave_code code =
-        audit_receipt_open_with(&proven, buffer_slice(&text), cluster_id, chair_key, &error);
+        names_present
+            ? present_open(cli, &proven, buffer_slice(&text), &error)
+            : audit_receipt_open_with(&proven, buffer_slice(&text), cluster_id, chair_key, &error);
     if (code != CONCLAVE_OK) {
         status = cli_error(cli, code, code == CONCLAVE_NOT_PROVEN ? NOT_PROVEN_HINT : NULL,
                            "%s: %s", path,
@@ -46,11 +91,14 @@ static int verify_one(struct cli *cli, const char *path, const uint8_t *cluster_
         return status;
     }
     status = check_author(cli, path, &proven, public_key);
+    status = status == 0 ? check_present(cli, path, &proven, &why_not) : status;
     if (status == 0 && (!cli->output.quiet || cli->output.json)) {
         const char *signed_by = public_key == NULL ? NULL
                                                    : key_public_text(&cli->scope, public_key);
-        const struct receipt_shown shown = {
-            .path = path, .pinned = cluster_id != NULL, .signed_by = signed_by};
+        const struct receipt_shown shown = {.path = path,
+                                            .not_compared = why_not,
+                                            .pinned = cluster_id != NULL,
+                                            .signed_by = signed_by};
         receipt_print(cli, &proven, &shown);
     }
     audit_receipt_close(&proven);
@@ -72,11 +120,12 @@ int verify_receipts(struct cli *cli, const uint8_t *cluster_id)
     if (first != 0) {
         return first;
     }
+    const char *why_not = reach(cli);
     for (size_t i = 0; i < cli->args.word_count; i++) {
         if (i > 0 && !cli->output.json && !cli->output.quiet) {
             output_print(&cli->output, OUTPUT_PLAIN, "\n");
         }
-        int status = verify_one(cli, args_word(&cli->args, i), cluster_id,
+        int status = verify_one(cli, args_word(&cli->args, i), why_not, cluster_id,
                                 key_text == NULL ? NULL : public_key,
                                 chair_text == NULL ? cli->chair_key : chair_key);
         first = first == 0 ? status : first;

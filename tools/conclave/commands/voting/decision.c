@@ -15,6 +15,7 @@
 #include "commands/voting/decision_check.h"
 #include "commands/voting/force.h"
 #include "commands/voting/decision_document.h"
+#include "shared/receipts/lost.h"
 
 static const char *outcome_of(struct answer decision, void *context)
 {
@@ -251,6 +252,7 @@ static int run_show(struct cli *cli)
         cli_ask(cli, "decision.get",
                 PARAMS(param_text("poll", scope_copy(&cli->scope, slice_of(first, size))),
                        param_text("question", second == NULL ? first + size + 1 : second)));
+    lost_check_poll(cli, scope_copy(&cli->scope, slice_of(first, size)), decision.json != NULL);
     if (decision.json == NULL) {
         return cli->status;
     }

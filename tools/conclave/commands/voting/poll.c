@@ -16,6 +16,7 @@
 #include "commands/voting/poll_hidden.h"
 #include "commands/voting/poll_open.h"
 #include "shared/hidden/vote_hidden.h"
+#include "shared/receipts/lost.h"
 
 static enum output_style style_of_state(struct answer poll)
 {
@@ -88,6 +89,9 @@ static int run_close(struct cli *cli)
     if (reply.json != NULL && !cli->output.json && !cli->output.quiet) {
         print_closed(cli, id, reply);
         print_undecided(&cli->output, poll);
+    }
+    if (reply.json != NULL) {
+        lost_check_poll(cli, id, true);
     }
     const char *what =
         answer_is(poll, "hidden.phase", "open")
@@ -190,6 +194,7 @@ static int run_show(struct cli *cli)
 {
     struct answer poll =
         cli_ask(cli, "poll.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
+    lost_check_poll(cli, args_word(&cli->args, 0), answer_is(poll, "state", "closed"));
     if (cli_printed(cli, "poll", poll)) {
         return cli->status;
     }

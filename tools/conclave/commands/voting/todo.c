@@ -16,6 +16,7 @@
 #include "shared/todo/delegate.h"
 #include "shared/todo/notices.h"
 #include "shared/todo/todo_item.h"
+#include "shared/receipts/lost.h"
 
 #define TELL_MS  1000u /* how long todo_tell may take */
 #define STALE_MS 3000u /* for a query that needs no quorum */
@@ -33,6 +34,9 @@ struct answer todo_ask(struct cli *cli, struct scope *scope, const char *member,
     if (answer.json != NULL && !json_is_array(answer_at(answer, "items").json)) {
         answer.json = NULL;
         *code = CONCLAVE_INTERNAL;
+    }
+    if (answer.json != NULL && (*code = lost_add_items(cli, member, answer)) != CONCLAVE_OK) {
+        answer.json = NULL;
     }
     return answer;
 }

@@ -20,6 +20,7 @@
 #include "commands/voting/vote_ask.h"
 #include "commands/voting/vote_by.h"
 #include "commands/voting/vote_words.h"
+#include "shared/receipts/lost.h"
 
 /* Reads the ballot of --file. Leaves `file` open, so that an error from the cluster can name the
  * line in the file. */
@@ -139,6 +140,7 @@ static int probe(struct cli *cli, const char *poll)
 static int learn_mode(struct vote_words *words)
 {
     TRY(vote_words_need_poll(words));
+    lost_check_poll(words->cli, words->draft->poll, false);
     if (answer_has(words->poll, "hidden")) {
         TRY(vote_hidden_open(&words->hidden));
         /* what the voter is told must come from the answer that was checked */

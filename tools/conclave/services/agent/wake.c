@@ -25,6 +25,7 @@
 #include "shared/session/target.h"
 #include "services/notify/service.h"
 #include "services/agent/run.h"
+#include "shared/receipts/lost.h"
 
 /* Only a few items appear without an event, such as a meeting a week before it begins. */
 #define REFRESH_MS     300000u
@@ -256,9 +257,12 @@ static int take_list(void *context, struct answer todo, uint64_t now_ms, uint64_
 {
     struct wake *wake = context;
     *wake_ms = UINT64_MAX;
-    struct answer list = items_read(wake->cli, &wake->source, todo, now_ms, wake_ms);
+    enum conclave_code code = lost_add_items(wake->cli, wake->settings->member, todo);
+    struct answer list = code == CONCLAVE_OK
+                             ? items_read(wake->cli, &wake->source, todo, now_ms, wake_ms)
+                             : answer_borrow(todo.scope, NULL);
     if (list.json == NULL) {
-        enum conclave_code code = cli_source(wake->cli)->code;
+        code = code == CONCLAVE_OK ? cli_source(wake->cli)->code : code;
         *wake_ms = now_ms + QUERY_RETRY_MS;
         return code == CONCLAVE_OK ? cli_no_memory(wake->cli)
                : service_is_outage(code) && !wake->settings->once

@@ -8,6 +8,7 @@
 #include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "common/json/convert.h"
+#include "shared/receipts/lost.h"
 
 /* --- Ballots --- */
 
@@ -170,6 +171,7 @@ void reading_decision_get(struct agent *agent, const struct agent_tool *tool,
     if (decision.json == NULL) {
         return;
     }
+    lost_check_poll(agent->cli, answer_text(decision, "poll"), true);
     struct answer tally = answer_at(decision, "tally");
     result->value = show_decision(agent, decision, answer_u64(decision, "applied"));
     quote_words(result->value, tally, "replaces");

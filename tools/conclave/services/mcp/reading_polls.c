@@ -11,6 +11,7 @@
 #include "client/words/rule.h"
 #include "shared/ballots/option_answer.h"
 #include "common/json/convert.h"
+#include "shared/receipts/lost.h"
 
 static bool is_open(struct answer poll)
 {
@@ -402,6 +403,7 @@ void reading_poll_get(struct agent *agent, const struct agent_tool *tool,
     if (poll.json == NULL) {
         return;
     }
+    lost_check_poll(agent->cli, answer_text(poll, "id"), answer_is(poll, "state", "closed"));
     unsigned part = shown_part_after(poll, convert_text(call->arguments, "after"));
     if (part == 0) {
         agent_fail(result, "the poll has no part after this one: read it again without `after`");

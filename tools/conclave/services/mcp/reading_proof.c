@@ -9,6 +9,7 @@
 #include "common/json/convert.h"
 #include "shared/receipts/receipt_print.h"
 #include "shared/receipts/receipts.h"
+#include "shared/receipts/present.h"
 
 /* --- The outcome of a command --- */
 
@@ -131,18 +132,18 @@ static json_t *show_receipt(struct scope *scope, const struct audit_receipt *pro
 }
 
 /* Verifies a receipt. Sets `result` to what it proves, or to an error. */
-static void verify(const struct agent *agent, struct slice text,
-                   const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES], struct mcp_result *result)
+static void verify(struct agent *agent, struct slice text, struct mcp_result *result)
 {
     struct audit_receipt proven;
     struct codec_error error = {.text = "out of memory"};
-    if (audit_receipt_open_with(&proven, text, cluster_id, agent->cli->chair_key, &error) !=
-        CONCLAVE_OK) {
+    if (present_open(agent->cli, &proven, text, &error) != CONCLAVE_OK) {
         agent_fail(result, "the receipt proves nothing: %s", error.text);
         return;
     }
     const char *poll = receipt_poll(agent_scope(agent), &proven);
-    if (poll == NULL || reading_may_see(agent, poll, result)) {
+    if (present_prove(agent->cli, &proven, "the receipt") != 0) {
+        agent_read_error(agent, result);
+    } else if (poll == NULL || reading_may_see(agent, poll, result)) {
         result->value = show_receipt(agent_scope(agent), &proven);
     }
     audit_receipt_close(&proven);
@@ -174,6 +175,6 @@ void reading_receipt_verify(struct agent *agent, const struct agent_tool *tool,
         buffer_append(text, given, strlen(given));
     }
     if (given[0] != '\0' || get_receipt(agent, poll, cluster_id, text, result)) {
-        verify(agent, buffer_slice(text), cluster_id, result);
+        verify(agent, buffer_slice(text), result);
     }
 }

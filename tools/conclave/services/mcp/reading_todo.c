@@ -6,6 +6,8 @@
 #include "client/words/todo.h"
 #include "shared/session/own_clock.h"
 #include "shared/todo/todo_item.h"
+#include "shared/receipts/lost.h"
+#include "shared/session/session.h"
 
 #define TODO_ITEMS_MAX 20u /* most items shown besides votes, which are all shown */
 
@@ -39,6 +41,7 @@ static const struct todo_way {
      .read = {"ballot_list", {{"poll", "{id}"}}},
      .settle = {"vote_cast", {{"poll", "{id}"}}},
      .titled = "poll/{id}"},
+    {.kind = "lost", .titled = ""},
     {.kind = "quorum",
      .read = {"poll_get", {{"id", "{id}"}}},
      .settle = {"comment_add", {{"on", "{poll}"}}},
@@ -207,7 +210,8 @@ static json_t *show_item(struct agent *agent, const struct todo_way *way, struct
     const char *advice = way->has_begun ? words_sentences(item.scope, words_todo_detailed(item),
                                                           words_say(item.scope, "todo.attend"))
                                         : words_todo_advice(item);
-    json_t *shown = json_pack("{s:s}", "do", advice);
+    json_t *shown = json_pack("{s:s, s:s*}", "do", advice, "lost",
+                              answer_has(item, "lost") ? answer_text(item, "detail") : NULL);
     const char *subject = answer_format(item, way->titled == NULL ? "{on}" : way->titled);
     if (subject[0] != '\0') { /* without a subject, no member wrote the title */
         reading_add_title(agent, shown, item, subject, index);
@@ -312,6 +316,12 @@ void reading_todo_list(struct agent *agent, bool only_new, struct mcp_result *re
         return;
     }
     struct answer todo = ask(agent, member, 0, result);
+    enum conclave_code code = todo.json == NULL ? CONCLAVE_OK
+                                                : lost_add_items(agent->cli, member, todo);
+    if (code != CONCLAVE_OK) {
+        (void)cli_query_failure(agent->cli, code);
+        agent_read_error(agent, result);
+    }
     json_t *shown = scope_json(todo.scope, json_object());
     struct answer items = select_items(agent, todo, only_new, shown);
     json_int_t known = (json_int_t)json_object_size(shown);

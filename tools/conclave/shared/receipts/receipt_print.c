@@ -152,6 +152,8 @@ static void print_json(const struct output *output, const struct audit_receipt *
                                                 sizeof proven->signers.nodes.cluster_id)));
     (void)json_object_set_new(object, "cluster_given", json_boolean(shown->pinned));
     (void)json_object_set_new(object, "kind", json_string(kinds[proven->leaf.kind]));
+    (void)json_object_set_new(object, "in_present_log",
+                              shown->not_compared == NULL ? json_true() : json_null());
     set_number(object, "leaf", proven->receipt.number);
     set_number(object, "size", verdict->checkpoint.size);
     (void)json_object_set_new(
@@ -279,6 +281,11 @@ static void print_text(const struct output *output, struct scope *scope,
     output_print(output, OUTPUT_PLAIN, "\n");
     output_field(output, "command", receipt_what(scope, proven));
     print_place(output, scope, proven);
+    if (shown->not_compared != NULL) {
+        output_field(output, "",
+                     scope_format(scope, "not checked whether the log still has it: %s",
+                                  shown->not_compared));
+    }
     if (leaf_is_command(&proven->leaf)) {
         print_command(output, scope, proven, shown);
     }

@@ -7,6 +7,7 @@
 
 struct receipt_shown {
     const char *path;
+    const char *not_compared; /* why it was not held against the present log; NULL: it is in it */
     bool pinned; /* the cluster's id was given by the user, not taken from the receipt */
     const char
         *signed_by; /* the public key that verified the author's signature; NULL: not checked */

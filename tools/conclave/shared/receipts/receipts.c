@@ -128,6 +128,7 @@ enum conclave_code receipts_ask(struct cli *cli, const struct body *params,
 /* The contents of a pending file. */
 struct pending {
     uint64_t index, position; /* the place in the log; index 0: unknown */
+    uint64_t time_ms;
     struct buffer command;
     struct envelope envelope;
     bool decoded;
@@ -151,13 +152,30 @@ static bool pending_read(const char *path, struct pending *pending)
         file = answer_own(&scope, json_loadb((const char *)bytes->data, bytes->size, 0, NULL));
     }
     *pending = (struct pending){.index = answer_u64(file, "index"),
-                                .position = answer_u64(file, "position")};
+                                .position = answer_u64(file, "position"),
+                                .time_ms = answer_u64(file, "time")};
     buffer_init(&pending->command, PENDING_BYTES_MAX);
     pending->decoded =
         convert_base64_parse(answer_text(file, "command"), &pending->command) &&
         envelope_decode(&pending->envelope, buffer_slice(&pending->command), &error) == CONCLAVE_OK;
     scope_clear(&scope);
     return pending->decoded;
+}
+
+bool receipts_read_pending(struct scope *scope, const char *path, struct receipts_ballot *ballot)
+{
+    struct pending pending;
+    ballot->poll = NULL;
+    if (pending_read(path, &pending)) {
+        const struct audit_receipt like = {.has_command = true, .envelope = pending.envelope};
+        *ballot = (struct receipts_ballot){.poll = receipt_poll(scope, &like),
+                                           .member = scope_copy(scope, pending.envelope.author),
+                                           .index = pending.index,
+                                           .time_ms = pending.time_ms};
+        memcpy(ballot->cluster, pending.envelope.cluster.data, sizeof ballot->cluster);
+    }
+    pending_close(&pending);
+    return ballot->poll != NULL;
 }
 
 /* Writes the params of record.receipt. Uses the command's place in the log if it is known, because
@@ -308,9 +326,10 @@ static const char *write_pending(struct scope *scope, const char *directory, con
     const char *index = reply.json == NULL ? NULL : answer_text(reply, "index");
     const char *position = reply.json == NULL ? NULL : answer_text(reply, "position");
     const char *base64 = scope_own(scope, convert_base64(command), memory_free);
-    json_t *json = json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s*}", "schema", "conclave.pending.v1",
-                             "poll", poll, "nonce", nonce, "command", base64, "index", index,
-                             "position", position);
+    json_t *json = json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s*, s:O*}", "schema",
+                             "conclave.pending.v1", "poll", poll, "nonce", nonce, "command", base64,
+                             "index", index, "position", position, "time",
+                             answer_at(reply, "time").json);
     const char *text = scope_own(scope, json_dumps(scope_json(scope, json), JSON_INDENT(1)), free);
     if (scope->failed) {
         errno = ENOMEM;

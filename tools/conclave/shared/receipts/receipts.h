@@ -66,6 +66,16 @@ void receipts_keep(struct cli *cli, const char *poll, struct answer reply,
 void receipts_keep_command(struct cli *cli, const char *poll, struct slice command,
                            struct answer reply, struct receipts_result *result);
 
+/* The ballot in a pending file. `index` and `time_ms` are 0 if they are unknown. */
+struct receipts_ballot {
+    uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
+    const char *poll, *member;
+    uint64_t index, time_ms;
+};
+
+/* Returns false if the file has no ballot. */
+bool receipts_read_pending(struct scope *scope, const char *path, struct receipts_ballot *ballot);
+
 /* Tries to get this cluster's pending receipts, for at most `wait_ms`. Calls `each` for every
  * pending file. Returns the number of pending files. */
 typedef void receipts_each(struct cli *cli, const struct receipts_result *result, void *context);

@@ -47,7 +47,8 @@ int restored_check_named(struct cli *cli)
 static void tell(struct restored_news *news, struct scope *scope, const char *what,
                  const char *next)
 {
-    const char *text = scope_safe(scope, scope_join(scope, "; ", what, next));
+    const char *text =
+        scope_safe(scope, scope_join(scope, "; ", what, next)); /* `next` may be NULL */
     if (news->file != NULL && strncmp(text, news->text, sizeof news->text - 1) != 0) {
         (void)fprintf(news->file, "conclave: %s\n", text);
     }
@@ -78,8 +79,7 @@ static enum restored_step follow(struct cli *cli, struct scope *scope, struct re
     bool is_restored = met != NULL && met->former_count > 0 &&
                        (client_identity_continues(met, own->id) ||
                         client_identity_continues(met, client_identity_origin(own)));
-    const char *claim = is_restored ? scope_format(scope, "%s", cli->client->failure.message)
-                                    : NULL;
+    const char *claim = is_restored ? scope_format(scope, "%s", cli->client->failure.message) : "";
     const uint8_t *next = is_restored ? met->id : NULL;
     struct saved_context saved;
     uint8_t named[ID_BYTES];

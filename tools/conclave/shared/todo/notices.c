@@ -35,6 +35,7 @@ static void add_to_item(struct cli *cli, const char *member, struct answer item,
                        param_text("after", after), param_number("limit", NOTICES_SHOWN + 1u)),
                 .scope = &scope, .is_fresh = true, .is_quiet = true);
     json_t *lines = json_array();
+    told = told > answer_u64(item, "id") ? 0 : told; /* a restore has lost the told ones */
     answer_foreach (notice, page, "items") {
         if (answer_u64(notice, "number") > told) {
             (void)json_array_append_new(

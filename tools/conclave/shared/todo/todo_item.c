@@ -17,6 +17,7 @@ static const struct {
 } kinds[] = {
     {"vote", "vote {id}"},
     {"reconsider", "vote {id}"},
+    {"lost", "audit"},
     {"quorum", "poll roll {id} --missing"},
     {"question", "comment reply {id}"},
     {"answered", "comment resolve {id}"},
