@@ -17,11 +17,13 @@ import {
 } from './gateway.ts';
 import { Key } from './key.ts';
 import { checkLetters, newMemberId } from './letters.ts';
+import { belongsTo, isInLog } from './present_log.ts';
 import { patiently, Problem, refusal } from './problem.ts';
 import { fetchReceipt, storeReceipt, type Place } from './receipts.ts';
 import { send } from './send.ts';
 import { sign, type Kind } from './sign.ts';
 import type { KeyPair, Signer } from './signer.ts';
+import { verifyReceipt } from './verify/receipt.ts';
 import { Voter, type Answer, type Voting } from './voting.ts';
 
 const PATIENCE_MS = 60_000;
@@ -241,6 +243,20 @@ export class Conclave {
   /** Like `receipt`, but writes it into a directory. Returns the path of the file. */
   async saveReceipt(reply: Place, directory: string) {
     return storeReceipt(await this.#receipt(reply), directory, this.#trusted);
+  }
+
+  /**
+   * Verifies a receipt, also one from before a restore, and returns what it proves. Throws
+   * `not_in_log` if the present log lacks its command.
+   */
+  async checkReceipt(text: string) {
+    const trust = { trusted: this.#trusted };
+    const cluster = belongsTo(text, await this.get('')) ? null : this.cluster;
+    const proof = await verifyReceipt(text, cluster, trust);
+    if (await this.#patiently(() => isInLog(this.#gateway, this.cluster, text, trust)))
+      return proof;
+    const lost = `the log has lost the command at index ${proof.index}`;
+    throw refusal('not_in_log', `${lost}: keep the receipt, and submit the command again`);
   }
 
   get #signer() {

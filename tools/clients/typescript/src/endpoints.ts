@@ -6,7 +6,7 @@
 import type * as Api from './answers.ts';
 import { answerOf, type Transport } from './gateway.ts';
 import { Hosts, optionsFor, supervise, type Host } from './hosts.ts';
-import { Overtaken, Problem, refusal } from './problem.ts';
+import { Overtaken, Problem, refusal, type Restored } from './problem.ts';
 import { type Send, withSecondCopy } from './second_copy.ts';
 
 /** Longer than a gateway waits for the cluster. */
@@ -56,6 +56,17 @@ const counted = ({ body }: Response, progress: { bytes: number }) =>
     }),
   );
 
+function restoreProblem(api: string, restored: Restored, status: number) {
+  const [from, until] = [restored.lost_from, restored.lost_until].map((ms) =>
+    ms ? new Date(Number(ms)).toJSON() : 'the restore',
+  );
+  const detail =
+    `${api} says that the cluster was restored from a backup, and has lost everything from ` +
+    `${from} to ${until}. If the officers confirm the new id ${restored.cluster}, give it as the ` +
+    'option `cluster`, read the state again, and check your receipts';
+  return new Problem({ code: 'wrong_cluster', status, detail, restored });
+}
+
 export class Endpoints {
   cluster: string | undefined;
   readonly #options: EndpointOptions;
@@ -69,6 +80,8 @@ export class Endpoints {
   readonly #checked = new Set<string>();
   /** The gateways that have failed in a way that waiting does not cure. */
   readonly #unfit = new Set<string>();
+  /** The gateways that have failed in any way since one last named the cluster. */
+  readonly #failed = new Set<string>();
   /** One for each gateway, because a browser's requests to it share a few connections. */
   readonly #browserSenders = new Map<string, Send>();
 
@@ -82,10 +95,14 @@ export class Endpoints {
   readonly transport: Transport = async (path, options) => {
     const api = this.#apis[this.#current];
     const isHello = path.split('?')[0] === '';
+    const greet = async () =>
+      this.#check(api, await this.#fetch(api, '', { signal: options.signal }));
     try {
-      if (!isHello && !this.#checked.has(api))
-        await this.#check(api, await this.#fetch(api, '', { signal: options.signal }));
+      if (!isHello && !this.#checked.has(api)) await greet();
       const response = await this.#fetch(api, path, options);
+      // The cluster may have been restored since the last request.
+      const named = response.headers.get('Conclave-Cluster');
+      if (named && named !== this.cluster) await greet();
       if (isHello) await this.#check(api, response.clone());
       else this.#losses = 0;
       if (response.status >= 500 || response.status === 429) this.#leave(api);
@@ -100,14 +117,22 @@ export class Endpoints {
   /** Turns to the next gateway, unless a parallel request has already done so. */
   #leave(api: string) {
     this.#checked.delete(api);
+    this.#failed.add(api);
     if (this.#apis[this.#current] === api) this.#current = (this.#current + 1) % this.#apis.length;
   }
 
   async #check(api: string, hello: Response) {
     if (hello.ok && !hello.headers.get('Content-Type')?.includes('json'))
       throw this.#reject(api, 'unreachable', 'answers without JSON, unlike a gateway');
-    const { cluster } = await answerOf<Api.HelloAnswer>(hello);
+    const { cluster, restored, replaying } = await answerOf<Api.HelloAnswer>(hello);
     this.cluster ??= cluster;
+    if (replaying && cluster !== this.cluster)
+      throw new Problem({ code: 'unreachable', detail: `${api} is starting another cluster` });
+    if (restored?.clusters.includes(this.cluster)) {
+      // One lying gateway must not stop the client, but lost hosts must not keep it waiting.
+      const isFinal = this.#failed.add(api).size === this.#apis.length;
+      throw restoreProblem(api, { ...restored, cluster }, isFinal ? 422 : 0);
+    }
     if (!cluster || cluster !== this.cluster)
       throw this.#reject(
         api,
@@ -116,6 +141,7 @@ export class Endpoints {
       );
     this.#checked.add(api);
     this.#unfit.delete(api);
+    this.#failed.clear();
   }
 
   /** Sends a request to the first host of the gateway that connects. */

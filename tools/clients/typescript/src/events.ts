@@ -29,7 +29,10 @@ async function* readConnection(gateway: Gateway, { after, types, signal: stop }:
   const connection = new AbortController();
   const signal = stop ? AbortSignal.any([stop, connection.signal]) : connection.signal;
   const address = addressOf('events', { after, types: types?.join() });
-  const response = await gateway.request(address, { signal });
+  const response = await gateway.request(address, { signal }).catch((problem: unknown) => {
+    connection.abort(); // the transport may have refused an open stream
+    throw problem;
+  });
   if (!response.ok || !response.body) throw await problemOf(response);
   const watch = () => setTimeout(() => connection.abort(), SILENT_MS);
   let timer;
@@ -63,6 +66,9 @@ export async function* followEntries(
         if (signal?.aborted) return;
         failures = 0;
         if (type === 'reset') {
+          await gateway.get('', {}).catch((problem: unknown) => {
+            if (problem instanceof Problem && problem.restored) throw problem;
+          });
           const { reason } = JSON.parse(data) as Api.ResetMessage;
           const detail = `events after ${after} are missing (${reason}): read the state again`;
           throw refusal('events_missed', detail);

@@ -4,7 +4,7 @@ export { Conclave, type Accepted, type Joining, type Options, type Query } from 
 export type { EventType, Following } from './events.ts';
 export type { Item, ListRoute, Route } from './gateway.ts';
 export { Key } from './key.ts';
-export { Problem } from './problem.ts';
+export { Problem, type Restored } from './problem.ts';
 export type { Place } from './receipts.ts';
 export type { Kind } from './sign.ts';
 export { keyOfText, keyText, type Signer } from './signer.ts';

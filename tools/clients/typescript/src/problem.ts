@@ -4,7 +4,9 @@ import type { Bytes } from './bytes.ts';
 
 const RETRY_MS = 500;
 
-type Details = Partial<Api.Problem> & { command?: Bytes; cause?: unknown };
+/** A cluster that was restored from a backup: its new id, its former ones, and the lost period. */
+export type Restored = NonNullable<Api.HelloAnswer['restored']> & { cluster: string };
+type Details = Partial<Api.Problem> & { command?: Bytes; restored?: Restored; cause?: unknown };
 
 /** An error that the API reported (RFC 9457), or a lost connection (`unreachable`). */
 export class Problem extends Error {
@@ -16,6 +18,8 @@ export class Problem extends Error {
   readonly reply?: Api.Reply;
   /** With the code `unknown_outcome`: the signed command. Send these bytes again. */
   readonly command?: Bytes;
+  /** With the code `wrong_cluster`: the restore that the gateway reports. Nothing proves it. */
+  readonly restored?: Restored;
   /** How long the gateway asks the client to wait. */
   readonly retryAfterMs: number;
 
@@ -27,6 +31,7 @@ export class Problem extends Error {
     this.status = details.status ?? 0;
     this.reply = details.reply;
     this.command = details.command;
+    this.restored = details.restored;
     this.retryAfterMs = details.retry_after_ms ?? 0;
   }
 

@@ -404,6 +404,13 @@ static bool check_token(struct gateway *gateway, struct http_request *request,
                : refuse(request, CONCLAVE_NOT_ACTIVE, NULL);
 }
 
+/* Lets a client notice a restore that has happened between two of its requests. */
+static void name_cluster(const struct access *access, struct http_request *request)
+{
+    struct slice id = slice_of(access->settings.cluster_id, sizeof access->settings.cluster_id);
+    http_add_header(request, "Conclave-Cluster", scope_hex(http_scope(request), id));
+}
+
 bool access_check(struct gateway *gateway, struct http_request *request,
                   const struct role_rule *rule)
 {
@@ -416,7 +423,8 @@ bool access_check(struct gateway *gateway, struct http_request *request,
         ask(gateway, request, "", NULL, false);
         return false;
     }
-    if (text == NULL) {
+    if (text == NULL) { /* a token names the cluster itself */
+        name_cluster(access, request);
         return role_allows(rule, ROLE_SET(ROLE_NOBODY), access->settings.reads_public) ||
                refuse(request, CONCLAVE_PROOF_NEEDED, NULL);
     }

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast, overload
 from urllib.parse import quote, urlencode
@@ -25,6 +26,7 @@ _LIFETIME_MS = 3_600_000
 _QUESTION_MS = 300_000
 _ENCRYPTED_BALLOT = {"poll", "number", "key", "hidden"}
 _LINK = re.compile(r"(?:(\S+)/|conclave:)join#([\w-]{22})(?:&\S*)?", re.ASCII)
+_leaf_of = attrgetter("index", "position", "time", "code", "envelope")
 
 Params = Mapping[str, object]
 Choice = str | int | Sequence[str | Sequence[str]] | Mapping[str, int]
@@ -261,6 +263,25 @@ class Conclave:
     def save_receipt(self, reply: api.Reply[Any], directory: StrPath) -> Path:
         """Stores that receipt as a file for `conclave verify`, and returns its path."""
         return store_receipt(*self._proven(reply), Path(directory), self._chair_keys)
+
+    def check_receipt(self, text: str) -> Proof:
+        """Verifies a receipt, also one from before a restore, and returns what it proves.
+
+        Raises `not_in_log` if the present log lacks its command.
+        """
+        restored = self._gateways.retry(self._gateways.hello).get("restored") or {}
+        former = [id for id in restored.get("clusters", []) if f"\n\nconclave/{id}\n" in text]
+        proof = verify_receipt(text, former[0] if former else self.cluster, self._chair_keys)
+        try:  # the read is linearizable, so a lagging node cannot cause a false alarm
+            found = self.get("record/receipt", {"index": proof.index, "position": proof.position})
+            present = verify_receipt(found["receipt"], self.cluster, self._chair_keys)
+            if _leaf_of(present) == _leaf_of(proof):
+                return proof
+        except Problem as problem:
+            if problem.code != "not_found":
+                raise
+        lost = f"the log has lost the command at index {proof.index}"
+        raise Problem("not_in_log", f"{lost}: keep the receipt, and submit the command again")
 
     # --- Joining ---
 

@@ -47,6 +47,7 @@ def follow(
         try:
             for fields in _messages(gateway.url, stream):
                 if fields.get(b"event") == b"reset":
+                    gateways.retry(gateways.hello, math.inf)  # raises after a restore
                     raise Problem(
                         "events_missed",
                         f"the cluster cannot send the events after index {after}: read its state "

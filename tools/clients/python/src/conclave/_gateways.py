@@ -131,6 +131,28 @@ def _problem_of(url: str, response: http.client.HTTPResponse) -> Problem:
     return WrongAddress("unreachable", message, status=status)
 
 
+def _wrong_cluster(url: str, hello: dict[str, Any], expected: str) -> Problem:
+    if hello.get("replaying"):  # the node does not know yet whether it was restored
+        return NotSent("unreachable", f"{url} is starting another cluster", retryable=True)
+    cluster, restored = hello["cluster"], hello.get("restored") or {}
+    try:
+        since, until = (
+            time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(int(ms) / 1e3)) if ms else "the restore"
+            for ms in (restored["lost_from"], restored.get("lost_until"))
+        )
+        is_restored = expected in restored["clusters"]
+    except (KeyError, TypeError, ValueError, OverflowError, OSError):
+        is_restored = False
+    if not is_restored:
+        return WrongAddress("wrong_cluster", f"{url} serves the cluster {cluster}, not {expected}")
+    message = (
+        f"{url} says that the cluster was restored from a backup, and has lost everything from "
+        f"{since} to {until}. If the officers confirm the new id {cluster}, pass it as `cluster`, "
+        "read the state again, and check your receipts"
+    )
+    return WrongAddress("wrong_cluster", message, restored={**restored, "cluster": cluster})
+
+
 class Gateways:
     """The gateways of one cluster. All requests go to the same one until it fails."""
 
@@ -161,6 +183,7 @@ class Gateways:
         """Calls `attempt` until it succeeds, fails for good, or the time is over."""
         deadline = time.monotonic() + (self._patience if patience is None else patience)
         usable = list(self._all)
+        untried, restore = {each.url for each in usable}, None
         while True:
             gateway = min(usable, key=lambda each: each.not_before)
             time.sleep(max(0.0, min(gateway.not_before, deadline) - time.monotonic()))
@@ -177,6 +200,11 @@ class Gateways:
                 elif not problem.retryable:
                     raise
                 self.failed(gateway, problem)
+                # One lying gateway must not stop the client, nor lost hosts keep it waiting.
+                untried.discard(gateway.url)
+                restore = problem if problem.restored else restore
+                if restore and not untried:
+                    raise restore from None
                 if all(each.not_before > deadline for each in usable):
                     raise
 
@@ -197,8 +225,7 @@ class Gateways:
         self.cluster = self.cluster or cluster
         gateway.is_checked = cluster == self.cluster
         if not gateway.is_checked:
-            message = f"{gateway.url} serves the cluster {cluster}, not {self.cluster}"
-            raise WrongAddress("wrong_cluster", message)
+            raise _wrong_cluster(gateway.url, hello, self.cluster)
         self._is_private = hello.get("reads") == "members"
         return hello
 
@@ -276,6 +303,10 @@ class Gateways:
             request.add_header("Conclave-Index", str(self.index))
         with connection_errors(gateway.url):
             response = self._send(gateway, request, timeout)
+            named = response.headers.get("Conclave-Cluster", self.cluster)
+            if target and named != self.cluster:  # restored since the last request: ask `hello`
+                response.close()
+                raise Problem("unreachable", f"{gateway.url} has another cluster", retryable=True)
             if response.status == 200:
                 return response
             with response:

@@ -13,7 +13,8 @@ class Problem(Exception):
 
     `status` is the HTTP status, or 0. `reply` is the cluster's reply to a refused command. If
     `retryable` is true, the same call may succeed later. With the code `unknown_outcome`,
-    `command` has the signed bytes to give to `Conclave.send` again.
+    `command` has the signed bytes to give to `Conclave.send` again. With `wrong_cluster`,
+    `restored` has the new `cluster`, `lost_from` and `lost_until` if the gateway reports a restore.
     """
 
     def __init__(
@@ -25,6 +26,7 @@ class Problem(Exception):
         reply: Reply[Any] | None = None,
         retryable: bool = False,
         command: bytes | None = None,
+        restored: dict[str, Any] | None = None,
     ) -> None:
         super().__init__(code, message)
         self.code = code
@@ -33,6 +35,7 @@ class Problem(Exception):
         self.reply = reply
         self.retryable = retryable
         self.command = command
+        self.restored = restored
 
     def __str__(self) -> str:
         return f"{self.message} ({self.code})"

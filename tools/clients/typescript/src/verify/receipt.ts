@@ -103,6 +103,8 @@ type Leaf = Pick<Proof, 'kind' | 'index' | 'position' | 'time' | 'code'> & {
   envelope?: unknown;
   signature?: unknown;
   reply?: unknown;
+  /** The polls of a closing. */
+  closes?: string[];
 };
 
 function readLeaf(bytes: Uint8Array): Leaf {
@@ -110,8 +112,9 @@ function readLeaf(bytes: Uint8Array): Leaf {
   const kind = KINDS[asNumber(type) - 1];
   check(version === 1 && kind, unknownForm());
   const index = asNumber(entry);
+  const closes = kind === 'closing' ? asList(more[1]).map(asText) : [];
   if (kind === 'closing' || kind === 'internal')
-    return { kind, index, position: 0, time: asNumber(more[0]), code: 'ok' };
+    return { kind, index, position: 0, time: asNumber(more[0]), code: 'ok', closes };
   const [position, time, code, envelope, signature, reply] = more;
   check(more.length === 6, unknownForm());
   return {
@@ -124,6 +127,12 @@ function readLeaf(bytes: Uint8Array): Leaf {
     signature,
     reply,
   };
+}
+
+/** Returns the leaf that a receipt claims to prove, without verifying it. */
+export function claimedLeaf(text: string) {
+  const { leaf: bytes } = read(text);
+  return { ...readLeaf(bytes), bytes };
 }
 
 /** Checks that the command belongs to the leaf, and to the cluster if it was accepted. */
