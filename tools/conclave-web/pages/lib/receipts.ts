@@ -1,6 +1,8 @@
 // The receipts of this browser's votes, in IndexedDB. docs/reference/RECORD.md describes receipts.
+import { receiptFile } from 'conclave-client/receipt_file.ts';
 import { get } from './api.ts';
 import { storeAccess } from './database.ts';
+import { save } from './save.ts';
 
 /** `index` and `position` are the place of the ballot in the log. */
 export type Receipt = {
@@ -12,6 +14,10 @@ export type Receipt = {
   position: string;
   time: string;
   text: string;
+  /** Only for the close of a poll: the outcomes that this browser saw. They are in no leaf. */
+  outcomes?: { title: string; words: string }[];
+  /** The member has read that the log lacks it. */
+  isDismissed?: boolean;
 };
 
 const withStore = storeAccess('conclave-receipts', 'receipts', { keyPath: 'id' });
@@ -36,33 +42,20 @@ export const savedReceipt = (ballot: {
   time: string;
 }): Promise<Receipt | undefined> => withStore('readonly', (store) => store.get(idOf(ballot)));
 
-/**
- * Fetches the receipt of a ballot, and stores it. The cluster answers when a majority of the nodes
- * has signed a checkpoint with the ballot.
- */
-export async function fetchReceipt(ballot: {
-  poll: string;
-  title: string;
-  member: string;
-  index: string;
-  position: string;
-  time: string;
-}): Promise<Receipt> {
-  const { receipt: text } = await get('record/receipt', {
-    index: ballot.index,
-    position: ballot.position,
-  });
-  const { poll, title, member, index, position, time } = ballot;
-  const receipt = { id: idOf(ballot), poll, title, member, index, position, time, text };
+export async function keepReceipt(receipt: Receipt) {
   await withStore('readwrite', (store) => store.put(receipt));
   return receipt;
 }
 
-/** Saves a text as a file. */
-export function download(name: string, text: string) {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+/**
+ * Fetches the receipt of a ballot, and stores it. The cluster answers when a majority of the nodes
+ * has signed a checkpoint with the ballot.
+ */
+export async function fetchReceipt(ballot: Omit<Receipt, 'id' | 'text'>) {
+  const { index, position } = ballot;
+  const { receipt: text } = await get('record/receipt', { index, position });
+  return keepReceipt({ ...ballot, id: idOf(ballot), text });
 }
+
+export const download = (receipt: Receipt) =>
+  save(receiptFile(receipt), new Blob([receipt.text], { type: 'text/plain' }));

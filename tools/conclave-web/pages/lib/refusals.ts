@@ -56,6 +56,8 @@ export function adviceFor(code: string) {
       return t('You have voted already, and in this vote a ballot cannot be changed.');
     case 'false_key':
       return t('The key of this vote failed its check, so you cannot vote here. Tell the others.');
+    case 'wrong_cluster':
+      return t('Our records were restored from a backup meanwhile. Please do this again.');
     case 'last_chair':
       return t('We need at least one chair. Make somebody else a chair first.');
     case 'empty_roll':

@@ -32,7 +32,10 @@ export function todoPage({ kind, id, on }: Api.TodoItem) {
     case 'revise':
       return `/${pathOf('proposals', id, 'revise')}`;
     case 'notices':
+    case 'restored':
       return '/notices';
+    case 'restorer':
+      return '/account';
     case 'apply':
       return '/submit';
     case 'applicant':

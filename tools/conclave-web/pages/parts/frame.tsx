@@ -16,6 +16,7 @@ import { Icon, type IconName } from './icon.tsx';
 import { IfMoved } from './moved_lazy.tsx';
 import { Heading } from './parts.tsx';
 import { Face } from './person.tsx';
+import { IfRestored } from './restored.tsx';
 
 /** The five places. Each has its own address first, and then those of the pages that lie in it. */
 const places = (): [IconName, string, string[]][] => [
@@ -243,6 +244,7 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
         <main id="main" tabindex={-1}>
           <Connection leaderless={hello?.leader === '0'} />
           <IfMoved />
+          <IfRestored />
           {isClosed ? <MembersOnly /> : children}
         </main>
         <footer>

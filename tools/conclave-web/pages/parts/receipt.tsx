@@ -1,19 +1,13 @@
 // The receipt of a ballot. It is fetched once and stored in this browser, and the reader can save
 // it as a file.
 import type * as Api from 'conclave-client/answers.ts';
-import { receiptFile } from 'conclave-client/receipt_file.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { t } from '../lib/language.tsx';
+import { useCloseProofs } from '../lib/own_proofs.ts';
 import { useProblem } from '../lib/problem.ts';
 import { download, fetchReceipt, savedReceipt, type Receipt } from '../lib/receipts.ts';
 
-export function ReceiptOf({
-  poll,
-  ballot,
-}: {
-  poll: { id: string; title: string };
-  ballot: Api.Ballot;
-}) {
+export function ReceiptOf({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballot }) {
   const [receipt, setReceipt] = useState<Receipt | null>(null);
   const [problem, setProblem] = useProblem();
   const { member, index, position, time } = ballot;
@@ -30,6 +24,9 @@ export function ReceiptOf({
     setReceipt(null);
     load();
   }, [index, position, time]);
+  useCloseProofs(
+    receipt && poll.state === 'closed' ? [{ poll: poll.id, time: poll.closed_at }] : [],
+  );
   if (problem) {
     return (
       <p class="small">
@@ -44,7 +41,7 @@ export function ReceiptOf({
   return (
     <p class="small receipt">
       {t('Your receipt proves that this vote was recorded.')}{' '}
-      <button class="link" onClick={() => download(receiptFile(receipt), receipt.text)}>
+      <button class="link" onClick={() => download(receipt)}>
         {t('Download my receipt')}
       </button>{' '}
       <a href={`/verify?receipt=${receipt.id}`}>{t('Check it')}</a>

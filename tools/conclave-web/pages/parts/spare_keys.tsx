@@ -7,6 +7,7 @@ import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { t, tx } from '../lib/language.tsx';
 import { canAskForPasskey, hasPasskeys, passkeySecret } from '../lib/passkey.ts';
+import { may, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
 import { save } from '../lib/save.ts';
 import { addCode, addPasskey } from '../lib/spare.ts';
@@ -19,7 +20,11 @@ export function NewCode({ code, name, done }: { code: string; name: string; done
   const assembly = useAnswer('', {}).value?.name ?? '';
   const title = t('Recovery code of {name} for {assembly}', { name, assembly });
   const use = t('To get back in, enter it at {address}', { address: urlOf('/sign-in') });
-  const file = () => new Blob([[title, code, use, ''].join('\n\n')], { type: 'text/plain' });
+  const restores = may(useReader(), 'nodes')
+    ? [t('It also restores our backups, from the next one on. Keep any older code until then.')]
+    : [];
+  const file = () =>
+    new Blob([[title, code, use, ...restores, ''].join('\n\n')], { type: 'text/plain' });
   return (
     <div class="stack" role="status">
       <div class="stack tight slip">
@@ -30,6 +35,7 @@ export function NewCode({ code, name, done }: { code: string; name: string; done
           {code}
         </p>
         <p class="small">{use}</p>
+        {restores.length > 0 && <p class="small">{restores}</p>}
       </div>
       <p>{t('You see it only now. Keep it like a house key: whoever has it can vote as you.')}</p>
       <div class="row wrap">

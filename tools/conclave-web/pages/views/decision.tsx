@@ -4,6 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { useCloseProofs } from '../lib/own_proofs.ts';
 import { urlOf } from '../lib/root.ts';
 import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { fullTime } from '../lib/time.tsx';
@@ -20,6 +21,7 @@ import { RuleOf } from '../parts/poll_rules.tsx';
 import { proposalsOf, ProposalTalk } from '../parts/proposal_talk.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
 import { RollChanges } from '../parts/roll_changes.tsx';
+import { PollRestored } from '../parts/restored.tsx';
 import { Share } from '../parts/share.tsx';
 import { Statement } from '../parts/statement.tsx';
 import { TallyOf } from '../parts/tally.tsx';
@@ -124,10 +126,12 @@ function Minutes({ decision, poll }: Props) {
   const proposals = proposalsOf([tally]);
   const part = { ...poll, questions: poll.questions.filter((each) => each.question === question) };
   useUnfolding();
+  useCloseProofs([decision]);
   return (
     <>
       <Decided tally={tally} time={time} title={tally.title} />
       {words?.kind && <p class="note warn">{words.kind}</p>}
+      <PollRestored poll={poll.id} words={words} />
       <div class="beside">
         <div class="stack wide">
           {reason && <p>{tx('Why it was cancelled: {reason}', { reason })}</p>}

@@ -6,12 +6,14 @@ import { allPending } from '../lib/draft.ts';
 import { readKept } from '../lib/kept.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
+import { useLosses } from '../lib/own_proofs.ts';
 import { onlyOperates } from '../lib/people.ts';
 import { useReader, type Reader } from '../lib/reader.ts';
 import { needsAction } from '../lib/todo.ts';
 import { useHello } from '../parts/brand.tsx';
 import { lazy } from '../parts/lazy.tsx';
 import { Loaded, Section, Status } from '../parts/parts.tsx';
+import { IfLost } from '../parts/restored.tsx';
 import { SpareOffer } from '../parts/spare_offer.tsx';
 import { Troubles, useTroubles } from '../parts/troubles.tsx';
 import { Decided, NextMeeting } from './home_decided.tsx';
@@ -92,7 +94,9 @@ function ForMember({ member }: { member: string }) {
   const waiting = items.filter((item) => needsAction(item, member));
   const news = items.filter((item) => !needsAction(item, member));
   const troubles = useTroubles()?.items ?? [];
-  const count = waiting.length + troubles.length;
+  const losses = useLosses(useHello()?.restored ? member : '');
+  const unlisted = losses.value?.filter(({ fate }) => fate !== 'open') ?? [];
+  const count = waiting.length + troubles.length + unlisted.length;
   // The list of first steps says what to do.
   const isStarting = count === 0 && reader.chair && !readKept('first steps hidden');
   return (
@@ -113,6 +117,7 @@ function ForMember({ member }: { member: string }) {
               <Troubles items={troubles} />
             </Section>
           )}
+          <IfLost from={losses} isOnHome />
           {reader.chair && <FirstRun />}
           <section class="stack tight" aria-label={t('For you')}>
             {me?.status === 'suspended' && (

@@ -4,6 +4,7 @@ import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';
+import { useCloseProofs } from '../lib/own_proofs.ts';
 import { dayAndMonth, DateTile, dayAndTime } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { DecisionItem, decisionPage, outcomeOf } from '../parts/outcome.tsx';
@@ -54,6 +55,7 @@ export function Decided() {
     (event) => event.type === 'poll.closed',
   );
   const all = decisions.value ?? [];
+  useCloseProofs(all);
   const latest = all.find(({ outcome }) => outcome === 'passed');
   if (all.length === 0)
     return (

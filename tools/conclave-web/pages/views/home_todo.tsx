@@ -3,7 +3,7 @@ import type * as Api from 'conclave-client/answers.ts';
 import { useAnswer } from '../lib/answer.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
-import { dayAndMonth, dayAndTime, fullTime, timeLeft } from '../lib/time.tsx';
+import { dateTime, dayAndMonth, dayAndTime, fullTime, timeLeft } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { capital } from '../lib/words.ts';
 import { Glyph, Icon, type IconName } from '../parts/icon.tsx';
@@ -36,6 +36,8 @@ const ICONS: Record<string, IconName> = {
   join: 'people',
   asks: 'people',
   notices: 'bell',
+  restored: 'warning',
+  restorer: 'key',
   meeting: 'calendar',
   moved: 'calendar',
   cancelled: 'calendar',
@@ -157,13 +159,22 @@ const UNTITLED = ['asks', 'apply'];
 
 function titleOf({ kind, title, words }: Api.TodoItem) {
   if (kind === 'notices') return t('Unread notices');
+  if (kind === 'restored') return t('Our records were restored from a backup.');
+  if (kind === 'restorer') return t('Get a recovery code');
   return UNTITLED.includes(kind) ? capital(words?.what ?? '') : title || (words?.action ?? '');
 }
 
 /** Returns the line below the title of an item. It must not repeat the title. */
-function detailOf({ kind, due, words }: Api.TodoItem) {
+function detailOf({ kind, due, words, lost_from, lost_until }: Api.TodoItem) {
   if (kind === 'notices') return t('What officers have done');
   if (UNTITLED.includes(kind)) return null;
+  if (kind === 'restored') {
+    const [from, until] = [lost_from, lost_until].map((time) => dateTime(Number(time)));
+    return t('All that was done between {from} and {until} is lost. Check your votes.', {
+      from,
+      until,
+    });
+  }
   return kind === 'task' && due !== '0'
     ? t('Your task, due on {date}', { date: dayAndMonth(Number(due)) })
     : capital(words?.what ?? '');
@@ -174,7 +185,7 @@ const Waiting = ({ item }: { item: Api.TodoItem }) => (
     lead={
       <Glyph
         name={ICONS[item.kind] ?? 'shield'}
-        tone={item.kind === 'vote' ? 'good' : item.kind === 'stuck' ? 'warn' : ''}
+        tone={item.kind === 'vote' ? 'good' : ICONS[item.kind] === 'warning' ? 'warn' : ''}
       />
     }
     href={todoPage(item)}
@@ -185,9 +196,9 @@ const Waiting = ({ item }: { item: Api.TodoItem }) => (
   </Item>
 );
 
-/** Orders the list: a recovery first, then votes, then what people have asked the reader. */
+/** Orders the list: a recovery or a restore first, then votes, then what people have asked. */
 const rankOf = ({ kind }: Api.TodoItem) =>
-  kind === 'recovery'
+  kind === 'recovery' || kind === 'restored'
     ? 0
     : kind === 'vote' || kind === 'reconsider'
       ? 1

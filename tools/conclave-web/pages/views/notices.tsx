@@ -44,7 +44,7 @@ export function Notices() {
   const reader = useReader();
   const { loaded, showMore } = usePages('notices', { recent: true }, 'id', isNotice);
   const unread = useAnswer(
-    reader.bound ? 'notices' : null,
+    reader.member ? 'notices' : null,
     { unread: reader.id, limit: 1 },
     isNotice,
   );

@@ -1,5 +1,6 @@
 // A poll: its question, the member's ballot, the count, and all votes with their reasons.
 import type * as Api from 'conclave-client/answers.ts';
+import { isNotFound } from 'conclave-client/problem.ts';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { dismissCounted, useCast } from '../lib/cast.ts';
@@ -24,6 +25,7 @@ import { Badge, Heading, Loaded, Section, Waiting } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
 import { PollRules } from '../parts/poll_rules.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
+import { PollRestored } from '../parts/restored.tsx';
 import { Turnout } from '../parts/seats.tsx';
 import { Voted } from './poll_voted.tsx';
 
@@ -220,6 +222,7 @@ function Open({ poll }: Props) {
           {poll.title}
         </h1>
         <Kind poll={poll} />
+        <PollRestored poll={poll.id} words={poll.words} />
         {!second && first.title !== poll.title && (
           <p class="question" dir="auto">
             {first.title}
@@ -259,6 +262,7 @@ function Closed({ poll, member }: OwnProps) {
         <Decided tally={first} time={poll.closed_at ?? ''} title={poll.title} />
       )}
       <Kind poll={poll} />
+      <PollRestored poll={poll.id} words={poll.words} />
       <Description poll={poll} />
       <Warnings poll={poll} />
       <div class="beside">
@@ -298,6 +302,7 @@ export function Poll({ id }: { id: string }) {
     return (
       <>
         <Heading title={t('Vote##a poll')} />
+        {isNotFound(answer.problem) && <PollRestored poll={id} />}
         <Loaded from={answer}>{() => null}</Loaded>
         {answer.problem && (
           <p>

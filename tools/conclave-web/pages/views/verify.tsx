@@ -2,19 +2,25 @@
 // cluster, a file, or a pasted text.
 import type * as Api from 'conclave-client/answers.ts';
 import { fromHex } from 'conclave-client/bytes.ts';
+import { belongsTo, isInLog } from 'conclave-client/present_log.ts';
 import { receiptFile } from 'conclave-client/receipt_file.ts';
 import { keyOfText, keyText } from 'conclave-client/signer.ts';
-import { isSignedBy, verifyReceipt, type Proof } from 'conclave-client/verify/receipt.ts';
+import {
+  claimedLeaf,
+  isSignedBy,
+  verifyReceipt,
+  type Proof,
+} from 'conclave-client/verify/receipt.ts';
 import { KeyNeeded } from 'conclave-client/verify/signers.ts';
 import type { TargetedEvent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import { get } from '../lib/api.ts';
+import { gateway, get, pathOf } from '../lib/api.ts';
 import type { Given } from '../lib/entries.ts';
 import { canSign, useIdentity, type Identity } from '../lib/keys.ts';
 import { locale, t, tx } from '../lib/language.tsx';
 import { signedWords } from '../lib/option_entries.ts';
-import { useProblem } from '../lib/problem.ts';
+import { errorOf, useProblem } from '../lib/problem.ts';
 import { savedReceipts } from '../lib/receipts.ts';
 import { fullTime, Time } from '../lib/time.tsx';
 import { IdInput } from '../parts/input.tsx';
@@ -62,17 +68,38 @@ function Ballot({ answers, poll }: { answers: Given[]; poll: string | null }) {
   );
 }
 
-function Proven({ proof, signer }: { proof: Proof; signer: string }) {
-  const { command, code, index, time, size, nodes, of, signedAt, cluster } = proof;
-  const here = useAnswer('', {});
-  const isHere = here.value?.cluster === cluster;
+/** What the present log says about a receipt, or why it says nothing. */
+type Standing = 'present' | 'missing' | 'foreign' | Error;
+type Checked = { proof: Proof; signer: string; standing: Standing; closes: string[] };
+
+async function standingOf(text: string, trusted: Uint8Array[]): Promise<Standing> {
+  const hello = await get('', {});
+  if (!belongsTo(text, hello)) return 'foreign';
+  return (await isInLog(gateway, hello.cluster, text, { trusted })) ? 'present' : 'missing';
+}
+
+/** Says what a receipt proves without the present log. */
+function pastWords({ proof: { command }, closes }: Checked) {
+  const vote = command && ballotIn(command)?.poll;
+  if (closes.length > 0)
+    return tx('The receipt shows that voting on {vote} was closed.', { vote: closes.join(', ') });
+  return vote
+    ? tx('The receipt shows that the ballot of {name} on {vote} was recorded.', {
+        name: command.author,
+        vote,
+      })
+    : t('The receipt shows that a command was recorded.');
+}
+
+function Verdict(checked: Checked) {
+  const { standing, proof, closes } = checked;
+  const { command, code } = proof;
   const ballot = command && ballotIn(command);
-  // The ids of another cluster mean other people and polls here.
-  const name = command && (isHere ? <Name id={command.author} /> : command.author);
+  const name = command && <Name id={command.author} />;
   const what = ballot
     ? tx('The record has the ballot of {name} on {vote}, exactly as it was signed.', {
         name,
-        vote: isHere ? <Subject on={`poll/${ballot.poll}`} /> : ballot.poll,
+        vote: <Subject on={`poll/${ballot.poll}`} />,
       })
     : command
       ? tx('The record has the command {kind} of {name}, exactly as it was signed.', {
@@ -80,6 +107,46 @@ function Proven({ proof, signer }: { proof: Proof; signer: string }) {
           kind: command.kind,
         })
       : t('The record has a command, of which the receipt has only the hash.');
+  const [tone, verdict, advice] =
+    standing instanceof Error
+      ? ['warn', t('Proven in part.'), t('Whether the record still has it could not be checked.')]
+      : {
+          present: ['good', t('Proven.')],
+          foreign: ['warn', t('Proven in part.'), t('This is not the cluster of this page.')],
+          missing: [
+            'bad',
+            t('Missing from the record.'),
+            t('But the record has lost it. Keep the receipt, and tell the other members.'),
+          ],
+        }[standing];
+  return (
+    <>
+      <p class={`note ${tone}`}>
+        <strong>{verdict}</strong>{' '}
+        {standing === 'present' && closes.length === 0 ? what : pastWords(checked)}{' '}
+        {proof.envelope &&
+          (code === 'ok' ? t('It was accepted.') : t('It was refused ({code}).', { code }))}{' '}
+        {advice}
+      </p>
+      {standing instanceof Error && <Failure problem={standing} />}
+      {standing === 'missing' && ballot && (
+        <p>
+          <a href={`/${pathOf('polls', ballot.poll)}`}>
+            {t('If the vote is still open, vote again.')}
+          </a>
+        </p>
+      )}
+    </>
+  );
+}
+
+function Proven(checked: Checked) {
+  const { proof, signer, standing } = checked;
+  const { command, index, time, size, nodes, of, signedAt, cluster } = proof;
+  // The ids of another history can mean other people and polls here.
+  const isHere = standing === 'present';
+  const ballot = command && ballotIn(command);
+  const name = command && (isHere ? <Name id={command.author} /> : command.author);
   const signers = {
     nodes: new Intl.ListFormat(locale).format(nodes.map(String)),
     all: of,
@@ -87,13 +154,7 @@ function Proven({ proof, signer }: { proof: Proof; signer: string }) {
   };
   return (
     <>
-      <p class="note good">
-        <strong>{t('Proven.')}</strong> {what}{' '}
-        {code === 'ok' ? t('It was accepted.') : t('It was refused ({code}).', { code })}
-      </p>
-      {here.value && !isHere && (
-        <p class="note warn">{t('This is not the cluster of this page.')}</p>
-      )}
+      <Verdict {...checked} />
       {ballot?.answers && <Ballot answers={ballot.answers} poll={isHere ? ballot.poll : null} />}
       {ballot?.hidden && (
         <p>{t('The ballot is sealed or secret, so its receipt does not show the answer.')}</p>
@@ -183,7 +244,11 @@ function Result({ text }: { text: string }) {
   const name = `receipt ${trusted.map(keyText).join()} ${text}`;
   const checked = useLoaded(who === undefined ? null : name, async () => {
     const proof = await verifyReceipt(text, null, { trusted });
-    return { proof, signer: await signerOf(proof, who) };
+    const [signer, standing] = await Promise.all([
+      signerOf(proof, who),
+      standingOf(text, trusted).catch(errorOf),
+    ]);
+    return { proof, signer, standing, closes: claimedLeaf(text).closes ?? [] };
   });
   return (
     <Section title={t('Result')} card>
@@ -206,9 +271,7 @@ function Result({ text }: { text: string }) {
             {t('The receipt was changed or is incomplete, or it contradicts what was signed.')}
           </p>
         ) : (
-          <Loaded from={checked}>
-            {({ proof, signer }) => <Proven proof={proof} signer={signer} />}
-          </Loaded>
+          <Loaded from={checked}>{(value) => <Proven {...value} />}</Loaded>
         )}
       </div>
     </Section>
@@ -229,7 +292,8 @@ function Saved({ choose }: { choose: (text: string) => void }) {
                   <span>
                     <bdi>{receipt.title}</bdi>{' '}
                     <span class="small">
-                      <Name id={receipt.member} />, <Time at={receipt.time} />
+                      {receipt.outcomes ? t('Result') : <Name id={receipt.member} />},{' '}
+                      <Time at={receipt.time} />
                     </span>
                   </span>
                   <button onClick={() => choose(receipt.text)}>

@@ -18,6 +18,7 @@
 #include "client/words/notice.h"
 #include "client/words/option.h"
 #include "client/words/outcome.h"
+#include "client/words/restore.h"
 #include "client/words/result.h"
 #include "client/words/review.h"
 #include "client/words/route.h"
@@ -127,6 +128,9 @@ static struct answer add_ending(struct answer object, bool is_final)
     set_sentence(words, "closed_early", words_closed_early(object));
     set_sentences(words, "delegation", words_delegation(answer_at(object, "delegation"), is_final),
                   "");
+    if (answer_has(object, "restored")) {
+        set_sentences(words, "restored", words_restored(object), "");
+    }
     return words;
 }
 
