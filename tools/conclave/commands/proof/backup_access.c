@@ -160,13 +160,15 @@ const char *backup_access_names(const struct backup_access *access, bool must_de
     return count == 0 ? "nobody" : names.text;
 }
 
+/* As for the to-do item `restorer`, only a person's device key may be in a browser. */
 static void warn(struct cli *cli, const struct backup_access *access)
 {
-    bool has_code = false;
+    bool is_any_able = false;
     answer_foreach (member, access->restorers, "") {
-        has_code = has_code || answer_has(member, "code");
+        is_any_able = is_any_able || answer_has(member, "code") ||
+                      !answer_is(member, "kind", "person");
     }
-    if (!has_code) {
+    if (!is_any_able) {
         warnings_now(cli, "nobody who may restore this backup has a recovery code, and a key in a "
                           "browser is useless without the cluster: keep a key file off the hosts, "
                           "or make a code and back up again");
