@@ -75,7 +75,8 @@ test('incremental backups', { timeout: 900_000 }, async (t) => {
     const without = (object, ...keys) => ({ ...object, ...Object.fromEntries(keys.map((key) => [key, null])) });
     const verified = without(await json('backup', 'verify', 'full.backup'), 'file');
     assert.deepEqual(without(await json('backup', 'verify', 'nightly'), 'file'), verified);
-    assert.deepEqual(without(await json('verify', '--export', 'nightly'), 'file'), verified);
+    const ofBackups = ['file', 'restorers', 'private', 'warnings'];
+    assert.deepEqual(without(await json('verify', '--export', 'nightly'), ...ofBackups), without(verified, ...ofBackups));
     const [joined, whole] = [await json('backup', 'inspect', 'nightly'), await json('backup', 'inspect', 'full.backup')];
     assert.deepEqual(without(joined, 'file', 'size', 'head', 'parts'), without(whole, 'file', 'size', 'head', 'parts'));
     assert.deepEqual(without(joined.head, 'taken'), without(whole.head, 'taken'));

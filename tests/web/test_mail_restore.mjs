@@ -15,19 +15,38 @@ test('mail survives the loss of the host', async (t) => {
   const parts = hosts.file('parts');
   const file = `${parts}/private`;
   const asHost = { environment: hosts.backupVariables(1) };
-  const seedOf = (path) => Buffer.from(fs.readFileSync(path, 'utf8').split('\n')[1], 'base64url').subarray(0, 32);
+  const seedOf = (path) =>
+    Buffer.from(fs.readFileSync(path, 'utf8').split('\n')[1], 'base64url').subarray(0, 32);
   const reader = seedOf(asHost.environment.CONCLAVE_KEY);
   const decrypt = (seed) => readPrivate(fs.readFileSync(file), reader, seed);
   const save = () => hosts.json(['backup', 'save', '--incremental', parts], asHost);
   const verify = () => hosts.json(['backup', 'verify', parts, '--metrics', hosts.file('metrics')]);
   const newCode = async (as) => (await hosts.json(['key', 'code'], { as })).code;
-  const restore = (out) => ['restore', parts, '--code', '--out', hosts.file(out), '--node', `1=127.0.0.1:${hosts.base + 2},${hosts.endpoint(2)}`];
+  const restore = (out) => [
+    'restore',
+    parts,
+    '--code',
+    '--out',
+    hosts.file(out),
+    '--node',
+    `1=127.0.0.1:${hosts.base + 2},${hosts.endpoint(2)}`,
+  ];
   const saveUntil = (what, condition) => hosts.until(what, async () => condition(await save()));
   let code;
 
   fs.mkdirSync(assembly.state(1, 'mailbox'), { recursive: true });
   for (let i = 0; i < FILLERS; i++) {
-    fs.writeFileSync(assembly.state(1, `mailbox/b${i}.json`), JSON.stringify({ choices: {}, counts: {}, nonces: {}, former: [], letters: [], refused: 'x'.repeat(1000) }));
+    fs.writeFileSync(
+      assembly.state(1, `mailbox/b${i}.json`),
+      JSON.stringify({
+        choices: {},
+        counts: {},
+        nonces: {},
+        former: [],
+        letters: [],
+        refused: 'x'.repeat(1000),
+      }),
+    );
   }
   assembly.startMailer(1);
   await assembly.setUpMail(1);
@@ -35,7 +54,10 @@ test('mail survives the loss of the host', async (t) => {
   for (const id of ['ada', 'eva']) await assembly.admit(id);
   const adasCode = await newCode('ada');
   await assembly.subscribe(1, 'ada');
-  await assembly.subscribe(1, 'eva', 'eva@example.org', { language: 'de', choices: { votes: 'off' } });
+  await assembly.subscribe(1, 'eva', 'eva@example.org', {
+    language: 'de',
+    choices: { votes: 'off' },
+  });
   await assembly.openPoll('tea');
   await relay.next('ada@example.org', /^tea/);
   const link = await assembly.invite(1, 'ida');
@@ -63,9 +85,13 @@ test('mail survives the loss of the host', async (t) => {
     assert.equal(Object.keys(records).length, FILLERS + 6);
     assert.ok(assembly.has(1, link) && !JSON.stringify(records).includes(link));
     assert.deepEqual(decrypt(seedOf(hosts.file('alice.key'))), records);
-    for (const seed of [seedOfCode(adasCode), seedOf(hosts.file('ada.key')), reader]) assert.equal(decrypt(seed), null);
+    for (const seed of [seedOfCode(adasCode), seedOf(hosts.file('ada.key')), reader])
+      assert.equal(decrypt(seed), null);
     const result = await verify();
-    assert.deepEqual(result.restorers.map((each) => [each.id, each.code, each.private]), [['alice', true, true]]);
+    assert.deepEqual(
+      result.restorers.map((each) => [each.id, each.code, each.private]),
+      [['alice', true, true]],
+    );
     assert.deepEqual([result.private.state, result.warnings], ['valid', undefined]);
   });
 
@@ -78,7 +104,10 @@ test('mail survives the loss of the host', async (t) => {
     await saveUntil('the loss is noticed', ({ warnings }) => /have lost records/.test(warnings));
     assert.deepEqual(fs.readFileSync(file), good);
     assert.equal((await verify()).private.state, 'outdated');
-    assert.match(fs.readFileSync(hosts.file('metrics'), 'utf8'), /^conclave_backup_private_outdated 1$/m);
+    assert.match(
+      fs.readFileSync(hosts.file('metrics'), 'utf8'),
+      /^conclave_backup_private_outdated 1$/m,
+    );
     await hosts.stop(1, ['mail']);
     fs.rmSync(assembly.state(1), { recursive: true });
     fs.renameSync(hosts.file('kept'), assembly.state(1));
@@ -91,7 +120,11 @@ test('mail survives the loss of the host', async (t) => {
     await hosts.refused(restore('no'), /not a recovery code|cannot restore/, { input: mistyped });
     await hosts.refused(restore('no'), /not a recovery code/, { input: code.slice(1) });
     for (const input of [adasCode, await newCode('alice')]) {
-      await hosts.refused(restore('no'), /cannot restore.*\n.*restored by alice \(recovery code\)/, { input });
+      await hosts.refused(
+        restore('no'),
+        /cannot restore.*\n.*restored by alice \(recovery code\)/,
+        { input },
+      );
     }
   });
 
@@ -99,7 +132,14 @@ test('mail survives the loss of the host', async (t) => {
     const good = fs.readFileSync(file);
     const flip = (at) => good.map((byte, i) => (i === at ? byte ^ 1 : byte));
     const ofOtherCluster = signAgain(flip(20), reader);
-    for (const bad of ['', good.subarray(0, -112), flip(200), ofOtherCluster, signAgain(good, seedOfCode(adasCode)), signAgain(flip(84), reader)]) {
+    for (const bad of [
+      '',
+      good.subarray(0, -112),
+      flip(200),
+      ofOtherCluster,
+      signAgain(good, seedOfCode(adasCode)),
+      signAgain(flip(84), reader),
+    ]) {
       fs.writeFileSync(file, bad);
       await hosts.refused(restore('no'), /private is damaged.*\n.*another copy/, { input: code });
     }
@@ -108,16 +148,24 @@ test('mail survives the loss of the host', async (t) => {
     await hosts.refused(restore('no'), /private cannot be decrypted/, { input: code });
     assert.ok(!fs.existsSync(hosts.file('no')));
     fs.writeFileSync(file, older);
-    assert.match((await hosts.json(restore('older'), { input: code })).warnings[0], /not encrypted to this key.*read by alice \(device key only\)/);
+    assert.match(
+      (await hosts.json(restore('older'), { input: code })).warnings[0],
+      /not encrypted to this key.*read by alice \(device key only\)/,
+    );
     fs.rmSync(file);
-    assert.match((await hosts.json(restore('none'), { input: code })).warnings[0], /no private part, so the members' mail addresses/);
+    assert.match(
+      (await hosts.json(restore('none'), { input: code })).warnings[0],
+      /no private part, so the members' mail addresses/,
+    );
     fs.writeFileSync(file, good);
   });
 
   // This ballot is lost, while its receipt waits for the relay.
   await relay.close();
   await hosts.json(['vote', 'tea', 'q=yes'], { as: 'ada' });
-  await assembly.copies([1], 'ada', 'the receipt waits', ({ letters }) => letters.some(({ key }) => key.startsWith('receipts')));
+  await assembly.copies([1], 'ada', 'the receipt waits', ({ letters }) =>
+    letters.some(({ key }) => key.startsWith('receipts')),
+  );
   await assembly.switchOff(1);
   await relay.listen();
 
@@ -130,18 +178,54 @@ test('mail survives the loss of the host', async (t) => {
       const before = relay.all('ada@example.org').length;
       const environment = { CONCLAVE_CA: '' };
       await hosts.json(restore(out), { input: code });
-      hosts.launch(2, 'node', ['conclaved', '--config', hosts.file(out, 'node1.ini'), '--bootstrap', hosts.file(out, 'genesis'), '--restore', parts]);
+      hosts.launch(2, 'node', [
+        'conclaved',
+        '--config',
+        hosts.file(out, 'node1.ini'),
+        '--bootstrap',
+        hosts.file(out, 'genesis'),
+        '--restore',
+        parts,
+      ]);
       await hosts.json(['vote', 'tea', 'q=no'], { as: 'eva', environment });
-      hosts.launch(2, 'mail', ['conclave', 'notify', '--serve', '--follow-settings', '--state', state, '--listen', assembly.address(2), '--endpoint', hosts.endpoint(2), '--key', hosts.file('alice.key')]);
+      hosts.launch(2, 'mail', [
+        'conclave',
+        'notify',
+        '--serve',
+        '--follow-settings',
+        '--state',
+        state,
+        '--listen',
+        assembly.address(2),
+        '--endpoint',
+        hosts.endpoint(2),
+        '--key',
+        hosts.file('alice.key'),
+      ]);
       const mail = await relay.next('ada@example.org', /^hive was restored/);
       assert.match(mail.text, /Everything from .*20\d\d.* until .*20\d\d.* was lost.*vote again/);
       assert.match(mail.text, /The vote "tea" is open again until .*20\d\d/);
       await relay.next('eva@example.org', /wiederhergestellt/);
       await relay.next('eva@example.org', /tea/); // the receipt from before the mailer's start
-      await hosts.json(['poll', 'open', out, '--title', out, '--question', 'q,title=Again?', '--for', '3d'], { environment });
+      await hosts.json(
+        ['poll', 'open', out, '--title', out, '--question', 'q,title=Again?', '--for', '3d'],
+        { environment },
+      );
       await relay.next('ada@example.org', new RegExp(`^${out}`));
-      await hosts.until('no mail waits', () => ['ada', 'eva'].every((id) => JSON.parse(fs.readFileSync(`${state}/mailbox/${id}.json`)).letters.every(({ kind }) => kind === 'digest')));
-      assert.deepEqual(relay.all('ada@example.org').slice(before).map(({ subject }) => subject), ['hive was restored from a backup', out]);
+      await hosts.until('no mail waits', () =>
+        ['ada', 'eva'].every((id) =>
+          JSON.parse(fs.readFileSync(`${state}/mailbox/${id}.json`)).letters.every(
+            ({ kind }) => kind === 'digest',
+          ),
+        ),
+      );
+      assert.deepEqual(
+        relay
+          .all('ada@example.org')
+          .slice(before)
+          .map(({ subject }) => subject),
+        ['hive was restored from a backup', out],
+      );
       assert.deepEqual(relay.all('ida@example.org', /restored/), []);
       await assembly.switchOff(2);
     });

@@ -21,7 +21,12 @@ export class Assembly {
     t.after(() => Promise.all([1, 2, 3, 4].map((n) => hosts.stop(n, ['mail']))));
     assembly.relay = await Relay.start(t, hosts.directory, { tls: 'smtps', login: LOGIN });
     assembly.relay.log = () => hosts.logTails();
-    const { token, invitation } = await hosts.found(1, '--nodes', String(ids.length), ...assembly.listen(1));
+    const { token, invitation } = await hosts.found(
+      1,
+      '--nodes',
+      String(ids.length),
+      ...assembly.listen(1),
+    );
     assembly.token = token;
     hosts.start(1, PARTS);
     for (const n of ids.slice(1)) await assembly.join(n);

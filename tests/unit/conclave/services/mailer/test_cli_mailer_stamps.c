@@ -7,9 +7,12 @@
 
 #include <cmocka.h>
 
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "client/answer/fields.h"
+#include "tools/conclave/services/mailer/records.h"
 #include "tools/conclave/services/mailer/stamps.h"
 
 #define DAY_MS UINT64_C(86400000)
@@ -103,6 +106,41 @@ static void a_sent_letter_stays_sent_when_its_tombstone_is_gone(void **state)
     check_merge(away, later, "{'zone': 'UTC', 'letters': [{'id': 'waits'}]}");
 }
 
+/* Reads a file of the directory, and deletes it. */
+static struct answer take(const char *directory, const char *name)
+{
+    const char *path = scope_format(&scope, "%s/%s.json", directory, name);
+    struct answer file = answer_own(&scope, json_load_file(path, 0, NULL));
+    assert_int_equal(unlink(path), 0);
+    return file;
+}
+
+static void a_backup_merges_into_a_surviving_directory(void **state)
+{
+    static const char *const rest[] = {"LOCK", "mailbox", "member", "undelivered", ""};
+    static struct cli cli;
+    char directory[] = "/tmp/conclave-records-XXXXXX";
+    (void)state;
+    assert_non_null(mkdtemp(directory));
+    struct answer survivor = box("{'#relay': {'given': 1, 'ca': 'old'}, '#offsite': {'given': 5},"
+                                 "'ada': {'zone': 'UTC', 'stamps': {'address': 9, 'zone': 2}}}");
+    struct answer backup = box("{'#relay': {'given': 2}, '#offsite': {'given': 4, 'old': 1},"
+                               "'ada': {'address': 'a@x.org', 'zone': 'CET',"
+                               "        'stamps': {'address': 3, 'zone': 3}},"
+                               "'bob': {'address': 'b@x.org'},"
+                               "'../out': {'zone': 'UTC'}, '#first': {'given': 1}}");
+    assert_int_equal(records_store(&cli, directory, survivor), 0);
+    assert_int_equal(records_store(&cli, directory, backup), 0);
+    assert_true(json_equal(take(directory, "relay").json, box("{'given': 2}").json));
+    assert_true(json_equal(take(directory, "offsite").json, box("{'given': 5}").json));
+    assert_string_equal(answer_format(take(directory, "mailbox/ada"), "{address}/{zone}"), "/CET");
+    assert_true(answer_is(take(directory, "mailbox/bob"), "address", "b@x.org"));
+    for (size_t i = 0; i < sizeof rest / sizeof rest[0]; i++) { /* nothing else was written */
+        assert_int_equal(remove(scope_format(&scope, "%s/%s", directory, rest[i])), 0);
+    }
+    scope_clear(&cli.scope);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -110,6 +148,7 @@ int main(void)
         cmocka_unit_test(a_change_wins_although_the_clock_is_behind),
         cmocka_unit_test(an_empty_mailbox_deletes_nothing),
         cmocka_unit_test(a_sent_letter_stays_sent_when_its_tombstone_is_gone),
+        cmocka_unit_test(a_backup_merges_into_a_surviving_directory),
     };
     return cmocka_run_group_tests(tests, NULL, end);
 }
