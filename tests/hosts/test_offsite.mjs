@@ -29,12 +29,17 @@ test('the off-site copy of hosts', async (t) => {
     await s3.stop();
     fs.rmSync(directory, { recursive: true });
   });
-  const { token, invitation } = await one.json('conclave host found --name hive --officer alice --json');
+  const { token, invitation } = await one.json(
+    'conclave host found --name hive --officer alice --json',
+  );
   await one.run('conclave join --key /root/alice.key', { input: invitation });
   const [code] = /(\w{4}-){6}\w{4}/.exec(await one.run('conclave key code --key /root/alice.key'));
-  const rehearse = (host, more = '') => host.json(`conclave backup rehearse --code --json ${more}`, { input: code });
-  const refuses = async (remote, pattern) => assert.match((await one.attempt(`${SET} ${remote}`)).error, pattern);
-  const troubles = async () => JSON.parse((await one.attempt('conclave status --check --json')).out).troubles;
+  const rehearse = (host, more = '') =>
+    host.json(`conclave backup rehearse --code --json ${more}`, { input: code });
+  const refuses = async (remote, pattern) =>
+    assert.match((await one.attempt(`${SET} ${remote}`)).error, pattern);
+  const troubles = async () =>
+    JSON.parse((await one.attempt('conclave status --check --json')).out).troubles;
 
   await t.test('a remote that hosts cannot use changes nothing', async () => {
     const wrong = s3.config.replace('store', 'wrong').replace(S3_SECRET, 'mistyped');
@@ -44,7 +49,8 @@ test('the off-site copy of hosts', async (t) => {
     await refuses('/root/copies', /needs REMOTE:PATH/);
     await refuses('disk:/root/copies', /only remotes of the types/);
     await refuses('filed:copies', /option key_file/);
-    for (const remote of ['wrapped:', ':local:/root/copies', 'store,region=x:backups']) await refuses(remote, /has no remote/);
+    for (const remote of ['wrapped:', ':local:/root/copies', 'store,region=x:backups'])
+      await refuses(remote, /has no remote/);
     await refuses('wrong:backups', /SignatureDoesNotMatch/);
     await one.run(`test ! -e ${SETTING}`);
   });
@@ -58,13 +64,19 @@ test('the off-site copy of hosts', async (t) => {
 
   await t.test('a later host follows, and its failed copy is reported and repeated', async () => {
     await two.run('conclave host join', { input: token });
-    assert.match((await two.attempt('conclave host backup')).out, /no copy: .*apt install rclone/);
-    await until('the trouble', async () => (await troubles()).some(({ text }) => /node 2 .* not copied off-site.*install rclone/.test(text)));
+    assert.match((await two.attempt('conclave host backup')).out, /no copy .*apt install rclone/);
+    await until('the trouble', async () =>
+      (await troubles()).some(({ text }) =>
+        /node 2 .* not copied off-site.*install rclone/.test(text),
+      ),
+    );
     await two.run('apt-get install --yes rclone');
     await until('the trouble ends', async () => (await troubles()).length === 0, 400_000, 1000);
     await one.run('rclone --config /root/rclone.conf copy store:backups/hive /root/download');
     assert.equal(Number(await one.run('ls /root/download/*/private | wc -l')), 2);
-    await one.run(`journalctl >/root/download/journal; ! grep -r ${S3_SECRET} /root/download /var/lib/conclave-{backup,node}-hive`);
+    await one.run(
+      `journalctl >/root/download/journal; ! grep -r ${S3_SECRET} /root/download /var/lib/conclave-{backup,node}-hive`,
+    );
   });
 
   await t.test('a chain with a damaged private part is left out', async () => {
@@ -75,12 +87,20 @@ test('the off-site copy of hosts', async (t) => {
   });
 
   await t.test('an encrypted remote, and none', async () => {
-    await one.run('rclone --config /root/rclone.conf config create my-vault crypt remote=store:vault password=words');
+    await one.run(
+      'rclone --config /root/rclone.conf config create my-vault crypt remote=store:vault password=words',
+    );
     await one.run(`${SET} my-vault:`);
     assert.match(await two.run('conclave host backup'), /copied off-site/);
-    assert.equal((await rehearse(one, 'my-vault: --rclone-config /root/rclone.conf')).remote, 'my-vault:');
+    assert.equal(
+      (await rehearse(one, 'my-vault: --rclone-config /root/rclone.conf')).remote,
+      'my-vault:',
+    );
     await two.run('conclave host backup --copy-to off');
     assert.equal(await one.run('conclave host backup'), 'hive: saved and verified\n');
-    await until('the login is forgotten', async () => !(await one.run(`cat ${SETTING}`)).includes(S3_SECRET));
+    await until(
+      'the login is forgotten',
+      async () => !(await one.run(`cat ${SETTING}`)).includes(S3_SECRET),
+    );
   });
 });

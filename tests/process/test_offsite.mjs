@@ -20,21 +20,28 @@ test('off-site copies', async (t) => {
   fs.writeFileSync(file('rclone.conf'), s3.config);
   fs.mkdirSync(file('tmp'));
   // The server has no TLS, and rclone 1.60 fails with any AWS_CA_BUNDLE.
-  const environment = { TMPDIR: file('tmp'), RCLONE_CONFIG: file('rclone.conf'), AWS_CA_BUNDLE: '' };
+  const environment = {
+    TMPDIR: file('tmp'),
+    RCLONE_CONFIG: file('rclone.conf'),
+    AWS_CA_BUNDLE: '',
+  };
   const expect = async (status, running) => {
     const result = await running;
     assert.equal(result.status, status, result.out + result.error);
     assert.deepEqual(fs.readdirSync(file('tmp')), []);
     return result.out + result.error;
   };
-  const conclave = (status, args, options) => expect(status, cluster.conclave(args, { directory, environment, ...options }));
+  const conclave = (status, args, options) =>
+    expect(status, cluster.conclave(args, { directory, environment, ...options }));
   const rclone = (args, input) => expect(0, run('rclone', args, { directory, environment, input }));
   const save = (name, options) => conclave(0, ['backup', 'save', '--incremental', name], options);
-  const verify = (status, name, remote = REMOTE) => conclave(status, ['backup', 'verify', name, '--copy-to', remote, '--metrics', 'metrics']);
-  const copy = async (name, remote) => /copied to: +(\S+)/.exec(await verify(0, name, remote))[1];
+  const verify = (status, name, remote = REMOTE) =>
+    conclave(status, ['backup', 'verify', name, '--copy-to', remote, '--metrics', 'metrics']);
+  const copy = async (name, remote) => /copied to +(\S+)/.exec(await verify(0, name, remote))[1];
   const [code] = /(\w{4}-){6}\w{4}/.exec(await conclave(0, ['key', 'code']));
-  const rehearse = (status, ...args) => conclave(status, ['backup', 'rehearse', ...args, '--code'], { input: code, key: file('none') });
-  const chosen = async (...args) => /^copy: +(\S+)/m.exec(await rehearse(0, ...args))[1];
+  const rehearse = (status, ...args) =>
+    conclave(status, ['backup', 'rehearse', ...args, '--code'], { input: code, key: file('none') });
+  const chosen = async (...args) => /^copy +(\S+)/m.exec(await rehearse(0, ...args))[1];
   const downloaded = (folder) => folder.replace(REMOTE, 'download');
   const damaged = (name) => fs.readFileSync(file(name)).fill('~', 500, 504);
   let first, second, forked;
@@ -59,7 +66,8 @@ test('off-site copies', async (t) => {
     assert.equal(new Set([first, second, forked]).size, 3);
     await rclone(['copy', REMOTE, 'download']);
     assert.deepEqual(fs.readFileSync(file(downloaded(first), '000002.backup')), original);
-    for (const folder of [first, second, forked]) await conclave(0, ['backup', 'verify', downloaded(folder)]);
+    for (const folder of [first, second, forked])
+      await conclave(0, ['backup', 'verify', downloaded(folder)]);
   });
 
   await t.test('a rehearsal takes the newest chain, or the named one', async () => {
@@ -78,7 +86,7 @@ test('off-site copies', async (t) => {
     fs.writeFileSync(file(downloaded(forked), '000005.backup'), '{"schema"');
     assert.equal(await chosen('download'), downloaded(forked));
     await rclone(['rcat', `${forked}/000001.backup`], damaged('one/000001.backup'));
-    assert.match(await rehearse(0, REMOTE), new RegExp(`copy: +${first}[^]*damaged copy ${forked}`));
+    assert.match(await rehearse(0, REMOTE), new RegExp(`copy +${first}[^]*damaged copy ${forked}`));
     assert.notEqual(await copy('one'), forked);
 
     const label = file(downloaded(second), 'chain.json');
@@ -92,13 +100,26 @@ test('off-site copies', async (t) => {
   await t.test('only a verified backup is copied', async () => {
     fs.writeFileSync(file('two/000001.backup'), damaged('two/000001.backup'));
     await verify(1, 'two', file('never'));
+    assert.match(await verify(2, 'one/000001.backup', file('never')), /only a directory/);
     assert.ok(!fs.existsSync(file('never')));
   });
 
   await t.test('a restored cluster wins, and any doubt is left to the user', async () => {
     const endpoints = `127.0.0.1:${portBase + 106}`;
-    await conclave(0, ['restore', 'one', '--out', 'new', '--node', `1=127.0.0.1:${portBase + 6},${endpoints}`]);
-    new Node(t, file('new.log'), '--config', file('new/node1.ini')).start('--bootstrap', file('new/genesis'), '--restore', file('one'));
+    await conclave(0, [
+      'restore',
+      'one',
+      '--out',
+      'new',
+      '--node',
+      `1=127.0.0.1:${portBase + 6},${endpoints}`,
+    ]);
+    new Node(t, file('new.log'), '--config', file('new/node1.ini')).start(
+      '--bootstrap',
+      file('new/genesis'),
+      '--restore',
+      file('one'),
+    );
     await cluster.json(['member', 'list'], { endpoints });
     await cluster.json(['member', 'revoke', 'bob'], { endpoints });
     await save('restored', { endpoints });
@@ -109,7 +130,10 @@ test('off-site copies', async (t) => {
     await save('one');
     await copy('one', file('download'));
     assert.match(await rehearse(2, 'download'), /either may be meant/);
-    assert.equal(await chosen(file('download'), '--cluster', path.basename(restored).slice(0, 32)), restored);
+    assert.equal(
+      await chosen(file('download'), '--cluster', path.basename(restored).slice(0, 32)),
+      restored,
+    );
 
     const other = await Cluster.start(t, 3);
     await other.json(['backup', 'save', '--incremental', file('other')]);
@@ -127,10 +151,19 @@ test('off-site copies', async (t) => {
 
   await t.test('Ctrl-C during a download leaves nothing behind', async () => {
     let connection;
-    const silent = net.createServer((socket) => (connection = socket.unref().on('error', () => {})));
+    const silent = net.createServer(
+      (socket) => (connection = socket.unref().on('error', () => {})),
+    );
     silent.listen(portBase + 7, '127.0.0.1').unref();
-    const { pid } = spawn(path.join(binaryDirectory, 'conclave'), ['backup', 'rehearse', REMOTE, '--key', file('cluster/chair.key')],
-      { env: { PATH: process.env.PATH, CONCLAVE_ENDPOINTS: cluster.endpoints(), ...environment }, detached: true, stdio: 'ignore' });
+    const { pid } = spawn(
+      path.join(binaryDirectory, 'conclave'),
+      ['backup', 'rehearse', REMOTE, '--key', file('cluster/chair.key')],
+      {
+        env: { PATH: process.env.PATH, CONCLAVE_ENDPOINTS: cluster.endpoints(), ...environment },
+        detached: true,
+        stdio: 'ignore',
+      },
+    );
     await until('rclone connects', () => connection);
     assert.equal(fs.readdirSync(file('tmp')).length, 1);
     process.kill(-pid, 'SIGINT');

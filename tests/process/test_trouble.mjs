@@ -118,6 +118,14 @@ test('the troubles of hosts', async (t) => {
     assert.equal(status.health, 'healthy');
   });
 
+  await t.test('a backup without its copy, or without the addresses', async () => {
+    assert.equal(await backUp('verify', parts, '--copy-to', `${metrics}/below-a-file`), 1);
+    await todoHas('backup_uncopied:2');
+    assert.equal(await backUp('verify', parts), 0);
+    fs.appendFileSync(metrics, 'conclave_backup_private_outdated 1\n');
+    await finds('backup_incomplete:2');
+  });
+
   await t.test('a backup that is old, or damaged', async () => {
     const saved = Math.floor(Date.now() / 1000) - 37 * 3600;
     fs.writeFileSync(

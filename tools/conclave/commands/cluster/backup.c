@@ -2,6 +2,7 @@
 #include "commands/cluster/backup.h"
 
 #include <inttypes.h>
+#include <sys/stat.h>
 
 #include "client/trouble/backup.h"
 #include "common/codec/envelope.h"
@@ -141,6 +142,10 @@ static int verify_and_copy(struct cli *cli, struct backup_next *locked, struct r
                                .access = &access};
     TRY(tlog_named_cluster(cli, cluster_id, &named));
     TRY(backup_check(cli, wish.path));
+    struct stat file;
+    if (locked != NULL && stat(wish.path, &file) == 0 && !S_ISDIR(file.st_mode)) {
+        return cli_usage(cli, "only a directory from `backup save --incremental` can be copied");
+    }
     TRY(locked == NULL ? 0 : backup_next_open(cli, locked, wish.path));
     wish.cluster_id = named ? cluster_id : NULL;
     int status = verify_export(cli, &wish);
