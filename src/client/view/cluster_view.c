@@ -165,7 +165,7 @@ static void add_leader_reasons(struct cluster_view *view)
             if (says_why || connected) {
                 continue;
             }
-            if (answer_is(node->status, "role", "leader") &&
+            if (answer_is(node->status, "state", "leader") &&
                 strstr(reason, "knows of no node") != NULL) {
                 cluster_node_problem(node,
                                      "it leads alone, with a disk from before the others joined: "
@@ -385,9 +385,12 @@ static void find_leader(struct cluster_view *view)
     view->leader = SIZE_MAX;
     for (size_t i = 0; i < view->node_count; i++) {
         const struct cluster_node *node = &view->nodes[i];
-        if (node->up && answer_is(node->status, "state", "leader") &&
-            answer_u64(node->status, "term") >= term) {
-            term = answer_u64(node->status, "term");
+        /* An early snapshot of the first node elects itself, so its term says nothing. */
+        bool is_alone = json_is_array(answer_at(node->status, "peers").json) &&
+                        answer_count(node->status, "peers") == 0;
+        uint64_t own_term = is_alone ? 0 : answer_u64(node->status, "term");
+        if (node->up && answer_is(node->status, "state", "leader") && own_term >= term) {
+            term = own_term;
             view->leader = i;
         }
     }
