@@ -31,7 +31,7 @@ founding:
 # To continue from a backup on the first pod's volume, instead of founding a new assembly.
 restore:
   cluster: ''  # the id of the lost cluster, which is a directory of /backups
-  keySecret: ''  # a Secret whose item `key` is a key file with the power nodes
+  keySecret: ''  # a Secret whose item `key` is a key file or recovery code with the power nodes
 
 # The address of the web pages. Default: https:// and ingress.host, or without that
 # http://localhost:8080, for `kubectl port-forward`.

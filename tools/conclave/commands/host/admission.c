@@ -14,6 +14,7 @@
 #include "commands/host/hosting.h"
 #include "commands/host/parts.h"
 #include "commands/host/reach.h"
+#include "commands/host/restoring.h"
 #include "shared/hosts/settings.h"
 #include "commands/people/enrol.h"
 
@@ -295,6 +296,7 @@ static int install(struct cli *cli, struct admission *admission)
     TRY(host_parts_write(cli, host));
     TRY(host_daemon_prepare(cli, host, "--join", ticket, NULL));
     TRY(host_remove(cli, ticket));
+    TRY(host->finished ? 0 : host_keep_former_backup(cli, host));
     host->finished = true;
     TRY(host_save(cli, host));
     return host_remove(cli, joining_path(cli, host));

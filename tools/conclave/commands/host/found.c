@@ -5,16 +5,14 @@
  * the token and the invitation -> start the services. After an interruption before host.json is
  * written, everything is made again. Later steps can each be repeated. A host that has finished is
  * never founded again, except from a backup: it behaves as with `conclave host join`. */
-#include <errno.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "client/trouble/trouble.h"
 #include "commands/cluster/certs_make.h"
 #include "commands/cluster/cluster_tokens.h"
-#include "commands/cluster/restore.h"
 #include "common/auth/node_trustee.h"
 #include "common/base/clock.h"
-#include "common/base/state_version.h"
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
 #include "shared/session/session.h"
@@ -26,6 +24,7 @@
 #include "commands/host/mail.h"
 #include "commands/host/parts.h"
 #include "commands/host/reach.h"
+#include "commands/host/restoring.h"
 #include "commands/host/trustee_secret.h"
 #include "shared/hosts/settings.h"
 #include "shared/keys/key.h"
@@ -41,6 +40,7 @@ struct founding {
     uint8_t operator_key[AUTH_PUBLIC_KEY_BYTES];
     struct token_terms terms;
     struct host_mail mail; /* `relay.url` is NULL without mail options */
+    json_t *notes;         /* the contents of founding.json */
 };
 
 static const char *home_path(struct cli *cli, const struct host *host, const char *name)
@@ -114,6 +114,10 @@ static int read_options(struct cli *cli, struct founding *founding)
     if (founding->name == NULL) {
         return cli_usage(cli, "--name NAME is needed: the assembly's name");
     }
+    if (founding->backup == NULL &&
+        (args_given(&cli->args, "code") || args_given(&cli->args, "rclone-config"))) {
+        return cli_usage(cli, "--code and --rclone-config need --restore BACKUP");
+    }
     int status = init_check_name(cli, founding->name);
     status = status == 0 ? read_members(cli, founding) : status;
     size_t others = args_count(&cli->args, "also");
@@ -169,7 +173,7 @@ static int sign_genesis(struct cli *cli, struct founding *founding, struct init 
     }
     /* The former cluster's files stay until the backup is proven. */
     init->nodes[0].key_path = home_path(cli, host, "restored.key");
-    TRY(restore_sign(cli, founding->backup, init, &(struct answer){0}));
+    TRY(host_restore_sign(cli, host, founding->backup, init));
     founding->backup = init->backup;
     TRY(remove_leftovers(cli, host));
     return host_move(cli, init->nodes[0].key_path, node_path(cli, host, "node.key"));
@@ -218,24 +222,12 @@ static int describe_assembly(struct cli *cli, struct founding *founding)
     if (founding->backup == NULL || host->settings[HOST_SITE] != NULL) {
         notes_add(cli, fields, "site", host_site(cli, host));
     }
-    /* A restored cluster has the state machine version of its backup. Hosts need version 5 for
-     * their tokens and keys, and version 6 for these settings. */
-    bool has_fields = json_object_size(fields) > 0;
-    uint32_t needed = has_fields ? STATE_VERSION_6 : STATE_VERSION_5;
-    if ((answer_u64(cluster, "rules") < needed &&
-         cli_submit(cli, "cluster.upgrade", PARAMS(param_number("rules", needed))).json == NULL) ||
-        (has_fields &&
-         cli_submit(cli, "cluster.describe", PARAMS(param_fields(fields))).json == NULL)) {
+    if (json_object_size(fields) > 0 &&
+        cli_submit(cli, "cluster.describe", PARAMS(param_fields(fields))).json == NULL) {
         return cli->status;
     }
     cluster = cli_ask(cli, "cluster.get");
     hosting_learn(cli, host, cluster);
-    if (founding->mail.relay.url == NULL && answer_has(cluster, "mail_relay")) {
-        warnings_now(cli,
-                     "no backup has the login for %s. If this host has lost it, run `conclave host "
-                     "mail --relay-user USER`",
-                     answer_text(cluster, "mail_relay"));
-    }
     return cluster.json == NULL ? cli->status : 0;
 }
 
@@ -327,51 +319,58 @@ static int connect_with_key(struct cli *cli, const struct host *host)
     return status;
 }
 
-static int submit_first_commands(struct cli *cli, struct founding *founding, json_t *notes)
+static int set_up_new(struct cli *cli, struct founding *founding)
 {
-    bool is_new = founding->backup == NULL;
     TRY(describe_assembly(cli, founding));
-    TRY(is_new ? appoint(cli, founding) : 0);
+    TRY(appoint(cli, founding));
     TRY(end_tokens(cli));
-    TRY(note_token(cli, founding, notes));
-    return is_new ? note_invitation(cli, &founding->host, notes) : 0;
+    TRY(note_token(cli, founding, founding->notes));
+    return note_invitation(cli, &founding->host, founding->notes);
+}
+
+/* The member who restores may lack the power `nodes`: nobody held it, or the term has ended since
+ * the backup. The assembly must run all the same, so that it can elect somebody. */
+static int set_up_restored(struct cli *cli, void *context)
+{
+    struct founding *founding = context;
+    struct answer member = cli_ask(cli, "member.get", PARAMS(param_text("id", cli->author)));
+    struct answer cluster = member.json == NULL ? member : cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return cli->status;
+    }
+    notes_add(cli, founding->notes, "lost_from", answer_text(cluster, "restored.lost_from"));
+    if (!trouble_concerns(member)) {
+        hosting_learn(cli, &founding->host, cluster);
+        warnings_now(cli,
+                     "%s does not hold the power nodes now, so the assembly's settings stay, and "
+                     "other hosts can join only when a holder makes a token",
+                     cli->author);
+        return 0;
+    }
+    TRY(describe_assembly(cli, founding));
+    TRY(end_tokens(cli));
+    return note_token(cli, founding, founding->notes);
 }
 
 static int set_up(struct cli *cli, struct founding *founding)
 {
     struct host *host = &founding->host;
-    json_t *notes = scope_json(&cli->scope, json_object());
+    bool is_new = founding->backup == NULL;
     pid_t child = 0;
-    TRY(founding->backup == NULL ? load_founding_key(cli, host) : session_load_key(cli));
+    founding->notes = scope_json(&cli->scope, json_object());
+    TRY(is_new ? load_founding_key(cli, host) : 0);
     TRY(connect_with_key(cli, host));
     int status = host_daemon_start(cli, host, &child);
     if (status == 0) {
-        status = submit_first_commands(cli, founding, notes);
+        status = is_new ? set_up_new(cli, founding)
+                        : host_restore_act(cli, set_up_restored, founding);
     }
     host_daemon_stop(child);
     TRY(status);
     if (founding->mail.relay.url != NULL) {
         TRY(host_mail_store(cli, host, &founding->mail, cli->author));
     }
-    return host_write_json(cli, host, home_path(cli, host, "founding.json"), notes, 0600);
-}
-
-/* An incremental backup belongs to one cluster, so the parts of the former cluster make way. */
-static int keep_former_backup(struct cli *cli, const struct host *host)
-{
-    const char *parts = host->places.backup_parts;
-    const char *kept = scope_format(&cli->scope, "%s-before-%s", parts,
-                                    scope_hex(&cli->scope, slice_of(host->cluster, 4)));
-    if (access(host_path(cli, parts, "000001.backup"), F_OK) != 0) {
-        return 0;
-    }
-    if (rename(parts, kept) != 0) {
-        return cli_error(cli, CONCLAVE_IO, "move it yourself, and repeat the command",
-                         "the former cluster's backup %s cannot be moved: %s", parts,
-                         strerror(errno));
-    }
-    warnings_now(cli, "the former cluster's backup is now in %s", kept);
-    return 0;
+    return host_write_json(cli, host, home_path(cli, host, "founding.json"), founding->notes, 0600);
 }
 
 static int found(struct cli *cli, struct founding *founding, bool is_begun)
@@ -405,9 +404,7 @@ static int found(struct cli *cli, struct founding *founding, bool is_begun)
     host->finished = true;
     TRY(host_save(cli, host));
     TRY(host_remove(cli, genesis));
-    if (founding->backup != NULL) {
-        TRY(keep_former_backup(cli, host));
-    }
+    TRY(host_keep_former_backup(cli, host));
     return host_call(cli, host, host->layout->start);
 }
 
@@ -435,6 +432,14 @@ static void print_founded(struct cli *cli, const struct host *host, struct answe
     host_print_programs(cli, host);
     if (output->json || output->quiet || notes.json == NULL) {
         return;
+    }
+    if (answer_has(notes, "lost_from")) {
+        output_print(
+            output, OUTPUT_NOTICE, "\n%s\n",
+            answer_format(
+                notes, "This cluster continues a backup that ends at {lost_from:time}. "
+                       "Its members are told that all later acts are lost.\n"
+                       "Keys that were removed since then are in force again: remove them again."));
     }
     if (access(home_path(cli, host, "founding.key"), F_OK) == 0) {
         output_print(output, OUTPUT_PLAIN, "\n");
@@ -485,6 +490,10 @@ static int run_found(struct cli *cli, struct founding *founding)
         return cli_error(cli, CONCLAVE_USAGE, "give each assembly its own --dir",
                          "this place has the assembly %s already", host->name);
     }
+    bool is_same = true; /* an earlier run had the same backup, or there is none */
+    if (founding->backup != NULL) {
+        TRY(host_restore_fetch(cli, host, &founding->backup, &is_same));
+    }
     if (host->name == NULL) {
         TRY(host_check_unused(cli, host));
         return found(cli, founding, false);
@@ -496,7 +505,7 @@ static int run_found(struct cli *cli, struct founding *founding)
                          "`conclave host join` was begun on this host");
     }
     if (!host->finished && access(node_path(cli, host, "genesis"), F_OK) == 0) {
-        return found(cli, founding, true);
+        return found(cli, founding, is_same);
     }
     return founding->backup != NULL && !host_has_data(cli, host) ? found(cli, founding, false)
                                                                  : found_again(cli, founding);

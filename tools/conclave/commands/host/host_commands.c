@@ -3,6 +3,8 @@
 
 #include "commands/cluster/offsite.h"
 #include "commands/cluster/cluster_upgrade.h"
+#include "commands/cluster/offsite.h"
+#include "commands/cluster/restore.h"
 #include "shell/frame/cli.h"
 #include "commands/host/system.h"
 
@@ -95,7 +97,13 @@ static const struct args_option found_options[] = {
      .help = "The operator's public key: ed25519:..., or a file with it"},
     {.name = "restore",
      .argument = "BACKUP",
-     .help = "Continue from this backup; --key must have the power nodes in it"},
+     .help = "Continue from this backup or off-site copy, with --code or --key of a holder of the "
+             "power nodes"},
+    RESTORE_CODE_OPTION,
+    OFFSITE_CONFIG_OPTION,
+    {.name = "cluster",
+     .argument = "ID",
+     .help = "Restore only a backup of the cluster with this id"},
     MAIL_OPTIONS,
     SETTING_OPTIONS,
     ARGS_END};
@@ -156,10 +164,8 @@ static const struct command host_commands[] = {
                "command prints the same link and token, and never founds the assembly a second "
                "time. --also passes the gateway's options on.\n\n"
                "With --restore, the host must be new, or its node's data directory empty. The "
-               "command ends the backup's tokens, prints a new one, and upgrades a state machine "
-               "older than version 5, or than version 6 if options change the backup's site, "
-               "certificate or mail. It moves the host's earlier backup aside, because that "
-               "belongs to the former cluster. See HOSTS.",
+               "command ends the backup's tokens, and prints a new one. It moves the host's "
+               "earlier backup aside, because that belongs to the former cluster. See HOSTS.",
      .examples = "sudo conclave host found --name hive --officer alice --site "
                  "https://vote.example.org --acme admin@example.org\n",
      .options = found_options,

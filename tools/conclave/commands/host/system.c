@@ -88,7 +88,10 @@ static int check_acme(struct cli *cli, const struct host *host)
 
 static int stop(struct cli *cli, struct host *host)
 {
-    return units_run(cli, "stop", units_of(cli, host->name).node);
+    struct units units = units_of(cli, host->name);
+    /* A restore writes to the mailer's directory. */
+    TRY(args_given(&cli->args, "restore") ? units_run(cli, "stop", units.mail) : 0);
+    return units_run(cli, "stop", units.node);
 }
 
 static int create(struct cli *cli, struct host *host)
