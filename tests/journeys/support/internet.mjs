@@ -18,7 +18,7 @@ export const RELAY_PASSWORD = 'correct horse: battery';
 
 const LETS_ENCRYPT = 'acme-v02.api.letsencrypt.org';
 const RELAY_NAME = 'smtp.example.org';
-const LAB_ADDRESS = '10.77.0.1';
+export const LAB_ADDRESS = '10.77.0.1';
 const MAILDIR = '/run/lab/hosts/provider/upper/var/mail/all/Maildir/new';
 
 // The provider takes mail only after a login, and only from a client that greets it with a full name.

@@ -16,13 +16,14 @@ export function commandIn(page, text) {
   return block;
 }
 
-// Runs a command at the terminal of the user admin, and returns what the terminal shows. It must succeed. A prompt gets the relay's password.
-export async function typeAt(host, command) {
+// Runs a command at the terminal of the user admin, and returns what the terminal shows. It must succeed. A prompt gets the relay's password,
+// or the recovery code.
+export async function typeAt(host, command, code) {
   const answerPrompt = (child) =>
-    child.stdout.on(
-      'data',
-      (data) => /password[^\n]*: *$/i.test(data) && child.stdin.write(`${RELAY_PASSWORD}\n`),
-    );
+    child.stdout.on('data', (data) => {
+      if (/password[^\n]*: *$/i.test(data)) child.stdin.write(`${RELAY_PASSWORD}\n`);
+      if (/recovery code: *$/i.test(data)) child.stdin.write(`${code}\n`);
+    });
   const { status, out, error } = await run(
     'ssh',
     ['-F', '/run/lab/ssh_config', '-tt', host.name, command],
@@ -43,10 +44,15 @@ export function install(host, deb) {
   );
 }
 
-// Runs `command` on the first host, and the command that it prints on the others. Returns the officer's link.
-export async function found([first, ...others], command) {
-  const printed = await typeAt(first, command);
+// Runs `command` on the first host, and the command that it prints on the others. Returns what the first has printed.
+export async function setUpHosts([first, ...others], command, code) {
+  const printed = await typeAt(first, command, code);
   const [join] = printed.match(/echo .* host join.*/) ?? assert.fail(printed);
   for (const host of others) await typeAt(host, join);
-  return printed.match(/^ +(https:\S+#\S+)$/m)[1];
+  return printed;
+}
+
+// Likewise, but returns the officer's link.
+export async function found(hosts, command) {
+  return (await setUpHosts(hosts, command)).match(/^ +(https:\S+#\S+)$/m)[1];
 }

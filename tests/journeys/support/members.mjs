@@ -90,6 +90,10 @@ export class Agent extends AtCommandLine {
 
   async join(link) {
     await super.join(link);
+    this.wake();
+  }
+
+  wake() {
     const nextLine = this.start(CONCLAVE, [
       'agent',
       '--json',
