@@ -73,6 +73,9 @@ struct genesis {
  */
 #define GENESIS_UPGRADE_MARK "version6"
 
+/* The file of such a command has this line. It stops released nodes, which would miss the mark. */
+#define GENESIS_UPGRADE_LINE "needs a conclaved that knows state machine version 6"
+
 /* Returns true if the envelope's kind is GENESIS_KIND or GENESIS_RESTORE_KIND, and its cluster id
  * is zero. */
 bool genesis_founds(const struct envelope *envelope);

@@ -331,10 +331,11 @@ int init_write_genesis(struct cli *cli, const struct init *init)
         "# cluster %s\n"
         "# chair %s\n"
         "# created %s\n"
-        "conclave-genesis-v1 %s\n",
+        "%sconclave-genesis-v1 %s\n",
         init->name, init->former == NULL ? "init" : "restore",
         scope_hex(scope, slice_of(init->cluster_id, sizeof init->cluster_id)), init->chair,
-        scope_time(scope, init->created_ms), command);
+        scope_time(scope, init->created_ms), init->former == NULL ? "" : GENESIS_UPGRADE_LINE "\n",
+        command);
     return write_file(cli, scope_format(scope, "%s/genesis", init->directory), text);
 }
 
