@@ -7,6 +7,7 @@
 #include "client/words/figures.h"
 #include "client/words/hidden.h"
 #include "client/words/name.h"
+#include "client/words/restore.h"
 #include "client/words/result.h"
 #include "client/words/time.h"
 
@@ -72,6 +73,7 @@ struct answer words_poll_outcomes(struct answer poll)
                              : words_say(scope, "mail.result.line", "question",
                                          scope_safe(scope, title), "outcome", outcome));
     }
+    words_add(lines, words_sentence(scope, words_list_join(words_restored(poll), "; ")));
     return lines;
 }
 

@@ -10,6 +10,7 @@
 #include "client/words/figures.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
+#include "client/words/restore.h"
 
 #define REVIEWS_MAX  1000u
 #define STEPS_MAX    5000u
@@ -122,8 +123,9 @@ static void add_figures(struct answer lines, struct answer poll)
                   words_sentence(scope, words_say(scope, "minutes.proxies", "heads",
                                                   words_number(poll, "delegation.carried.0"))));
     }
-    answer_foreach (line, words_arithmetic((struct words_question){tally, true, WORDS_TITLES}),
-                    "") {
+    struct answer texts = words_arithmetic((struct words_question){tally, true, WORDS_TITLES});
+    words_add_all(texts, words_restored(poll));
+    answer_foreach (line, texts, "") {
         words_add(lines, words_sentence(scope, answer_text(line, "")));
     }
 }

@@ -175,6 +175,9 @@ static void add_notices(struct walk *walk, uint64_t index)
 
 static bool reports(struct answer notice, uint64_t index, struct answer command)
 {
+    if (answer_is(notice, "kind", "restore")) { /* a restore is alone in its entry */
+        return answer_u64(notice, "index") == index;
+    }
     struct answer body = answer_field(answer_at(notice, "effect"), answer_text(command, "kind"));
     /* The hashes of a withholding become zeros, perhaps between the queries for the two. */
     bool is_same = answer_is(command, "kind", "text.withhold")
