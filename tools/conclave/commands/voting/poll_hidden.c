@@ -106,12 +106,16 @@ static const char *list_trustees(struct answer poll, struct answer health)
     if (!answer_is(poll, "hidden.phase", "open")) {
         return words_and(list);
     }
+    /* Only the trustee itself knows whether it still has the seed of a secret poll. */
+    const char *proviso = answer_is(poll, "hidden.mode", "secret") && may_lose > silent
+                              ? ", counting any whose disk was put back from an older copy"
+                              : "";
     return silent > may_lose
                ? scope_format(poll.scope,
                               "%s; it cannot be counted without %" PRIu64 " of the silent ones",
                               words_and(list), silent - may_lose)
-               : scope_format(poll.scope, "%s; %" PRIu64 "%s may be lost", words_and(list),
-                              may_lose - silent, silent > 0 ? " more" : "");
+               : scope_format(poll.scope, "%s; %" PRIu64 "%s may be lost%s", words_and(list),
+                              may_lose - silent, silent > 0 ? " more" : "", proviso);
 }
 
 void poll_hidden_print(struct cli *cli, struct answer poll)
