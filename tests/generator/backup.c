@@ -17,6 +17,7 @@
 #include "support/world.h"
 
 #define LOG_QUERIES        150u
+#define OUTAGE_MS          7200000u
 #define WORDS_MAX          10
 #define DECISION_PAIRS_MAX 64u
 
@@ -267,6 +268,11 @@ static void check_restored(struct history *history)
     if (value_u64(value_get(value_get(cluster, "restored"), "index"), 0) != history->index + 1) {
         history_fail(history, "the restored node has not accepted cluster.restore");
     }
+    const msgpack_object *restored = value_get(cluster, "restored");
+    if (value_u64(value_get(restored, "lost_from"), 0) != history->times.time_ms ||
+        value_u64(value_get(restored, "lost_until"), 0) < history->times.time_ms + OUTAGE_MS) {
+        history_fail(history, "the restored node names another lost period");
+    }
     queries_close(&answer);
     struct buffer params = begin_map(2);
     put_number(&params, "leaf", 0);
@@ -304,7 +310,8 @@ static void run_node(struct history *history, const char *backup)
     struct world *world = world_open(&(struct world_config){.seed = 1, .node_count = 1});
     struct world_node *node = &world->nodes[1];
     restore_node(history, backup, node);
-    node->wall_skew_ms = (int64_t)history->times.time_ms - (int64_t)world_wall_ms(world);
+    node->wall_skew_ms = (int64_t)(history->times.time_ms + OUTAGE_MS) -
+                         (int64_t)world_wall_ms(world);
     history_expect(history, world_start(world, 1), "starting the restored node");
     bool leads = world_await_leader(world, 60000) == 1;
     world_run(world, 2000); /* until it has a checkpoint, for receipts */

@@ -188,6 +188,30 @@ static void the_upgrade_to_version_6_names_the_only_trustee(void **state)
     }
 }
 
+static void the_hosts_of_a_restored_cluster_replace_the_lost_trustees(void **state)
+{
+    (void)state;
+    EXPECT("ok", "chair", "cluster.set", "{'trustees':['nodes']}");
+    join_two();
+    announce("node", "t1");
+    audited.upgrading_restores = true;
+    machine_audit_restore(&audited, "ann");
+    expect_named("---");
+    char seed[AUTH_SHA256_BYTES + 1] = ""; /* that of actor_node_key */
+    auth_sha256(slice_of_text("node 1"), (uint8_t *)seed);
+    announce(seed, "fresh");
+    expect_named("1");
+    keys_expect("trustee.list", "{}", "trustees.0.operator", "'ann'");
+    assert_string_equal(auditor->people.trustees.all[0]->run_by->id, "ann");
+    assert_string_equal(node_step_invite(&audited, "ann", "token", 9, DAY), "ok");
+    join("x", "x", "ta"); /* with a saved secret */
+    join("y", "y", "ty");
+    assert_int_equal(count_trustees(), 5);
+    EXPECT("ok", "ann", "node.remove", "{'id':3,'force':true}");
+    expect_named("12-");
+    assert_int_equal(auditor->people.trustees.count, 3);
+}
+
 /* Lets ann add a node under version `rules`. The operator is among the terms of hidden polls, so an
  * auditor that expects another one disputes a valid poll. */
 static void expect_operator_of_added_node(unsigned rules, const char *expected)
@@ -226,6 +250,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         KEYS_TEST(three_nodes_name_their_trustees),
+        KEYS_TEST(the_hosts_of_a_restored_cluster_replace_the_lost_trustees),
         KEYS_TEST(the_list_stays_while_a_node_is_replaced),
         KEYS_TEST(a_node_gets_no_second_seat_and_few_trustees),
         KEYS_TEST(named_trustees_end_the_following),

@@ -160,7 +160,12 @@ void machine_audit_add_restore(struct machine_fixture *fixture, const struct aud
     memcpy(former.root, summary.root.bytes, sizeof former.root);
     memcpy(former.digest, summary.digest, sizeof former.digest);
     buffer_init(&command, LIMIT_FRAME_BYTES);
-    actor_restore(&actor, &command, 3, fixture->time_ms, &former);
+    if (fixture->upgrading_restores) { /* PROTOCOL.md, "Founding a cluster" */
+        memcpy(&actor.nonces, "version6", sizeof actor.nonces);
+        actor.nonces--;
+        actor.epoch[0] = (uint8_t)former.count;
+    }
+    actor_restore(&actor, &command, fixture->upgrading_restores ? 1 : 3, fixture->time_ms, &former);
     machine_add_bytes(fixture, buffer_slice(&command));
     buffer_close(&command);
 }

@@ -40,7 +40,8 @@ struct machine_fixture {
     /* internal commands of the next batch, packed */
     struct buffer internal_commands[LIMIT_BATCH_NOTICES];
     uint32_t internal_count;
-    bool later_batches; /* use batches of version 2, also without internal commands */
+    bool later_batches;      /* use batches of version 2, also without internal commands */
+    bool upgrading_restores; /* restores are those of version 6, with one node */
     char query_error[CODEC_ERROR_BYTES];
     struct {
         const char *author;
