@@ -91,12 +91,13 @@ function ForMember({ member }: { member: string }) {
   }, [member]);
   const me = reader.member;
   const items = todo.value?.items ?? [];
-  const waiting = items.filter((item) => needsAction(item, member));
+  const restores = items.filter(({ kind }) => kind === 'restored');
+  const waiting = items.filter((item) => needsAction(item, member) && !restores.includes(item));
   const news = items.filter((item) => !needsAction(item, member));
   const troubles = useTroubles()?.items ?? [];
   const losses = useLosses(useHello()?.restored ? member : '');
   const unlisted = losses.value?.filter(({ fate }) => fate !== 'open') ?? [];
-  const count = waiting.length + troubles.length + unlisted.length;
+  const count = waiting.length + troubles.length + restores.length + unlisted.length;
   // The list of first steps says what to do.
   const isStarting = count === 0 && reader.chair && !readKept('first steps hidden');
   return (
@@ -117,6 +118,7 @@ function ForMember({ member }: { member: string }) {
               <Troubles items={troubles} />
             </Section>
           )}
+          {restores.length > 0 && <Todo items={restores} member={member} />}
           <IfLost from={losses} isOnHome />
           {reader.chair && <FirstRun />}
           <section class="stack tight" aria-label={t('For you')}>
