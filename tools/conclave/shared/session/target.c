@@ -15,7 +15,8 @@
 #include "client/library/identity.h"
 
 #define DEFAULT_ENDPOINTS "127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203"
-#define NEW_CA            "if the cluster was restored from a backup, get its new CA from an officer, and "
+
+#define NEW_CA "if the cluster was restored from a backup, get its new CA from an officer, and "
 
 static const char *not_empty(const char *text)
 {
