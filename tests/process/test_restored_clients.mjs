@@ -151,7 +151,7 @@ test('clients learn of a restore', async (t) => {
     assert.match(await ada.exits(1, 'audit'), proof);
     await cluster.json(['poll', 'close', 'roof']);
     assert.match(JSON.parse(await ada.does('decision', 'show', 'roof/q', '--json')).warnings[0], proof);
-    assert.match((await ada.lost())['lost quick'], /had already closed.*reported as q: no_quorum/);
+    assert.match((await ada.lost())['lost quick'], /was shown as closed.*reported as q: no_quorum/);
   });
 
   await t.test('a lost ballot is named until it is cast again or its poll is over', async () => {

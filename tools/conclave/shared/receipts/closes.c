@@ -28,7 +28,7 @@ struct answer closes_polls(struct scope *scope, const struct audit_receipt *prov
     return polls;
 }
 
-/* Adds "QUESTION: OUTCOME (result.winners)". */
+/* Adds "QUESTION: OUTCOME (WINNERS)". */
 static void add_outcome(struct answer lines, const char *question, const char *outcome,
                         struct answer winners)
 {
@@ -131,7 +131,7 @@ void closes_keep(struct cli *cli, const char *poll)
     struct answer lines = words_list(scope);
     answer_foreach (tally, closed, "questions") {
         add_outcome(lines, answer_text(tally, "question"), answer_text(tally, "verdict.outcome"),
-                    answer_at(tally, "WINNERS"));
+                    answer_at(tally, "result.winners"));
     }
     const char *path =
         scope_format(scope, "%s/%s.%" PRIu64 "-0" RECEIPTS_SUFFIX, directory, poll, index);

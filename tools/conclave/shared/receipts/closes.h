@@ -15,7 +15,8 @@
  * call tries again. */
 void closes_keep(struct cli *cli, const char *poll);
 
-/* Returns the list of the polls whose close the receipt proves. */
+/* Returns the list of the polls that the receipt ends. A closing leaf proves only that they were
+ * due: a hidden or restored poll may have gone on. */
 struct answer closes_polls(struct scope *scope, const struct audit_receipt *proven);
 
 /* Describes the outcome of a close whose receipt is in `directory`, and how certain it is. Has ids,

@@ -1,6 +1,7 @@
 /* See lost.h. */
 #include "shared/receipts/lost.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -85,11 +86,11 @@ static enum conclave_code add_close(const struct search *search, const struct au
     struct answer poll;
     TRY(ask(search, "poll.get", PARAMS(param_text("id", id)), &poll));
     struct scope *scope = poll.scope;
-    const char *text =
-        scope_join(scope, "; ",
-                   words_say(scope, "lost.close", "poll", id, "time",
-                             scope_time(scope, search->time_ms), "file", search->file),
-                   closes_outcome(scope, proven, search->directory, id));
+    const char *text = scope_join(
+        scope, "; ",
+        words_say(scope, leaf_is_command(&proven->leaf) ? "lost.close" : "lost.due", "poll", id,
+                  "time", scope_time(scope, search->time_ms), "file", search->file),
+        closes_outcome(scope, proven, search->directory, id));
     return add(search, id, "", text, search->is_recent || answer_is(poll, "state", "open"), NULL);
 }
 
@@ -103,11 +104,14 @@ static enum conclave_code add_receipt(struct search *search, const struct audit_
     }
     struct answer closed = closes_polls(scope, proven);
     answer_foreach (id, closed, "") {
-        TRY(add_close(search, proven, words_label(answer_text(id, ""))));
+        /* A closing counts only for the poll for which closes_keep has stored it. */
+        const char *name =
+            scope_format(scope, "/%s.%" PRIu64 "-", answer_text(id, ""), proven->leaf.index);
+        if (leaf_is_command(&proven->leaf) || strstr(search->file, name) != NULL) {
+            return add_close(search, proven, words_label(answer_text(id, "")));
+        }
     }
-    return answer_count(closed, "") > 0
-               ? CONCLAVE_OK
-               : add(search, "", "", words_say(scope, "lost.command"), search->is_recent, NULL);
+    return add(search, "", "", words_say(scope, "lost.command"), search->is_recent, NULL);
 }
 
 /* --- Files. One that is not valid proves nothing, and `conclave audit` reports it. --- */
