@@ -44,8 +44,7 @@ int backup_run_rehearse(struct cli *cli)
     struct backup_access access;
     struct answer records;
     TRY(restore_load_signer(cli));
-    TRY(source != NULL ? offsite_fetch(cli, source, NULL, &backup)
-                       : offsite_fetch_own(cli, &backup));
+    TRY(source != NULL ? offsite_fetch(cli, source, &backup) : offsite_fetch_own(cli, &backup));
     TRY(restore_rehearse(cli, backup, &summary, &access, &records));
     print(cli, &summary, &access, records);
     return 0;

@@ -33,10 +33,9 @@ const char *offsite_copy(struct cli *cli, const struct backup_parts *parts,
                          const struct audit_summary *summary, uint64_t private_ms) MUST_USE;
 
 /* Sets `backup` to a local backup for `source`, which is a backup, a remote, one of its folders, or
- * a download of these. Honours --cluster and --name. Downloads into the empty `directory`, or if
- * that is NULL, into one that ends with cli->scope. Returns 0, or the exit status. */
-int offsite_fetch(struct cli *cli, const char *source, const char *directory, const char **backup)
-    MUST_USE;
+ * a download of these. Honours --cluster and --name. Downloads into a directory that ends with
+ * cli->scope. Returns 0, or the exit status. */
+int offsite_fetch(struct cli *cli, const char *source, const char **backup) MUST_USE;
 
 /* Like offsite_fetch, for the cluster and the remote of this host's assembly. */
 int offsite_fetch_own(struct cli *cli, const char **backup) MUST_USE;

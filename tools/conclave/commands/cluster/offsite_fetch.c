@@ -220,11 +220,11 @@ static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char 
         "all copies of this cluster are damaged: download one, and name its last good part");
 }
 
-int offsite_fetch(struct cli *cli, const char *source, const char *directory, const char **backup)
+int offsite_fetch(struct cli *cli, const char *source, const char **backup)
 {
     uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
     bool is_named;
-    struct fetch fetch = {.cli = cli, .rclone = rclone_open(cli, source), .directory = directory};
+    struct fetch fetch = {.cli = cli, .rclone = rclone_open(cli, source)};
     if (!rclone_is_remote(source) || access(source, F_OK) == 0) {
         fetch.rclone.root = NULL;
         fetch.directory = source;

@@ -58,7 +58,7 @@ int host_restore_fetch(struct cli *cli, const struct host *host, const char **ba
         return 0;
     }
     TRY(has_data && host->finished ? 0 : restore_load_signer(cli));
-    TRY(offsite_fetch(cli, *backup, NULL, backup));
+    TRY(offsite_fetch(cli, *backup, backup));
     *is_repeated = earlier != NULL && has_checksum(cli, *backup, earlier);
     return has_data && !*is_repeated ? refuse_data(cli, host) : 0;
 }

@@ -23,13 +23,6 @@ static enum conclave_code send_query(void *context, const char *method, struct s
     return code;
 }
 
-static void ignore_failure(void *context, enum conclave_code code, const char *problem)
-{
-    (void)context;
-    (void)code;
-    (void)problem;
-}
-
 struct answer backup_access_restorers(struct source *source)
 {
     struct answer all = answer_own(source->scope, json_array());
@@ -109,16 +102,15 @@ int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
                        struct backup_access *access)
 {
     struct replayed replayed = {audit, scope_buffer(&cli->scope, LIMIT_FRAME_BYTES)};
-    struct source source = {
-        .context = &replayed, .send = send_query, .report = ignore_failure, .scope = &cli->scope};
+    struct source source = {.context = &replayed, .send = send_query, .scope = &cli->scope};
     if (replayed.answer == NULL) {
         return cli_no_memory(cli);
     }
-    struct answer cluster = source_ask(&source, "cluster.get");
-    struct answer nodes = source_ask(&source, "node.list");
+    struct answer cluster = source_ask(&source, "cluster.get", .is_quiet = true);
+    struct answer nodes = source_ask(&source, "node.list", .is_quiet = true);
     *access = (struct backup_access){.restorers = backup_access_restorers(&source),
                                      .has_mail = answer_text(cluster, "mail_relay")[0] != '\0'};
-    if (access->restorers.json == NULL) {
+    if (cluster.json == NULL || nodes.json == NULL || access->restorers.json == NULL) {
         return cli_error(cli, CONCLAVE_INTERNAL, "", "cannot read who may restore %s: %s", path,
                          conclave_code_text(source.code));
     }
