@@ -32,6 +32,7 @@ test('mail survives the loss of the host', async (t) => {
     `1=127.0.0.1:${hosts.base + 2},${hosts.endpoint(2)}`,
   ];
   const saveUntil = (what, condition) => hosts.until(what, async () => condition(await save()));
+  const tokenIn = (state) => JSON.parse(fs.readFileSync(`${state}/mailbox/ada.json`)).token;
   let code;
 
   fs.mkdirSync(assembly.state(1, 'mailbox'), { recursive: true });
@@ -84,6 +85,7 @@ test('mail survives the loss of the host', async (t) => {
     assert.equal(records['#offsite'].remote, 'store:hive');
     assert.equal(Object.keys(records).length, FILLERS + 6);
     assert.ok(assembly.has(1, link) && !JSON.stringify(records).includes(link));
+    assert.ok(!JSON.stringify(records).includes(tokenIn(assembly.state(1))));
     assert.deepEqual(decrypt(seedOf(hosts.file('alice.key'))), records);
     for (const seed of [seedOfCode(adasCode), seedOf(hosts.file('ada.key')), reader])
       assert.equal(decrypt(seed), null);
@@ -226,6 +228,7 @@ test('mail survives the loss of the host', async (t) => {
           .map(({ subject }) => subject),
         ['hive was restored from a backup', out],
       );
+      assert.match(tokenIn(state), /^[\w-]{22}$/);
       assert.deepEqual(relay.all('ida@example.org', /restored/), []);
       await assembly.switchOff(2);
     });

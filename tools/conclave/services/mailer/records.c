@@ -23,8 +23,8 @@ static const char *const files[] = {MIRROR_LOGIN, MIRROR_OFFSITE, MIRROR_LIMITS}
 
 static struct answer keep_settings(struct answer mailbox)
 {
-    static const char *const names[] = {"address",  "token", "refused", "former", "inviter",
-                                        "language", "zone",  "choices", "left"};
+    static const char *const names[] = {"address",  "refused", "former",  "inviter",
+                                        "language", "zone",    "choices", "left"};
     struct answer kept = answer_own(mailbox.scope, json_object());
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         struct answer value = answer_field(mailbox, names[i]);
@@ -138,6 +138,9 @@ static int store_record(struct cli *cli, const struct state *state, const char *
     struct answer own = answer_own(record.scope, json_object());
     TRY(state_read(cli, state, folder, file, &own));
     records_merge(name, own, record);
+    if (is_mailbox && answer_has(own, "address") && !answer_has(own, "token")) {
+        mailer_set(own, "token", json_string(mailer_token(own.scope)));
+    }
     if (is_mailbox && !mailbox_complete(own)) {
         warnings_now(cli, "the mail settings of %s are invalid, and are not restored", name);
         return 0;

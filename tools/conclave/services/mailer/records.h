@@ -1,5 +1,6 @@
 /* The records of mirror.h that a backup keeps in its private part, as an object by their names.
- * Only listed fields are kept, so no invitation link or waiting mail gets into a backup. */
+ * Only listed fields are kept, so no invitation link or waiting mail gets into a backup. A restore
+ * makes new tokens for unsubscribing, because a reader could silence members with the old ones. */
 #ifndef MAILER_RECORDS_H
 #define MAILER_RECORDS_H
 
