@@ -79,13 +79,6 @@ test('the off-site copy of hosts', async (t) => {
     );
   });
 
-  await t.test('a chain with a damaged private part is left out', async () => {
-    await one.run('truncate -s 100 "$(ls -t /root/download/*/private | head -1)"');
-    const { decrypted, warnings } = await rehearse(one, '/root/download');
-    assert.ok(decrypted);
-    assert.match(warnings.join(), /damaged copy/);
-  });
-
   await t.test('an encrypted remote, and none', async () => {
     await one.run(
       'rclone --config /root/rclone.conf config create my-vault crypt remote=store:vault password=words',

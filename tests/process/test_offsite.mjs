@@ -82,11 +82,11 @@ test('off-site copies', async (t) => {
     assert.match(await rehearse(3, 'store:backups/none'), /no complete copy/);
   });
 
-  await t.test('an interrupted copy restores, and a damaged one is left out', async () => {
+  await t.test('an interrupted copy restores, and a shorter one must be named', async () => {
     fs.writeFileSync(file(downloaded(forked), '000005.backup'), '{"schema"');
     assert.equal(await chosen('download'), downloaded(forked));
     await rclone(['rcat', `${forked}/000001.backup`], damaged('one/000001.backup'));
-    assert.match(await rehearse(0, REMOTE), new RegExp(`copy +${first}[^]*damaged copy ${forked}`));
+    assert.match(await rehearse(1, REMOTE), new RegExp(`no other has all its entries[^]*${first}`));
     assert.notEqual(await copy('one'), forked);
 
     const label = file(downloaded(second), 'chain.json');

@@ -162,6 +162,21 @@ test('mail survives the loss of the host', async (t) => {
     fs.writeFileSync(file, good);
   });
 
+  await step('the choice among copies gives up neither entries nor addresses', async () => {
+    const store = hosts.file('store');
+    const copy = async (directory) =>
+      /copied to +(\S+)/.exec(
+        (await hosts.conclave(['backup', 'verify', directory, '--copy-to', store])).out,
+      )[1];
+    const rehearse = ['backup', 'rehearse', store, '--key', hosts.file('alice.key')];
+    await copy(parts);
+    await hosts.json(['backup', 'save', '--incremental', hosts.file('longer')]);
+    const longer = await copy(hosts.file('longer'));
+    await hosts.refused(rehearse, /better private part[^]*add the file `private`/);
+    fs.copyFileSync(file, `${longer}/private`);
+    assert.equal((await hosts.json(rehearse)).decrypted, true);
+  });
+
   // This ballot is lost, while its receipt waits for the relay.
   await relay.close();
   await hosts.json(['vote', 'tea', 'q=yes'], { as: 'ada' });

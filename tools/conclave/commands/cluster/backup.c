@@ -283,7 +283,7 @@ static const struct command backup_commands[] = {
      .summary = "Fetch, replay and decrypt a backup as a restore would, and change nothing",
      .usage = "[FILE|DIR|REMOTE:PATH] (--code | --key FILE) [--rclone-config FILE]",
      .details = "Says what would come back, and fails if this code or key could not restore. Of "
-                "the copies at a remote, or in a download of it, takes the newest intact one of "
+                "the copies at a remote, or in a download of it, takes the newest one of "
                 "the newest cluster, unless you name a folder. On a host, the default is the "
                 "assembly's remote. Downloads go to TMPDIR or /var/tmp, and are removed. The exit "
                 "status is that of `conclave restore`.",

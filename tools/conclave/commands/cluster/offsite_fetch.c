@@ -1,8 +1,8 @@
 /* Chooses among the chains of a remote, and downloads one. See offsite.h.
  *
  * The happy path is: read all labels -> choose the newest chain of the newest cluster -> download
- * it -> replay it, and compare the result with its label. After a damaged chain, the next one of
- * the same cluster is tried. Any other doubt is an error that lists the chains. */
+ * it -> replay it, and compare the result with its label. After a faulty chain, another one with
+ * as many entries is tried. Any other doubt is an error that lists the chains. */
 #include <errno.h>
 #include <string.h>
 #include <unistd.h>
@@ -163,6 +163,17 @@ static int check_label(struct cli *cli, struct audit *audit, const struct verify
                                "the parts are not those that " OFFSITE_LABEL " describes");
 }
 
+static bool has_later_private(const struct fetch *fetch, const struct backup_access *access)
+{
+    uint64_t own_ms = access->state >= PRIVATE_OUTDATED ? access->part.time_ms : 0;
+    answer_foreach (chain, fetch->chains, "") {
+        if (!answer_has(chain, "excluded") && answer_u64(chain, "private") > own_ms) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static int try_chain(struct fetch *fetch, struct answer chain, const char **backup)
 {
     struct cli *cli = fetch->cli;
@@ -178,9 +189,8 @@ static int try_chain(struct fetch *fetch, struct answer chain, const char **back
                                      .context = chain.json};
     TRY(backup_check(cli, *backup));
     TRY(verify_export(cli, &wish));
-    bool has_lost_private = answer_u64(chain, "private") != 0 && access.state < PRIVATE_OUTDATED;
-    return has_lost_private
-               ? cli_error(cli, CONCLAVE_NOT_PROVEN, "", "the private part is missing or damaged")
+    return access.state != PRIVATE_VALID && has_later_private(fetch, &access)
+               ? cli_error(cli, CONCLAVE_NOT_PROVEN, "", "another copy has a better private part")
                : 0;
 }
 
@@ -205,19 +215,22 @@ static int fetch_newest(struct fetch *fetch, const uint8_t *cluster, const char 
         return is_empty ? refuse(fetch, CONCLAVE_NOT_FOUND, "it has no complete copy") : 0;
     }
     TRY(choose_cluster(fetch, cluster));
-    for (struct answer chain; (chain = find_newest(fetch)).json != NULL;) {
+    uint64_t end = answer_u64(find_newest(fetch), "to");
+    for (struct answer chain = find_newest(fetch);
+         chain.json != NULL && answer_u64(chain, "to") >= end; chain = find_newest(fetch)) {
+        (void)json_object_set_new(chain.json, "excluded", json_true());
         TRY(download_chain(fetch, answer_text(chain, "folder")));
         if (try_chain(fetch, chain, backup) == 0) {
             bool is_silent = cli->output.json || cli->output.quiet;
             output_field(&cli->output, "copy", is_silent ? "" : describe(fetch, chain));
             return 0;
         }
-        warnings_now(cli, "leaving out the damaged copy %s", describe(fetch, chain));
-        (void)json_object_set_new(chain.json, "excluded", json_true());
+        warnings_now(cli, "leaving out the copy %s", describe(fetch, chain));
     }
     return refuse(
         fetch, CONCLAVE_NOT_PROVEN,
-        "all copies of this cluster are damaged: download one, and name its last good part");
+        "the newest copy is faulty, and no other has all its entries. To lose least, download it, "
+        "add the file `private` of another if necessary, and name its last good part");
 }
 
 int offsite_fetch(struct cli *cli, const char *source, const char **backup)
