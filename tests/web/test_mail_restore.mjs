@@ -154,6 +154,9 @@ test('mail survives the loss of the host', async (t) => {
       (await hosts.json(restore('older'), { input: code })).warnings[0],
       /not encrypted to this key.*read by alice \(device key only\)/,
     );
+    await hosts.refused(['backup', 'rehearse', parts, '--code'], /the log, but not the addresses/, {
+      input: code,
+    });
     fs.rmSync(file);
     assert.match(
       (await hosts.json(restore('none'), { input: code })).warnings[0],

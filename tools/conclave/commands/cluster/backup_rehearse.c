@@ -46,6 +46,10 @@ int backup_run_rehearse(struct cli *cli)
     TRY(restore_load_signer(cli));
     TRY(source != NULL ? offsite_fetch(cli, source, &backup) : offsite_fetch_own(cli, &backup));
     TRY(restore_rehearse(cli, backup, &summary, &access, &records));
+    if (records.json == NULL && (access.has_mail || access.state != PRIVATE_MISSING)) {
+        return cli_error(cli, CONCLAVE_NOT_PROVEN, "back up on a host, and rehearse again",
+                         "%s could restore the log, but not the addresses and logins", cli->author);
+    }
     print(cli, &summary, &access, records);
     return 0;
 }
