@@ -13,9 +13,12 @@ const OTHERS = `
 [disk]
 type = local
 [filed]
+type = s3
+endpoint = http://10.77.0.1:9000
+shared_credentials_file = /root/key
+[unchecked]
 type = sftp
 host = 10.77.0.1
-key_file = /root/key
 [wrapped]
 type = crypt
 remote = /root/copies
@@ -48,7 +51,8 @@ test('the off-site copy of hosts', async (t) => {
     await one.run('apt-get install --yes rclone');
     await refuses('/root/copies', /needs REMOTE:PATH/);
     await refuses('disk:/root/copies', /only remotes of the types/);
-    await refuses('filed:copies', /option key_file/);
+    await refuses('filed:copies', /option shared_credentials_file/);
+    await refuses('unchecked:copies', /only remotes of the types/);
     for (const remote of ['wrapped:', ':local:/root/copies', 'store,region=x:backups'])
       await refuses(remote, /has no remote/);
     await refuses('wrong:backups', /SignatureDoesNotMatch/);

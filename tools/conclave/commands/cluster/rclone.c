@@ -14,15 +14,13 @@
 #define LAYERS_MAX     2u   /* a crypt remote, and the store below it */
 #define REASON_HALF    140u /* two halves fit into the detail of a trouble */
 
-#define BACKENDS " s3 b2 sftp webdav crypt "
-#define OPTIONS                                                                              \
-    " type provider endpoint region location_constraint access_key_id secret_access_key acl" \
-    " bucket_acl storage_class server_side_encryption sse_kms_key_id force_path_style"       \
-    " no_check_bucket account key hard_delete host port user pass key_pem key_file_pass"     \
-    " shell_type disable_hashcheck url vendor bearer_token remote password password2"        \
-    " filename_encryption filename_encoding directory_name_encryption "
-/* rclone adds these options to a configuration by itself, and works without them. */
-#define DISPENSABLE " md5sum_command sha1sum_command description "
+/* sftp is left out, because rclone accepts any server's key unless it may read a local file. */
+#define BACKENDS " s3 b2 webdav crypt "
+#define OPTIONS                                                                                  \
+    " type provider endpoint region location_constraint access_key_id secret_access_key acl"     \
+    " bucket_acl storage_class server_side_encryption sse_kms_key_id force_path_style"           \
+    " no_check_bucket account key hard_delete user pass url vendor bearer_token remote password" \
+    " password2 filename_encryption filename_encoding directory_name_encryption description "
 
 bool rclone_is_remote(const char *text)
 {
@@ -77,8 +75,7 @@ static const char *add_options(struct rclone *rclone, struct answer section, uns
             ASSERT(*count < RCLONE_VARIABLES_MAX);
             rclone->variables[(*count)++] =
                 scope_format(scope, "RCLONE_CONFIG_OFFSITE%u_%s=%s", layer, name, value);
-        } else if (value[0] != '\0' && strcmp(value, "false") != 0 &&
-                   !is_listed(scope, DISPENSABLE, option)) {
+        } else if (value[0] != '\0' && strcmp(value, "false") != 0) {
             return scope_format(scope,
                                 "hosts do not accept rclone's option %.60s: remove it, and put "
                                 "the login itself into the configuration",
@@ -96,8 +93,8 @@ const char *rclone_open_setting(struct rclone *rclone, struct answer setting)
     *rclone = (struct rclone){.scope = scope,
                               .name = remote,
                               .root = rename_remote(scope, remote, 0),
-                              .variables = {"RCLONE_CONFIG=/dev/null", "SSH_AUTH_SOCK="}};
-    size_t count = 2;
+                              .variables = {"RCLONE_CONFIG=/dev/null"}};
+    size_t count = 1;
     for (unsigned layer = 0; layer < LAYERS_MAX; layer++) {
         const char *name = scope_copy(scope, slice_of(remote, strcspn(remote, ":")));
         struct answer section = answer_field(answer_at(setting, "config"), name);
@@ -105,7 +102,7 @@ const char *rclone_open_setting(struct rclone *rclone, struct answer setting)
             return scope_format(scope, "rclone's configuration has no remote \"%.60s\"", name);
         }
         if (!is_listed(scope, BACKENDS, answer_text(section, "type"))) {
-            return "hosts accept only remotes of the types s3, b2, sftp, webdav and crypt";
+            return "hosts accept only remotes of the types s3, b2, webdav and crypt";
         }
         const char *problem = add_options(rclone, section, layer, &count);
         (void)json_object_set(used, name, section.json);

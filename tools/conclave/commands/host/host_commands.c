@@ -236,8 +236,8 @@ static const struct command host_commands[] = {
      .usage = "[NAME] [--copy-to REMOTE:PATH [--rclone-config FILE]]",
      .details =
          "A backup that fails does not stop the others, but the exit status is then not 0.\n\n"
-         "Give --copy-to once, on any host. It tries the remote first. Its type must be s3, b2, "
-         "sftp or webdav, or crypt on one of these, with the login in the configuration itself. "
+         "Give --copy-to once, on any host. It tries the remote first. Its type must be s3, b2 "
+         "or webdav, or crypt on one of these, with the login in the configuration itself. "
          "Keep that login with your recovery code, because a restore needs it.",
      .examples =
          "sudo conclave host backup\n"
