@@ -66,6 +66,12 @@ test('the off-site copy of hosts', async (t) => {
     assert.deepEqual([member, decrypted, remote], ['alice', true, 'store:backups/hive']);
   });
 
+  await t.test("root follows no link in the mailer's directory", async () => {
+    await one.run(`cp -p ${SETTING} ${SETTING}.real && ln -sf ${SETTING}.real ${SETTING}`);
+    await assert.rejects(rehearse(one), /has no off-site copy/);
+    await one.run(`mv ${SETTING}.real ${SETTING}`);
+  });
+
   await t.test('a later host follows, and its failed copy is reported and repeated', async () => {
     await two.run('conclave host join', { input: token });
     assert.match((await two.attempt('conclave host backup')).out, /no copy .*apt install rclone/);

@@ -10,6 +10,7 @@
 #include "commands/cluster/backup.h"
 #include "commands/cluster/offsite.h"
 #include "commands/proof/verify_export.h"
+#include "services/mailer/mailer.h"
 #include "shared/hosts/assembly.h"
 #include "shared/receipts/tlog_ask.h"
 #include "shell/files/directory.h"
@@ -255,8 +256,9 @@ int offsite_fetch_own(struct cli *cli, const char **backup)
         return cli_usage(cli, "name a backup or a remote, or with --name an assembly of this host");
     }
     TRY(assembly_open(cli, name != NULL ? name : assembly_only_name(cli), &host));
-    struct answer setting =
-        host_read_json(cli, host_path(cli, host.places.mail_state, OFFSITE_SETTING));
+    const char *text =
+        host_read_untrusted(cli, host_path(cli, host.places.mail_state, OFFSITE_SETTING));
+    struct answer setting = mailer_parse(&cli->scope, slice_of_text(text == NULL ? "" : text));
     const char *problem = answer_has(setting, "remote")
                               ? rclone_open_setting(&fetch.rclone, setting)
                               : "this assembly has no off-site copy, or you are not root";
