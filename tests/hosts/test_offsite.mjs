@@ -72,6 +72,13 @@ test('the off-site copy of hosts', async (t) => {
     await one.run(`mv ${SETTING}.real ${SETTING}`);
   });
 
+  await t.test('a backup without the current addresses says so', async () => {
+    await one.run('systemctl stop conclave-mail@hive');
+    assert.match((await one.attempt('conclave host backup')).error, /addresses were not saved/);
+    await one.run('systemctl start conclave-mail@hive');
+    await until('a whole backup', async () => (await one.attempt('conclave host backup')).error === '');
+  });
+
   await t.test('a later host follows, and its failed copy is reported and repeated', async () => {
     await two.run('conclave host join', { input: token });
     assert.match((await two.attempt('conclave host backup')).out, /no copy .*apt install rclone/);

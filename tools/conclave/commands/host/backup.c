@@ -11,6 +11,7 @@
 #include "commands/host/host_commands.h"
 #include "commands/host/system.h"
 #include "commands/host/units.h"
+#include "shell/frame/warnings.h"
 
 #define README                                                                                    \
     "Each folder here is a backup of Conclave. `conclave backup rehearse` tests the newest one, " \
@@ -96,6 +97,10 @@ static int back_up(struct cli *cli, const char *name, const char *unit, json_t *
         output_print(&cli->output, OUTPUT_PLAIN, "%s: saved and verified%s\n", name,
                      is_copied ? ", and copied off-site" : "");
         output_field(&cli->output, "no copy", backup.copy_problem);
+    }
+    if (is_saved && backup.lacks_private) {
+        warnings_now(cli, "the current mail addresses were not saved: `journalctl -u %s` says why",
+                     unit);
     }
     return status;
 }
