@@ -197,7 +197,7 @@ volumes:
   trustee5:
   token:
   web:
-  mail:  # the members' addresses, which no backup has
+  mail:  # the members' addresses
   backup:  # the backup's settings and key
   backups:
   tmp:  # temporary files of large reports, and for verifying backups
