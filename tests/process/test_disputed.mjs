@@ -36,6 +36,11 @@ test('a bug in the auditor does not prevent a restore', { timeout: 600_000 }, as
   const lines = parsed(fs.readFileSync(file('hive.backup'), 'utf8'));
   const despite = ['--despite-entry', voted.index];
 
+  await t.test('a disputed backup is still copied off-site', async () => {
+    await wrong(9, 'backup', 'verify', 'parts', '--copy-to', file('store'));
+    await wrong(0, 'backup', 'rehearse', 'store', ...despite);
+  });
+
   await t.test('verify names the entry, and ends with status 9', async () => {
     await right(0, 'backup', 'verify', 'parts');
     const miscounted = await disputed('parts/000001.backup');

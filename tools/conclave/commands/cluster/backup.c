@@ -150,7 +150,7 @@ static int verify_and_copy(struct cli *cli, struct backup_next *locked, struct r
     wish.cluster_id = named ? cluster_id : NULL;
     int status = verify_export(cli, &wish);
     result->lacks_private = private_part_is_lacking(cli, &access);
-    if (locked != NULL && (status == 0 || status == VERIFY_IN_PART)) {
+    if (locked != NULL && (status == 0 || status == VERIFY_IN_PART || status == VERIFY_DISPUTED)) {
         result->copy_problem =
             offsite_copy(cli, &locked->earlier, &summary,
                          access.state >= PRIVATE_OUTDATED ? access.part.time_ms : 0);

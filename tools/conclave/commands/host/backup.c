@@ -87,7 +87,7 @@ static int back_up(struct cli *cli, const char *name, const char *unit, json_t *
     const char *path = scope_format(&cli->scope, "/var/lib/conclave-backup-%s/backup.prom", name);
     struct trouble_backup backup;
     (void)trouble_backup_read(path, &backup);
-    bool is_saved = status == 0 || backup.copy_problem[0] != '\0';
+    bool is_saved = status == 0 || (!backup.has_failed && backup.copy_problem[0] != '\0');
     bool is_copied = status == 0 && backup.is_copied;
     if (json_array_append_new(results, json_pack("{s:s, s:b, s:b}", "name", name, "saved", is_saved,
                                                  "copied", is_copied)) != 0) {
