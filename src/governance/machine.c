@@ -207,6 +207,9 @@ enum conclave_code machine_author(struct kv_transaction *transaction, struct sli
     }
     out->number = number;
     out->roles = member_roles(&member, bound);
+    if (member.status == MEMBER_APPLICANT && member.kind == MEMBER_SERVICE) {
+        out->roles |= ROLE_SET(ROLE_SERVICE);
+    }
     if (member.status == MEMBER_TRUSTEE) {
         struct trustee trustee;
         TRY(trustee_load(transaction, number, &trustee));

@@ -29,6 +29,7 @@ enum role {
     ROLE_IDLE,      /* a trustee that is not in service */
     ROLE_NODE,      /* a session with the own key of a present node (node_author.h) */
     ROLE_READER,    /* a session with the reader key of a present node */
+    ROLE_SERVICE,   /* a session of an applicant whom an officer has admitted as a service */
     ROLE_COUNT
 };
 
@@ -43,7 +44,7 @@ typedef uint16_t role_set;
 
 /* The sets that rules use. */
 #define ROLES_NONE    ((role_set)0)
-#define ROLES_ALL     ((role_set)(ROLE_SET(ROLE_COUNT) - 1u))
+#define ROLES_ALL     ((role_set)((1u << ROLE_COUNT) - 1u))
 #define ROLES_READERS ROLES_OF_SESSIONS
 #define ROLES_KEY_HOLDERS                                                          \
     (ROLE_SET(ROLE_MEMBER) | ROLE_SET(ROLE_APPLICANT) | ROLE_SET(ROLE_SUSPENDED) | \
@@ -56,8 +57,9 @@ typedef uint16_t role_set;
 #define ROLES_TRUSTEES     ROLE_SET(ROLE_TRUSTEE)
 #define ROLES_NODES        ROLE_SET(ROLE_NODE)
 #define ROLES_HOSTS        ROLE_SET(ROLE_READER)
+#define ROLES_INSIDERS     (ROLES_MEMBERS | ROLES_TRUSTEES | ROLES_NODES | ROLE_SET(ROLE_READER))
 /* These roles may read withheld texts. */
-#define ROLES_REPLAYERS (ROLES_MEMBERS | ROLES_TRUSTEES | ROLES_NODES | ROLE_SET(ROLE_READER))
+#define ROLES_REPLAYERS (ROLES_INSIDERS | ROLE_SET(ROLE_SERVICE))
 /* For commands that the key in their field `by` signs. The author's roles do not count. */
 #define ROLES_NAMED_KEY ROLE_SET(ROLE_NOBODY)
 /* The same, but the key is that of a node or a token, and the author is NODE_AUTHOR. */

@@ -67,8 +67,9 @@
       .details = "The [checkpoints](RECORD.md#checkpoints) of this node. Never waits.", \
       .example = "{}") \
     M(log_original, LOG_ORIGINAL, "log.original", REPLAYERS, .path = "log/original", \
-      .details = "As `log.read`, with the bytes of commands that have withheld texts. Only for " \
-                 "active members, even if reads are public.", \
+      .details = \
+          "As `log.read`, with the bytes of commands that have withheld texts. Public reads " \
+          "do not include it.", \
       .example = "{'from': 1}") \
     M(node_credentials, NODE_CREDENTIALS, "node.credentials", NODES, \
       .details = "Gives a pinned node the key of the CA. `not_found` if the answering node has " \
@@ -88,7 +89,7 @@
       .details = "Tells a node how a service of its own host is, for `status`. The node keeps " \
                  "it only in memory, so services repeat it every 10 seconds.", \
       .example = "{'service': 'gateway', 'state': 'ok'}") \
-    M(host_reports, HOST_REPORTS, "host.reports", REPLAYERS, \
+    M(host_reports, HOST_REPORTS, "host.reports", INSIDERS, \
       .details = "The `services` of `status` with their details. Never waits.", .example = "{}") \
     M(watch, WATCH, "watch", READERS, \
       .details = "Notifications `event` follow until the connection closes.", .example = "{}")

@@ -929,6 +929,17 @@ export type HelloAnswer = {
   epoch: Hex;
   /** Gateways get their certificate by ACME, so a new host needs certbot */
   acme?: boolean;
+  /** As in `cluster.get` */
+  restored?: {
+    index: Integer;
+    clusters: Array<Hex>;
+    lost_from: Time;
+    lost_until?: Time;
+    /** Only if reads are public */
+    by?: string;
+  };
+  /** The node is starting, and does not know `restored` yet */
+  replaying?: boolean;
   /** Only over HTTP: the gateway can read if only members may */
   gateway_key?: boolean;
   /** With the parameter `words` */

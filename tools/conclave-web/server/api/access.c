@@ -56,8 +56,8 @@ struct access_question {
 };
 
 const struct role_rule access_rule_health = {"health", ROLES_READERS, ROLES_ALL};
-const struct role_rule access_rule_troubles = {TROUBLE_GATEWAY_METHOD, ROLES_REPLAYERS,
-                                               ROLES_REPLAYERS}; /* as host.reports */
+const struct role_rule access_rule_troubles = {TROUBLE_GATEWAY_METHOD, ROLES_INSIDERS,
+                                               ROLES_INSIDERS}; /* as host.reports */
 
 static uint64_t now_ms(void)
 {

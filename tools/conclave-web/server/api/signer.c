@@ -17,6 +17,9 @@ struct dated_key {
 static role_set role_of(struct answer member)
 {
     const char *status = answer_text(member, "status");
+    if (strcmp(status, "applicant") == 0 && answer_is(member, "kind", "service")) {
+        return ROLE_SET(ROLE_APPLICANT) | ROLE_SET(ROLE_SERVICE);
+    }
     return strcmp(status, "active") == 0      ? ROLE_SET(ROLE_MEMBER)
            : strcmp(status, "applicant") == 0 ? ROLE_SET(ROLE_APPLICANT)
            : strcmp(status, "retired") == 0   ? ROLE_SET(ROLE_RETIRED)

@@ -21,11 +21,15 @@ class Reply(TypedDict, Generic[Result]):
 Hex = str
 Integer = str
 Time = str
+HelloAnswer_Restored = TypedDict("HelloAnswer_Restored", {"index": Integer, "clusters": list[Hex],
+    "lost_from": Time, "lost_until": NotRequired[Time], "by": NotRequired[str]})
 Catalogue = TypedDict("Catalogue", {"language": str, "messages": dict[str, str]})
 HelloAnswer = TypedDict("HelloAnswer", {"reads": Literal["public", "members"], "cluster": Hex,
     "name": str, "node": Integer, "version": str, "protocol": Integer, "leader": Integer,
     "nodes": list[tuple[Integer, str, str]], "time": Time, "clock": Time, "epoch": Hex,
-    "acme": NotRequired[bool], "gateway_key": NotRequired[bool], "words": NotRequired[Catalogue]})
+    "acme": NotRequired[bool], "restored": NotRequired[HelloAnswer_Restored],
+    "replaying": NotRequired[bool], "gateway_key": NotRequired[bool],
+    "words": NotRequired[Catalogue]})
 Status_Record_Diverged = TypedDict("Status_Record_Diverged", {"size": Integer, "own": Hex,
     "other": Hex})
 Status_Record = TypedDict("Status_Record", {"size": Integer, "root": Hex, "final": Integer,
