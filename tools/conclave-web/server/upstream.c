@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "client/library/client.h"
+#include "common/auth/node_author.h"
 #include "common/base/memory.h"
 #include "server/limits.h"
 
@@ -49,10 +50,12 @@ struct worker {
     bool is_idle;
     struct conclave_client *client;
     pthread_t thread;
+    uint64_t return_ms; /* when to try the host's own node again */
 };
 
 struct upstream {
     struct known_nodes *nodes;
+    bool has_own_node;
     uint64_t timeout_ms;                  /* with which each job begins */
     pthread_mutex_t lock;                 /* protects the queues, the lost node and `stopping` */
     char lost[CLIENT_ADDRESS_TEXT_BYTES]; /* the last node that did not answer */
@@ -101,13 +104,17 @@ bool upstream_is_lost(struct upstream *upstream, const char *address, uint64_t s
 
 /* --- On the threads --- */
 
-static void run_job(struct upstream *upstream, struct upstream_job *job,
-                    struct conclave_client *client)
+static void run_job(struct upstream *upstream, struct upstream_job *job, struct worker *worker)
 {
+    struct conclave_client *client = worker->client;
     known_nodes_give(upstream->nodes, client);
     conclave_set_timeout(client, upstream->timeout_ms);
-    const char *address = client->endpoints[client->current].address.text;
     uint64_t now_ms = client_now_ms();
+    if (upstream->has_own_node && (client->current == 0 || now_ms >= worker->return_ms)) {
+        client->current = 0;
+        worker->return_ms = now_ms + AVOID_MS;
+    }
+    const char *address = client->endpoints[client->current].address.text;
     if (upstream_is_lost(upstream, address, now_ms > AVOID_MS ? now_ms - AVOID_MS : 0)) {
         client_avoid_endpoint(client, address);
     }
@@ -140,7 +147,7 @@ static void *work(void *context)
         }
         lane->waiting_count--;
         (void)pthread_mutex_unlock(&upstream->lock);
-        run_job(upstream, job, worker->client);
+        run_job(upstream, job, worker);
         (void)pthread_mutex_lock(&upstream->lock);
         bool first = upstream->finished.first == NULL;
         queue_add(&upstream->finished, job);
@@ -216,7 +223,8 @@ static enum conclave_code start_workers(struct upstream *upstream, enum upstream
         (void)pthread_cond_init(&worker->work, NULL);
         /* Jobs of UPSTREAM_WAITS may refer to a node by its index in the options, so keep the
          * order. */
-        TRY(open_client(options, lane == UPSTREAM_WAITS ? 0 : i, &worker->client));
+        TRY(open_client(options, lane == UPSTREAM_WAITS || upstream->has_own_node ? 0 : i,
+                        &worker->client));
         history_guard(history, worker->client);
         if (pthread_create(&worker->thread, NULL, work, worker) != 0) {
             conclave_close(worker->client);
@@ -238,6 +246,7 @@ enum conclave_code upstream_open(struct event_base *base, const struct conclave_
     }
     (void)pthread_mutex_init(&made->lock, NULL);
     made->nodes = nodes;
+    made->has_own_node = strcmp(nodes->key->member, READER_AUTHOR) == 0;
     made->timeout_ms = options->timeout_ms;
     made->finished.end = &made->finished.first;
     made->wakeup = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);

@@ -4,6 +4,9 @@
  * Each lane has threads of its own, so that reads and slow reports do not delay a ballot. If
  * too many jobs wait, upstream_start refuses another one. When one thread finds that a node does
  * not answer, the others avoid that node too, so that one voter does not wait for it several times.
+ *
+ * A host's gateway uses its own node, which is its first endpoint, and returns there soon after a
+ * failure. Otherwise an honest host would relay the log of a dishonest one.
  */
 #ifndef WEB_UPSTREAM_H
 #define WEB_UPSTREAM_H
