@@ -331,7 +331,15 @@ int cluster_run_demote(struct cli *cli)
 
 int cluster_run_remove(struct cli *cli)
 {
-    return end_vote(cli, "node.remove", NULL, "removed", "will be removed");
+    TRY(end_vote(cli, "node.remove", NULL, "removed", "will be removed"));
+    if (!cli->output.json && !cli->output.quiet) {
+        output_words(
+            &cli->output, 0,
+            "A removed host keeps the key of the CA, and can pose as a node to members. Unless you "
+            "erase its disk and snapshots, run `conclave certs rotate` and `conclave certs "
+            "retire`, as \"Replace the CA\" in docs/operating/NODES.md describes.");
+    }
+    return 0;
 }
 
 int cluster_run_transfer(struct cli *cli)
