@@ -4,7 +4,7 @@
 //
 // It follows PROTOCOL.md, HTTP.md and RECORD.md, and uses no code of these clients. `about` below describes the file.
 import crypto from 'node:crypto';
-import { receipts } from './support/receipt_vectors.mjs';
+import { anchors, receipts } from './support/receipt_vectors.mjs';
 import { bigEndian, command, hex, join, keyOf, pack } from './support/specified.mjs';
 
 const about = [
@@ -14,6 +14,7 @@ const about = [
   'A nonce is the time, then `random`, with its end replaced by the epoch.',
   'A key file without `public` must be refused. So must a receipt without `proves`.',
   '`chair_key` is a key that the verifier of a receipt trusts, besides the cluster id.',
+  'With the receipt `anchor` as its trust anchor, a verifier must come to the `verdict`.',
 ];
 
 // RFC 8032, section 7.1, test 1.
@@ -109,7 +110,7 @@ const keyFiles = [
 const vectors = {
   about,
   signer: { member, seed: hex(key.seed), public: hex(key.public), cluster: hex(cluster), not_after: String(NOT_AFTER) },
-  commands, statements, links, key_files: keyFiles, receipts,
+  commands, statements, links, key_files: keyFiles, receipts, anchors,
 };
 const rows = (value) => (Array.isArray(value) ? `[\n${value.map((row) => `  ${JSON.stringify(row)}`).join(',\n')}\n ]` : JSON.stringify(value));
 console.log(`{\n${Object.entries(vectors).map(([name, value]) => ` "${name}": ${rows(value)}`).join(',\n')}\n}`);

@@ -75,6 +75,15 @@ test('receipts', async (t) => {
   }
 });
 
+test('trust anchors', async () => {
+  for (const { name, text, anchor, verdict, chair_key: chair, cluster: id } of vectors.anchors) {
+    await verifyReceipt(text, id);
+    const verified = verifyReceipt(text, id, { anchor, trusted: chair ? [bytes(chair)] : [] });
+    if (verdict === 'refused') await assert.rejects(verified, NotProven, name);
+    else assert.equal((await verified).beforeAnchor, verdict === 'earlier', name);
+  }
+});
+
 test('two receipts for one place are kept, and reported as a fork', async (t) => {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-receipts-'));
   t.after(() => fs.rmSync(directory, { recursive: true }));

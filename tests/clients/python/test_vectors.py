@@ -72,6 +72,17 @@ class Vectors(unittest.TestCase):
                     found.update(author=proof.command.author, kind=proof.command.kind)
                 self.assertEqual(found, vector["proves"])
 
+    def test_trust_anchors(self):
+        for vector in VECTORS["anchors"]:
+            with self.subTest(vector["name"]):
+                chairs = [bytes.fromhex(vector["chair_key"])] if "chair_key" in vector else []
+                given = vector["text"], vector["cluster"], chairs, vector["anchor"]
+                if vector["verdict"] == "refused":
+                    self.assertRaises(NotProven, verify_receipt, *given)
+                else:
+                    is_earlier = vector["verdict"] == "earlier"
+                    self.assertEqual(verify_receipt(*given).before_anchor, is_earlier)
+
     def test_two_receipts_for_one_place_are_kept_and_reported_as_a_fork(self):
         directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
 

@@ -108,6 +108,27 @@ const replaced = (bytes, from, to) => Buffer.from(bytes.toString('latin1').repla
 const SECOND = { number: 1, ids: [3, 4, 5], by: [1, 2] };
 const bySecond = (link, options) => ({ links: [{ ...SECOND, ...link }], issuer: 4, cosigners: [4, 5], ...options });
 
+// Node 1 has founded the cluster alone. The anchor is a receipt of signer set 2, with 11 leaves.
+const GROWN = { number: 2, ids: [1, 2, 3], by: [1] };
+const LONE = { founders: [1], links: [], cosigners: [1] };
+const anchored = (name, verdict, options) => ({
+  ...good(name, { founders: [1], size: 12, ...options }), verdict, anchor: good('', { founders: [1], links: [GROWN] }).text });
+const byOthers = (...links) => ({ links: links.map((link) => ({ ids: [4, 5, 6], ...link })), issuer: 4, cosigners: [4, 5] });
+
+// Each of these is valid for a verifier that has only the cluster's id.
+export const anchors = [
+  anchored('the same signers', 'proven', { links: [GROWN] }),
+  anchored('all nodes were replaced', 'proven', byOthers(GROWN, { number: 3, by: [2, 3] })),
+  anchored('a link that skips the anchor', 'proven', byOthers({ number: 3, by: [1, 2] })),
+  anchored('a chair whose key is named', 'proven', { ...byOthers({ number: 3, appointer: chair }), chairKey: chair }),
+  anchored('the founder, before the anchor', 'earlier', { ...LONE, size: 10 }),
+  anchored('the founder, after the anchor', 'refused', LONE),
+  anchored('a later set of the founder alone', 'refused', byOthers({ number: 3, by: [1] })),
+  anchored('another set with the number of the anchor', 'refused', { links: [{ ...GROWN, ids: [1, 2, 6] }] }),
+  anchored('the first chair, whose key is not named', 'refused', byOthers({ number: 3, appointer: chair })),
+  anchored('a restored cluster', 'refused', { links: [GROWN], former: 3 }),
+];
+
 export const receipts = [
   stored('written by the first release', 'release.tar.gz', 22),
   stored('written by release 4, after the signers changed', 'release-4.tar.xz', 99),

@@ -33,6 +33,8 @@ export type Options = EndpointOptions & {
   patienceMs?: number;
   /** The public keys of members who may have appointed the signers of receipts. */
   trusted?: Uint8Array[];
+  /** A receipt that you trust. Only its signers and their successors may sign new ones. */
+  anchor?: string;
 };
 export type Joining = Options & {
   /** The member's name. An open link needs it. */
@@ -70,6 +72,7 @@ export class Conclave {
   readonly #voter: Voter;
   readonly #patienceMs: number;
   readonly #trusted?: Uint8Array[];
+  readonly #anchor?: string;
   /** The member's ballots whose outcome is unknown, and their polls. */
   readonly #unsettled = new Map<Bytes, string>();
   #key: Signer | undefined;
@@ -78,9 +81,10 @@ export class Conclave {
     this.#endpoints = new Endpoints(urls, options);
     this.#gateway = new Gateway(this.#endpoints.transport);
     this.#gateway.reader = async () => this.#key ?? null;
-    this.#voter = new Voter(this.#gateway, options.trusted);
+    this.#voter = new Voter(this.#gateway, options.trusted, options.anchor);
     this.#patienceMs = options.patienceMs ?? PATIENCE_MS;
     this.#trusted = options.trusted;
+    this.#anchor = options.anchor;
     this.#key = key;
   }
 
@@ -273,7 +277,9 @@ export class Conclave {
   }
 
   #receipt(reply: Place) {
-    return this.#patiently(() => fetchReceipt(this.#gateway, this.cluster, reply, this.#trusted));
+    return this.#patiently(() =>
+      fetchReceipt(this.#gateway, this.cluster, reply, this.#trusted, this.#anchor),
+    );
   }
 
   /** Withdraws unsettled ballots for the same poll, because a late copy would replace this one. */

@@ -6,7 +6,7 @@ import type { Gateway } from './gateway.ts';
 import { refusal } from './problem.ts';
 import { receiptFile } from './receipt_file.ts';
 import { check, NotProven } from './verify/checks.ts';
-import { verifyReceipt, type Proof } from './verify/receipt.ts';
+import { NOT_ANCHORED, verifyReceipt, type Proof } from './verify/receipt.ts';
 import { asMap, asText } from './verify/values.ts';
 
 const COMMAND = 3; // the place of the command in the line `extra`
@@ -32,10 +32,12 @@ export async function fetchReceipt(
   cluster: string,
   { index, position, code, command: signed }: Place,
   trusted?: Uint8Array[],
+  anchor?: string,
 ): Promise<Receipt> {
   const command = signed === undefined ? undefined : fromBase64(signed);
   const { receipt } = await gateway.get('record/receipt', { index, position });
-  const proof = await verifyReceipt(receipt, cluster, { trusted, command });
+  const proof = await verifyReceipt(receipt, cluster, { trusted, anchor, command });
+  check(!proof.beforeAnchor, NOT_ANCHORED);
   check(
     proof.index === Number(index) &&
       proof.position === Number(position) &&

@@ -45,6 +45,7 @@ async function fingerprintOf(trustees: Trustee[]) {
 export class Voter {
   readonly #gateway: Gateway;
   readonly #trustedKeys?: Uint8Array[];
+  readonly #anchor?: string;
   /** How well each hidden poll has hidden its ballots. Neither number may fall. */
   readonly #seen = new Map<string, { mode: number; round: number }>();
   /** The fingerprints of the first hidden poll's trustees, and of those that the caller named. */
@@ -52,9 +53,10 @@ export class Voter {
   /** The last poll that was found to take plain ballots. */
   #ordinary?: string;
 
-  constructor(gateway: Gateway, trustedKeys?: Uint8Array[]) {
+  constructor(gateway: Gateway, trustedKeys?: Uint8Array[], anchor?: string) {
     this.#gateway = gateway;
     this.#trustedKeys = trustedKeys;
+    this.#anchor = anchor;
   }
 
   /** Returns the body of a ballot.cast. Throws a temporary Problem while the poll has no key. */
@@ -74,7 +76,7 @@ export class Voter {
     const { refuseKey, signedKey, voterOf } = await import('./hidden/poll_key.ts');
     const { BadAnswers, hiddenBallot } = await import('./hidden/ballot.ts');
     const { terms, isOnRecord } = await signedKey(this.#gateway, poll).catch(refuseKey);
-    const isProven = await isOnRecord(this.#trustedKeys).catch(refuseKey);
+    const isProven = await isOnRecord(this.#trustedKeys, this.#anchor).catch(refuseKey);
     this.#trust(await fingerprintOf(terms.trustees), isProven, voting.trustees);
     const { earlier, ...author } = await voterOf(this.#gateway, id, member);
     // A field that is undefined is not encoded, so the checks must not see it either.

@@ -75,8 +75,8 @@ def _follow(signers: Signers, link: bytes, cluster: str, chair_keys: Sequence[by
 
 def find_signers(
     genesis: Command, links: list[bytes], cluster: str, chair_keys: Sequence[bytes]
-) -> Signers:
-    """Follows the links from the nodes in the genesis command, whose hash must be `cluster`."""
+) -> list[Signers]:
+    """Returns the nodes of `genesis`, whose hash must be `cluster`, and the set after each link."""
     made = sha256(genesis.envelope)[:16].hex()
     if made != cluster:
         raise NotProven(f"it is a receipt of the cluster {made}, not of {cluster}")
@@ -88,9 +88,24 @@ def find_signers(
         raise NotProven("the genesis command does not name its nodes and its chair") from error
     if not is_founded:
         raise NotProven("the first chair has not signed the genesis command")
+    chain = [signers]
     for link in links:
-        signers = _follow(signers, link, cluster, [first_chair, *chair_keys])
-    return signers
+        chain.append(_follow(chain[-1], link, cluster, [first_chair, *chair_keys]))
+    return chain
+
+
+def follows_anchor(
+    anchor: Signers,
+    links: list[bytes],
+    chain: list[Signers],
+    cluster: str,
+    chair_keys: Sequence[bytes],
+) -> bool:
+    """Returns whether the later links of a verified chain lead from a trust anchor to its end."""
+    for link, reached in zip(links, chain[1:], strict=True):
+        if reached.number > anchor.number:
+            anchor = _follow(anchor, link, cluster, chair_keys)
+    return (anchor.number, anchor.keys) == (chain[-1].number, chain[-1].keys)
 
 
 def _verifies(kind: bytes, key: bytes, text: bytes, signature: bytes) -> bool:

@@ -17,7 +17,7 @@ from ._events import follow
 from ._gateways import Gateways
 from ._key import Key, link_seed
 from ._problem import NotProven, Problem
-from ._receipt import Proof, store_receipt, verify_receipt, with_command
+from ._receipt import NOT_ANCHORED, Proof, store_receipt, verify_receipt, with_command
 
 if TYPE_CHECKING:
     from . import answers as api
@@ -69,7 +69,8 @@ class Conclave:
     `url` is a gateway's address, or several of them. Without a `key`, the client can only read.
     With `cluster`, it refuses gateways of any other cluster. `ca` is a file with the certificates
     to trust instead of the system's. `headers` go with each request, such as a proxy's password.
-    A request is repeated for `patience` seconds. `chair_keys` are for `verify_receipt`.
+    A request is repeated for `patience` seconds.
+    `chair_keys` and `anchor` are for `verify_receipt`.
     """
 
     def __init__(
@@ -82,12 +83,14 @@ class Conclave:
         headers: Mapping[str, str] | None = None,
         patience: float = 30,
         chair_keys: Sequence[bytes] = (),
+        anchor: str | bytes | None = None,
     ) -> None:
         if key is not None and not isinstance(key, Key):
             raise Problem("usage", "the key must be a Key, such as Key.read(file)")
         urls = [url] if isinstance(url, str) else url
         self._gateways = Gateways(urls, cluster, ca, headers or {}, patience)
         self._chair_keys = chair_keys
+        self._anchor = anchor
         self._open_poll: str | None = None  # the last poll that was found to take plain ballots
         self._unsettled: list[Command] = []  # the member's ballots whose outcome is unknown
         self.key = key
@@ -251,7 +254,9 @@ class Conclave:
         text = self.get("record/receipt", {"index": index, "position": position})["receipt"]
         if "command" in reply:
             text = with_command(text, from_base64url(reply["command"]))
-        proof = verify_receipt(text, self.cluster, self._chair_keys)
+        proof = verify_receipt(text, self.cluster, self._chair_keys, self._anchor)
+        if proof.before_anchor:
+            raise NotProven(NOT_ANCHORED)
         if (proof.index, proof.position, proof.code) != (index, position, reply["code"]):
             raise NotProven("the receipt shows another place or result than the reply")
         return text, proof

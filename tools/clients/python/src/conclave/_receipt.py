@@ -11,10 +11,19 @@ from pathlib import Path
 from typing import Any
 
 from ._bytes import pack, sha256, unpack, write_new
-from ._checkpoint import BASE64, HASH, NUMBER, find_signers, verify_checkpoint
+from ._checkpoint import (
+    BASE64,
+    HASH,
+    NUMBER,
+    Signers,
+    find_signers,
+    follows_anchor,
+    verify_checkpoint,
+)
 from ._command import Command, split_command
 from ._problem import NotProven, Problem
 
+NOT_ANCHORED = "the checkpoint is not signed by the trust anchor's signers or their successors"
 _BYTES_MAX = 1 << 20
 _RECEIPT = re.compile(
     rf"c2sp\.org/tlog-proof@v1\nextra (?P<extra>{BASE64})\nindex (?P<number>{NUMBER})\n"
@@ -31,7 +40,8 @@ class Proof:
 
     A refused command has a receipt too, so check that `code` is "ok". `envelope` is the SHA-256 of
     the signed bytes, in hexadecimal. `command` is None if the receipt omits it. `appointed_by`
-    names the chair whose signature the signers rest on, if any.
+    names the chair whose signature the signers rest on, if any. With `before_anchor`, signers from
+    before the trust anchor have signed, so only the log shows whether the receipt is true.
     """
 
     cluster: str
@@ -42,6 +52,7 @@ class Proof:
     envelope: str
     command: Command | None
     appointed_by: str | None
+    before_anchor: bool = False
 
 
 def _root_of(leaf: bytes, number: int, size: int, path: list[bytes]) -> bytes | None:
@@ -100,19 +111,47 @@ def _is_for(cluster: str, command: Command, genesis: Command, index: int) -> boo
     return command.cluster == cluster
 
 
-def verify_receipt(text: str | bytes, cluster: str, chair_keys: Sequence[bytes] = ()) -> Proof:
-    """Verifies a receipt without a server, and trusts only the cluster's id. Raises NotProven.
-
-    `chair_keys` are the public keys of later chairs whom you trust to appoint signers.
-    """
+def _parse(text: str | bytes) -> re.Match[str]:
     if isinstance(text, bytes):
         text = text.decode(errors="replace")
     if len(text) > _BYTES_MAX or not (file := _RECEIPT.fullmatch(text)):
         raise NotProven("it is not a receipt, or it was changed")
+    return file
+
+
+def _open_anchor(text: str | bytes, cluster: str, keys: Sequence[bytes]) -> tuple[Signers, int]:
+    """Returns the signers and the size of a receipt's checkpoint."""
+    try:
+        file = _parse(text)
+        _, genesis, _, _, links = _read_extra(base64.b64decode(file["extra"]))
+        signers = find_signers(genesis, links, cluster, keys)[-1]
+        return signers, verify_checkpoint(file["note"], cluster, signers)[0]
+    except NotProven as error:
+        raise NotProven(f"the anchor is not valid: {error}") from error
+
+
+def verify_receipt(
+    text: str | bytes,
+    cluster: str,
+    chair_keys: Sequence[bytes] = (),
+    anchor: str | bytes | None = None,
+) -> Proof:
+    """Verifies a receipt without a server, and trusts only the cluster's id. Raises NotProven.
+
+    `chair_keys` are the public keys of later chairs whom you trust to appoint signers. `anchor` is
+    a receipt that you trust: only its signers and their successors prove anything newer.
+    """
+    file = _parse(text)
     cluster = cluster.lower()
     leaf, genesis, signed, reply, links = _read_extra(base64.b64decode(file["extra"]))
-    signers = find_signers(genesis, links, cluster, chair_keys)
+    chain = find_signers(genesis, links, cluster, chair_keys)
+    signers, is_earlier = chain[-1], False
     size, root = verify_checkpoint(file["note"], cluster, signers)
+    if anchor is not None:
+        known, known_size = _open_anchor(anchor, cluster, chair_keys)
+        is_earlier = signers.number < known.number and size < known_size
+        if not is_earlier and not follows_anchor(known, links, chain, cluster, chair_keys):
+            raise NotProven(NOT_ANCHORED)
     path = [base64.b64decode(line) for line in file["path"].split()]
     if _root_of(leaf, int(file["number"]), size, path) != root:
         raise NotProven("the inclusion proof does not lead from the leaf to the signed root")
@@ -131,9 +170,8 @@ def verify_receipt(text: str | bytes, cluster: str, chair_keys: Sequence[bytes] 
             raise NotProven("the reply in the receipt is not the one of the leaf")
         if any(told.get(name) != value for name, value in {"code": code, **place}.items()):
             raise NotProven("the reply has another code or place than the leaf")
-    return Proof(
-        cluster, index, position, time, code, envelope.hex(), command, signers.appointed_by
-    )
+    chair = signers.appointed_by
+    return Proof(cluster, index, position, time, code, envelope.hex(), command, chair, is_earlier)
 
 
 def with_command(text: str, signed: bytes) -> str:

@@ -31,18 +31,18 @@ export async function signedKey(gateway: Gateway, poll: Api.Poll) {
     poll.hidden?.mode === 'sealed' &&
     (await isRestoredFrom(gateway, signedIn));
   const terms = signedTerms(answer, isFormer ? signedIn : cluster, poll);
-  const isOnRecord = async (trusted: Uint8Array[] = []) => {
+  const isOnRecord = async (trusted: Uint8Array[] = [], anchor?: string) => {
     if (isFormer) return false;
     const [{ command, index, position }] = answer.confirms;
     const { receipt } = await gateway.get('record/receipt', { index, position });
-    const confirm = { trusted, command: fromBase64(command ?? '') };
+    const confirm = { trusted, anchor, command: fromBase64(command ?? '') };
     const proof = await verifyReceipt(receipt, cluster, confirm).catch((error: unknown) => {
       if (error instanceof KeyNeeded) return null;
       throw error;
     });
     if (proof && proof.code !== 'ok')
       throw new FalseTerms('the receipt is that of another command');
-    return proof !== null;
+    return proof !== null && !proof.beforeAnchor;
   };
   return { cluster, terms, isOnRecord };
 }

@@ -11,7 +11,7 @@ import {
   unknownForm,
 } from './checks.ts';
 import { isIncluded, openCheckpoint } from './checkpoint.ts';
-import { firstSigners, nextSigners, type Signers } from './signers.ts';
+import { firstSigners, followsAnchor, nextSigners, type Signers } from './signers.ts';
 import { asBytes, asList, asMap, asNumber, asText } from './values.ts';
 
 /**
@@ -39,11 +39,15 @@ export type Proof = {
   of: number;
   signedAt: number;
   byChair: boolean;
+  /** Signers from before the `anchor` have signed, so only the log shows whether it is true. */
+  beforeAnchor: boolean;
 };
 
 export type Expectations = {
   /** The keys of members who may have appointed the signers, besides that of the first chair. */
   trusted?: Uint8Array[];
+  /** A receipt that you trust. Only its signers and their successors prove anything newer. */
+  anchor?: string;
   /** The command that the receipt must prove. Without it, a large one is not in the result. */
   command?: Uint8Array;
 };
@@ -166,6 +170,25 @@ async function checkReply(bytes: Uint8Array, leaf: Leaf) {
   );
 }
 
+/** Verifies the checkpoint of a receipt with the cluster's id. */
+async function openSigned(
+  { genesis, links, checkpoint }: ReturnType<typeof read>,
+  cluster: string | null,
+  trusted: Uint8Array[],
+) {
+  const chain = [await firstSigners(genesis, trusted)];
+  check(
+    cluster === null || chain[0].id === cluster.toLowerCase(),
+    t('the checkpoint is not of this cluster'),
+  );
+  for (const [i, link] of links.entries()) chain.push(await nextSigners(chain[i], link));
+  const signers = chain[links.length];
+  return { chain, signers, tree: await openCheckpoint(checkpoint, signers) };
+}
+
+export const NOT_ANCHORED =
+  "the checkpoint is not signed by the trust anchor's signers or their successors";
+
 /**
  * Verifies the text of a receipt. Throws NotProven if a check fails. `cluster` is the id of the
  * cluster in hexadecimal. With null, the caller must check `cluster` in the result, because anybody
@@ -174,17 +197,17 @@ async function checkReply(bytes: Uint8Array, leaf: Leaf) {
 export async function verifyReceipt(
   text: string,
   cluster: string | null,
-  { trusted = [], command: expected }: Expectations = {},
+  { trusted = [], anchor, command: expected }: Expectations = {},
 ): Promise<Proof> {
   try {
-    const { leaf: bytes, genesis, command, reply, links, index, path, checkpoint } = read(text);
-    let signers = await firstSigners(genesis, trusted);
-    check(
-      cluster === null || signers.id === cluster.toLowerCase(),
-      t('the checkpoint is not of this cluster'),
-    );
-    for (const link of links) signers = await nextSigners(signers, link);
-    const tree = await openCheckpoint(checkpoint, signers);
+    const receipt = read(text);
+    const { leaf: bytes, command, reply, links, index, path } = receipt;
+    const { chain, signers, tree } = await openSigned(receipt, cluster, trusted);
+    const known = anchor === undefined ? null : await openSigned(read(anchor), signers.id, trusted);
+    const beforeAnchor =
+      known !== null && signers.number < known.signers.number && tree.size < known.tree.size;
+    if (known && !beforeAnchor)
+      check(await followsAnchor({ ...known.signers, trusted }, links, chain), NOT_ANCHORED);
     check(
       await isIncluded(bytes, index, path, tree),
       t('the command is not in the log that the nodes signed'),
@@ -208,6 +231,7 @@ export async function verifyReceipt(
       of: signers.keys.size,
       signedAt: 1000 * tree.time,
       byChair: signers.byChair,
+      beforeAnchor,
     };
   } catch (error) {
     if (error instanceof NotProven) throw error;

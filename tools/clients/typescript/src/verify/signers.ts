@@ -128,6 +128,18 @@ async function followMajority(signers: Signers, [type, set, endorsements]: unkno
   return { number, nodes, byChair: signers.byChair };
 }
 
+/**
+ * Returns true if the later links of a verified chain lead from a trust anchor to the chain's end.
+ * `chain` has the founders, and then the set after each link.
+ */
+export async function followsAnchor(anchor: Signers, links: Uint8Array[], chain: Signers[]) {
+  let signers = anchor;
+  for (const [i, link] of links.entries())
+    if (chain[i + 1].number > anchor.number) signers = await nextSigners(signers, link);
+  const packed = ({ number, keys }: Signers) => encode([number, [...keys]]);
+  return isEqual(packed(signers), packed(chain[links.length]));
+}
+
 /** Returns the signers to which a link leads. */
 export async function nextSigners(signers: Signers, bytes: Uint8Array): Promise<Signers> {
   const link = asList(unpackShortest(bytes));
