@@ -5,11 +5,15 @@
 #   commit-gate.sh check [OPTION...]     exits with 0 only if that proposal is in force; options of `conclave decision check`
 #
 # GATE_PROPOSAL is the proposal's id (default: made from the commit). GATE_TRACK is the track that it must take (default: release; empty: any).
+# GATE_ANCHOR is a receipt that you trust (default: anchor.tlog-proof beside this script, if it exists).
 set -eu
 
 commit=$(git rev-parse --verify HEAD)
 id=${GATE_PROPOSAL:-deploy-$(printf %.12s "$commit")}
 track=${GATE_TRACK-release}
+anchor=$(dirname "$0")/anchor.tlog-proof
+[ -e "$anchor" ] || anchor=
+anchor=${GATE_ANCHOR:-$anchor}
 text="Deploy the commit $commit."
 
 verb=${1:-}
@@ -26,7 +30,7 @@ check)
     fi
     # Any member can submit a proposal with this id, so the text and the track decide. Without the "--", the id --help would exit with 0.
     exec conclave decision check --fresh ${track:+--track "$track"} --sha256 "$(printf %s "$text" | sha256sum | cut -c 1-64)" \
-        --cluster "${CONCLAVE_CLUSTER:?set it to the id of your cluster}" "$@" -- "$id"
+        --cluster "${CONCLAVE_CLUSTER:?set it to the id of your cluster}" ${anchor:+--anchor "$anchor"} "$@" -- "$id"
     ;;
 *)
     echo "usage: commit-gate.sh propose|check [OPTION...]" >&2

@@ -1,5 +1,6 @@
 # A GitHub Actions workflow that deploys a commit only if the members have approved it. docs/guides/PROGRAMS.md explains it.
-# Copy it to .github/workflows/, and commit-gate.sh to .github/.
+# Copy it to .github/workflows/, and commit-gate.sh to .github/. Save a trust anchor beside that, once all hosts run:
+#   conclave receipt --index 2 --out .github/anchor.tlog-proof
 name: Deploy
 
 on:

@@ -42,7 +42,7 @@ function helpers(cluster) {
 
 test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
-  const { is, fails, open, decide, propose } = helpers(cluster);
+  const { check, is, fails, open, decide, propose } = helpers(cluster);
   const id = (await ask(cluster.portBase + 101, 'hello', {})).result.cluster;
   const shown = async (decision) => (await cluster.json(['decision', 'show', decision])).in_force;
 
@@ -167,6 +167,16 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
     await cluster.json(['text', 'withhold', 'Mira Primer', '--ground', 'personal', '--reason', 'At her request', '--yes']);
     await is('in_force', ['c/q']);
     assert.match(await fails(4, 'proof_needed', ['c/q'], { key: path.join(cluster.directory, 'none.key') }), /withheld/);
+  });
+
+  await t.test('of applicants, only a service replays a withheld text, and none can make itself one', async () => {
+    const job = await cluster.admit('job', '--kind', 'service', '--status', 'applicant');
+    const key = await cluster.admit('stranger', '--kind', 'person', '--status', 'applicant');
+    assert.equal((await cluster.conclave(['member', 'update', 'stranger', '--kind', 'service'], { key })).status, 4);
+    for (const endpoints of [cluster.endpoint(1), cluster.webUrl()]) {
+      await is('in_force', ['c/q'], { key: job, endpoints });
+      assert.equal((await check(['c/q'], { key, endpoints })).status, 4);
+    }
   });
 
   await t.test('an applicant is told that only active members can export or search the log', async () => {
@@ -336,6 +346,7 @@ test('decisions under a constitution', { timeout: 600_000 }, async (t) => {
     const step = fs.readFileSync(path.join(examples, 'deploy.yml'), 'utf8').match(/run: \|\n((?: {10}.*\n)+)/)[1];
     const job = async (more = {}) => (await shell(step, { CONCLAVE_KEY: path.join(cluster.directory, 'job.key'), KEY_TEXT: fs.readFileSync(ci, 'utf8').trim(), ...more })).status;
 
+    await cluster.json(['receipt', 'S-1-vote', 'ada', '--out', path.join(path.dirname(gate), 'anchor.tlog-proof')]);
     await must('git init -q');
     const approved = await commit('one');
     await must(`${gate} propose --category release`);

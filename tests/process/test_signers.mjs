@@ -76,6 +76,10 @@ test('all founding nodes are replaced', { timeout: 600_000 }, async (t) => {
   assert.equal(after.signers_by_chair, null);
   assert.ok(after.cosigners.every(({ node }) => Number(node) >= 4), JSON.stringify(after.cosigners));
   assert.equal((await record.verify(before.file)).status, 0);
+  assert.equal((await record.verify(after.file, '--anchor', before.file)).status, 0);
+  assert.equal(JSON.parse((await record.verify(before.file, '--anchor', after.file)).out).before_anchor, true);
+  await record.ok('poll', 'close', 'after', '--yes');
+  await record.ok('decision', 'check', 'after/q', '--anchor', before.file);
   assert.equal(fs.statSync(path.join(record.joined[4].directory, 'node.key')).mode & 0o777, 0o600);
 
   await t.test('a witness continues after the change, also when it is restarted', async () => {
@@ -186,6 +190,8 @@ test('founding nodes that were replaced under an earlier version', { timeout: 60
   await record.ok('cluster', 'signers', '--renew');
   const after = await record.prove('after', 'after');
   assert.equal(after.signers_by_chair, 'chair');
+  assert.match((await record.verify(after.file, '--anchor', before.file)).error, /CONCLAVE_CHAIR_KEY/);
+  assert.equal((await record.verify(after.file, '--anchor', before.file, '--chair-key', path.join(record.cluster.data, 'chair.key'))).status, 0);
   assert.equal((await record.verify(before.file)).status, 0);
   await until('the cluster is well', async () => /: healthy/.test(await record.ok('status')));
 });

@@ -78,11 +78,12 @@ test('a restored cluster', async (t) => {
   await assembly.close('sealed');
 
   await forAll(cluster, 'restart');
-  for (const trustee of TRUSTEES) await assembly.says(trustee, /a node cannot be followed.*belongs to another cluster/);
+  for (const trustee of TRUSTEES) await assembly.says(trustee, /a node cannot be followed.*belongs to another cluster.*conclave trustee point/);
   assert.deepEqual(await assembly.released('sealed'), []);
   assert.deepEqual(assembly.notes('trustee1'), ['after', 'sealed', 'secret']);
 
   await forAll(cluster, 'stop');
+  assert.ok(fs.readdirSync(assembly.file('trustee1')).some((name) => name.startsWith('anchor-')));
   const wrong = await cluster.conclave(['trustee', 'point', assembly.file('trustee1'), '--cluster', '0'.repeat(32)], { endpoints });
   assert.match(wrong.error, /wrong_cluster/);
   for (const trustee of TRUSTEES) await assembly.json(['trustee', 'point', assembly.file(trustee), '--cluster', restored.cluster]);

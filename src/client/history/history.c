@@ -59,7 +59,11 @@ static void recall(struct check *check)
     if (check->remembered.size == 0) {
         known_read_remembered(&check->remembered, &check->cluster);
     }
+    check->cluster.anchor = &check->remembered;
     known_read_newest_receipt(&check->receipt, &check->cluster);
+    if (check->receipt.size > check->remembered.size) {
+        check->cluster.anchor = &check->receipt;
+    }
 }
 
 /* Returns whether an error stops the command. Other errors mean that the node cannot be checked. */
@@ -97,11 +101,17 @@ static enum conclave_code compare(struct check *check, uint64_t above)
     return code;
 }
 
-/* Describes the fork, and stores the evidence. */
+/* Describes the fork, and stores the evidence. A log of former signers is no evidence. */
 static const char *record_fork(struct check *check)
 {
     struct scope *scope = check->cluster.scope;
     const struct known *before = check->contradicted;
+    if (check->now.is_ignored) {
+        return scope_format(scope,
+                            "the node at %.96s has another log, which " ANCHOR_NOT_FOLLOWED
+                            ": it may run from an old snapshot",
+                            client_probe_endpoint(check->probe));
+    }
     const char *sentence =
         scope_format(scope,
                      FORK ": it signed a log of %" PRIu64

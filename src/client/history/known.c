@@ -43,6 +43,21 @@ void known_copy(struct known *to, const struct known *from)
 {
     ASSERT(to != NULL && from != NULL && to != from);
     set(to, from->size, &from->root, buffer_slice(&from->receipt));
+    to->signers = from->signers;
+}
+
+enum conclave_code known_admit(const struct known *anchor, const struct audit_receipt *proven,
+                               struct codec_error *error)
+{
+    if (anchor->size == 0) {
+        return CONCLAVE_OK;
+    }
+    struct audit_signers signers = anchor->signers;
+    TRY(anchor_follow_all(&signers, proven->receipt.link_items, proven->receipt.link_count, error));
+    enum conclave_code code = anchor_reached(&signers, &proven->signers.set, error);
+    bool is_earlier = proven->signers.set.number < anchor->signers.set.number &&
+                      proven->verdict.checkpoint.size < anchor->size;
+    return code == CONCLAVE_NOT_PROVEN && is_earlier ? CONCLAVE_NOT_FINAL : code;
 }
 
 void known_verify(struct known *known, const struct known_cluster *cluster, struct slice receipt)
@@ -51,9 +66,17 @@ void known_verify(struct known *known, const struct known_cluster *cluster, stru
     struct audit_receipt proven;
     struct codec_error error;
     known->size = 0;
+    known->is_ignored = false;
     if (receipt.size > 0 && audit_receipt_open_with(&proven, receipt, cluster->id,
                                                     cluster->chair_key, &error) == CONCLAVE_OK) {
-        set(known, proven.verdict.checkpoint.size, &proven.verdict.checkpoint.root, receipt);
+        known->is_ignored = cluster->anchor != NULL &&
+                            known_admit(cluster->anchor, &proven, &error) != CONCLAVE_OK;
+        if (!known->is_ignored) {
+            set(known, proven.verdict.checkpoint.size, &proven.verdict.checkpoint.root, receipt);
+            known->signers = anchor_of(cluster->id, &proven.signers.set, cluster->chair_key);
+            memcpy(known->signers.by_chair, proven.signers.by_chair,
+                   sizeof proven.signers.by_chair);
+        }
         audit_receipt_close(&proven);
     }
 }

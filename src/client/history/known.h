@@ -1,6 +1,6 @@
 /* The checkpoints that a client knows, and their files in the directory of a cluster:
  *
- *   .checkpoint                                  the remembered checkpoint, as a receipt
+ *   .checkpoint                                  the trust anchor: the remembered checkpoint
  *   <poll>.<member>.<index>-<...>.tlog-proof     receipts, which the command line writes
  *   fork-<size>-<root>.txt                       evidence that this checkpoint was contradicted
  */
@@ -8,7 +8,7 @@
 #define HISTORY_KNOWN_H
 
 #include "client/answer/scope.h"
-#include "proof/audit/receipt.h"
+#include "proof/audit/anchor.h"
 
 #define KNOWN_RECEIPT_SUFFIX ".tlog-proof"
 
@@ -16,15 +16,18 @@
 struct known {
     uint64_t size; /* the number of leaves in the tree; 0: there is no checkpoint */
     struct merkle_hash root;
-    struct buffer receipt; /* the receipt that contains and proves the checkpoint */
+    struct buffer receipt;        /* the receipt that contains and proves the checkpoint */
+    struct audit_signers signers; /* of the checkpoint, as a trust anchor */
+    bool is_ignored; /* there is no checkpoint, because the receipt was by former signers */
 };
 
 /* A cluster, and the directory of its files. */
 struct known_cluster {
     uint8_t id[AUTH_CLUSTER_ID_BYTES];
-    const uint8_t *chair_key; /* as for audit_receipt_open_with */
-    const char *directory;    /* "": there are no files */
-    struct scope *scope;      /* owns the paths of the files */
+    const uint8_t *chair_key;   /* as for audit_receipt_open_with */
+    const char *directory;      /* "": there are no files */
+    struct scope *scope;        /* owns the paths of the files */
+    const struct known *anchor; /* receipts count only if they follow from it; may be NULL */
 };
 
 void known_init(struct known *known);
@@ -32,6 +35,15 @@ void known_close(struct known *known);
 
 /* Copies a checkpoint. If memory runs out, `to` is left without a checkpoint. */
 void known_copy(struct known *to, const struct known *from);
+
+/* Checks that the signers of a verified receipt are those of `anchor`, or their successors. Passes
+ * if `anchor` has no checkpoint. Errors, with `error` set:
+ *
+ *   NOT_FINAL    earlier signers have signed a smaller tree. Only the log shows whether it is true
+ *   NOT_PROVEN   the receipt contradicts the anchor, or rests on a chair whose key was not named
+ *   NO_MEMORY */
+enum conclave_code known_admit(const struct known *anchor, const struct audit_receipt *proven,
+                               struct codec_error *error) MUST_USE;
 
 /* Verifies a receipt. Sets `known` to its checkpoint, or to none if it is not valid. */
 void known_verify(struct known *known, const struct known_cluster *cluster, struct slice receipt);

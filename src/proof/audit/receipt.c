@@ -71,13 +71,18 @@ enum conclave_code audit_signers_follow(struct audit_signers *signers, struct sl
     if (read.by_chair) {
         memcpy(signers->by_chair, read.chair, sizeof signers->by_chair);
     }
+    audit_signers_list_nodes(signers);
+    return CONCLAVE_OK;
+}
+
+void audit_signers_list_nodes(struct audit_signers *signers)
+{
     signers->nodes.count = signers->set.count;
     for (unsigned i = 0; i < signers->set.count; i++) {
         signers->nodes.nodes[i].id = signers->set.nodes[i].node_id;
         memcpy(signers->nodes.nodes[i].public_key, signers->set.nodes[i].key,
                NOTE_PUBLIC_KEY_BYTES);
     }
-    return CONCLAVE_OK;
 }
 
 /* --- Checkpoints --- */

@@ -36,6 +36,9 @@ enum conclave_code audit_signers_begin(struct audit_signers *signers, struct sli
 enum conclave_code audit_signers_follow(struct audit_signers *signers, struct slice link,
                                         struct codec_error *error) MUST_USE;
 
+/* Copies the nodes of `signers->set` to `signers->nodes`. */
+void audit_signers_list_nodes(struct audit_signers *signers);
+
 /* Checks that the note is a final checkpoint of these nodes. `verdict->checkpoint` points into the
  * note. Errors: NOT_PROVEN with `error` set; NO_MEMORY. */
 enum conclave_code audit_checkpoint(struct slice note, const struct checkpoint_nodes *nodes,

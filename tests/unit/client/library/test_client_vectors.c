@@ -15,7 +15,7 @@
 #include "common/auth/key_file.h"
 #include "common/auth/statement.h"
 #include "common/codec/writer.h"
-#include "proof/audit/receipt.h"
+#include "client/history/known.h"
 
 #define BYTES_MAX 4096u
 
@@ -257,12 +257,45 @@ static void test_receipts(void **state)
     }
 }
 
+static void test_anchors(void **state)
+{
+    (void)state;
+    size_t i;
+    json_t *vector;
+    json_array_foreach(list_of("anchors"), i, vector)
+    {
+        struct bytes id;
+        struct bytes chair;
+        struct known anchor;
+        struct audit_receipt proven;
+        struct codec_error error;
+        struct known_cluster cluster = {
+            .chair_key = text_of(vector, "chair_key") == NULL
+                             ? NULL
+                             : bytes_of(vector, "chair_key", &chair).data};
+        memcpy(cluster.id, bytes_of(vector, "cluster", &id).data, sizeof cluster.id);
+        known_init(&anchor);
+        known_verify(&anchor, &cluster, slice_of_text(text_of(vector, "anchor")));
+        assert_int_equal(audit_receipt_open_with(&proven, slice_of_text(text_of(vector, "text")),
+                                                 cluster.id, NULL, &error),
+                         CONCLAVE_OK);
+        enum conclave_code code = anchor.size == 0 ? CONCLAVE_NOT_PROVEN
+                                                   : known_admit(&anchor, &proven, &error);
+        assert_string_equal(code == CONCLAVE_OK          ? "proven"
+                            : code == CONCLAVE_NOT_FINAL ? "earlier"
+                                                         : "refused",
+                            text_of(vector, "verdict"));
+        audit_receipt_close(&proven);
+        known_close(&anchor);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_commands), cmocka_unit_test(test_statements),
         cmocka_unit_test(test_links),    cmocka_unit_test(test_key_files),
-        cmocka_unit_test(test_receipts),
+        cmocka_unit_test(test_receipts), cmocka_unit_test(test_anchors),
     };
     return cmocka_run_group_tests(tests, load_vectors, free_vectors);
 }

@@ -336,7 +336,8 @@ static const struct command cluster_commands[] = {
                 "chair, or under a constitution a holder of the power nodes, must make the current "
                 "voters the signers with --renew. Whoever verifies a receipt afterwards relies on "
                 "this member's signature. The cluster's id proves only the key of the first chair. "
-                "Verifiers name any other key in CONCLAVE_CHAIR_KEY.",
+                "Verifiers name any other key in CONCLAVE_CHAIR_KEY, and that one too if they "
+                "remember earlier signers.",
      .examples = "conclave cluster signers\nconclave cluster signers --renew\n",
      .options = cluster_signers_options,
      .run = cluster_run_signers},

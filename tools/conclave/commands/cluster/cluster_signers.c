@@ -107,12 +107,13 @@ static int renew(struct cli *cli, struct answer signers)
     }
     struct answer reply = cli_submit(cli, SIGNERS_KIND, PARAMS(param_body(&body)));
     body_close(&body);
-    return cli_done(cli, reply,
-                    scope_format(&cli->scope,
-                                 "signer set %" PRIu64
-                                 " is in force, by your signature. Unless your key founded the "
-                                 "cluster, members and backups now need CONCLAVE_CHAIR_KEY=%s",
-                                 number, key_public_text(&cli->scope, cli->key.public_key)));
+    return cli_done(
+        cli, reply,
+        scope_format(
+            &cli->scope,
+            "signer set %" PRIu64
+            " is in force, by your signature. Members and backups now need CONCLAVE_CHAIR_KEY=%s",
+            number, key_public_text(&cli->scope, cli->key.public_key)));
 }
 
 int cluster_run_signers(struct cli *cli)

@@ -11,8 +11,12 @@
 #include "shell/files/directory.h"
 #include "shell/frame/cli.h"
 #include "commands/people/enrol.h"
+#include "client/history/history.h"
+#include "shared/session/receipts_guard.h"
 #include "shared/keys/key.h"
 #include "commands/people/key_device.h"
+
+#define ANCHOR_MS 2000u
 
 static bool exists(const char *path)
 {
@@ -221,6 +225,18 @@ static int read_options(struct cli *cli, struct login *login)
     return read_way(cli, login);
 }
 
+/* Stores the context's trust anchor now, if possible. Otherwise its first command does that, and
+ * also reports a fork. */
+static void remember_anchor(struct cli *cli)
+{
+    const char *why;
+    if (cli->client != NULL && receipts_root(&cli->scope, &why) != NULL) {
+        conclave_set_timeout(cli->client, ANCHOR_MS);
+        (void)!history_refresh(cli->client);
+        conclave_set_timeout(cli->client, cli->timeout_ms);
+    }
+}
+
 static int log_in(struct cli *cli, struct login *login)
 {
     TRY(read_options(cli, login));
@@ -229,6 +245,7 @@ static int log_in(struct cli *cli, struct login *login)
     TRY(login_reach(cli, login));
     TRY(sign_in(cli, login));
     TRY(login_make_current(cli, login));
+    remember_anchor(cli);
     return login_report(cli, login);
 }
 

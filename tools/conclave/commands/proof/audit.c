@@ -18,6 +18,7 @@
 #include "shell/files/kept_file.h"
 #include "common/json/convert.h"
 #include "proof/audit/value.h"
+#include "shared/receipts/anchor_file.h"
 #include "shared/receipts/receipt_print.h"
 #include "shared/receipts/receipts.h"
 #include "shared/receipts/lost.h"
@@ -516,6 +517,11 @@ static int run(struct auditing *auditing)
     TRY(tlog_nodes(auditing->cli, auditing->cluster_id, &auditing->signers, NULL));
     enum conclave_code code =
         tlog_newest(auditing->cli, &auditing->signers, &auditing->now, &error);
+    const struct known anchor =
+        anchor_file_kept(auditing->cli, auditing->cluster_id, known_read_remembered, NULL);
+    if (code == CONCLAVE_OK && anchor.size > 0) {
+        code = tlog_checkpoint_admit(&auditing->now, anchor.signers, &error);
+    }
     if (code != CONCLAVE_OK) {
         return cli_error(auditing->cli, code, NULL, "%s", error.text);
     }

@@ -22,13 +22,26 @@ static const char *scratch_directory(void)
     return named != NULL && named[0] != '\0' ? named : "/var/tmp";
 }
 
-/* A receipt also accepts signers whom the first chair has appointed. With them, that one member
- * could sign a log of their own, even long after losing office. So only a key that the user names
- * may appoint signers here. */
-static void distrust_first_chair(struct audit_signers *signers)
+/* Sets the anchor to the signers of the newest known checkpoint, or else to the founders. */
+static int find_anchor(struct proven_state *state)
 {
-    signers->chair_count--;
-    signers->chairs[0] = signers->chairs[signers->chair_count];
+    struct cli *cli = state->cli;
+    struct known *known = state->known;
+    const struct known *newest = &known[0];
+    TRY(anchor_file_named(cli, state->cluster_id, &known[0]));
+    state->is_pinned = state->is_pinned || known[0].size > 0;
+    known[1] = anchor_file_kept(cli, state->cluster_id, known_read_remembered, newest);
+    newest = known[1].size > newest->size ? &known[1] : newest;
+    known[2] = anchor_file_kept(cli, state->cluster_id, known_read_newest_receipt, newest);
+    newest = known[2].size > newest->size ? &known[2] : newest;
+    struct audit_signers signers = newest->signers;
+    state->heads.is_remembered = known[0].size == 0 && newest->size > 0;
+    /* A first contact accepts signers whom the first chair has appointed. This check must not. */
+    if (newest->size == 0 || (state->heads.is_remembered && signers.by_chair[0] != '\0')) {
+        TRY(tlog_nodes(cli, state->cluster_id, &signers, NULL));
+    }
+    state->anchor = anchor_of(state->cluster_id, &signers.set, cli->chair_key);
+    return 0;
 }
 
 int proven_state_open(struct proven_state *state, struct cli *cli)
@@ -47,9 +60,8 @@ int proven_state_open(struct proven_state *state, struct cli *cli)
     state->is_pinned = state->is_pinned || cli->context != NULL;
     TRY(status);
     TRY(tlog_cluster(cli, state->cluster_id));
-    TRY(tlog_nodes(cli, state->cluster_id, &state->founders, NULL));
-    distrust_first_chair(&state->founders);
-    return 0;
+    TRY(find_anchor(state));
+    return endpoint_heads_ask(&state->heads, cli, &state->anchor);
 }
 
 void proven_state_close(struct proven_state *state)
@@ -61,25 +73,6 @@ void proven_state_close(struct proven_state *state)
 }
 
 /* --- The checkpoint --- */
-
-/* Sets `heads` to the checkpoint that this machine remembers, and to that of its newest receipt. */
-static void read_known(const struct proven_state *state, struct scope *scope,
-                       struct replay_head heads[2])
-{
-    const char *why;
-    const char *directory = receipts_directory(scope, state->cluster_id, &why);
-    struct known_cluster cluster = {.chair_key = state->cli->chair_key,
-                                    .directory = directory == NULL ? "" : directory,
-                                    .scope = scope};
-    struct known known;
-    memcpy(cluster.id, state->cluster_id, sizeof cluster.id);
-    known_init(&known);
-    known_read_remembered(&known, &cluster);
-    heads[0] = (struct replay_head){known.size, known.root};
-    known_read_newest_receipt(&known, &cluster);
-    heads[1] = (struct replay_head){known.size, known.root};
-    known_close(&known);
-}
 
 static uint64_t most(uint64_t a, uint64_t b)
 {
@@ -125,7 +118,7 @@ static enum conclave_code await_checkpoint(struct proven_state *state, struct sc
     enum conclave_code code = ask_size(state->cli, scope, deadline_ms, &size);
     leaves = most(leaves, size);
     while (code == CONCLAVE_OK) {
-        code = tlog_newest(state->cli, &state->founders, &state->checkpoint, &state->error);
+        code = tlog_newest(state->cli, &state->anchor, &state->checkpoint, &state->error);
         if (code == CONCLAVE_OK && state->checkpoint.verdict.checkpoint.size >= leaves) {
             return CONCLAVE_OK;
         }
@@ -194,30 +187,43 @@ static enum conclave_code replay_log(struct proven_state *state, uint64_t leaves
         if (is_masked) {
             state->error.text[0] = '\0';
             code = replay_page(state, "log.original", leaves, &is_masked);
-            state->hint = conclave_code_exit_status(code) ==
-                                  conclave_code_exit_status(CONCLAVE_PROOF_NEEDED)
-                              ? "the log has withheld texts, so its replay needs the key of an "
-                                "active member: use --key FILE"
-                              : NULL;
+            state->hint =
+                conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_PROOF_NEEDED)
+                    ? "the log has withheld texts, so its replay needs the key of an "
+                      "active member, or of an applicant of the kind `service`: use --key FILE"
+                    : NULL;
         }
     }
     state->hint = code == CONCLAVE_NOT_PROVEN ? OTHER_ENDPOINT : state->hint;
     return code;
 }
 
-static enum conclave_code compare(struct proven_state *state, const struct replay_head *head,
-                                  const struct replay_head known[2])
+static enum conclave_code compare(struct proven_state *state, const struct replay_head *head)
 {
     if (state->replay.leaves != head->leaves ||
-        replay_compare(&state->replay, head) != REPLAY_SAME) {
+        replay_compare(&state->replay, head) != REPLAY_SAME ||
+        !replay_is_final(&state->replay, state->cluster_id,
+                         buffer_slice(&state->checkpoint.note))) {
         codec_error_set(&state->error, "the log is not the one that the nodes have signed");
         state->hint = OTHER_ENDPOINT;
         return CONCLAVE_NOT_PROVEN;
     }
-    if (replay_compare(&state->replay, &known[0]) != REPLAY_SAME ||
-        replay_compare(&state->replay, &known[1]) != REPLAY_SAME) {
-        codec_error_set(&state->error, "the log contradicts a checkpoint that this machine keeps");
-        return CONCLAVE_FORK;
+    for (size_t i = 0; i < PROVEN_STATE_KNOWN; i++) {
+        const struct replay_head known = {state->known[i].size, state->known[i].root};
+        if (replay_compare(&state->replay, &known) != REPLAY_SAME) {
+            codec_error_set(&state->error,
+                            "the log contradicts a checkpoint that this machine keeps");
+            return CONCLAVE_FORK;
+        }
+    }
+    for (size_t i = 0; i < state->heads.count; i++) {
+        if (replay_compare(&state->replay, &state->heads.items[i].head) != REPLAY_SAME) {
+            codec_error_set(&state->error, "the endpoints disagree: %.120s has another log",
+                            state->heads.items[i].place);
+            state->hint = "a host may run from an old snapshot: tell the operators, and name a "
+                          "trusted receipt with --anchor";
+            return CONCLAVE_FORK;
+        }
     }
     if (state->challenge.size > 0 && !state->has_challenge) {
         codec_error_set(&state->error, "the log lacks the command that was just sent, so it may "
@@ -232,11 +238,12 @@ enum conclave_code proven_state_advance(struct proven_state *state)
 {
     ASSERT(state != NULL && state->replay.audit != NULL);
     struct scope scope = {.parent = &state->cli->scope};
-    struct replay_head known[2];
     state->error.text[0] = '\0';
     state->hint = NULL;
-    read_known(state, &scope, known);
-    uint64_t least = most(state->replay.leaves, most(known[0].leaves, known[1].leaves));
+    uint64_t least = state->replay.leaves;
+    for (size_t i = 0; i < PROVEN_STATE_KNOWN; i++) {
+        least = most(least, state->known[i].size);
+    }
     enum conclave_code code = await_checkpoint(state, &scope, least);
     const struct checkpoint *newest = &state->checkpoint.verdict.checkpoint;
     const struct replay_head head = {newest->size, newest->root};
@@ -244,7 +251,7 @@ enum conclave_code proven_state_advance(struct proven_state *state)
         code = replay_log(state, head.leaves);
     }
     if (code == CONCLAVE_OK) {
-        code = compare(state, &head, known);
+        code = compare(state, &head);
     }
     state->replay.covered = code == CONCLAVE_OK;
     scope_clear(&scope);

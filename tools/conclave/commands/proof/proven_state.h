@@ -1,25 +1,31 @@
 /* The cluster's state as this program derives it itself, so that no node or gateway can lie about
  * it. Decisions are in no leaf, so no receipt can prove one: only a replay of the log can.
  *
- * The happy path is: verify a final checkpoint with the cluster's id -> replay the log up to its
- * size -> compare the roots -> answer queries from the replay. The failure modes are: no checkpoint
- * covers the newest entry in time (NOT_FINAL), a checkpoint or a log that is not valid
- * (NOT_PROVEN), a log that contradicts a checkpoint that this machine remembers (FORK), and the
- * errors of the client.
+ * The happy path is: ask all endpoints for their checkpoints -> verify the newest one with the
+ * trust anchor -> replay the log up to its size -> compare the roots -> answer queries from the
+ * replay. The failure modes are: no checkpoint covers the newest entry in time (NOT_FINAL), a
+ * checkpoint or a log that is not valid (NOT_PROVEN), a log that contradicts a checkpoint of this
+ * machine or of another endpoint (FORK), and the errors of the client.
  *
  * An old checkpoint is as valid as the newest. A remembered one rules out those before it, and
  * proven_state_challenge rules out all of them. */
 #ifndef CONCLAVE_PROVEN_STATE_H
 #define CONCLAVE_PROVEN_STATE_H
 
+#include "commands/proof/endpoint_heads.h"
+#include "shared/receipts/anchor_file.h"
 #include "shared/receipts/tlog_ask.h"
-#include "shared/receipts/replay.h"
+
+#define PROVEN_STATE_KNOWN 3u
 
 struct proven_state {
     struct cli *cli;
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool is_pinned; /* the id comes from the user, and not from the endpoint */
-    struct audit_signers founders;
+    /* The checkpoints of --anchor, of this machine's memory, and of its newest receipt. */
+    struct known known[PROVEN_STATE_KNOWN];
+    struct audit_signers anchor; /* the signers of the newest of these, or else the founders */
+    struct endpoint_heads heads;
     struct tlog_checkpoint checkpoint; /* the one that covers the replay */
     struct replay replay;
     struct buffer challenge; /* a signed command that the log must have; empty: none */
@@ -29,8 +35,8 @@ struct proven_state {
     const char *hint;
 };
 
-/* Connects, and reads the genesis command. Returns 0, or the exit status. Call proven_state_close
- * in any case. */
+/* Connects, finds the trust anchor, and asks all endpoints. Returns 0, or the exit status. Call
+ * proven_state_close in any case. */
 int proven_state_open(struct proven_state *state, struct cli *cli) MUST_USE;
 void proven_state_close(struct proven_state *state);
 

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "shell/frame/cli.h"
+#include "shared/receipts/anchor_file.h"
 #include "shared/receipts/tlog_ask.h"
 #include "commands/proof/verify_export.h"
 #include "commands/proof/verify_receipt.h"
@@ -13,6 +14,9 @@ static int run_verify(struct cli *cli)
     const char *path = args_text(&cli->args, "export");
     if (path == NULL && cli->args.word_count == 0) {
         return cli_usage(cli, "name the receipts to verify, or an export with --export FILE");
+    }
+    if (path != NULL && args_given(&cli->args, "anchor")) {
+        return cli_usage(cli, "with --export, give the anchor as a RECEIPT");
     }
     TRY(tlog_named_cluster(cli, cluster_id, &given));
     const struct verify_wish wish = {.path = path, .cluster_id = given ? cluster_id : NULL};
@@ -29,6 +33,7 @@ static const struct args_option verify_options[] = {
      .help = "The id of the expected cluster, 32 hex digits (CONCLAVE_CLUSTER; default: the id in "
              "the export)"},
     {.name = "offline", .help = "Do not ask whether the present log still has the receipts"},
+    ANCHOR_FILE_OPTION,
     {.name = "public-key",
      .argument = "KEY",
      .help = "The author's public key, as printed by `conclave key show`, or a key file: also "
@@ -36,7 +41,7 @@ static const struct args_option verify_options[] = {
     {.name = "chair-key",
      .argument = "KEY",
      .help = "The public key of the member who appointed the signers (`conclave cluster signers "
-             "--renew`), unless that was the first chair"},
+             "--renew`), unless that was the first chair and there is no earlier anchor"},
     ARGS_END};
 
 static const struct command verify_commands[] = {

@@ -3,6 +3,7 @@
 
 #include "shared/session/session.h"
 #include "shared/keys/key.h"
+#include "shared/receipts/anchor_file.h"
 #include "shared/receipts/receipt_print.h"
 #include "shared/receipts/present.h"
 #include "shared/session/target.h"
@@ -29,6 +30,24 @@ static int check_author(struct cli *cli, const char *path, const struct audit_re
                      path, text);
 }
 
+/* Holds a receipt against the trust anchor: that of --anchor, or else the remembered one. */
+static int check_anchor(struct cli *cli, const char *path, const struct audit_receipt *proven,
+                        struct known *anchor, bool *is_earlier)
+{
+    const uint8_t *cluster_id = proven->signers.nodes.cluster_id;
+    struct codec_error error = {.text = "out of memory"};
+    TRY(anchor_file_named(cli, cluster_id, anchor));
+    if (anchor->size == 0) {
+        *anchor = anchor_file_kept(cli, cluster_id, known_read_remembered, NULL);
+    }
+    enum conclave_code code = known_admit(anchor, proven, &error);
+    *is_earlier = code == CONCLAVE_NOT_FINAL;
+    return code == CONCLAVE_OK || *is_earlier
+               ? 0
+               : cli_error(cli, code, "former signers prove nothing newer than the trust anchor",
+                           "%s: %s", path, error.text);
+}
+
 /* Asks the user's cluster, if there is one. Returns why its log is not at hand, or NULL. */
 static const char *reach(struct cli *cli)
 {
@@ -50,7 +69,7 @@ static const char *reach(struct cli *cli)
 
 /* Holds a receipt against the present log, unless `why_not` is set or gets set. */
 static int check_present(struct cli *cli, const char *path, const struct audit_receipt *proven,
-                         const char **why_not)
+                         const struct known *anchor, const char **why_not)
 {
     const struct client_identity *other = cli->client == NULL ? NULL : client_stranger(cli->client);
     if (other != NULL && client_identity_continues(other, proven->signers.nodes.cluster_id) &&
@@ -60,12 +79,11 @@ static int check_present(struct cli *cli, const char *path, const struct audit_r
     if (*why_not == NULL && !present_is_related(cli, proven)) {
         *why_not = "your nodes belong to another cluster";
     }
-    return *why_not == NULL ? present_prove(cli, proven, path) : 0;
+    return *why_not == NULL ? present_prove(cli, proven, anchor, path) : 0;
 }
 
 static int verify_one(struct cli *cli, const char *path, const char *why_not,
-                      const uint8_t *cluster_id, const uint8_t *public_key,
-                      const uint8_t *chair_key)
+                      const uint8_t *cluster_id, const uint8_t *public_key)
 {
     struct buffer text;
     struct audit_receipt proven;
@@ -79,10 +97,10 @@ static int verify_one(struct cli *cli, const char *path, const char *why_not,
     bool names_present =
         why_not == NULL && cluster_id != NULL &&
         memcmp(cluster_id, client_identity(cli->client)->id, AUTH_CLUSTER_ID_BYTES) == 0;
-    enum conclave_code code =
-        names_present
-            ? present_open(cli, &proven, buffer_slice(&text), &error)
-            : audit_receipt_open_with(&proven, buffer_slice(&text), cluster_id, chair_key, &error);
+    enum conclave_code code = names_present
+                                  ? present_open(cli, &proven, buffer_slice(&text), &error)
+                                  : audit_receipt_open_with(&proven, buffer_slice(&text),
+                                                            cluster_id, cli->chair_key, &error);
     if (code != CONCLAVE_OK) {
         status = cli_error(cli, code, code == CONCLAVE_NOT_PROVEN ? NOT_PROVEN_HINT : NULL,
                            "%s: %s", path,
@@ -90,12 +108,16 @@ static int verify_one(struct cli *cli, const char *path, const char *why_not,
         buffer_close(&text);
         return status;
     }
+    struct known anchor;
+    bool is_earlier = false;
     status = check_author(cli, path, &proven, public_key);
-    status = status == 0 ? check_present(cli, path, &proven, &why_not) : status;
+    status = status == 0 ? check_anchor(cli, path, &proven, &anchor, &is_earlier) : status;
+    status = status == 0 ? check_present(cli, path, &proven, &anchor, &why_not) : status;
     if (status == 0 && (!cli->output.quiet || cli->output.json)) {
         const char *signed_by = public_key == NULL ? NULL
                                                    : key_public_text(&cli->scope, public_key);
         const struct receipt_shown shown = {.path = path,
+                                            .before_anchor = is_earlier && why_not != NULL,
                                             .not_compared = why_not,
                                             .pinned = cluster_id != NULL,
                                             .signed_by = signed_by};
@@ -110,12 +132,12 @@ int verify_receipts(struct cli *cli, const uint8_t *cluster_id)
 {
     ASSERT(cli != NULL && cli->args.word_count > 0);
     uint8_t public_key[AUTH_PUBLIC_KEY_BYTES];
-    uint8_t chair_key[AUTH_PUBLIC_KEY_BYTES];
     const char *key_text = args_text(&cli->args, "public-key");
     const char *chair_text = args_text(&cli->args, "chair-key");
     int first = key_text == NULL ? 0 : key_read_public(cli, key_text, public_key);
     if (first == 0 && chair_text != NULL) {
-        first = key_read_public(cli, chair_text, chair_key);
+        first = key_read_public(cli, chair_text, cli->chair_key_bytes);
+        cli->chair_key = cli->chair_key_bytes;
     }
     if (first != 0) {
         return first;
@@ -126,8 +148,7 @@ int verify_receipts(struct cli *cli, const uint8_t *cluster_id)
             output_print(&cli->output, OUTPUT_PLAIN, "\n");
         }
         int status = verify_one(cli, args_word(&cli->args, i), why_not, cluster_id,
-                                key_text == NULL ? NULL : public_key,
-                                chair_text == NULL ? cli->chair_key : chair_key);
+                                key_text == NULL ? NULL : public_key);
         first = first == 0 ? status : first;
     }
     return first;

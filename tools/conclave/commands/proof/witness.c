@@ -137,7 +137,15 @@ static int look(struct witnessing *witnessing, enum conclave_code *code, struct 
     struct cli *cli = witnessing->cli;
     TRY(check_cluster(witnessing, code));
     if (*code == CONCLAVE_OK) {
-        *code = tlog_newest(cli, &witnessing->state.signers, &witnessing->now, error);
+        const struct witness_state *state = &witnessing->state;
+        *code = tlog_newest(cli, &state->signers, &witnessing->now, error);
+        if (*code == CONCLAVE_OK && state->has_last &&
+            tlog_checkpoint_admit(
+                &witnessing->now,
+                anchor_of(state->signers.nodes.cluster_id, &state->last.set, cli->chair_key),
+                error) != CONCLAVE_OK) {
+            *code = CONCLAVE_NOT_FINAL; /* a node with former signers must not end the witness */
+        }
         if (*code == CONCLAVE_OK) {
             TRY(witnessing->state.has_last ? compare(witnessing, code) : cosign(witnessing));
         } else if (*code == CONCLAVE_NOT_PROVEN) {

@@ -177,6 +177,14 @@ static int find_verdict(struct check *check)
         TRY(proven_state_challenge(&check->state));
         TRY(judge(check));
     }
+    if (check->state.checkpoint.verdict.cosigner_count == 1 &&
+        json_array_append_new(
+            check->state.heads.warnings,
+            json_string(
+                "only one node vouches for this answer: if the cluster has more, use --anchor")) !=
+            0) {
+        return cli_no_memory(check->cli);
+    }
     return proven_state_remember(&check->state);
 }
 
@@ -195,7 +203,7 @@ static json_t *describe(struct check *check)
     struct audit_summary summary;
     audit_summary(state->replay.audit, &summary);
     return json_pack(
-        "{s:s, s:b, s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:{s:s, s:s, s:s, s:s}}",
+        "{s:s, s:b, s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:{s:s, s:s, s:s, s:s}, s:O}",
         "id", check->wish.id, "in_force", force->state == FORCE_IN_FORCE, "state",
         states[force->state].name, "message",
         scope_format(scope, "%s %s", check->wish.id, force->reason), "decision",
@@ -206,7 +214,8 @@ static json_t *describe(struct check *check)
         state->is_pinned, "fresh", state->has_challenge, "checkpoint", "size",
         scope_number(scope, summary.leaves), "root",
         scope_hex(scope, slice_of(summary.root.bytes, MERKLE_HASH_BYTES)), "index",
-        scope_number(scope, summary.last_index), "time", scope_number(scope, summary.time_ms));
+        scope_number(scope, summary.last_index), "time", scope_number(scope, summary.time_ms),
+        "warnings", state->heads.warnings);
 }
 
 static int print_verdict(struct check *check)
@@ -236,6 +245,11 @@ static int print_verdict(struct check *check)
                                                 ? "{cluster}"
                                                 : "{cluster}, as the endpoint says: pin it with "
                                                   "--cluster"));
+    }
+    answer_foreach (warning, verdict, "warnings") {
+        if (!output->json) {
+            fprintf(output->error, "conclave: %s\n", answer_text(warning, ""));
+        }
     }
     return states[check->force.state].status;
 }
@@ -267,6 +281,7 @@ const struct args_option decision_check_options[] = {
      .argument = "ID",
      .help = "The id of the expected cluster, 32 hex digits (CONCLAVE_CLUSTER; default: that of "
              "the context, or else the endpoint's)"},
+    ANCHOR_FILE_OPTION,
     {.name = "fresh",
      .help = "Prove that no later entry is hidden: sign a command that changes nothing, and "
              "require it in the log"},

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <poll.h>
 
+#include "client/library/identity.h"
 #include "common/base/clock.h"
 #include "common/base/logger.h"
 #include "proof/audit/value.h"
@@ -16,10 +17,12 @@
 #define LAG_MAX_MS   4000u /* how long a node may owe what is awaited */
 #define RETRY_MIN_MS 50u   /* after each round of failed nodes; doubles */
 #define RETRY_MAX_MS 2000u
-#define RESTART_MAX_MS                                                                    \
-    600000u              /* a replay from the start is expensive, so its pause grows more \
-                          */
-#define EVENTS_MAX 4096u /* events that are read after the time is up */
+#define RESTART_MAX_MS                                                                         \
+    600000u                   /* a replay from the start is expensive, so its pause grows more \
+                               */
+#define ALARM_MS       15000u /* without any node, until that is reported as an error */
+#define ALARM_AGAIN_MS 600000u
+#define EVENTS_MAX     4096u /* events that are read after the time is up */
 
 static uint64_t now_ms(void)
 {
@@ -35,7 +38,7 @@ void follower_open(struct follower *follower, const struct home *home)
 {
     ASSERT(follower != NULL && home != NULL && home->endpoint_count > 0);
     *follower = (struct follower){.home = home};
-    buffer_init(&follower->note, NOTE_BYTES_MAX);
+    trust_open(&follower->trust, home);
     buffer_init(&follower->fork, 3u * NOTE_BYTES_MAX);
 }
 
@@ -57,7 +60,7 @@ void follower_close(struct follower *follower)
 {
     disconnect(follower);
     drop_replay(follower);
-    buffer_close(&follower->note);
+    trust_close(&follower->trust);
     buffer_close(&follower->fork);
 }
 
@@ -74,17 +77,24 @@ void follower_stop(struct follower *follower)
 
 void follower_fail(struct follower *follower, enum conclave_code code, const char *why)
 {
-    const struct home *home = follower->home;
-    bool ends_round = ++follower->failures % home->endpoint_count == 0;
+    if (follower->failures == 0) {
+        follower->alarm_ms = now_ms() + ALARM_MS;
+    } else if (now_ms() >= follower->alarm_ms) {
+        /* A restored cluster may have other addresses or another CA, and then cannot say so. */
+        LOG_ERROR("no node can be followed; if the cluster was restored, stop this trustee and run "
+                  "`conclave trustee point`");
+        follower->alarm_ms = now_ms() + ALARM_AGAIN_MS;
+    }
+    bool ends_round = ++follower->failures % follower->trust.endpoint_count == 0;
     if (code != follower->reported[follower->endpoint] && !follower->stopped) {
         LOG_WARN("a node cannot be followed; trying the next",
-                 FIELD_TEXT("node", home->endpoints[follower->endpoint]),
+                 FIELD_TEXT("node", follower->trust.endpoints[follower->endpoint]),
                  FIELD_TEXT("code", conclave_code_name(code)), FIELD_TEXT("why", why));
         follower->reported[follower->endpoint] = code;
     }
-    uint64_t rounds = least(follower->failures / home->endpoint_count, 16);
+    uint64_t rounds = least(follower->failures / follower->trust.endpoint_count, 16);
     follower->look_ms = now_ms() + (ends_round ? least(RETRY_MIN_MS << rounds, RETRY_MAX_MS) : 0);
-    follower->endpoint = (follower->endpoint + 1) % home->endpoint_count;
+    follower->endpoint = (follower->endpoint + 1) % follower->trust.endpoint_count;
     follower->awaited_index = follower->awaited_leaves = follower->awaited_ms = 0;
     disconnect(follower);
 }
@@ -98,7 +108,7 @@ static bool fail_request(struct follower *follower, enum conclave_code code)
 static bool restart(struct follower *follower, enum conclave_code code, const char *why)
 {
     LOG_ERROR("the replay has failed; starting it again with the next node",
-              FIELD_TEXT("node", follower->home->endpoints[follower->endpoint]),
+              FIELD_TEXT("node", follower->trust.endpoints[follower->endpoint]),
               FIELD_TEXT("why", why));
     follower_fail(follower, code, why);
     drop_replay(follower);
@@ -107,17 +117,30 @@ static bool restart(struct follower *follower, enum conclave_code code, const ch
     return false;
 }
 
+void follower_forget(struct follower *follower)
+{
+    (void)restart(follower, CONCLAVE_NOT_PROVEN,
+                  "the first node alone has signed the replayed log");
+    follower->trust.verified.leaves = 0;
+    follower->is_misled = false;
+}
+
 static void append_text(struct buffer *buffer, const char *text)
 {
     buffer_append(buffer, text, strlen(text));
 }
 
 enum replay_match follower_compare(struct follower *follower, const struct replay_head *head,
-                                   struct slice note)
+                                   struct slice note, enum trust_weight weight)
 {
-    ASSERT(follower->replay.covered);
+    ASSERT(follower->replay.covered && weight != TRUST_NOTHING);
     enum replay_match match = replay_compare(&follower->replay, head);
     if (match != REPLAY_DIFFERENT || follower->fork.size > 0) {
+        return match;
+    }
+    if (weight == TRUST_MISLED) {
+        follower->is_misled = true;
+        disconnect(follower);
         return match;
     }
     struct scope scope = {0};
@@ -129,7 +152,7 @@ enum replay_match follower_compare(struct follower *follower, const struct repla
     buffer_append(&follower->fork, note.data, note.size);
     append_text(&follower->fork,
                 "\nThe other one has another root there, and this checkpoint:\n\n");
-    buffer_append(&follower->fork, follower->note.data, follower->note.size);
+    buffer_append(&follower->fork, follower->trust.note.data, follower->trust.note.size);
     scope_clear(&scope);
     return match;
 }
@@ -190,7 +213,7 @@ static bool connect_node(struct follower *follower)
     struct conclave_failure failure;
     struct codec_tree answer;
     uint64_t index = 0;
-    if (home_open_client(home, home->endpoints[follower->endpoint], &client, &failure) !=
+    if (home_open_client(home, follower->trust.endpoints[follower->endpoint], &client, &failure) !=
         CONCLAVE_OK) {
         follower_fail(follower, failure.code, failure.message);
         return false;
@@ -208,6 +231,17 @@ static bool connect_node(struct follower *follower)
         follower_fail(follower, code,
                       "the node belongs to another cluster; after a restore, run `conclave trustee "
                       "point`");
+        return false;
+    }
+    if (code != CONCLAVE_OK && client_has_distrust(client)) {
+        struct scope scope = {0};
+        follower_fail(
+            follower, CONCLAVE_UNAUTHORISED,
+            scope_format(
+                &scope,
+                "%s; if the cluster was restored with a new CA, run `conclave trustee point`",
+                conclave_last_failure(client)->message));
+        scope_clear(&scope);
         return false;
     }
     code = code == CONCLAVE_OK ? conclave_watch(client, &index) : code;
@@ -277,7 +311,8 @@ static bool read_log(struct follower *follower, uint64_t leaves)
 }
 
 /* Verifies a checkpoint of the replay's size, and that it continues the last verified one. */
-static bool cover(struct follower *follower, const struct replay_head *head, struct slice note)
+static bool cover(struct follower *follower, const struct replay_head *head, struct slice note,
+                  enum trust_weight weight)
 {
     struct replay *replay = &follower->replay;
     if (head->leaves != replay->leaves || replay_compare(replay, head) != REPLAY_SAME ||
@@ -285,14 +320,18 @@ static bool cover(struct follower *follower, const struct replay_head *head, str
         return restart(follower, CONCLAVE_NOT_PROVEN,
                        "no final checkpoint of this cluster covers the node's log");
     }
+    /* A log that continues the verified one proves its own signers, also those of a chair. */
+    bool continues = replay_compare(replay, &follower->trust.verified) == REPLAY_SAME;
+    if (!continues && weight == TRUST_NOTHING) {
+        return restart(follower, CONCLAVE_NOT_PROVEN, "its log " ANCHOR_NOT_FOLLOWED);
+    }
     replay->covered = true;
     follower->restarts = 0;
-    if (follower_compare(follower, &follower->verified, note) == REPLAY_SAME) {
-        follower->verified = *head;
-        buffer_clear(&follower->note);
-        buffer_append(&follower->note, note.data, note.size);
+    if (continues) {
+        trust_advance(&follower->trust, replay, note);
+        return true;
     }
-    return true;
+    return follower_compare(follower, &follower->trust.verified, note, weight) != REPLAY_DIFFERENT;
 }
 
 /* Advances the replay to the checkpoint in an answer to record.checkpoint. */
@@ -304,13 +343,19 @@ static bool follow(struct follower *follower, const msgpack_object *answer)
     if (!replay_read_note(note, &head)) {
         return true; /* a new cluster has no checkpoint yet */
     }
-    if (head.leaves <= replay->leaves && replay->covered) {
-        if (replay_compare(replay, &head) == REPLAY_DIFFERENT && replay_is_signed(replay, answer)) {
-            (void)follower_compare(follower, &head, note);
-        }
+    if (replay->covered && slice_equal(note, buffer_slice(&follower->trust.note)) &&
+        head.leaves == replay->leaves) {
         return true;
     }
-    if (head.leaves < replay->leaves && follower->failures < 2 * follower->home->endpoint_count) {
+    enum trust_weight weight = trust_weigh(&follower->trust, answer);
+    if (weight == TRUST_NOTHING && head.leaves <= follower->trust.verified.leaves) {
+        follower_fail(follower, CONCLAVE_NOT_PROVEN, "its checkpoint " ANCHOR_NOT_FOLLOWED);
+        return false;
+    }
+    if (head.leaves <= replay->leaves && replay->covered) {
+        return follower_compare(follower, &head, note, weight) != REPLAY_DIFFERENT;
+    }
+    if (head.leaves < replay->leaves && follower->failures < 2 * follower->trust.endpoint_count) {
         /* The node before this one failed in the middle of a replay, or has sent false entries. */
         follower_fail(follower, CONCLAVE_NOT_FINAL, "the node's checkpoint is behind the replay");
         return false;
@@ -318,7 +363,8 @@ static bool follow(struct follower *follower, const msgpack_object *answer)
     struct buffer copy; /* the next request overwrites `note` */
     buffer_init(&copy, LIMIT_ANSWER_BYTES);
     buffer_append(&copy, note.data, note.size);
-    bool done = read_log(follower, head.leaves) && cover(follower, &head, buffer_slice(&copy));
+    bool done = read_log(follower, head.leaves) &&
+                cover(follower, &head, buffer_slice(&copy), weight);
     buffer_close(&copy);
     return done;
 }
@@ -335,7 +381,7 @@ static void plan(struct follower *follower, uint64_t index, uint64_t leaves, boo
         follower->urgent = false;
     }
     bool behind = follower->urgent || replay->leaves < leaves ||
-                  replay->leaves < follower->verified.leaves;
+                  replay->leaves < follower->trust.verified.leaves;
     if (!behind || advanced || follower->awaited_ms == 0) {
         follower->awaited_ms = behind ? now_ms() : 0;
     }
@@ -348,7 +394,7 @@ static void plan(struct follower *follower, uint64_t index, uint64_t leaves, boo
     if (advanced || !behind) {
         if (follower->failures > 0) {
             LOG_INFO("following the log",
-                     FIELD_TEXT("node", follower->home->endpoints[follower->endpoint]));
+                     FIELD_TEXT("node", follower->trust.endpoints[follower->endpoint]));
         }
         follower->failures = 0;
         follower->reported[follower->endpoint] = CONCLAVE_OK;
@@ -396,7 +442,7 @@ bool follower_look(struct follower *follower)
         look(follower);
     }
     return follower->client != NULL && follower->replay.covered && follower->fork.size == 0 &&
-           follower->replay.leaves >= follower->verified.leaves;
+           follower->replay.leaves >= follower->trust.verified.leaves;
 }
 
 /* --- Waiting --- */

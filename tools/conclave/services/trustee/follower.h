@@ -9,6 +9,7 @@
  * - The node fails, hangs, lags, has no quorum, or lacks an archived entry: use the next node.
  * - It sends an invalid entry, or a log that its checkpoint does not cover: use the next node, and
  *   replay from the start.
+ * - Former signers have signed its checkpoint (trust.h): use the next node.
  * - A final checkpoint contradicts one that was verified earlier: this is a fork, and ends the
  *   trustee. */
 #ifndef CONCLAVE_TRUSTEE_FOLLOWER_H
@@ -16,24 +17,24 @@
 
 #include <signal.h>
 
-#include "services/trustee/home.h"
-#include "shared/receipts/replay.h"
+#include "services/trustee/trust.h"
 
 struct follower {
     const struct home *home;
     struct replay replay;
     struct conclave_client *volatile client; /* NULL: not connected; a signal handler reads it */
-    size_t endpoint;                         /* in home->endpoints */
-    struct replay_head verified;             /* the largest checkpoint that was verified */
-    struct buffer note;                      /* its text */
-    struct buffer fork;                      /* evidence of a fork as a text; empty: none */
-    uint64_t awaited_index, awaited_leaves;  /* what the node must deliver soon */
-    uint64_t awaited_ms;                     /* since when; 0: nothing is awaited */
-    bool urgent;                             /* a hidden poll waits for `awaited_index` */
-    uint64_t look_ms;                        /* monotonic time of the next look */
-    unsigned failures;                       /* failed looks in a row */
-    unsigned restarts;                       /* replays in a row that had to be dropped */
-    enum conclave_code reported[LIMIT_ENDPOINTS]; /* each node's last logged failure; OK: none */
+    struct trust trust;
+    size_t endpoint;                        /* in trust.endpoints */
+    bool is_misled;                         /* see TRUST_MISLED: start again with another node */
+    uint64_t alarm_ms;                      /* when to report that no node can be followed */
+    struct buffer fork;                     /* evidence of a fork as a text; empty: none */
+    uint64_t awaited_index, awaited_leaves; /* what the node must deliver soon */
+    uint64_t awaited_ms;                    /* since when; 0: nothing is awaited */
+    bool urgent;                            /* a hidden poll waits for `awaited_index` */
+    uint64_t look_ms;                       /* monotonic time of the next look */
+    unsigned failures;                      /* failed looks in a row */
+    unsigned restarts;                      /* replays in a row that had to be dropped */
+    enum conclave_code reported[TRUST_ENDPOINTS]; /* each node's last logged failure; OK: none */
     volatile sig_atomic_t stopped;
 };
 
@@ -56,9 +57,12 @@ void follower_await(struct follower *follower, uint64_t index, uint64_t leaves);
 /* Drops the node after a failed request, and goes on with the next one. */
 void follower_fail(struct follower *follower, enum conclave_code code, const char *why);
 
-/* Compares the covered replay with a head that nodes have signed, and notes a fork in `fork`.
- * `note` is the checkpoint, or empty if it was not kept. */
+/* Drops the log that has misled the follower, and goes on with the next node. */
+void follower_forget(struct follower *follower);
+
+/* Compares the covered replay with a head that nodes have signed, and notes a contradiction in
+ * `fork` or `is_misled`. `note` is the checkpoint, or empty if it was not kept. */
 enum replay_match follower_compare(struct follower *follower, const struct replay_head *head,
-                                   struct slice note);
+                                   struct slice note, enum trust_weight weight);
 
 #endif

@@ -5,6 +5,7 @@
  *   cluster      the id of the only cluster that it serves
  *   endpoints    the nodes' addresses, one a line, the preferred one first
  *   ca.pem       the cluster's CA, if it uses TLS
+ *   anchor-ID    its trust anchor for the cluster ID, and the nodes in that log (trust.h)
  *   enrolment    until the first start: the chair's commands that add and name it (enrolment.h)
  *   polls/ID.poll   its notes on a poll that has not ended, with the seed of a secret one
  *   fork         evidence of a fork. The trustee does not start while this file exists.

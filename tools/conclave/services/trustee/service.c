@@ -189,7 +189,7 @@ static bool continues_notes(struct service *service, struct job *job)
 {
     const struct home_notes *noted = &service->home->secrets->poll;
     const struct replay_head head = {noted->leaves, noted->root};
-    if (follower_compare(&service->follower, &head, slice_of("", 0)) == REPLAY_SAME) {
+    if (follower_compare(&service->follower, &head, slice_of("", 0), TRUST_FORK) == REPLAY_SAME) {
         return true;
     }
     follower_await(&service->follower, 0, head.leaves);
@@ -373,7 +373,9 @@ static uint64_t run_jobs(struct service *service)
     if (service->survey.agreed_leaves != agreed_leaves) {
         wake_jobs(service);
     }
-    for (struct job **link = &service->jobs; *link != NULL && follower->client != NULL &&
+    /* The log of a lone signer must first be compared with those of the other endpoints. */
+    bool may_act = follower->trust.signers.count > 1 || service->survey.agreed_leaves > 0;
+    for (struct job **link = &service->jobs; may_act && *link != NULL && follower->client != NULL &&
                                              follower->fork.size == 0 && !follower->stopped;) {
         struct job *job = *link;
         if (job->turn_ms <= now_ms() && !run_job(service, job)) {
@@ -404,16 +406,30 @@ static int report_fork(struct cli *cli, const char *path)
                      path);
 }
 
+/* Forgets everything that came from a false log, and goes on with the next node. */
+static void start_again(struct service *service)
+{
+    survey_close(&service->survey);
+    service->survey.agreed_leaves = service->survey.routine_ms = service->listed_leaves = 0;
+    for (struct job *job = service->jobs; job != NULL; job = job->next) {
+        job->task.due = TRUSTEE_DUE_NOTHING; /* so that list_task resets the job */
+    }
+    follower_forget(&service->follower);
+}
+
 static void serve(struct service *service)
 {
     const struct home *home = service->home;
     struct follower *follower = &service->follower;
     bool enrolled = false;
     while (!follower->stopped && follower->fork.size == 0) {
-        enrolled = enrolled || enrolment_submit(home, home->endpoints[follower->endpoint]);
+        enrolled = enrolled ||
+                   enrolment_submit(home, follower->trust.endpoints[follower->endpoint]);
         uint64_t next_ms = follower_look(follower) && list_jobs(service) ? run_jobs(service)
                                                                          : NEVER;
-        if (!follower->stopped && follower->fork.size == 0) {
+        if (follower->is_misled) {
+            start_again(service);
+        } else if (!follower->stopped && follower->fork.size == 0) {
             follower_wait(follower, next_ms);
         }
     }
@@ -431,14 +447,14 @@ int trustee_serve(struct cli *cli, const struct home *home)
         return report_fork(cli, fork_path);
     }
     const struct sigaction stop = {.sa_handler = on_signal};
+    logger_configure(cli->output.quiet ? LOGGER_WARN : LOGGER_INFO,
+                     cli->output.json ? LOGGER_JSON : LOGGER_LOGFMT, 0);
     service->home = home;
     follower_open(&service->follower, home);
     running_follower = &service->follower;
     (void)sigaction(SIGTERM, &stop, NULL);
     (void)sigaction(SIGINT, &stop, NULL);
     (void)setpriority(PRIO_PROCESS, 0, NICE); /* fails if the priority is already lower */
-    logger_configure(cli->output.quiet ? LOGGER_WARN : LOGGER_INFO,
-                     cli->output.json ? LOGGER_JSON : LOGGER_LOGFMT, 0);
     LOG_INFO("started", FIELD_TEXT("trustee", home->id),
              FIELD_TEXT("cluster",
                         scope_hex(&cli->scope, slice_of(home->cluster, sizeof home->cluster))));

@@ -5,14 +5,15 @@
 #include <signal.h>
 
 #include "common/base/clock.h"
+#include "common/base/logger.h"
 #include "common/codec/writer.h"
 #include "proof/audit/value.h"
 
-#define SILENCE_MS    10000u
-#define REFUSAL_MS    1000u /* a connection that fails sooner was refused, and did not time out */
-#define PROOF_MS      1000u
-#define ASK_AGAIN_MS  200
-#define QUESTIONS_MAX (sizeof((struct survey *)NULL)->questions / sizeof(struct survey_question))
+#define SILENCE_MS   10000u
+#define REFUSAL_MS   1000u /* a connection that fails sooner was refused, and did not time out */
+#define PROOF_MS     1000u
+#define ASK_AGAIN_MS 200
+#define ROUTINE_MS   30000u
 
 static void ask_proof(struct survey_question *question)
 {
@@ -71,7 +72,7 @@ static enum conclave_code add_question(struct survey *survey, const struct home 
     struct conclave_failure failure;
     sigset_t all;
     sigset_t before;
-    *question = (struct survey_question){.leaves = survey->begun_leaves};
+    *question = (struct survey_question){.endpoint = endpoint, .leaves = survey->begun_leaves};
     buffer_init(&question->answer, LIMIT_ANSWER_BYTES);
     enum conclave_code code = home_open_client(home, endpoint, &question->client, &failure);
     if (code != CONCLAVE_OK) {
@@ -90,58 +91,22 @@ static enum conclave_code add_question(struct survey *survey, const struct home 
     return CONCLAVE_OK;
 }
 
-static bool is_endpoint(const struct home *home, const char *address)
-{
-    for (size_t i = 0; i < home->endpoint_count; i++) {
-        if (strcmp(home->endpoints[i], address) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Adds the nodes of the log that are not among the trustee's endpoints. */
-static enum conclave_code add_nodes(struct survey *survey, const struct follower *follower)
-{
-    static const uint8_t no_params[] = {0x80};
-    struct scope scope = {0};
-    struct buffer answer;
-    struct codec_tree tree = {.zone = NULL};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = audit_query(follower->replay.audit, "node.list",
-                                          slice_of(no_params, sizeof no_params), &answer);
-    code = code == CONCLAVE_OK ? codec_parse(&tree, buffer_slice(&answer)) : code;
-    const msgpack_object *nodes = value_get(&tree.root, "items");
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(nodes); i++) {
-        const msgpack_object *node = value_item(nodes, i);
-        const char *address = scope_copy(&scope, value_bytes(value_get(node, "client")));
-        if (scope.failed) {
-            code = CONCLAVE_NO_MEMORY;
-        } else if (!value_is(value_get(node, "role"), "removed") &&
-                   !is_endpoint(follower->home, address)) {
-            code = survey->count < QUESTIONS_MAX ? add_question(survey, follower->home, address)
-                                                 : CONCLAVE_LIMIT_REACHED;
-        }
-    }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
-    scope_clear(&scope);
-    return code;
-}
-
 enum conclave_code survey_begin(struct survey *survey, struct follower *follower)
 {
     ASSERT(survey != NULL && follower->replay.covered);
-    const struct home *home = follower->home;
-    enum conclave_code code = CONCLAVE_OK;
-    if (survey->count > 0) {
-        return code;
+    struct trust *trust = &follower->trust;
+    if (survey->count > 0 && !survey->is_routine) {
+        return CONCLAVE_OK;
     }
+    survey_close(survey);
+    survey->is_routine = false;
     survey->begun_leaves = follower->replay.leaves;
-    for (size_t i = 0; code == CONCLAVE_OK && i < home->endpoint_count; i++) {
-        code = add_question(survey, home, home->endpoints[i]);
+    survey->begun_set = trust->signers.number;
+    survey->routine_ms = clock_monotonic_ms(&clock_system) + ROUTINE_MS;
+    enum conclave_code code = trust_learn_nodes(trust, &follower->replay);
+    for (size_t i = 0; code == CONCLAVE_OK && i < trust->endpoint_count; i++) {
+        code = add_question(survey, follower->home, trust->endpoints[i]);
     }
-    code = code == CONCLAVE_OK ? add_nodes(survey, follower) : code;
     if (code != CONCLAVE_OK) {
         survey_close(survey);
     }
@@ -180,7 +145,7 @@ static void shorten(const struct survey_question *question, struct replay_head *
 
 /* Returns whether an answer agrees with the replay, or proves nothing. A larger checkpoint
  * without a proof must wait until the replay has reached it. */
-static bool agrees(struct follower *follower, const struct survey_question *question)
+static bool agrees(struct follower *follower, struct survey_question *question)
 {
     struct codec_tree answer;
     struct replay_head head = {.leaves = 0};
@@ -190,11 +155,17 @@ static bool agrees(struct follower *follower, const struct survey_question *ques
     }
     struct slice note = value_bytes(value_get(&answer.root, "note"));
     enum replay_match match = REPLAY_SAME;
-    if (replay_read_note(note, &head) && replay_compare(&follower->replay, &head) != REPLAY_SAME &&
-        replay_is_signed(&follower->replay, &answer.root)) {
-        shorten(question, &head);
-        match = follower_compare(follower, &head, note);
-        follower_await(follower, 0, head.leaves);
+    if (replay_read_note(note, &head) && replay_compare(&follower->replay, &head) != REPLAY_SAME) {
+        enum trust_weight weight = trust_weigh(&follower->trust, &answer.root);
+        if (weight == TRUST_NOTHING) {
+            LOG_WARN("ignoring a checkpoint that " ANCHOR_NOT_FOLLOWED,
+                     FIELD_TEXT("node", question->endpoint));
+            buffer_clear(&question->answer); /* so that it is reported once */
+        } else {
+            follower_await(follower, 0, head.leaves);
+            shorten(question, &head);
+            match = follower_compare(follower, &head, note, weight);
+        }
     }
     codec_tree_close(&answer);
     return match == REPLAY_SAME;
@@ -205,7 +176,7 @@ void survey_settle(struct survey *survey, struct follower *follower)
     ASSERT(survey != NULL && follower->replay.covered);
     bool agreed = survey->count > 0;
     for (size_t i = 0; i < survey->count; i++) {
-        const struct survey_question *question = &survey->questions[i];
+        struct survey_question *question = &survey->questions[i];
         if (!atomic_load(&question->ended) || question->answer.status == CONCLAVE_NO_MEMORY ||
             (question->answer.size > 0 && !agrees(follower, question))) {
             agreed = false;
@@ -214,6 +185,18 @@ void survey_settle(struct survey *survey, struct follower *follower)
     if (agreed) {
         survey->agreed_leaves = survey->begun_leaves;
         survey_close(survey);
+    }
+    bool has_new_signers = survey->begun_set != follower->trust.signers.number;
+    if (agreed && !has_new_signers) {
+        trust_keep(&follower->trust);
+    }
+    if (survey->count == 0 &&
+        (has_new_signers || clock_monotonic_ms(&clock_system) >= survey->routine_ms)) {
+        enum conclave_code code = survey_begin(survey, follower);
+        survey->is_routine = true;
+        if (code != CONCLAVE_OK) {
+            LOG_WARN("the nodes cannot be asked", FIELD_TEXT("why", conclave_code_text(code)));
+        }
     }
 }
 

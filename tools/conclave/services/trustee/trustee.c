@@ -311,7 +311,9 @@ static const struct command trustee_commands[] = {
                 "after its deadline by this machine's clock, and only if no node shows another "
                 "log. It writes its log to standard error. Exit status: 0 after SIGTERM or SIGINT, "
                 "1 after a fork, whose evidence is then in DIR/fork.",
-     .manual = "The trustee exits with status 1 as long as DIR/fork exists.",
+     .manual = "The trustee exits with status 1 as long as DIR/fork exists. It keeps its trust "
+               "anchor in DIR/anchor-ID, and follows only logs that continue it. To accept a "
+               "second history, remove both files.",
      .examples = "conclave trustee run ~/trustee\n",
      .words_min = 1,
      .words_max = 1,

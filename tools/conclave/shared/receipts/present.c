@@ -53,13 +53,19 @@ enum conclave_code present_lacks(struct cli *cli, const struct audit_receipt *pr
 }
 
 static int check_inclusion(struct cli *cli, const struct audit_receipt *proven,
-                           struct tlog_checkpoint *newest, bool *lacks)
+                           const struct known *anchor, struct tlog_checkpoint *newest, bool *lacks)
 {
     const struct checkpoint *now = &newest->verdict.checkpoint;
     uint64_t number = proven->receipt.number;
-    struct audit_signers signers;
+    const uint8_t *id = client_identity(cli->client)->id;
+    struct audit_signers signers =
+        anchor != NULL && memcmp(anchor->signers.nodes.cluster_id, id, AUTH_CLUSTER_ID_BYTES) == 0
+            ? anchor->signers
+            : anchor_file_kept(cli, id, known_read_remembered, NULL).signers;
     struct codec_error error = {.text = "out of memory"};
-    TRY(tlog_nodes(cli, client_identity(cli->client)->id, &signers, NULL));
+    if (signers.set.count == 0) {
+        TRY(tlog_nodes(cli, id, &signers, NULL));
+    }
     for (unsigned i = 0; i < BEHIND_TRIES && now->size <= number; i++) {
         (void)poll(NULL, 0, i == 0 ? 0 : BEHIND_MS);
         enum conclave_code code = tlog_newest(cli, &signers, newest, &error);
@@ -79,7 +85,8 @@ static int check_inclusion(struct cli *cli, const struct audit_receipt *proven,
     return 0;
 }
 
-int present_prove(struct cli *cli, const struct audit_receipt *proven, const char *name)
+int present_prove(struct cli *cli, const struct audit_receipt *proven, const struct known *anchor,
+                  const char *name)
 {
     bool lacks;
     enum conclave_code code = present_lacks(cli, proven, &lacks);
@@ -88,7 +95,7 @@ int present_prove(struct cli *cli, const struct audit_receipt *proven, const cha
     }
     struct tlog_checkpoint newest;
     tlog_checkpoint_init(&newest);
-    int status = lacks ? 0 : check_inclusion(cli, proven, &newest, &lacks);
+    int status = lacks ? 0 : check_inclusion(cli, proven, anchor, &newest, &lacks);
     tlog_checkpoint_close(&newest);
     if (status != 0 || !lacks) {
         return status;

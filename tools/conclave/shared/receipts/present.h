@@ -5,6 +5,7 @@
 #ifndef CONCLAVE_PRESENT_H
 #define CONCLAVE_PRESENT_H
 
+#include "shared/receipts/anchor_file.h"
 #include "shared/receipts/tlog_ask.h"
 
 /* Returns whether the receipt is from the client's cluster, or from one whose log has the same
@@ -21,7 +22,9 @@ enum conclave_code present_lacks(struct cli *cli, const struct audit_receipt *pr
     MUST_USE;
 
 /* Makes the cluster prove that its newest final checkpoint has the leaf. `name` names the receipt
- * in the error. Returns 0 or the exit status. */
-int present_prove(struct cli *cli, const struct audit_receipt *proven, const char *name) MUST_USE;
+ * in the error. The checkpoint must follow from `anchor` if that is of this cluster, and otherwise
+ * from the remembered one. `anchor` may be NULL. Returns 0 or the exit status. */
+int present_prove(struct cli *cli, const struct audit_receipt *proven, const struct known *anchor,
+                  const char *name) MUST_USE;
 
 #endif

@@ -151,6 +151,9 @@ static void print_json(const struct output *output, const struct audit_receipt *
                               hex_json(slice_of(proven->signers.nodes.cluster_id,
                                                 sizeof proven->signers.nodes.cluster_id)));
     (void)json_object_set_new(object, "cluster_given", json_boolean(shown->pinned));
+    if (shown->before_anchor) {
+        (void)json_object_set_new(object, "before_anchor", json_true());
+    }
     (void)json_object_set_new(object, "kind", json_string(kinds[proven->leaf.kind]));
     (void)json_object_set_new(object, "in_present_log",
                               shown->not_compared == NULL ? json_true() : json_null());
@@ -296,6 +299,10 @@ static void print_text(const struct output *output, struct scope *scope,
         output_field(output, "",
                      "compare this id with the cluster id that you know, or use --cluster");
     }
+    output_field(output, "anchor",
+                 shown->before_anchor
+                     ? "its signers were replaced since, so only the log confirms this receipt"
+                     : "");
     const char *text = scope_format(scope, "%" PRIu64 ", in a tree of %" PRIu64 " leaves",
                                     proven->receipt.number, proven->verdict.checkpoint.size);
     output_field(output, "leaf", text);

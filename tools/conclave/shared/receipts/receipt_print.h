@@ -7,6 +7,7 @@
 
 struct receipt_shown {
     const char *path;
+    bool before_anchor;       /* signers from before the trust anchor have signed it */
     const char *not_compared; /* why it was not held against the present log; NULL: it is in it */
     bool pinned; /* the cluster's id was given by the user, not taken from the receipt */
     const char

@@ -15,6 +15,7 @@
 #include "shared/session/own_clock.h"
 #include "client/history/history.h"
 #include "common/json/convert.h"
+#include "shared/receipts/anchor_file.h"
 #include "shared/receipts/receipt_file.h"
 #include "shared/receipts/receipt_print.h"
 #include "shared/session/receipts_guard.h"
@@ -90,8 +91,10 @@ static enum conclave_code check_answer(const struct cli *cli, struct answer answ
         return text->status;
     }
     TRY(audit_receipt_open_with(&proven, buffer_slice(text), cluster_id, cli->chair_key, error));
+    const struct known anchor = anchor_file_kept(cli, cluster_id, known_read_remembered, NULL);
+    enum conclave_code code = known_admit(&anchor, &proven, error);
     audit_receipt_close(&proven);
-    return CONCLAVE_OK;
+    return code;
 }
 
 enum conclave_code receipts_ask(struct cli *cli, const struct body *params,

@@ -126,45 +126,27 @@ bool replay_read_note(struct slice note, struct replay_head *head)
     return is_note;
 }
 
-static bool is_final(const struct audit_signers *signers, struct slice note)
-{
-    struct checkpoint_verdict verdict;
-    struct codec_error error;
-    return signers->nodes.count > 0 &&
-           audit_checkpoint(note, &signers->nodes, &verdict, &error) == CONCLAVE_OK;
-}
-
 bool replay_is_final(const struct replay *replay, const uint8_t cluster[AUTH_CLUSTER_ID_BYTES],
                      struct slice note)
 {
     const struct audit_signers *signers = audit_present_signers(replay->audit);
-    return memcmp(signers->nodes.cluster_id, cluster, AUTH_CLUSTER_ID_BYTES) == 0 &&
-           is_final(signers, note);
+    struct checkpoint_verdict verdict;
+    struct codec_error error;
+    return signers->nodes.count > 0 &&
+           memcmp(signers->nodes.cluster_id, cluster, AUTH_CLUSTER_ID_BYTES) == 0 &&
+           audit_checkpoint(note, &signers->nodes, &verdict, &error) == CONCLAVE_OK;
 }
 
-/* Returns whether the note is final for `signers`, after the links that continue from them. */
-static bool is_final_after(struct audit_signers *signers, const msgpack_object *links,
-                           struct slice note)
+bool replay_is_signed(struct audit_signers *signers, const msgpack_object *answer)
 {
-    for (uint32_t i = 0; i < value_count(links) && signers->nodes.count > 0; i++) {
-        struct codec_error error;
-        struct audit_signers next = *signers;
-        if (audit_signers_follow(&next, value_bytes(value_item(links, i)), &error) == CONCLAVE_OK) {
-            *signers = next;
-        }
-    }
-    return is_final(signers, note);
-}
-
-bool replay_is_signed(const struct replay *replay, const msgpack_object *answer)
-{
-    struct slice note = value_bytes(value_get(answer, "note"));
+    struct checkpoint_verdict verdict;
+    struct codec_error error;
     const msgpack_object *links = value_get(answer, "links");
-    struct audit_signers present = *audit_present_signers(replay->audit);
-    struct audit_signers founders;
-    audit_founders(replay->audit, &founders);
-    return is_final(&present, note) || is_final_after(&present, links, note) ||
-           is_final_after(&founders, links, note);
+    return signers->set.count > 0 &&
+           anchor_follow_all(signers, value_count(links) > 0 ? value_item(links, 0) : NULL,
+                             value_count(links), &error) == CONCLAVE_OK &&
+           audit_checkpoint(value_bytes(value_get(answer, "note")), &signers->nodes, &verdict,
+                            &error) == CONCLAVE_OK;
 }
 
 enum replay_match replay_compare(const struct replay *replay, const struct replay_head *head)

@@ -8,6 +8,7 @@
 #define CONCLAVE_REPLAY_H
 
 #include "common/base/resident.h"
+#include "proof/audit/anchor.h"
 #include "proof/audit/audit.h"
 
 struct replay {
@@ -48,9 +49,9 @@ bool replay_read_note(struct slice note, struct replay_head *head) MUST_USE;
 bool replay_is_final(const struct replay *replay, const uint8_t cluster[AUTH_CLUSTER_ID_BYTES],
                      struct slice note) MUST_USE;
 
-/* Returns whether an answer to record.checkpoint has a final checkpoint by any signers of the
- * replay's cluster: present, earlier or later ones. */
-bool replay_is_signed(const struct replay *replay, const msgpack_object *answer) MUST_USE;
+/* Returns whether an answer to record.checkpoint has a final checkpoint by `signers` or their
+ * successors. If so, advances `signers` to that set. */
+bool replay_is_signed(struct audit_signers *signers, const msgpack_object *answer) MUST_USE;
 
 enum replay_match {
     REPLAY_SAME,      /* the replay has passed through this head */

@@ -160,7 +160,7 @@ static enum conclave_code follow_links(struct audit_signers *signers, const json
     for (size_t i = 0; code == CONCLAVE_OK && i < json_array_size(links); i++) {
         buffer_clear(&link);
         if (convert_base64_parse(convert_item_text(links, i), &link)) {
-            code = audit_signers_follow(signers, buffer_slice(&link), error);
+            code = anchor_follow(signers, buffer_slice(&link), error);
         } else {
             codec_error_set(error, "a link to the signers is not base64url");
             code = CONCLAVE_NOT_PROVEN;
@@ -176,6 +176,7 @@ enum conclave_code tlog_checkpoint_verify(struct tlog_checkpoint *checkpoint, st
 {
     ASSERT(checkpoint != NULL && genesis != NULL && error != NULL);
     struct audit_signers signers = *genesis;
+    checkpoint->set.count = 0;
     buffer_clear(&checkpoint->note);
     buffer_append(&checkpoint->note, note.data, note.size);
     if (checkpoint->note.status != CONCLAVE_OK) {
@@ -187,8 +188,16 @@ enum conclave_code tlog_checkpoint_verify(struct tlog_checkpoint *checkpoint, st
     checkpoint->links = json_array_size(links) > 0 ? json_incref(links) : NULL;
     json_decref(former);
     TRY(follow_links(&signers, links, error));
+    checkpoint->set = signers.set;
     return audit_checkpoint(buffer_slice(&checkpoint->note), &signers.nodes, &checkpoint->verdict,
                             error);
+}
+
+enum conclave_code tlog_checkpoint_admit(const struct tlog_checkpoint *checkpoint,
+                                         struct audit_signers anchor, struct codec_error *error)
+{
+    TRY(follow_links(&anchor, checkpoint->links, error));
+    return anchor_reached(&anchor, &checkpoint->set, error);
 }
 
 enum conclave_code tlog_newest(struct cli *cli, const struct audit_signers *genesis,
@@ -211,7 +220,9 @@ enum conclave_code tlog_newest(struct cli *cli, const struct audit_signers *gene
         code = tlog_checkpoint_verify(checkpoint,
                                       slice_of(json_string_value(note), json_string_length(note)),
                                       answer_at(answer, "links").json, genesis, &inner);
-        if (code != CONCLAVE_OK) {
+        if (code == CONCLAVE_NOT_PROVEN && genesis->set.number > 0 && checkpoint->set.count > 0) {
+            codec_error_set(error, "the endpoint's checkpoint " ANCHOR_NOT_FOLLOWED);
+        } else if (code != CONCLAVE_OK) {
             codec_error_set(error, "the cluster's newest checkpoint is not valid: %.130s",
                             inner.text);
         }

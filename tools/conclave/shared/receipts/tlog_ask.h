@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_TLOG_ASK_H
 #define CONCLAVE_TLOG_ASK_H
 
-#include "proof/audit/receipt.h"
+#include "proof/audit/anchor.h"
 #include "client/answer/body.h"
 #include "shared/session/session.h"
 
@@ -26,15 +26,22 @@ struct tlog_checkpoint {
     struct buffer note; /* the signed text */
     json_t *links;      /* the changes of the signer set since genesis, in base64url; NULL: none */
     struct checkpoint_verdict verdict;
+    struct signer_set set; /* to which the links lead; empty if they are not valid */
 };
 void tlog_checkpoint_init(struct tlog_checkpoint *checkpoint);
 void tlog_checkpoint_close(struct tlog_checkpoint *checkpoint);
 
-/* Verifies a checkpoint. It must be final for the signers to which `links` lead from `genesis`;
- * `links` may be NULL. Returns NOT_PROVEN with `error`, or NO_MEMORY on failure. */
+/* Verifies a checkpoint. It must be final for the signers to which `links` lead from `genesis`,
+ * which may also be a trust anchor. `links` may be NULL. Returns NOT_PROVEN with `error`, or
+ * NO_MEMORY on failure. */
 enum conclave_code tlog_checkpoint_verify(struct tlog_checkpoint *checkpoint, struct slice note,
                                           json_t *links, const struct audit_signers *genesis,
                                           struct codec_error *error) MUST_USE;
+
+/* Checks that a verified checkpoint follows from a trust anchor. Fails likewise. */
+enum conclave_code tlog_checkpoint_admit(const struct tlog_checkpoint *checkpoint,
+                                         struct audit_signers anchor, struct codec_error *error)
+    MUST_USE;
 
 /* Gets the cluster's newest final checkpoint. Returns NOT_FINAL if there is none yet, NOT_PROVEN if
  * it is not valid, or the client's error. `error` has the reason. */
