@@ -24,8 +24,9 @@ export const enterStoreLogin = (club, host) =>
     input: club.store.config,
   });
 
-// Makes a recovery code on the open page, and writes it down.
+// Makes a recovery code on the page Account, and writes it down.
 export async function getCode(person) {
+  await sees(person.page, 'Add a device');
   await press(person.page, 'Get a recovery code');
   person.code = await lettersIn(person.page);
   await press(person.page, 'I have kept it');
