@@ -22,7 +22,7 @@ if(BUILD_TESTING)
     add_executable(conclave-budget "${BUDGET_DIR}/operations.c" "${BUDGET_DIR}/nodes.c" "${BUDGET_DIR}/count.c")
     target_link_libraries(conclave-budget PRIVATE conclave_test_support)
     file(GLOB HIVE_SOURCES CONFIGURE_DEPENDS "${BUDGET_DIR}/hive/*.c")
-    set(HIVE_WRAPPED conclave_close conclave_cluster_id conclave_follow conclave_follow_next conclave_follow_place conclave_query conclave_time
+    set(HIVE_WRAPPED client_identity conclave_close conclave_cluster_id conclave_follow conclave_follow_next conclave_follow_place conclave_query conclave_time
         event_base_loop kept_file_write pthread_create pthread_join server_open session_connect smtp_open smtp_send) # see hive/mail.c
     list(TRANSFORM HIVE_WRAPPED PREPEND "LINKER:--wrap=")
     add_executable(conclave-budget-hive ${HIVE_SOURCES} "${BUDGET_DIR}/nodes.c" "${BUDGET_DIR}/count.c")

@@ -16,6 +16,7 @@
 #include "tools/conclave/shell/files/kept_file.h"
 #include "tools/conclave/services/mailer/request.h"
 #include "tools/conclave/services/mailer/server.h"
+#include "client/library/identity.h"
 
 #define ROUND_MS    10u
 #define IDLE_ROUNDS 100u
@@ -285,6 +286,13 @@ enum conclave_code __wrap_conclave_cluster_id(struct conclave_client *client,
 {
     memcpy(id, nodes_cluster_id(), CONCLAVE_CLUSTER_ID_BYTES);
     return CONCLAVE_OK;
+}
+
+WRAP(client_identity);
+const struct client_identity *__wrap_client_identity(const struct conclave_client *client)
+{
+    static const struct client_identity never_restored;
+    return &never_restored;
 }
 
 WRAP(conclave_time);
