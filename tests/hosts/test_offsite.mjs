@@ -76,7 +76,10 @@ test('the off-site copy of hosts', async (t) => {
     await one.run('systemctl stop conclave-mail@hive');
     assert.match((await one.attempt('conclave host backup')).error, /addresses were not saved/);
     await one.run('systemctl start conclave-mail@hive');
-    await until('a whole backup', async () => (await one.attempt('conclave host backup')).error === '');
+    await until(
+      'a whole backup',
+      async () => (await one.attempt('conclave host backup')).error === '',
+    );
   });
 
   await t.test('a later host follows, and its failed copy is reported and repeated', async () => {
