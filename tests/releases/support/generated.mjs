@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { binaryDirectory, run } from '../../process/support/cluster.mjs';
 import { linesOf, offline } from './files.mjs';
 import { restoreAndExport } from './restore.mjs';
 
@@ -46,6 +47,12 @@ export async function checkGenerated(t, directory, restorers) {
     for (const programs of restorers) {
       const restored = await restoreAndExport(backup, key, programs);
       assert.deepEqual(commandsOf(restored).slice(0, commands.length), commands);
+      const { status, out } = await run(path.join(binaryDirectory, 'conclave'), [
+        'verify',
+        '--export',
+        restored,
+      ]);
+      assert.ok(status === 0 || status === PROVEN_IN_PART, out);
       restores++;
     }
   }
