@@ -314,6 +314,7 @@ async function voteAfterRestore(t, { cluster, browser, polls }) {
   await signIn(page, site, polls.team.keyFile('ada'));
   await page.goto(`${site}/polls/fence`);
   await sees(page, 'This browser cannot prove who the trustees of this vote are.');
+  for (const text of ['The poll was extended', 'key of this poll may be known']) await sees(page, text);
   await acceptTrustees(page);
   await pick(page, 'No');
   await press(page, 'Cast my vote: No');

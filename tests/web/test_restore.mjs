@@ -8,9 +8,10 @@ import readline from 'node:readline';
 import test from 'node:test';
 import { Cluster, sourceDirectory, until } from '../process/support/cluster.mjs';
 import { Node } from '../process/support/node.mjs';
-import { fieldOf, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { choose, fieldOf, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { spawnGateway } from './support/gateway.mjs';
 import { faultsOf, settled } from './support/looks.mjs';
+import { makeReceipt, newKey } from './support/made_receipt.mjs';
 import { clientModule } from './support/page_module.mjs';
 import { textOf } from './support/people.mjs';
 import { Team } from './support/world.mjs';
@@ -45,7 +46,8 @@ async function vote(page, poll, answer, isChange = false) {
 async function looks(page, name, ...texts) {
   for (const text of texts) await sees(page, text);
   await settled(page);
-  assert.deepEqual(await faultsOf(page, `restore ${name}`), []);
+  const views = process.env.CONCLAVE_SCREENSHOTS ? undefined : [[320]];
+  assert.deepEqual(await faultsOf(page, `restore ${name}`, views), []);
 }
 
 const storedReceipts = (page) =>
@@ -143,6 +145,8 @@ test('a log that has lost its end', { timeout: 600_000 }, async (t) => {
   await team.submit('chair', 'ballot.cast', { poll: 'pond', answers: [{ q: 'q', a: 'yes' }] });
   await vote(ada, 'pond', 'Yes');
   const closing = await storedClose(ada, 'pond');
+  await visit(ada, `/verify?receipt=${closing.id}`);
+  await sees(ada, 'Proven.');
   await team.submit('chair', 'poll.close', { id: 'roof' });
   await visit(ada, '/');
   await storedClose(ada, 'roof');
@@ -182,7 +186,8 @@ test('a log that has lost its end', { timeout: 600_000 }, async (t) => {
       await python('next(c.events())'),
     ];
     const { cluster: id, restored } = await hello();
-    const end = new Date(Number(kept.time)).toISOString().slice(0, 19);
+    assert.ok(kept.time <= restored.lost_from && restored.lost_from < lost.time);
+    const end = new Date(Number(restored.lost_from)).toISOString().slice(0, 19);
     for (const { code, message, restored: told } of problems) {
       assert.equal(code, 'wrong_cluster', message);
       assert.deepEqual([told.cluster, told.lost_from], [id, restored.lost_from]);
@@ -231,7 +236,13 @@ test('a log that has lost its end', { timeout: 600_000 }, async (t) => {
     await visit(ada, '/polls/pond');
     await sees(ada, 'The vote itself was lost too.');
     fs.writeFileSync(file('close.tlog-proof'), closing.text);
-    const proof = await cluster.json(['verify', file('close.tlog-proof'), '--cluster', formerId]);
+    const proof = await cluster.json([
+      'verify',
+      file('close.tlog-proof'),
+      '--offline',
+      '--cluster',
+      formerId,
+    ]);
     assert.match(JSON.stringify(proof), /"closing".*"pond"/);
   });
 
@@ -239,7 +250,7 @@ test('a log that has lost its end', { timeout: 600_000 }, async (t) => {
     await visit(ada, `/verify?receipt=${kept.id}`);
     await sees(ada, 'Proven. The record has the ballot');
     await visit(ada, `/verify?receipt=${closing.id}`);
-    await sees(ada, 'Missing from the record. The receipt shows that voting on pond was closed.');
+    await sees(ada, 'Missing from the record. The receipt shows that pond was due to close.');
     await visit(ada, `/verify?receipt=${lost.id}`);
     await looks(ada, 'receipt', 'Missing from the record.');
     await ada.setOfflineMode(true);
@@ -248,6 +259,28 @@ test('a log that has lost its end', { timeout: 600_000 }, async (t) => {
     assert.doesNotMatch(await textOf(ada), /The record has the/);
     await ada.setOfflineMode(false);
   });
+
+  await t.test(
+    'the browser keeps an anchor, past which the first node proves nothing',
+    async () => {
+      const anchor = await ada.evaluate((id) => localStorage[`conclave-anchor ${id}`], formerId);
+      assert.equal(JSON.parse(anchor), lost.text);
+      const [author, old] = [newKey(), newKey()];
+      const [honest, forged] = [1, 2].map(() =>
+        makeReceipt({ author, old, next: [newKey(), newKey()] }),
+      );
+      const name = `conclave-anchor ${/^conclave\/(.*)/m.exec(honest)[1]}`;
+      await ada.evaluate((...item) => localStorage.setItem(...item), name, JSON.stringify(honest));
+      for (const [text, verdict] of [
+        [honest, 'This is not the cluster of this page.'],
+        [forged, 'Not proven:'],
+      ]) {
+        await choose(ada, 'Or its text', text);
+        await press(ada, 'Check the text');
+        await sees(ada, verdict);
+      }
+    },
+  );
 
   await t.test('the notes end when the member has acted, on any device', async () => {
     await vote(ada, 'budget', 'No');
@@ -296,6 +329,11 @@ test('a log that has lost its end', { timeout: 600_000 }, async (t) => {
   await t.test('an officer is told that her code restores', async () => {
     const chair = await open(await browser.createBrowserContext(), site);
     await signIn(chair, site, team.keyFile('chair'));
+    await team.submit('chair', 'cluster.describe', { site });
+    await visit(chair, '/');
+    await sees(chair, 'nobody who may do it has a code');
+    await press(chair, 'Get a recovery code');
+    await sees(chair, 'Getting back in');
     await press(chair, 'Get a recovery code');
     await looks(chair, 'code', 'It also restores our backups');
   });

@@ -46,6 +46,7 @@
     Q(record_receipt, RECORD_RECEIPT, "record.receipt", .path = "record/receipt", \
       .details = \
           "Needs either `poll` and `member`, `index` and `position`, or `author` and `nonce`. " \
+          "`index` alone names the entry's first leaf, such as its closing. " \
           "The receipt has the newest final checkpoint. Waits until a final checkpoint covers " \
           "the leaf (also with `stale`), and answers `not_final` after `timeout_ms`.", \
       .example = "{'poll': 'lunch', 'member': 'bob'}") \

@@ -17,13 +17,14 @@ import {
 } from './gateway.ts';
 import { Key } from './key.ts';
 import { checkLetters, newMemberId } from './letters.ts';
-import { belongsTo, isInLog } from './present_log.ts';
+import { belongsTo, claimedCluster, isInLog } from './present_log.ts';
 import { patiently, Problem, refusal } from './problem.ts';
 import { fetchReceipt, storeReceipt, type Place } from './receipts.ts';
 import { send } from './send.ts';
 import { sign, type Kind } from './sign.ts';
 import type { KeyPair, Signer } from './signer.ts';
-import { verifyReceipt } from './verify/receipt.ts';
+import { check } from './verify/checks.ts';
+import { NOT_ANCHORED, verifyReceipt } from './verify/receipt.ts';
 import { Voter, type Answer, type Voting } from './voting.ts';
 
 const PATIENCE_MS = 60_000;
@@ -254,11 +255,13 @@ export class Conclave {
    * `not_in_log` if the present log lacks its command.
    */
   async checkReceipt(text: string) {
-    const trust = { trusted: this.#trusted };
-    const cluster = belongsTo(text, await this.get('')) ? null : this.cluster;
-    const proof = await verifyReceipt(text, cluster, trust);
+    const trust = { trusted: this.#trusted, anchor: this.#anchor };
+    const cluster = belongsTo(text, await this.get('')) ? claimedCluster(text) : this.cluster;
+    const anchor = cluster === this.cluster ? this.#anchor : undefined;
+    const proof = await verifyReceipt(text, cluster, { ...trust, anchor });
     if (await this.#patiently(() => isInLog(this.#gateway, this.cluster, text, trust)))
       return proof;
+    check(!proof.beforeAnchor, NOT_ANCHORED);
     const lost = `the log has lost the command at index ${proof.index}`;
     throw refusal('not_in_log', `${lost}: keep the receipt, and submit the command again`);
   }

@@ -4,7 +4,8 @@ import type * as Api from './answers.ts';
 import { isEqual } from './bytes.ts';
 import type { Gateway } from './gateway.ts';
 import { Problem } from './problem.ts';
-import { claimedLeaf, verifyReceipt, type Expectations } from './verify/receipt.ts';
+import { check } from './verify/checks.ts';
+import { claimedLeaf, NOT_ANCHORED, verifyReceipt, type Expectations } from './verify/receipt.ts';
 
 /** Returns the cluster id that a receipt claims, without verifying it. */
 export const claimedCluster = (text: string) => /\n\nconclave\/(\w+)\n/.exec(text)?.[1] ?? '';
@@ -28,7 +29,7 @@ export async function isInLog(
   try {
     const place = envelope ? { index, position } : { index };
     const { receipt } = await gateway.get('record/receipt', place);
-    await verifyReceipt(receipt, cluster, expectations);
+    check(!(await verifyReceipt(receipt, cluster, expectations)).beforeAnchor, NOT_ANCHORED);
     return isEqual(claimedLeaf(receipt).bytes, bytes);
   } catch (error) {
     if (error instanceof Problem && error.code === 'not_found') return false;

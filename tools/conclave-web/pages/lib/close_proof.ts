@@ -1,8 +1,9 @@
 // Keeps the receipt of a poll's close, so that a restore cannot quietly run the vote again.
 import { orNull } from 'conclave-client/problem.ts';
-import { claimedLeaf, verifyReceipt } from 'conclave-client/verify/receipt.ts';
+import { claimedLeaf } from 'conclave-client/verify/receipt.ts';
 import { asMap } from 'conclave-client/verify/values.ts';
 import { outcomeText } from '../parts/outcome.tsx';
+import { advanceAnchor } from './anchor.ts';
 import { get } from './api.ts';
 import { keepReceipt } from './receipts.ts';
 
@@ -11,11 +12,10 @@ const POSITIONS = 16;
 
 /** Returns the receipt of the leader's closing, or of an officer's command, in a log entry. */
 async function findClose(poll: string, index: string) {
-  const { cluster } = await get('', {});
   for (const position of [undefined, ...Array(POSITIONS).keys()]) {
     const text = (await orNull(get('record/receipt', { index, position })))?.receipt;
     if (!text) break;
-    const { command, code } = await verifyReceipt(text, cluster);
+    const { command, code } = (await advanceAnchor(text)) ?? {};
     const isCommand = command?.kind === 'poll.close' && asMap(command.body).id === poll;
     if ((isCommand && code === 'ok') || claimedLeaf(text).closes?.includes(poll))
       return { text, index, position: String(position ?? 0) };

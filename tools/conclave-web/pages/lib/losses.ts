@@ -2,6 +2,7 @@
 import type * as Api from 'conclave-client/answers.ts';
 import { belongsTo, claimedCluster, isInLog } from 'conclave-client/present_log.ts';
 import { orNull } from 'conclave-client/problem.ts';
+import { anchorOf } from './anchor.ts';
 import { gateway, get } from './api.ts';
 import { isVoting } from './phase.ts';
 import type { Receipt } from './receipts.ts';
@@ -33,6 +34,7 @@ const isOfGroup = ({ text, time }: Receipt, hello: Api.HelloAnswer) =>
  */
 export async function findLosses(receipts: Receipt[], isQuick: boolean) {
   const hello = await get('', {});
+  const anchor = anchorOf(hello.cluster);
   const losses: Loss[] = [];
   const polls = new Set<string>();
   const intact = new Set<string>();
@@ -41,7 +43,7 @@ export async function findLosses(receipts: Receipt[], isQuick: boolean) {
     const isReplaced = !outcomes && polls.has(`${poll} ${title}`);
     if (!outcomes) polls.add(`${poll} ${title}`);
     if (isReplaced || (isQuick && intact.has(claimedCluster(text)))) continue;
-    if (await isInLog(gateway, hello.cluster, text)) intact.add(claimedCluster(text));
+    if (await isInLog(gateway, hello.cluster, text, { anchor })) intact.add(claimedCluster(text));
     else losses.push(...(outcomes ? [{ receipt }] : await lostBallot(receipt)));
   }
   return losses;

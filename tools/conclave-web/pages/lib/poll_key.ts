@@ -5,6 +5,7 @@ import { BadAnswers, hiddenBallot } from 'conclave-client/hidden/ballot.ts';
 import { refuseKey, signedKey, voterOf } from 'conclave-client/hidden/poll_key.ts';
 import { FalseTerms, type Terms, type Trustee } from 'conclave-client/hidden/terms.ts';
 import { patiently, Problem } from 'conclave-client/problem.ts';
+import { anchorOf } from './anchor.ts';
 import { gateway, get } from './api.ts';
 import { keep, readKept } from './kept.ts';
 import { t } from './language.tsx';
@@ -49,7 +50,7 @@ async function checkedKey(poll: Api.Poll): Promise<PollKey> {
   const known = accepted.get(cluster) ?? readKept(trusteesName(cluster)) ?? [];
   const key = { cluster, terms, known };
   if (listText(known) === listText(terms.trustees)) return key;
-  if (!(await isOnRecord())) return { ...key, doubt: 'unproven' };
+  if (!(await isOnRecord([], anchorOf(cluster)))) return { ...key, doubt: 'unproven' };
   if (known.length > 0) return { ...key, doubt: 'changed' };
   trust(key);
   return key;

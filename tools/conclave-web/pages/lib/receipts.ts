@@ -48,12 +48,13 @@ export async function keepReceipt(receipt: Receipt) {
 }
 
 /**
- * Fetches the receipt of a ballot, and stores it. The cluster answers when a majority of the nodes
- * has signed a checkpoint with the ballot.
+ * Fetches, verifies and stores the receipt of a ballot. The cluster answers when a majority of the
+ * nodes has signed a checkpoint with the ballot.
  */
 export async function fetchReceipt(ballot: Omit<Receipt, 'id' | 'text'>) {
   const { index, position } = ballot;
   const { receipt: text } = await get('record/receipt', { index, position });
+  await (await import('./anchor.ts')).advanceAnchor(text);
   return keepReceipt({ ...ballot, id: idOf(ballot), text });
 }
 

@@ -36,7 +36,7 @@ function Lost({ receipt, fate, from, isOnHome }: Loss & Props) {
                 time,
               })}
         </b>{' '}
-        {fate ? fateWords()[fate] : t('The proof shows the close. This browser saw this result:')}
+        {fate ? fateWords()[fate] : t('This browser saw this result:')}
       </p>
       {outcomes.map((each) => (
         <p>

@@ -2,7 +2,7 @@
 // cluster, a file, or a pasted text.
 import type * as Api from 'conclave-client/answers.ts';
 import { fromHex } from 'conclave-client/bytes.ts';
-import { belongsTo, isInLog } from 'conclave-client/present_log.ts';
+import { belongsTo, claimedCluster, isInLog } from 'conclave-client/present_log.ts';
 import { receiptFile } from 'conclave-client/receipt_file.ts';
 import { keyOfText, keyText } from 'conclave-client/signer.ts';
 import {
@@ -14,6 +14,7 @@ import {
 import { KeyNeeded } from 'conclave-client/verify/signers.ts';
 import type { TargetedEvent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { anchorOf } from '../lib/anchor.ts';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { gateway, get, pathOf } from '../lib/api.ts';
 import type { Given } from '../lib/entries.ts';
@@ -75,14 +76,15 @@ type Checked = { proof: Proof; signer: string; standing: Standing; closes: strin
 async function standingOf(text: string, trusted: Uint8Array[]): Promise<Standing> {
   const hello = await get('', {});
   if (!belongsTo(text, hello)) return 'foreign';
-  return (await isInLog(gateway, hello.cluster, text, { trusted })) ? 'present' : 'missing';
+  const trust = { trusted, anchor: anchorOf(hello.cluster) };
+  return (await isInLog(gateway, hello.cluster, text, trust)) ? 'present' : 'missing';
 }
 
 /** Says what a receipt proves without the present log. */
 function pastWords({ proof: { command }, closes }: Checked) {
   const vote = command && ballotIn(command)?.poll;
   if (closes.length > 0)
-    return tx('The receipt shows that voting on {vote} was closed.', { vote: closes.join(', ') });
+    return tx('The receipt shows that {vote} was due to close.', { vote: closes.join(', ') });
   return vote
     ? tx('The receipt shows that the ballot of {name} on {vote} was recorded.', {
         name: command.author,
@@ -145,6 +147,13 @@ function Proven(checked: Checked) {
   const { command, index, time, size, nodes, of, signedAt, cluster } = proof;
   // The ids of another history can mean other people and polls here.
   const isHere = standing === 'present';
+  if (proof.beforeAnchor && !isHere)
+    return (
+      <p class="note bad">
+        <strong>{t('Not proven:')}</strong>{' '}
+        {t('Former servers signed this receipt, and the record does not confirm it.')}
+      </p>
+    );
   const ballot = command && ballotIn(command);
   const name = command && (isHere ? <Name id={command.author} /> : command.author);
   const signers = {
@@ -243,7 +252,8 @@ function Result({ text }: { text: string }) {
   const [trusted, setTrusted] = useState<Uint8Array[]>([]);
   const name = `receipt ${trusted.map(keyText).join()} ${text}`;
   const checked = useLoaded(who === undefined ? null : name, async () => {
-    const proof = await verifyReceipt(text, null, { trusted });
+    const anchor = anchorOf(claimedCluster(text));
+    const proof = await verifyReceipt(text, null, { trusted, anchor });
     const [signer, standing] = await Promise.all([
       signerOf(proof, who),
       standingOf(text, trusted).catch(errorOf),

@@ -276,15 +276,20 @@ class Conclave:
         """
         restored = self._gateways.retry(self._gateways.hello).get("restored") or {}
         former = [id for id in restored.get("clusters", []) if f"\n\nconclave/{id}\n" in text]
-        proof = verify_receipt(text, former[0] if former else self.cluster, self._chair_keys)
+        cluster, anchor = (former[0], None) if former else (self.cluster, self._anchor)
+        proof = verify_receipt(text, cluster, self._chair_keys, anchor)
         try:  # the read is linearizable, so a lagging node cannot cause a false alarm
             found = self.get("record/receipt", {"index": proof.index, "position": proof.position})
-            present = verify_receipt(found["receipt"], self.cluster, self._chair_keys)
+            present = verify_receipt(found["receipt"], self.cluster, self._chair_keys, self._anchor)
+            if present.before_anchor:
+                raise NotProven(NOT_ANCHORED)
             if _leaf_of(present) == _leaf_of(proof):
                 return proof
         except Problem as problem:
             if problem.code != "not_found":
                 raise
+        if proof.before_anchor:
+            raise NotProven(NOT_ANCHORED)
         lost = f"the log has lost the command at index {proof.index}"
         raise Problem("not_in_log", f"{lost}: keep the receipt, and submit the command again")
 
