@@ -269,15 +269,14 @@ static void test_anchors(void **state)
         struct known anchor;
         struct audit_receipt proven;
         struct codec_error error;
-        struct known_cluster cluster = {
-            .chair_key = text_of(vector, "chair_key") == NULL
-                             ? NULL
-                             : bytes_of(vector, "chair_key", &chair).data};
-        memcpy(cluster.id, bytes_of(vector, "cluster", &id).data, sizeof cluster.id);
+        struct known_cluster own = {.chair_key = text_of(vector, "chair_key") == NULL
+                                                     ? NULL
+                                                     : bytes_of(vector, "chair_key", &chair).data};
+        memcpy(own.id, bytes_of(vector, "cluster", &id).data, sizeof own.id);
         known_init(&anchor);
-        known_verify(&anchor, &cluster, slice_of_text(text_of(vector, "anchor")));
+        known_verify(&anchor, &own, slice_of_text(text_of(vector, "anchor")));
         assert_int_equal(audit_receipt_open_with(&proven, slice_of_text(text_of(vector, "text")),
-                                                 cluster.id, NULL, &error),
+                                                 own.id, NULL, &error),
                          CONCLAVE_OK);
         enum conclave_code code = anchor.size == 0 ? CONCLAVE_NOT_PROVEN
                                                    : known_admit(&anchor, &proven, &error);
