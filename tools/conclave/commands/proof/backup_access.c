@@ -139,11 +139,17 @@ const char *backup_access_names(const struct backup_access *access, bool must_de
         answer_foreach (key, member, "keys") {
             bool is_code = answer_is(key, "purpose", "code");
             if ((means == NULL || is_code) && (!must_decrypt || can_decrypt(access, key))) {
-                means = is_code ? "{id} (recovery code)" : "{id} (device key only)";
+                means = is_code ? "(recovery code)" : "(device key only)";
             }
         }
         if (means != NULL && count++ < NAMES_MAX) {
-            builder_add_item(&names, ", ", answer_format(member, means));
+            const char *id = answer_text(member, "id");
+            const char *name = scope_safe(names.scope, answer_text(member, "name"));
+            builder_add_item(&names, ", ",
+                             name[0] == '\0' || strcmp(name, id) == 0
+                                 ? id
+                                 : scope_format(names.scope, "%s <%s>", name, id));
+            builder_format(&names, " %s", means);
         }
     }
     if (count > NAMES_MAX) {
