@@ -15,7 +15,7 @@ const isHealthy = () =>
   until('the cluster is healthy', async () =>
     /: healthy/.test((await one.attempt('conclave status')).out),
   );
-const leftOn = (host) => host.run('find /var/lib -maxdepth 1 -name "conclave*hive*"');
+const leftOn = (host) => host.run('find /var/lib -maxdepth 1 -name "conclave*hive"');
 
 async function setUp() {
   const { token } = await one.json(FOUND);
@@ -43,7 +43,7 @@ async function leaveInScripts(_, world) {
   }
   const { kept } = await one.json(`${LEAVE} --json`);
   assert.match((await one.attempt(`conclave backup verify ${kept}`)).out, /^verified/m);
-  await one.run(`test ! -e ${DATA}`);
+  await one.run(`test ! -e ${DATA}; test -d /var/lib/conclave-last-hive-*.mail`);
 }
 
 async function leaveAlone(_, { secret }) {

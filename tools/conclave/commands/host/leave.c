@@ -105,6 +105,12 @@ static int guard_last_copy(struct cli *cli, struct leaving *leaving)
     return 0;
 }
 
+static const char *last_path(struct cli *cli, const struct host *host, const char *suffix)
+{
+    return scope_format(&cli->scope, "/var/lib/conclave-last-%s-%" PRIu64 ".%s", host->name,
+                        clock_wall_ms(&clock_system) / 1000, suffix);
+}
+
 /* Makes the last backup from the stopped node. Looks for copies again, because all hosts may be
  * leaving at the same time. */
 static int recover_last_copy(struct cli *cli, struct leaving *leaving)
@@ -120,8 +126,7 @@ static int recover_last_copy(struct cli *cli, struct leaving *leaving)
         leaving->kept = access(parts, F_OK) == 0 ? owners_backup_directory(cli, host) : NULL;
         return 0;
     }
-    leaving->kept = scope_format(&cli->scope, "/var/lib/conclave-last-%s-%" PRIu64 ".backup",
-                                 host->name, clock_wall_ms(&clock_system) / 1000);
+    leaving->kept = last_path(cli, host, "backup");
     return host_daemon_recover(cli, host, leaving->kept)
                ? 0
                : cli_error(cli, CONCLAVE_IO,
@@ -129,6 +134,15 @@ static int recover_last_copy(struct cli *cli, struct leaving *leaving)
                            "nothing was deleted: %s may have the last copy of the log, and cannot "
                            "be backed up",
                            host->places.data);
+}
+
+/* The private part of the last backup may be old or missing, so the mailer's directory stays too.
+ * It makes way for a later assembly of this name, unless it is a mount point. */
+static const char *keep_addresses(struct cli *cli, const struct host *host)
+{
+    const char *directory = host->places.mail_state;
+    const char *aside = last_path(cli, host, "mail");
+    return rename(directory, aside) == 0 ? aside : directory;
 }
 
 /* Deletes the settings last, so that the command can be repeated after an interruption. find(1)
@@ -139,7 +153,7 @@ static int delete_files(struct cli *cli, const struct host *host, bool keeps_bac
     const char *const directories[] = {places->data,
                                        places->web_state,
                                        places->trustee,
-                                       places->mail_state,
+                                       keeps_backups ? "" : places->mail_state,
                                        keeps_backups ? "" : owners_backup_directory(cli, host),
                                        places->home};
     for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
@@ -196,8 +210,10 @@ int host_run_leave(struct cli *cli)
         TRY(recover_last_copy(cli, &leaving));
     }
     if (leaving.kept != NULL) {
-        warnings_now(cli, "no other node answers, so the backups are kept. The last one is in %s",
-                     leaving.kept);
+        warnings_now(cli,
+                     "no other node answers, so the backups are kept. The last one is in %s, and "
+                     "mail addresses are in %s",
+                     leaving.kept, keep_addresses(cli, host));
     }
     TRY(deletes ? delete_files(cli, host, leaving.kept != NULL) : 0);
     if (cli->output.json) {
