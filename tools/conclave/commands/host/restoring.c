@@ -119,11 +119,12 @@ int host_restore_act(struct cli *cli, host_work *work, void *context)
     auth_key_wipe(&code);
     auth_key_wipe(&device);
     TRY(status);
-    TRY(work(cli, context));
+    status = work(cli, context);
     const struct param *fields =
         PARAMS(param_bytes("key", slice_of(cli->key.public_key, sizeof cli->key.public_key)),
-               param_text("reason", "the restore is complete"));
-    return cli_submit(cli, "member.remove-key", fields).json == NULL ? cli->status : 0;
+               param_text("reason", "it served only the restore"));
+    return cli_submit(cli, "member.remove-key", fields).json == NULL && status == 0 ? cli->status
+                                                                                    : status;
 }
 
 int host_keep_former_backup(struct cli *cli, const struct host *host)
