@@ -15,7 +15,7 @@ static void print(struct cli *cli, const struct audit_summary *summary,
         {"relay", "[the login for {relay}]"},
         {"copies to", "{remote}"},
         {"lacks", "all that happened later, and the trustees' secrets"},
-        {"rehearsed", "{member} could restore this backup. Nothing was signed or started"}};
+        {"rehearsed", "you could restore this backup. Nothing was signed or started"}};
     struct answer login = answer_field(records, MIRROR_LOGIN);
     struct answer result = offsite_facts(&cli->scope, summary);
     json_t *more = json_pack(
