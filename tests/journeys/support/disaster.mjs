@@ -145,11 +145,11 @@ export async function voteAgain(_, club) {
 }
 
 export async function returnAgent(_, { aria }) {
-  const [, id] = await until('the agent tells its owner', () =>
-    /conclave login --cluster (\w{32})/.exec(aria.errors),
-  );
+  const [, command] = await until('the agent tells its owner', () =>
+    /restored.*conclave (login .*? --cluster \w{32})/.exec(aria.errors),
+  ).catch((error) => assert.fail(`${error.message}\n${aria.errors}`));
   assert.equal((await aria.attempt('vote', 'roof-vote', 'no')).status, 4);
-  await aria.run('login', '--cluster', id);
+  await aria.run(...command.split(' '));
   await aria.vote('roof-vote');
 }
 
