@@ -61,7 +61,7 @@ test('receipts, a witness and an audit', { timeout: 1_500_000 }, async (t) => {
     assert.match(error.message, pattern);
     return error;
   };
-  const verify = (file, ...more) => cluster.json(['verify', '--offline', file, ...more], { endpoints: NOBODY });
+  const verify = (file, ...more) => cluster.json(['verify', file, ...more], { endpoints: NOBODY });
   const pad = async () => {
     for (let size = 0; size < FIRST_LEAVES;) {
       const { nodes } = await cluster.status();
@@ -144,7 +144,7 @@ test('receipts, a witness and an audit', { timeout: 1_500_000 }, async (t) => {
       q: 'pizza', a: 'yes', why: 'It is warm.', why_sha256: sha256('It is warm.').toString('hex'),
     }]);
     assert.ok(proven.cosigners.length >= 2);
-    const page = await cluster.conclave(['verify', '--offline', receipt], { endpoints: NOBODY });
+    const page = await cluster.conclave(['verify', receipt], { endpoints: NOBODY });
     assert.equal(page.status, 0, page.error);
     for (const line of [/^proven /, /^poll +lunch$/m, /^ {2}pizza {2}yes$/m, /^signed +by the log \(node \d\), cosigned by nodes \d/m]) {
       assert.match(page.out, line);
@@ -174,15 +174,15 @@ test('receipts, a witness and an audit', { timeout: 1_500_000 }, async (t) => {
     for (const i of lines.keys()) {
       if (i === lines.length - 1) continue; // the text after the last newline is not a line
       const changed = keepOthers('changed', lines.map((line, j) => (j === i ? spoil(line, i) : line)).join('\n'));
-      const error = await fail(1, /^.*\/changed: ./, ['verify', '--offline', changed, '--cluster', id], { endpoints: NOBODY });
+      const error = await fail(1, /^.*\/changed: ./, ['verify', changed, '--cluster', id], { endpoints: NOBODY });
       assert.equal(error.code, 'not_proven');
       const gone = keepOthers('gone', lines.filter((_, j) => j !== i).join('\n'));
       const last = lines[i].startsWith(`— conclave/${id}/`) && lines.filter((line) => line.startsWith(`— conclave/${id}/`)).length > 2;
-      if (!last) await fail(1, /^.*\/gone: ./, ['verify', '--offline', gone, '--cluster', id], { endpoints: NOBODY });
+      if (!last) await fail(1, /^.*\/gone: ./, ['verify', gone, '--cluster', id], { endpoints: NOBODY });
       t.diagnostic(`line ${i + 1} changed: ${error.message.replace(/^.*\/changed: /, '')}`);
     }
-    await fail(1, /it is a receipt of another cluster: its genesis makes /, ['verify', '--offline', receipt, '--cluster', '0'.repeat(32)], { endpoints: NOBODY });
-    await fail(1, /the command's signature does not match the key ed25519:/, ['verify', '--offline', receipt, '--public-key', ada], { endpoints: NOBODY });
+    await fail(1, /it is a receipt of another cluster: its genesis makes /, ['verify', receipt, '--cluster', '0'.repeat(32)], { endpoints: NOBODY });
+    await fail(1, /the command's signature does not match the key ed25519:/, ['verify', receipt, '--public-key', ada], { endpoints: NOBODY });
     await fail(3, /cannot be read/, ['verify', `${receipt}x`], { endpoints: NOBODY });
   });
 

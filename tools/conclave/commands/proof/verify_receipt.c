@@ -58,11 +58,15 @@ static const char *reach(struct cli *cli)
         session_connect(cli) != 0) {
         return "no cluster was asked";
     }
-    conclave_set_timeout(cli->client,
-                         args_given(&cli->args, "timeout") ? cli->timeout_ms : REACH_MS);
-    bool answers = cli_ask(cli, "cluster.get", .is_fresh = true, .is_quiet = true).json != NULL &&
-                   conclave_cluster_id(cli->client, id) == CONCLAVE_OK;
-    conclave_set_timeout(cli->client, cli->timeout_ms);
+    /* Try each endpoint only once, because a cluster that is gone must not delay the check. */
+    bool answers = false;
+    for (size_t i = 0; i < cli->endpoint_count && !answers; i++) {
+        struct conclave_bytes hello;
+        answers = conclave_ask(cli->client, i, "hello", NULL, 0, REACH_MS, &hello) == CONCLAVE_OK;
+    }
+    answers = answers &&
+              cli_ask(cli, "cluster.get", .is_fresh = true, .is_quiet = true).json != NULL &&
+              conclave_cluster_id(cli->client, id) == CONCLAVE_OK;
     return answers ? NULL
                    : scope_format(&cli->scope, "%s", conclave_last_failure(cli->client)->message);
 }
