@@ -339,8 +339,9 @@ static int set_up_restored(struct cli *cli, void *context)
         return cli->status;
     }
     notes_add(cli, founding->notes, "lost_from", answer_text(cluster, "restored.lost_from"));
+    hosting_learn(cli, &founding->host, cluster);
+    TRY(args_given(&cli->args, "acme") ? host_parts_check(cli, &founding->host) : 0);
     if (!trouble_concerns(member)) {
-        hosting_learn(cli, &founding->host, cluster);
         warnings_now(cli,
                      "%s does not hold the power nodes now, so the assembly's settings stay, and "
                      "other hosts can join only when a holder makes a token",
@@ -383,7 +384,7 @@ static int found(struct cli *cli, struct founding *founding, bool is_begun)
     TRY(host_settings_read(cli, host));
     TRY(trustee_secret_read(cli, host));
     TRY(host_settings_find_address(cli, host));
-    TRY(host_parts_check(cli, host));
+    TRY(founding->backup == NULL ? host_parts_check(cli, host) : host_parts_check_early(cli, host));
     if (host_mail_is_given(cli)) {
         TRY(host_mail_read(cli, answer_borrow(&cli->scope, NULL), &founding->mail));
         TRY(host_mail_read_secrets(cli, &founding->mail));

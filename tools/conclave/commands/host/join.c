@@ -169,9 +169,7 @@ static int get_node(struct cli *cli, struct host *host, const struct token *toke
 {
     const char *ca = host_path(cli, host->places.node, "ca.pem");
     uint64_t deadline_ms = host_deadline(cli);
-    struct host early = *host;
-    early.settings[HOST_ACME] = NULL; /* its check needs the cluster's site */
-    TRY(host_parts_check(cli, &early));
+    TRY(host_parts_check_early(cli, host));
     TRY(check_others(cli, host));
     if (host->node_id != 0 && access(ca, F_OK) == 0) {
         cli->ca = ca;

@@ -201,6 +201,13 @@ int host_parts_check(struct cli *cli, const struct host *host)
     return check_lines(cli, web_text(cli, host));
 }
 
+int host_parts_check_early(struct cli *cli, const struct host *host)
+{
+    struct host early = *host;
+    early.settings[HOST_ACME] = NULL;
+    return host_parts_check(cli, &early);
+}
+
 /* --- Writing --- */
 
 static int write_text(struct cli *cli, struct host *host, const char *place, const char *name,
