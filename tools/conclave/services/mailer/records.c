@@ -82,11 +82,11 @@ void records_answer(void *context, uint64_t caller, struct slice request, struct
         return;
     }
     struct scope scope = {.parent = &mailer->cli->scope};
-    struct answer page = answer_own(&scope, json_object());
+    struct answer page = answer_own(&scope, json_pack("{s:{}}", "records"));
     setup_read_files(mailer);
     mailer_set_number(page, "next",
                       fill_page(mailer, strtoul(scope_copy(&scope, request), NULL, 10),
-                                answer_field_object(page, "records")));
+                                answer_at(page, "records")));
     mailer_set(page, "behind", json_boolean(mailer->role == MAILER_BEHIND));
     if (mailer->status == 0 && !scope.failed) {
         mailer_append_json(reply, page);
