@@ -27,10 +27,12 @@ static enum conclave_code extend(struct machine_context *context, const struct o
                                  struct poll *poll)
 {
     uint64_t least_ms = outage->until_ms + RECAST_MS;
+    /* The trustees have until `least_ms` to make a key, and only then can anybody vote. */
+    uint64_t end_ms = least_ms + (poll->hidden.phase == PHASE_PREPARING ? RECAST_MS : 0);
     uint64_t moved_ms = outage->until_ms + (poll->closes_at_ms - outage->from_ms);
     const struct poll_note note = {.member = slice_of("", 0),
                                    .text = slice_of("", 0),
-                                   .to_ms = moved_ms > least_ms ? moved_ms : least_ms};
+                                   .to_ms = moved_ms > end_ms ? moved_ms : end_ms};
     poll->closes_at_ms = note.to_ms;
     if (poll->opened_at_ms + poll->min_open_ms < least_ms) {
         poll->min_open_ms = least_ms - poll->opened_at_ms;

@@ -129,7 +129,9 @@ void audit_polls_resume(struct audit_polls *polls, uint64_t from_ms, uint64_t no
             poll->hidden->since_ms = now_ms;
         } else if (poll->closes_ms >= from_ms) {
             uint64_t left_ms = poll->closes_ms - from_ms;
-            poll->closes_ms = now_ms + (left_ms < DAY_MS ? DAY_MS : left_ms);
+            bool lacks_key = poll->hidden != NULL && poll->hidden->phase == AUDIT_PHASE_PREPARING;
+            uint64_t least_ms = lacks_key ? 2 * DAY_MS : DAY_MS;
+            poll->closes_ms = now_ms + (left_ms < least_ms ? least_ms : left_ms);
             poll->held_ms = now_ms + DAY_MS > poll->held_ms ? now_ms + DAY_MS : poll->held_ms;
             poll->cast_ms = now_ms;
         }
