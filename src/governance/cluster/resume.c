@@ -1,6 +1,7 @@
 /* See resume.h. */
 #include "governance/cluster/resume.h"
 
+#include "governance/group/election_plan.h"
 #include "governance/hidden/hidden.h"
 #include "governance/notice/notice_record.h"
 #include "governance/poll/poll_note.h"
@@ -8,6 +9,7 @@
 #include "governance/state/outage.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/workflow.h"
+#include "governance/workflow/workflow_step.h"
 
 /* The least time that voters get to learn of the restore, and to cast lost ballots again. */
 #define RECAST_MS (UINT64_C(24) * 3600 * 1000)
@@ -62,6 +64,46 @@ static enum conclave_code resume_poll(struct machine_context *context, const str
     return poll->closes_at_ms < outage->from_ms ? CONCLAVE_OK : extend(context, outage, poll);
 }
 
+/* Moves the start of an election's discussion, so that lost nominations can be made again.
+ * Otherwise the remaining candidates could be seated unopposed. */
+static enum conclave_code resume_nominations(struct workflow *workflow)
+{
+    struct workflow_run *run = &workflow->run;
+    struct outage outage;
+    TRY(outage_latest(workflow->context->transaction, &outage));
+    if (run->state != RUN_ACTIVE || run->kind != STEP_DISCUSSION || run->late != 0 ||
+        run->due_ms < outage.from_ms) {
+        return CONCLAVE_OK;
+    }
+    const struct track_step *step = &workflow->version.track.steps[run->step];
+    uint64_t used_ms = outage.from_ms > run->since_ms ? outage.from_ms - run->since_ms : 0;
+    uint64_t most_ms = step->at_least_ms > RECAST_MS ? step->at_least_ms - RECAST_MS : 0;
+    run->since_ms = outage.until_ms - (used_ms < most_ms ? used_ms : most_ms);
+    run->due_ms = run->since_ms + step->within_ms;
+    return workflow_discussion_keep_open(workflow, step->quiet_ms);
+}
+
+static enum conclave_code resume_elections(struct machine_context *context)
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice group;
+    key_begin(&prefix, KEY_ELECTION_PLAN);
+    scan_begin(&scan, &prefix);
+    enum conclave_code code;
+    while ((code = scan_next(context->transaction, &scan, &group, NULL)) == CONCLAVE_OK) {
+        struct election_plan plan;
+        if (group.size != sizeof(uint32_t)) {
+            return CONCLAVE_CORRUPT;
+        }
+        TRY(election_plan_load(context->transaction, load_be32(group.data), &plan));
+        if (plan.running != 0) {
+            TRY(workflow_with_run(context, plan.running, resume_nominations));
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 enum conclave_code resume_if_restored(struct machine_context *context)
 {
     struct outage outage;
@@ -71,6 +113,7 @@ enum conclave_code resume_if_restored(struct machine_context *context)
     }
     outage.until_ms = context->head.time_ms;
     TRY(outage_save(context, &outage));
+    TRY(resume_elections(context));
     struct key prefix;
     struct scan scan;
     struct slice number;

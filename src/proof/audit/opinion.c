@@ -1,5 +1,6 @@
 /* The second opinion: passes entries and commands to the auditor's own records of members, rights,
  * polls and steps, which report a fault if the state machine has decided otherwise. */
+#include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/joining.h"
@@ -327,6 +328,7 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
     audit_times_enter(&audit->times, entry->time_ms);
     if (audit->times.lost_from_ms != 0) {
         audit_polls_resume(&audit->polls, audit->times.lost_from_ms, audit->times.now_ms);
+        audit_nominations_resume(audit, audit->times.lost_from_ms);
         audit->times.lost_from_ms = 0;
     }
     struct audit_moment moment = {entry->index, audit->times.now_ms, audit->links.rules};

@@ -11,6 +11,9 @@
 #define ANN      "{'member':'ann'}"
 #define P        "{'id':'p'}"
 #define DECISION "{'poll':'p','question':'q'}"
+#define ELECTION "election.board.1"
+
+#define NOMINATE(id_) "'track':'nominate','main':'" ELECTION "','member':'" id_ "'"
 
 static const char *try_restore(struct machine_fixture *fixture, const char *member)
 {
@@ -197,6 +200,90 @@ static void the_vote_of_a_track_goes_on(void **state)
     assembly_expect("m", "stage", "'accepted'");
 }
 
+/* Begins an election with five days of nominations. The term of `dee` ends on day 10. */
+static void begin_election(void)
+{
+    /* clang-format off */
+    constitution_put(&assembly, "chair", constitution_file(
+        "{'groups':{'board':{'seats':1,'term':8640000000,"
+        "  'initial':[{'id':'dee','until':865000000}]}},"
+        "'policies':{'count':{'method':'approval','pass':[0,1,'>=']}},'tracks':{"
+        "'nominate':{'effects':[{'option.add':{'member':'$member'}}],'steps':[]},"
+        "'election':{'elects':{'group':'board','before':864000000},'steps':["
+        "  {'name':'names','kind':'discussion','at_least':432000000,'at_most':432000000,"
+        "   'late':'next','takes':['nominate']},"
+        "  {'name':'vote','kind':'vote','policy':'count','open_for':172800000,"
+        "   'routes':{'unopposed':'enact'}},"
+        "  {'name':'enact','kind':'enact','after':0}]}}}"));
+    /* clang-format on */
+    assembly_pass(1);
+    assembly_submit("ada", "a", NOMINATE("ada"));
+}
+
+static void an_election_outlasts_the_term(void **state)
+{
+    (void)state;
+    begin_election();
+    assembly_submit("bob", "b", NOMINATE("bob"));
+    assembly_pass(5 * DAY);
+    assembly_vote(ELECTION, "ada", "['ada']");
+    restore(&assembly, 30 * DAY);
+    assembly_pass(DAY);
+    assembly_expect_holders("board", "");
+    assembly_vote(ELECTION, "bob cy", "['bob']");
+    assembly_pass(DAY);
+    assembly_expect_holders("board", "bob");
+}
+
+static void a_lost_nomination_leaves_nobody_unopposed(void **state)
+{
+    (void)state;
+    begin_election();
+    restore(&assembly, 30 * DAY);
+    assembly_pass(5 * DAY - HOUR);
+    assembly_expect_holders("board", "");
+    assembly_submit("bob", "b", NOMINATE("bob"));
+    restore(&assembly, HOUR);
+    assembly_pass(DAY - MINUTE);
+    assembly_expect(ELECTION, "stage", "'submitted'");
+    assembly_pass(MINUTE);
+    assembly_expect(ELECTION, "stage", "'voting'");
+}
+
+static void a_late_key_leaves_the_voters_a_day(void **state)
+{
+    (void)state;
+    scene_open("'hidden':'sealed'", SCENE_YESNO);
+    restore(&scene, 3 * DAY);
+    scene_pass(DAY, ALL);
+    scene_pass(DAY, "");
+    scene_expect_poll("{'state':'open','hidden.phase':'open'}");
+    scene_vote("ada", SCENE_YES);
+    scene_pass(1, ALL);
+    scene_expect_decision("q", "{'tally.yes':[1,1]}");
+}
+
+static void two_rounds_outlast_a_restore_in_each_phase(void **state)
+{
+    (void)state;
+    scene_start("'hidden':'sealed','second':{'for_ms':600000}", SCENE_YESNO);
+    scene_vote("ada", SCENE_NO);
+    scene_pass(HOUR + 1, "tr1");
+    restore(&scene, 30 * DAY); /* with one share */
+    assert_string_equal(machine_play_step(&scene, "p", "tr2", HIDDEN_HONEST), "");
+    restore(&scene, 30 * DAY); /* with the secret key, but closed ballots */
+    scene_pass(MINUTE, "");
+    scene_expect_poll("{'hidden.phase':'preparing','hidden.round':2}");
+    restore(&scene, 30 * DAY);
+    scene_pass(MINUTE, ALL);
+    scene_expect_poll("{'hidden.phase':'open','hidden.round':2}");
+    restore(&scene, 400 * DAY);
+    scene_pass(DAY, ALL);
+    scene_vote("ada", SCENE_YES);
+    scene_pass(1, ALL);
+    scene_expect_decision("q", "{'tally.yes':[1,1],'hidden.changed':1}");
+}
+
 static void sealed_polls_outlast_the_outage_and_secret_ones_end(void **state)
 {
     (void)state;
@@ -288,6 +375,10 @@ int main(void)
         KEYS_TEST(a_close_by_hand_shows_in_the_decision),
         KEYS_TEST(the_most_open_polls_are_all_extended),
         AUDITED_ASSEMBLY_TEST(the_vote_of_a_track_goes_on),
+        AUDITED_ASSEMBLY_TEST(an_election_outlasts_the_term),
+        AUDITED_ASSEMBLY_TEST(a_lost_nomination_leaves_nobody_unopposed),
+        SCENE_TEST(a_late_key_leaves_the_voters_a_day),
+        SCENE_TEST(two_rounds_outlast_a_restore_in_each_phase),
         SCENE_TEST(sealed_polls_outlast_the_outage_and_secret_ones_end),
         KEYS_TEST(members_are_told_until_they_have_read_it),
         KEYS_TEST(new_officers_are_asked_for_a_code),

@@ -2,6 +2,10 @@
 #include "proof/audit/constitution/discussion.h"
 
 #include "proof/audit/constitution/constitution.h"
+#include "proof/audit/core.h"
+#include "proof/audit/run.h"
+
+#define DAY_MS UINT64_C(86400000)
 
 enum conclave_code audit_concern_raise(const struct audit_action *action,
                                        struct audit_comment *concern)
@@ -99,5 +103,32 @@ void audit_discussion_amended(struct audit_rights *rights, struct audit_authorsh
 {
     if (!audit_discussion_stir(rights, proposal, now_ms)) {
         (void)keep_open(rights, &proposal->run, now_ms, proposal->run.step.at_least_ms);
+    }
+}
+
+static void resume(struct audit *audit, struct audit_authorship *election, uint64_t from_ms)
+{
+    struct audit_workflow_run *run = &election->run;
+    const uint64_t now_ms = audit->times.now_ms;
+    if (run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_DISCUSSION || run->late ||
+        run->awaits_meeting || run->since_ms + run->step.within_ms < from_ms) {
+        return;
+    }
+    uint64_t moved_ms = run->since_ms + run->step.at_least_ms + (now_ms - from_ms);
+    uint64_t end_ms = moved_ms > now_ms + DAY_MS ? moved_ms : now_ms + DAY_MS;
+    uint64_t since_ms = end_ms - run->step.at_least_ms;
+    run->since_ms = since_ms < now_ms ? since_ms : now_ms;
+    (void)audit_discussion_stir(&audit->rights, election, now_ms);
+    audit_run_set_timer(audit, election);
+}
+
+void audit_nominations_resume(struct audit *audit, uint64_t from_ms)
+{
+    for (struct audit_group *group = audit->constitution.groups.first; group != NULL;
+         group = group->next) {
+        if (group->election != NULL) {
+            struct slice id = slice_of_text(group->election->id);
+            resume(audit, audit_authorship_find(&audit->rights, id), from_ms);
+        }
     }
 }

@@ -25,6 +25,9 @@ bool audit_discussion_stir(struct audit_rights *rights, struct audit_authorship 
 void audit_discussion_amended(struct audit_rights *rights, struct audit_authorship *proposal,
                               uint64_t now_ms);
 
+/* Gives the discussions of elections their time back, after a backup that ended at `from_ms`. */
+void audit_nominations_resume(struct audit *audit, uint64_t from_ms);
+
 /* Returns the time before which the present step cannot be done. */
 static inline uint64_t audit_step_least_ms(const struct audit_workflow_run *run)
 {
