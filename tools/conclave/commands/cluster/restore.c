@@ -22,6 +22,7 @@
 #include "commands/cluster/private_part.h"
 #include "commands/people/enrol.h"
 #include "services/mailer/records.h"
+#include "shell/frame/warnings.h"
 #include "shell/terminal/progress.h"
 #include "shared/session/session.h"
 #include "shared/receipts/tlog_ask.h"
@@ -237,6 +238,13 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
                          GENESIS_FORMER_MAX);
     }
     TRY(open_records(cli, restoring));
+    if (restoring->access.new_operators[0] != '\0') {
+        warnings_now(cli,
+                     "a restore raises the state machine version, so the role operator gives the "
+                     "power nodes to %s. To take it away afterwards: conclave member update ID "
+                     "--remove-role operator",
+                     restoring->access.new_operators);
+    }
     if (restoring->is_rehearsal) {
         return 0;
     }

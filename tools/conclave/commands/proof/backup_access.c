@@ -1,6 +1,7 @@
 /* See backup_access.h. */
 #include "commands/proof/backup_access.h"
 
+#include "common/base/state_version.h"
 #include "common/json/convert.h"
 #include "proof/backup/backup_parts.h"
 #include "shell/files/kept_file.h"
@@ -98,6 +99,21 @@ static void set_flags(const struct backup_access *access, struct answer member)
     }
 }
 
+/* Versions before 5 accept any word as a role, so `operator` may have had another meaning. Returns
+ * NULL after a failure. */
+static const char *list_operators(struct source *source)
+{
+    struct builder ids = builder_begin(source->scope);
+    struct pager members = pager_open(source, "id", "member.list", .is_quiet = true);
+    pager_foreach (member, &members) {
+        if (answer_contains(member, "roles", "operator") &&
+            !answer_is(member, "status", "revoked")) {
+            builder_add_item(&ids, ", ", answer_text(member, "id"));
+        }
+    }
+    return members.code == CONCLAVE_OK ? ids.text : NULL;
+}
+
 int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
                        struct backup_access *access)
 {
@@ -110,7 +126,10 @@ int backup_access_read(struct cli *cli, struct audit *audit, const char *path,
     struct answer nodes = source_ask(&source, "node.list", .is_quiet = true);
     *access = (struct backup_access){.restorers = backup_access_restorers(&source),
                                      .has_mail = answer_text(cluster, "mail_relay")[0] != '\0'};
-    if (cluster.json == NULL || nodes.json == NULL || access->restorers.json == NULL) {
+    access->new_operators = audit_state_version(audit) < STATE_VERSION_5 ? list_operators(&source)
+                                                                         : "";
+    if (cluster.json == NULL || nodes.json == NULL || access->restorers.json == NULL ||
+        access->new_operators == NULL) {
         return cli_error(cli, CONCLAVE_INTERNAL, "", "cannot read who may restore %s: %s", path,
                          conclave_code_text(source.code));
     }

@@ -18,6 +18,7 @@ struct backup_access {
     /* The items of cluster.restorers. Each also has the flags `code`, if one of its keys is a
      * recovery code, and `private`, if one can decrypt. */
     struct answer restorers;
+    const char *new_operators; /* ids of those whose role gets its power only by a restore */
     bool has_mail;
     enum private_state state;
     const char *path;           /* of the private part; NULL: the backup is one file */
