@@ -292,6 +292,13 @@ test('clients learn of a restore', async (t) => {
       JSON.parse(await ada.does('decision', 'show', 'roof/q', '--json')).warnings[0],
       proof,
     );
+    for (const [tool, args] of [
+      ['poll_get', { id: 'roof' }],
+      ['decision_get', { poll: 'roof', question: 'q' }],
+    ]) {
+      const { restored } = await freeMcp.call(tool, args);
+      assert.match(restored, /restored from a backup.*is lost; the poll was extended to/);
+    }
     assert.match((await ada.lost())['lost quick'], /was shown as closed.*reported as q: no_quorum/);
   });
 

@@ -248,6 +248,11 @@ test('mail survives the loss of the host', async (t) => {
       );
       assert.match(tokenIn(state), /^[\w-]{22}$/);
       assert.deepEqual(relay.all('ida@example.org', /restored/), []);
+      if (out === 'first') {
+        await hosts.json(['poll', 'close', 'tea'], { environment });
+        const result = await relay.next('ada@example.org', /tea/);
+        assert.match(result.text, /restored from a backup.*is lost; the poll was extended to/s);
+      }
       await assembly.switchOff(2);
     });
   }

@@ -139,6 +139,27 @@ static void a_vote_without_a_quorum_decides_nothing(void **state)
     EXPECT("Vote on the motion: no quorum.", "has 2", "**Not decided at this meeting.**");
 }
 
+static void a_vote_goes_on_after_a_restore_and_says_so(void **state)
+{
+    (void)state;
+    found();
+    move("bees", "'title':'Keep bees','body':''");
+    sittings_run_until(FIRST + 21 * MINUTE);
+    sittings_arrive("ann bob cy", "m");
+    tracks_cast(&audited, "bees", "cy", "'a':'yes'");
+    audited.upgrading_restores = true;
+    machine_audit_restore(&audited, "chair");
+    audited.time_ms = FIRST + 2 * DAY;
+    machine_apply_batch(&audited, "['bees-vote']");
+    sittings_run_until(FIRST + 3 * DAY);
+    tracks_cast(&audited, "bees", "ann dee", "'a':'no'");
+    sittings_run_until(FIRST + 4 * DAY);
+    write_minutes(FIRST, meeting_minutes_write_markdown);
+    EXPECT("Yes 1, no 2", "restored from a backup",
+           "The poll was extended to Saturday, 24 January 1970, 18:00", "**Rejected.**");
+    machine_audit_finish(&audited);
+}
+
 static void an_amendment_whose_vote_needs_no_meeting_has_its_result(void **state)
 {
     (void)state;
@@ -171,6 +192,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         AUDITED_TEST(minutes_tell_the_meeting_and_stay_as_they_are),
         AUDITED_TEST(a_vote_without_a_quorum_decides_nothing),
+        AUDITED_TEST(a_vote_goes_on_after_a_restore_and_says_so),
         AUDITED_TEST(an_amendment_whose_vote_needs_no_meeting_has_its_result),
         AUDITED_TEST(texts_of_members_stay_texts),
     };
