@@ -9,6 +9,7 @@ import test from 'node:test';
 import { Clock } from './support/clock.mjs';
 import { Cluster, run, takePortBase } from './support/cluster.mjs';
 import { Node, ask } from './support/node.mjs';
+import { Relay } from './support/relay.mjs';
 import { Assembly, yesNo } from './support/trustees.mjs';
 
 const TRUSTEES = ['trustee1', 'trustee2', 'trustee3'];
@@ -126,6 +127,17 @@ test('a node lies, log time runs ahead, and a node is silent', async (t) => {
     await assembly.says('trustee1', /poll=changed kind=trustee\.confirm/);
     await assembly.close('changed');
     await assembly.passes('changed');
+  });
+
+  await t.test('entries without leaves that a node has invented are dropped', async (t) => {
+    const relay = await Relay.start(t, cluster.endpoint(1));
+    const invented = Array.from({ length: 1000 }, (_, i) => ({ index: i + 1, type: 'barrier' }));
+    relay.change = (method, result) => {
+      if (method === 'log.read') result.items = result.items[0]?.index === 1 ? invented : [];
+    };
+    fs.writeFileSync(assembly.file('trustee1', 'endpoints'), `${relay.endpoint}\n${cluster.endpoint(1)}\n`);
+    await cluster.local('restart', 'trustee1');
+    await assembly.says('trustee1', new RegExp(`node=${relay.endpoint} .*lacks entries[^]*in service`));
   });
 
   await t.test('nothing is released before the deadline by their own clocks', async () => {

@@ -107,7 +107,7 @@ static bool fail_request(struct follower *follower, enum conclave_code code)
 
 static bool restart(struct follower *follower, enum conclave_code code, const char *why)
 {
-    LOG_ERROR("the replay has failed; starting it again with the next node",
+    LOG_ERROR("the replay has failed; starting it again",
               FIELD_TEXT("node", follower->trust.endpoints[follower->endpoint]),
               FIELD_TEXT("why", why));
     follower_fail(follower, code, why);
@@ -302,8 +302,11 @@ static bool read_log(struct follower *follower, uint64_t leaves)
         } else if (code != CONCLAVE_OK) {
             return restart(follower, code, error.text);
         } else if (replay->index < from) {
-            follower_fail(follower, CONCLAVE_NOT_FOUND,
-                          "the node lacks entries that it has signed");
+            const char *why = "the node lacks entries that it has signed";
+            if (!replay->covered) { /* invented entries may have led it past the end of the log */
+                return restart(follower, CONCLAVE_NOT_FOUND, why);
+            }
+            follower_fail(follower, CONCLAVE_NOT_FOUND, why);
             return false;
         }
     }
@@ -360,12 +363,17 @@ static bool follow(struct follower *follower, const msgpack_object *answer)
         follower_fail(follower, CONCLAVE_NOT_FINAL, "the node's checkpoint is behind the replay");
         return false;
     }
+    size_t endpoint = follower->endpoint;
+    bool has_unproven_entries = !replay->covered && replay->index > 0;
     struct buffer copy; /* the next request overwrites `note` */
     buffer_init(&copy, LIMIT_ANSWER_BYTES);
     buffer_append(&copy, note.data, note.size);
     bool done = read_log(follower, head.leaves) &&
                 cover(follower, &head, buffer_slice(&copy), weight);
     buffer_close(&copy);
+    if (has_unproven_entries && replay->audit == NULL) {
+        follower->endpoint = endpoint; /* the node before this one may have spoiled the replay */
+    }
     return done;
 }
 
