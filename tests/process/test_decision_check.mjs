@@ -162,6 +162,14 @@ test('decisions without a constitution', { timeout: 600_000 }, async (t) => {
     await fails(5, 'not_final', ['P-1', '--timeout', '2s'], { ...lied, ...remembering });
   });
 
+  await t.test('the first endpoint cannot choose the cluster, unless the user has pinned it', async (t) => {
+    const other = await Cluster.start(t, 3);
+    await other.json(['receipt', '--index', '2', '--out', path.join(other.directory, 'signed')]);
+    const both = { endpoints: `${cluster.endpoint(await cluster.leader())},${other.endpoints()}` };
+    assert.match(await fails(1, 'fork', ['c/q'], both), /the endpoints disagree/);
+    await is('in_force', ['c/q', '--cluster', Buffer.from(id).toString('hex')], both);
+  });
+
   await t.test('a withheld text is replayed with a member\'s key', async () => {
     await propose('P-4', 'About Mira Primer');
     await cluster.json(['text', 'withhold', 'Mira Primer', '--ground', 'personal', '--reason', 'At her request', '--yes']);

@@ -14,18 +14,27 @@ static void warn(struct endpoint_heads *heads, struct cli *cli, const char *plac
     }
 }
 
+static bool is_of_cluster(struct slice note, const struct audit_signers *anchor)
+{
+    char origin[CHECKPOINT_ORIGIN_BYTES];
+    struct slice line;
+    checkpoint_origin(anchor->nodes.cluster_id, origin);
+    return note_next_line(&note, &line) && slice_is_text(line, origin);
+}
+
 /* Adds the head in an answer to record.checkpoint. Returns false if it does not count. */
 static bool add_head(struct endpoint_heads *heads, struct cli *cli,
                      const struct audit_signers *anchor, const char *place, struct slice packed)
 {
     struct codec_tree answer = {.zone = NULL};
     struct audit_signers signers = *anchor;
-    bool counts = codec_parse(&answer, packed) == CONCLAVE_OK &&
-                  replay_read_note(value_bytes(value_get(&answer.root, "note")),
-                                   &heads->items[heads->count].head);
-    bool may_ignore = anchor->set.count > 1 &&
+    bool counts = codec_parse(&answer, packed) == CONCLAVE_OK;
+    struct slice note = value_bytes(value_get(&answer.root, "note"));
+    counts = counts && replay_read_note(note, &heads->items[heads->count].head);
+    bool may_ignore = counts && anchor->set.count > 1 &&
+                      (heads->is_pinned || is_of_cluster(note, anchor)) &&
                       (!heads->is_remembered || value_count(value_get(&answer.root, "links")) == 0);
-    if (counts && may_ignore && !replay_is_signed(&signers, &answer.root)) {
+    if (may_ignore && !replay_is_signed(&signers, &answer.root)) {
         warn(heads, cli, place, "its checkpoint " ANCHOR_NOT_FOLLOWED);
         counts = false;
     }

@@ -19,7 +19,8 @@ struct endpoint_heads {
     } items[LIMIT_ENDPOINTS * LOOKUP_ADDRESSES];
     size_t count;
     bool is_remembered; /* set by the caller: neither the user nor the id names the anchor */
-    json_t *warnings;   /* sentences; cli->scope owns the list */
+    bool is_pinned; /* likewise. Otherwise a liar may have chosen the id, so other clusters count */
+    json_t *warnings; /* sentences; cli->scope owns the list */
 };
 
 /* Fills `heads`, and makes cli->client prefer an address whose answer counts. Returns 0, or the

@@ -61,6 +61,7 @@ int proven_state_open(struct proven_state *state, struct cli *cli)
     TRY(status);
     TRY(tlog_cluster(cli, state->cluster_id));
     TRY(find_anchor(state));
+    state->heads.is_pinned = state->is_pinned;
     return endpoint_heads_ask(&state->heads, cli, &state->anchor);
 }
 
