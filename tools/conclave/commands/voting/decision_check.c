@@ -166,6 +166,17 @@ static void await_change(struct check *check)
     }
 }
 
+/* Returns NULL unless one key could have made the whole proof, if need be with invented nodes. */
+static const char *lone_signer_warning(const struct proven_state *state)
+{
+    if (state->checkpoint.verdict.cosigner_count == 1) {
+        return "only one node vouches for this answer: if the cluster has more, use --anchor";
+    }
+    return state->anchor.set.count > 1 ? NULL
+                                       : "only one node vouches for these signers: name a trusted "
+                                         "receipt of theirs with --anchor";
+}
+
 static int find_verdict(struct check *check)
 {
     TRY(judge(check));
@@ -177,12 +188,9 @@ static int find_verdict(struct check *check)
         TRY(proven_state_challenge(&check->state));
         TRY(judge(check));
     }
-    if (check->state.checkpoint.verdict.cosigner_count == 1 &&
-        json_array_append_new(
-            check->state.heads.warnings,
-            json_string(
-                "only one node vouches for this answer: if the cluster has more, use --anchor")) !=
-            0) {
+    const char *warning = lone_signer_warning(&check->state);
+    if (warning != NULL &&
+        json_array_append_new(check->state.heads.warnings, json_string(warning)) != 0) {
         return cli_no_memory(check->cli);
     }
     return proven_state_remember(&check->state);
