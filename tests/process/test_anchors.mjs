@@ -7,6 +7,7 @@ import test from 'node:test';
 import { makeCertificate } from './support/certificate.mjs';
 import { binaryDirectory, run } from './support/cluster.mjs';
 import { Hosts } from './support/hosts.mjs';
+import { Node } from './support/node.mjs';
 
 const FAILED = 10;
 const IGNORED = /not signed by the trust anchor's signers/;
@@ -98,6 +99,8 @@ test('the first host alone', { timeout: 600_000 }, async (t) => {
 
   await t.test('without an anchor, one honest endpoint is enough', async () => {
     expect(await check(at([1])), 0, /only one node vouches/);
+    expect(await check(group), FAILED, /only one node vouches for these signers/);
+    assert.equal((await check(group, '--anchor', anchor)).error, '');
     expect(await check(at([1, 2])), 1, /the endpoints disagree/);
     expect(await check(at([2, 1])), 1, /the endpoints disagree/);
   });
@@ -120,6 +123,22 @@ test('the first host alone', { timeout: 600_000 }, async (t) => {
     expect(await hosts.conclave(['audit'], at([1], memory)), 1, IGNORED);
     expect(await hosts.conclave(['witness', hosts.file('witness'), '--once'], at([1])), 5, IGNORED);
     assert.doesNotMatch(fs.readdirSync(hosts.file('receipts', cluster)).join(), /fork/);
+  });
+
+  await t.test('a restore of the false log does not confirm its receipts', async (t) => {
+    const [backup, endpoint] = [hosts.file('backup'), `127.0.0.1:${hosts.base + 109}`];
+    const made = (name = '') => hosts.file('restored', name);
+    await hosts.json(['backup', 'save', backup], alone);
+    const node = `1=127.0.0.1:${hosts.base + 9},${endpoint}`;
+    await hosts.json(['restore', backup, '--out', made(), '--node', node], alone);
+    const restoring = ['--bootstrap', made('genesis'), '--restore', backup];
+    new Node(t, made('log'), '--config', made('node1.ini'), ...restoring).start();
+    const there = at([], { CONCLAVE_ENDPOINTS: endpoint, CONCLAVE_CA: '' });
+    await hosts.json(['receipt', '--index', '2', '--out', made('anchor')], there);
+    const verify = (file) => hosts.json(['verify', hosts.file('short'), '--anchor', file], there);
+    assert.equal((await verify(anchor)).before_anchor, true);
+    // Whoever accepts a restore names its anchor, which also proves the receipts from before it.
+    assert.equal((await verify(made('anchor'))).in_present_log, true);
   });
 
   const meetsFalseLogFirst = async (poll, pattern) => {

@@ -30,13 +30,27 @@ static int check_author(struct cli *cli, const char *path, const struct audit_re
                      path, text);
 }
 
+static bool is_present(const struct cli *cli, const char *why_not, const uint8_t *cluster_id)
+{
+    return why_not == NULL && cluster_id != NULL &&
+           memcmp(cluster_id, client_identity(cli->client)->id, AUTH_CLUSTER_ID_BYTES) == 0;
+}
+
 /* Holds a receipt against the trust anchor: that of --anchor, or else the remembered one. */
 static int check_anchor(struct cli *cli, const char *path, const struct audit_receipt *proven,
-                        struct known *anchor, bool *is_earlier)
+                        const char *why_not, struct known *anchor, bool *is_earlier)
 {
     const uint8_t *cluster_id = proven->signers.nodes.cluster_id;
     struct codec_error error = {.text = "out of memory"};
-    TRY(anchor_file_named(cli, cluster_id, anchor));
+    TRY(anchor_file_named(cli, NULL, anchor));
+    const uint8_t *anchored = anchor->signers.nodes.cluster_id;
+    if (anchor->size > 0 && memcmp(anchored, cluster_id, AUTH_CLUSTER_ID_BYTES) != 0) {
+        /* If the receipt is from before a restore, the anchored log must prove it. */
+        return is_present(cli, why_not, anchored) && present_is_related(cli, proven)
+                   ? 0
+                   : cli_error(cli, CONCLAVE_NOT_PROVEN, "a restored cluster needs a new anchor",
+                               "%s: --anchor names a receipt of another cluster", path);
+    }
     if (anchor->size == 0) {
         *anchor = anchor_file_kept(cli, cluster_id, known_read_remembered, NULL);
     }
@@ -98,10 +112,7 @@ static int verify_one(struct cli *cli, const char *path, const char *why_not,
         buffer_close(&text);
         return status;
     }
-    bool names_present =
-        why_not == NULL && cluster_id != NULL &&
-        memcmp(cluster_id, client_identity(cli->client)->id, AUTH_CLUSTER_ID_BYTES) == 0;
-    enum conclave_code code = names_present
+    enum conclave_code code = is_present(cli, why_not, cluster_id)
                                   ? present_open(cli, &proven, buffer_slice(&text), &error)
                                   : audit_receipt_open_with(&proven, buffer_slice(&text),
                                                             cluster_id, cli->chair_key, &error);
@@ -115,13 +126,15 @@ static int verify_one(struct cli *cli, const char *path, const char *why_not,
     struct known anchor;
     bool is_earlier = false;
     status = check_author(cli, path, &proven, public_key);
-    status = status == 0 ? check_anchor(cli, path, &proven, &anchor, &is_earlier) : status;
+    status = status == 0 ? check_anchor(cli, path, &proven, why_not, &anchor, &is_earlier) : status;
     status = status == 0 ? check_present(cli, path, &proven, &anchor, &why_not) : status;
     if (status == 0 && (!cli->output.quiet || cli->output.json)) {
         const char *signed_by = public_key == NULL ? NULL
                                                    : key_public_text(&cli->scope, public_key);
+        /* The first host can restore a false log, and the anchor says nothing about a new id. */
+        bool is_confirmed = is_present(cli, why_not, proven.signers.nodes.cluster_id);
         const struct receipt_shown shown = {.path = path,
-                                            .before_anchor = is_earlier && why_not != NULL,
+                                            .before_anchor = is_earlier && !is_confirmed,
                                             .not_compared = why_not,
                                             .pinned = cluster_id != NULL,
                                             .signed_by = signed_by};
