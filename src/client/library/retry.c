@@ -233,8 +233,7 @@ bool client_depends_on_bytes_only(enum conclave_code code)
 {
     return code == CONCLAVE_BAD_REQUEST || code == CONCLAVE_BAD_VERSION ||
            code == CONCLAVE_TOO_LARGE || code == CONCLAVE_UNKNOWN_KIND ||
-           code == CONCLAVE_UNKNOWN_METHOD || code == CONCLAVE_WRONG_CLUSTER ||
-           code == CONCLAVE_BAD_SIGNATURE;
+           code == CONCLAVE_UNKNOWN_METHOD || code == CONCLAVE_BAD_SIGNATURE;
 }
 
 /* Returns true if a gateway has refused a command because of its own state or that of its nodes. A

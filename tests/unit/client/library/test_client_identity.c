@@ -3,6 +3,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #include <cmocka.h>
 
@@ -57,11 +58,30 @@ static void a_new_connection_shows_the_restore(void **state)
     fake_node_stop(node);
 }
 
+/* The first copy may be in the log, and so in the backup. */
+static void another_cluster_does_not_settle_a_command(void **state)
+{
+    (void)state;
+    const struct fake_script script[] = {{FAKE_HELLO},
+                                         {FAKE_HANG_UP},
+                                         {FAKE_ERROR, .text = "wrong_cluster"},
+                                         {FAKE_ANSWER, .result = slice_of_text(claim)}};
+    struct fake_node *node = fake_node_start(SCRIPT(script));
+    struct conclave_client *client = client_of_one(node, ENOUGH_MS);
+    struct conclave_bytes reply;
+    uint8_t nonce[CONCLAVE_NONCE_BYTES];
+    assert_int_equal(client_submit(client, nonce, &reply), CONCLAVE_UNKNOWN_OUTCOME);
+    assert_non_null(strstr(conclave_last_failure(client)->message, "The new id is 5a5a"));
+    conclave_close(client);
+    fake_node_stop(node);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_endpoint_cannot_lead_a_client_away),
         cmocka_unit_test(a_new_connection_shows_the_restore),
+        cmocka_unit_test(another_cluster_does_not_settle_a_command),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
