@@ -160,13 +160,16 @@ enum conclave_code conclave_follow(struct conclave_client *client,
 {
     ASSERT(client != NULL);
     struct client_follow *follow = &client->follow;
-    client_clear_failure(client);
+    uint8_t id[CONCLAVE_CLUSTER_ID_BYTES];
     client_connection_close(&client->watch);
     buffer_clear(&follow->page.events);
     *follow = (struct client_follow){.page.events = follow->page.events,
                                      .leader_changes = leader_changes};
     if (from != NULL) {
         follow->next = follow->page.end = *from;
+    }
+    TRY(conclave_cluster_id(client, id)); /* a client that knows it notices a restore */
+    if (from != NULL) {
         return fetch_page(client, client_now_ms() + client->timeout_ms);
     }
     TRY(conclave_watch(client, &follow->watch_index));

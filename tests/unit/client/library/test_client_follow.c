@@ -121,13 +121,18 @@ static void each_event_arrives_once(void **state)
 {
     (void)state;
     const struct fake_script script[] = {
+        {.step = FAKE_HELLO},
+
         {.step = FAKE_ANSWER,
          .result = page_of((struct place){3, 1}, 2, (struct place){3, 3}, true)},
         {.step = FAKE_ANSWER,
          .result = page_of((struct place){7, 0}, 2, (struct place){8, 0}, false)},
+        {.step = FAKE_HELLO},
         {.step = FAKE_EVENT, .result = watch_at(5), .event = event_at(7, 1)},
+        {.step = FAKE_HELLO},
         {.step = FAKE_ANSWER,
          .result = page_of((struct place){9, 0}, 1, (struct place){10, 0}, false)},
+        {.step = FAKE_HELLO},
         {.step = FAKE_EVENT, .result = watch_at(9), .event = event_at(10, 0)},
         {.step = FAKE_SILENCE},
     };
@@ -141,11 +146,11 @@ static void each_event_arrives_once(void **state)
     expect_next(client, 7, 1);
     expect_next(client, 9, 0);
     expect_next(client, 10, 0);
-    expect_page_from(node, 0, (struct place){3, 1});
-    expect_page_from(node, 1, (struct place){3, 3});
-    expect_request(node, 2, "watch");
-    expect_page_from(node, 3, (struct place){8, 0});
+    expect_page_from(node, 1, (struct place){3, 1});
+    expect_page_from(node, 2, (struct place){3, 3});
     expect_request(node, 4, "watch");
+    expect_page_from(node, 6, (struct place){8, 0});
+    expect_request(node, 8, "watch");
     conclave_close(client);
     fake_node_stop(node);
 }
@@ -155,8 +160,11 @@ static void events_before_the_watch_are_read(void **state)
 {
     (void)state;
     const struct fake_script script[] = {
+        {.step = FAKE_HELLO},
+
         {.step = FAKE_ANSWER,
          .result = page_of((struct place){2, 0}, 0, (struct place){3, 0}, false)},
+        {.step = FAKE_HELLO},
         {.step = FAKE_ANSWER, .result = watch_at(4)},
         {.step = FAKE_ANSWER,
          .result = page_of((struct place){4, 0}, 1, (struct place){5, 0}, false)},
@@ -168,8 +176,8 @@ static void events_before_the_watch_are_read(void **state)
     assert_int_equal(conclave_follow(client, &from, false), CONCLAVE_OK);
     expect_next(client, 4, 0);
     assert_int_equal(conclave_follow_next(client, 20, &event), CONCLAVE_UNKNOWN_OUTCOME);
-    assert_int_equal(fake_node_request_count(node), 3);
-    expect_page_from(node, 2, (struct place){3, 0});
+    assert_int_equal(fake_node_request_count(node), 5);
+    expect_page_from(node, 4, (struct place){3, 0});
     conclave_close(client);
     fake_node_stop(node);
 }
@@ -182,7 +190,11 @@ static void old_clusters_have_a_gap(void **state)
     struct buffer *leader = new_buffer();
     write_event(leader, "leader.changed", (struct place){5, 0});
     const struct fake_script script[] = {
+        {.step = FAKE_HELLO},
+
+        {.step = FAKE_HELLO},
         {.step = FAKE_EVENT, .result = watch_at(5), .event = buffer_slice(leader)},
+        {.step = FAKE_HELLO},
         {.step = FAKE_ERROR, .text = "unknown_method"},
     };
     struct fake_node *node = fake_node_start(SCRIPT(script));
@@ -199,10 +211,32 @@ static void old_clusters_have_a_gap(void **state)
     fake_node_stop(node);
 }
 
+static void another_cluster_ends_the_events(void **state)
+{
+    (void)state;
+    static const char other[] = "\x81\xa7"
+                                "cluster\xc4\x10ZZZZZZZZZZZZZZZZ";
+    const struct fake_script script[] = {
+        {.step = FAKE_HELLO},
+        {.step = FAKE_HELLO},
+        {.step = FAKE_EVENT, .result = watch_at(5), .event = event_at(6, 0)},
+        {.step = FAKE_ANSWER, .result = slice_of_text(other)},
+    };
+    struct fake_node *node = fake_node_start(SCRIPT(script));
+    struct conclave_client *client = client_of_one(node, ENOUGH_MS);
+    struct conclave_event event;
+    assert_int_equal(conclave_follow(client, NULL, false), CONCLAVE_OK);
+    expect_next(client, 6, 0);
+    assert_int_equal(conclave_follow_next(client, ENOUGH_MS, &event), CONCLAVE_WRONG_CLUSTER);
+    conclave_close(client);
+    fake_node_stop(node);
+}
+
 static void invalid_answers_are_reported(void **state)
 {
     (void)state;
-    const struct fake_script script[] = {{.step = FAKE_ANSWER, .result = watch_at(5)}};
+    const struct fake_script script[] = {{.step = FAKE_HELLO},
+                                         {.step = FAKE_ANSWER, .result = watch_at(5)}};
     struct fake_node *node = fake_node_start(SCRIPT(script));
     struct conclave_client *client = client_of_one(node, ENOUGH_MS);
     const struct conclave_place from = {.index = 2};
@@ -217,6 +251,7 @@ int main(void)
         cmocka_unit_test_teardown(each_event_arrives_once, free_packed),
         cmocka_unit_test_teardown(events_before_the_watch_are_read, free_packed),
         cmocka_unit_test_teardown(old_clusters_have_a_gap, free_packed),
+        cmocka_unit_test_teardown(another_cluster_ends_the_events, free_packed),
         cmocka_unit_test_teardown(invalid_answers_are_reported, free_packed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -131,9 +131,7 @@ static int begin(struct cli *cli, const struct conclave_place *from, uint64_t gi
 {
     uint64_t wait_ms = RECONNECT_MS;
     for (;;) {
-        uint8_t id[CONCLAVE_CLUSTER_ID_BYTES]; /* a client that knows it notices a restore */
-        enum conclave_code code = conclave_cluster_id(cli->client, id);
-        code = code == CONCLAVE_OK ? conclave_follow(cli->client, from, from == NULL) : code;
+        enum conclave_code code = conclave_follow(cli->client, from, from == NULL);
         if (code == CONCLAVE_OK) {
             return 0;
         }
