@@ -340,6 +340,8 @@ test('clients learn of a restore', async (t) => {
     await open('fourth');
     await until('the notification', () => told('ada').includes('fourth'), 60_000);
     assert.ok((await ada.lost())['vote afterwards']);
+    const sibling = user('sibling', { ...chair.env, CONCLAVE_CLUSTER: third });
+    assert.match(await sibling.exits(4, ...notifyArgs, '--once'), /confirms the new id/);
   });
 });
 

@@ -39,7 +39,7 @@ int restored_check_named(struct cli *cli)
         return 0;
     }
     TRY(session_cluster_id(cli, id));
-    return client_identity_continues(client_identity(cli->client), named)
+    return client_identity(cli->client)->former_count > 0 && memcmp(id, named, ID_BYTES) != 0
                ? restored_refuse(cli, named, "")
                : 0;
 }
@@ -76,9 +76,8 @@ static enum restored_step follow(struct cli *cli, struct scope *scope, struct re
 {
     const struct client_identity *own = client_identity(cli->client);
     const struct client_identity *met = client_stranger(cli->client);
-    bool is_restored = met != NULL && met->former_count > 0 &&
-                       (client_identity_continues(met, own->id) ||
-                        client_identity_continues(met, client_identity_origin(own)));
+    bool is_restored = met != NULL && (client_identity_continues(met, own->id) ||
+                                       client_identity_continues(met, client_identity_origin(own)));
     const char *claim = is_restored ? scope_format(scope, "%s", cli->client->failure.message) : "";
     const uint8_t *next = is_restored ? met->id : NULL;
     struct saved_context saved;

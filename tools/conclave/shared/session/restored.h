@@ -14,8 +14,7 @@
  * was never restored. Returns the exit status. */
 int restored_refuse(struct cli *cli, const uint8_t *expected, const char *hint);
 
-/* Refuses a cluster that was restored from that of CONCLAVE_CLUSTER. Returns 0 or the exit status.
- */
+/* Refuses a restored cluster if CONCLAVE_CLUSTER names another. Returns 0 or the exit status. */
 int restored_check_named(struct cli *cli) MUST_USE;
 
 struct restored_news {
