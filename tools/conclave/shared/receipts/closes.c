@@ -14,16 +14,27 @@
 #include "shell/frame/warnings.h"
 #include "shared/session/receipts_guard.h"
 
+static bool is_accepted(const struct audit_receipt *proven, const char *kind)
+{
+    return proven->has_command && slice_is_text(proven->envelope.kind, kind) &&
+           slice_is_text(proven->leaf.code, "ok");
+}
+
+bool closes_is_certain(const struct audit_receipt *proven)
+{
+    return is_accepted(proven, "poll.close");
+}
+
 struct answer closes_polls(struct scope *scope, const struct audit_receipt *proven)
 {
     struct answer polls = words_list(scope);
     for (uint32_t i = 0; proven->leaf.kind == LEAF_CLOSING && i < proven->leaf.close_count; i++) {
         (void)json_array_append_new(polls.json, convert_to_json(&proven->leaf.closes[i]));
     }
-    if (proven->has_command && slice_is_text(proven->envelope.kind, "poll.close") &&
-        slice_is_text(proven->leaf.code, "ok")) {
-        words_add(polls,
-                  answer_text(answer_own(scope, convert_to_json(proven->envelope.body)), "id"));
+    bool is_count = is_accepted(proven, "trustee.result");
+    if (is_count || closes_is_certain(proven)) {
+        struct answer body = answer_own(scope, convert_to_json(proven->envelope.body));
+        words_add(polls, answer_text(body, is_count ? "poll" : "id"));
     }
     return polls;
 }

@@ -86,11 +86,11 @@ static enum conclave_code add_close(const struct search *search, const struct au
     struct answer poll;
     TRY(ask(search, "poll.get", PARAMS(param_text("id", id)), &poll));
     struct scope *scope = poll.scope;
-    const char *text = scope_join(
-        scope, "; ",
-        words_say(scope, leaf_is_command(&proven->leaf) ? "lost.close" : "lost.due", "poll", id,
-                  "time", scope_time(scope, search->time_ms), "file", search->file),
-        closes_outcome(scope, proven, search->directory, id));
+    const char *text =
+        scope_join(scope, "; ",
+                   words_say(scope, closes_is_certain(proven) ? "lost.close" : "lost.due", "poll",
+                             id, "time", scope_time(scope, search->time_ms), "file", search->file),
+                   closes_outcome(scope, proven, search->directory, id));
     return add(search, id, "", text, search->is_recent || answer_is(poll, "state", "open"), NULL);
 }
 
@@ -107,7 +107,7 @@ static enum conclave_code add_receipt(struct search *search, const struct audit_
         /* A closing counts only for the poll for which closes_keep has stored it. */
         const char *name =
             scope_format(scope, "/%s.%" PRIu64 "-", answer_text(id, ""), proven->leaf.index);
-        if (leaf_is_command(&proven->leaf) || strstr(search->file, name) != NULL) {
+        if (closes_is_certain(proven) || strstr(search->file, name) != NULL) {
             return add_close(search, proven, words_label(answer_text(id, "")));
         }
     }
