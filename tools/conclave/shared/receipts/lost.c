@@ -199,9 +199,13 @@ enum conclave_code lost_find(struct cli *cli, const char *root, struct answer lo
     struct directory clusters;
     const char *why;
     root = root != NULL ? root : receipts_root(scope, &why);
-    TRY(root == NULL ? CONCLAVE_OK : conclave_cluster_id(cli->client, id));
-    if (root == NULL || search.cluster->former_count == 0 ||
+    /* The comparison needs a quorum, which a stale read must not wait for. */
+    if (root == NULL || (cli->stale && !search.reads_all) ||
         !directory_read(scope, root, NULL, &clusters)) {
+        return CONCLAVE_OK;
+    }
+    TRY(conclave_cluster_id(cli->client, id));
+    if (search.cluster->former_count == 0) {
         return CONCLAVE_OK;
     }
     uint64_t back_ms = search.cluster->lost_until_ms != 0 ? search.cluster->lost_until_ms
