@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "client/library/identity.h"
 #include "client/words/words.h"
 #include "common/base/clock.h"
 #include "common/base/sha256.h"
@@ -59,14 +60,28 @@ static bool compare_name(const char *name, void *context)
     return search->trust != TRUSTEES_KNOWN;
 }
 
-enum trustees_trust trustees_known_find(const struct trustees_known *known, const char *fingerprint)
+static enum trustees_trust find_in(const char *directory, const char *fingerprint)
 {
     struct search search = {fingerprint, TRUSTEES_FIRST};
-    enum conclave_code code =
-        known->directory == NULL ? CONCLAVE_NOT_FOUND
-                                 : kept_directory_each(known->directory, "", compare_name, &search);
+    enum conclave_code code = directory == NULL
+                                  ? CONCLAVE_NOT_FOUND
+                                  : kept_directory_each(directory, "", compare_name, &search);
     /* A directory that cannot be read may name other trustees. */
     return code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND ? search.trust : TRUSTEES_CHANGED;
+}
+
+enum trustees_trust trustees_known_find(const struct trustees_known *known, const char *fingerprint)
+{
+    const struct client_identity *cluster = client_identity(known->cli->client);
+    const enum trustees_trust own = find_in(known->directory, fingerprint);
+    enum trustees_trust latest = own;
+    for (uint32_t i = cluster->former_count; i > 0 && latest == TRUSTEES_FIRST; i--) {
+        const char *why;
+        latest = find_in(receipts_directory(&known->cli->scope, cluster->former[i - 1], &why),
+                         fingerprint);
+    }
+    /* Trustees that are known only from before a restore must still be stored under the new id. */
+    return latest == TRUSTEES_CHANGED ? TRUSTEES_CHANGED : own;
 }
 
 const char *trustees_known_list(struct scope *scope, const struct terms *terms)
