@@ -140,6 +140,17 @@ test('a node lies, log time runs ahead, and a node is silent', async (t) => {
     await assembly.says('trustee1', new RegExp(`node=${relay.endpoint} .*lacks entries[^]*in service`));
   });
 
+  await t.test('a node that invents entries without end is left', async (t) => {
+    const relay = await Relay.start(t, cluster.endpoint(1));
+    let index = 0;
+    relay.change = (method, result) => {
+      if (method === 'log.read' && (index > 0 || result.items[0]?.index === 1)) result.items = [{ index: ++index, type: 'barrier' }];
+    };
+    fs.writeFileSync(assembly.file('trustee1', 'endpoints'), `${relay.endpoint}\n${cluster.endpoint(1)}\n`);
+    await cluster.local('restart', 'trustee1');
+    await assembly.says('trustee1', /going on at the next node[^]*in service/);
+  });
+
   await t.test('nothing is released before the deadline by their own clocks', async () => {
     const polls = ['sealed', 'secret'];
     for (const poll of polls) await assembly.hold(poll, `--${poll}`);

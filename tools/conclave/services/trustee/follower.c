@@ -15,6 +15,7 @@
 #define ASK_MS       2000u /* with IDLE_MS well below the 10 s of a stage in making a key */
 #define HURRY_MS     500u
 #define LAG_MAX_MS   4000u /* how long a node may owe what is awaited */
+#define TURN_MS      5000u /* how long one node may feed a replay; doubles */
 #define RETRY_MIN_MS 50u   /* after each round of failed nodes; doubles */
 #define RETRY_MAX_MS 2000u
 #define RESTART_MAX_MS                                                                         \
@@ -280,12 +281,28 @@ static void hurry(const struct follower *follower)
     codec_tree_close(&receipt);
 }
 
+/* Goes on with the replay at the next node. A long log is no failure, but a node could invent
+ * entries without end. The turns grow, so that an honest node can finish within one. */
+static bool end_turn(struct follower *follower)
+{
+    LOG_INFO("the replay takes long; going on at the next node",
+             FIELD_U64("index", follower->replay.index));
+    follower->turns++;
+    follower->endpoint = (follower->endpoint + 1) % follower->trust.endpoint_count;
+    disconnect(follower);
+    return false;
+}
+
 /* Replays the log until the tree has `leaves` leaves. */
 static bool read_log(struct follower *follower, uint64_t leaves)
 {
     struct replay *replay = &follower->replay;
     bool original = false;
+    uint64_t end_ms = now_ms() + ((uint64_t)TURN_MS << least(follower->turns, 16));
     while (replay->leaves < leaves) {
+        if (now_ms() > end_ms) {
+            return end_turn(follower);
+        }
         struct codec_tree page;
         struct codec_error error = {.text = ""};
         uint64_t from = replay->index + 1;
@@ -329,7 +346,7 @@ static bool cover(struct follower *follower, const struct replay_head *head, str
         return restart(follower, CONCLAVE_NOT_PROVEN, "its log " ANCHOR_NOT_FOLLOWED);
     }
     replay->covered = true;
-    follower->restarts = 0;
+    follower->restarts = follower->turns = 0;
     if (continues) {
         trust_advance(&follower->trust, replay, note);
         return true;

@@ -34,6 +34,7 @@ struct follower {
     uint64_t look_ms;                       /* monotonic time of the next look */
     unsigned failures;                      /* failed looks in a row */
     unsigned restarts;                      /* replays in a row that had to be dropped */
+    unsigned turns;                         /* nodes in a row whose time ended during a replay */
     enum conclave_code reported[TRUST_ENDPOINTS]; /* each node's last logged failure; OK: none */
     volatile sig_atomic_t stopped;
 };
