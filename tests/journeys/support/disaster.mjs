@@ -155,9 +155,10 @@ export async function returnAgent(_, { aria }) {
 
 export async function decide(_, club) {
   const [first] = club.hosts;
-  await until(
-    'there is no trouble',
-    async () => (await first.attempt('sudo conclave status --check')).status === 0,
+  const check = () => first.attempt('sudo conclave status --check');
+  for (const host of club.hosts) await host.run('sudo conclave host backup'); // timers have the real time
+  await until('there is no trouble', async () => (await check()).status === 0).catch(async () =>
+    assert.fail((await check()).out),
   );
   await club.pass(8);
   await until(
@@ -168,5 +169,4 @@ export async function decide(_, club) {
   assert.deepEqual([yes[0], no[0]], ['2', '3']);
   await sees(await club.visit(club.dan, '/polls/roof-vote'), 'restored');
   await club.picture(club.dan, 'result');
-  await first.run('sudo conclave host backup');
 }
