@@ -119,7 +119,7 @@ static void test_sentences(void **state)
         assert_true(strlen(text) < HANDSHAKE_SENTENCE_BYTES);
         assert_non_null(strstr(text, "node 18446744073709551615"));
         assert_non_null(strstr(text, says[i]));
-        assert_non_null(strstr(text, "restore the newest disk or add the node again"));
+        assert_non_null(strstr(text, "move its data directory away and start it"));
     }
 }
 
