@@ -1,11 +1,13 @@
 // A club whose people have only browsers, and one agent. Hosts and members share a wall clock that the test sets forward, so the template's rules
 // stay as they are. CONCLAVE_SCREENSHOTS=DIR saves pictures there.
+import { generateKeyPairSync } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { Host } from '../../hosts/support/hosts.mjs';
 import { Clock } from '../../process/support/clock.mjs';
 import { until } from '../../process/support/cluster.mjs';
 import { launch, open } from '../../web/support/browser.mjs';
+import { bearer } from '../../web/support/token.mjs';
 import { Club } from './club.mjs';
 import { Internet, SITE } from './internet.mjs';
 import { install } from './manual.mjs';
@@ -73,7 +75,7 @@ export class BrowserClub extends Club {
       await page.screenshot({ path: path.join(directory, `journey-${name}.png`), fullPage: true });
   }
 
-  // Lets a little more than these days pass, and waits until the gateways tell pages the new time.
+  // Lets a little more than these days pass, and waits until the gateways tell pages the new time, and check tokens by it.
   async pass(days) {
     this.#offsetMs += days * DAY_MS + 60_000;
     this.clock.set(this.#offsetMs);
@@ -81,7 +83,21 @@ export class BrowserClub extends Club {
     for (const host of this.hosts) {
       await until('the new time', async () => {
         const { status, body } = await this.internet.request(host, `${SITE}/api/v1/`);
-        return status === 200 && Number(JSON.parse(body).time) > reachedMs;
+        if (status !== 200 || Number(JSON.parse(body).time) <= reachedMs) return false;
+        const cluster = Buffer.from(JSON.parse(body).cluster, 'hex');
+        const token = bearer({
+          cluster,
+          member: 'nobody',
+          key: generateKeyPairSync('ed25519'),
+          notAfter: reachedMs + 600_000,
+        });
+        const refusal = await this.internet.request(
+          host,
+          `${SITE}/api/v1/members`,
+          '--header',
+          `Authorization: ${token.Authorization}`,
+        );
+        return refusal.status === 401 && !refusal.body.includes('15 minutes at most');
       });
     }
   }
