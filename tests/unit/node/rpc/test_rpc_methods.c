@@ -8,16 +8,19 @@
 #include "common/base/memory.h"
 #include "support/rpc_fixture.h"
 
-/* A cluster.get answer: {"index": 4, "name": "hive", "chair": nil, "nodes": [[1, "a:1", "a:2"], [2,
- * "b:1", "b:2"]]} */
-#define CLUSTER                                           \
-    FIXTURE_BYTES("\x84\xa5index\x04\xa4name\xa4hive\xa5" \
-                  "chair\xc0\xa5nodes\x92"                \
-                  "\x93\x01\xa3"                          \
-                  "a:1\xa3"                               \
-                  "a:2\x93\x02\xa3"                       \
-                  "b:1\xa3"                               \
-                  "b:2")
+/* A cluster.get answer: {"cluster": 16 bytes 0xc1, "index": 4, "name": "hive", "chair": nil,
+ * "nodes": [[1, "a:1", "a:2"], [2, "b:1", "b:2"]]} */
+#define CLUSTER                                                                           \
+    FIXTURE_BYTES(                                                                        \
+        "\x85\xa7"                                                                        \
+        "cluster\xc4\x10\xc1\xc1\xc1\xc1\xc1\xc1\xc1\xc1\xc1\xc1\xc1\xc1\xc1\xc1\xc1\xc1" \
+        "\xa5index\x04\xa4name\xa4hive\xa5"                                               \
+        "chair\xc0\xa5nodes\x92"                                                          \
+        "\x93\x01\xa3"                                                                    \
+        "a:1\xa3"                                                                         \
+        "a:2\x93\x02\xa3"                                                                 \
+        "b:1\xa3"                                                                         \
+        "b:2")
 
 static int setup(void **state)
 {
