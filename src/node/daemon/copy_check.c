@@ -222,8 +222,8 @@ int copy_check_run(int argc, char **argv)
                                                                 : COPY_CHECK_FAILED;
     }
     (void)puts(
-        running ? "its log is discarded: start the node, which fetches the log from the others.\n"
-                  "They refuse it if it was started after the copy was made. On a host, then stop "
+        running ? "its log is discarded: start the node, which fetches the log from the others\n"
+                  "they refuse it if it was started after the copy was made: on a host, then stop "
                   "it, move its data directory away, and start it"
                 : "nothing is missing: start the node");
     return COPY_CHECK_DONE;
