@@ -145,7 +145,8 @@ test('three hosts vote, and survive lost disks and the loss of the first host', 
     hosts.lose(3, 'node/data');
     const restore = ['host', 'found', '--name', 'hive', '--restore', hosts.of(3, 'backup/parts'), '--dir', hosts.of(3)];
     const { warnings, ...restored } = await hosts.json(restore);
-    assert.match(warnings[0], /backup is now in .*parts-before-/);
+    assert.match(warnings[0], /no private part/);
+    assert.match(warnings[1], /backup is now in .*parts-before-/);
     assert.notEqual(restored.cluster, cluster);
     assert.deepEqual(await hosts.json(restore), { ...restored, changed: false });
     hosts.start(3);
@@ -236,7 +237,7 @@ test('a backup of state machine version 4 founds a host that others can join', a
   const { token } = await hosts.json(['host', 'found', '--name', 'hive', '--restore', hosts.file('hive.backup'), ...hosts.options(1)], { as: 'chair' });
   hosts.start(1);
   assert.equal((await hosts.join(2, token)).changed, true);
-  assert.equal((await hosts.json(['cluster', 'show'], { as: 'chair' })).rules, '5');
+  assert.equal((await hosts.json(['cluster', 'show'], { as: 'chair' })).rules, '6');
 });
 
 test('an address that one node announces cannot harm the other hosts', async (t) => {
