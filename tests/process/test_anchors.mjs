@@ -66,7 +66,7 @@ test('the first host alone', { timeout: 600_000 }, async (t) => {
     [1, 2, 3].every((n) => fs.existsSync(anchorOf(n))),
   );
   await decide('no', group);
-  for (const poll of ['a', 'b', 'c', 'e']) {
+  for (const poll of ['a', 'b', 'c', 'e', 'f', 'g']) {
     await hosts.json(words(`poll open ${poll} --title S --question q,title=Q --for 1h --sealed`));
     await hosts.json(['vote', poll, 'yes', '--yes']);
   }
@@ -141,13 +141,14 @@ test('the first host alone', { timeout: 600_000 }, async (t) => {
     assert.equal((await verify(made('anchor'))).in_present_log, true);
   });
 
-  const meetsFalseLogFirst = async (poll, pattern) => {
-    fs.writeFileSync(
-      hosts.of(3, 'trustee/endpoints'),
-      `${hosts.endpoint(1)}\n${hosts.endpoint(3)}\n`,
-    );
+  const startTrustee = (nodes) => {
+    const endpoints = nodes.map((n) => `${hosts.endpoint(n)}\n`).join('');
+    fs.writeFileSync(hosts.of(3, 'trustee/endpoints'), endpoints);
     fs.writeFileSync(hosts.file('trustee3.log'), '');
     hosts.start(3, ['trustee']);
+  };
+  const meetsFalseLogFirst = async (poll, pattern, nodes = [1, 3]) => {
+    startTrustee(nodes);
     await opens(poll);
     assert.match(logOf(3), pattern);
     await hosts.stop(3, ['trustee']);
@@ -202,5 +203,31 @@ test('the first host alone', { timeout: 600_000 }, async (t) => {
     expect(await throughName([1, 2, 3], alice), 1, /the endpoints disagree/);
     expect(await throughName([1, 2, 3], alice, '--anchor', anchor), FAILED, IGNORED);
     expect(await throughName([1, 2, 3], hosts.of(1, 'host/founding.key')), 4, /refuses a read/);
+  });
+
+  await t.test('the first host adds a node of its own', async () => {
+    await hosts.join(4, token);
+    hosts.start(4, ['node']);
+    await hosts.until('both sign the false log', async () => {
+      return /only one node vouches for these signers/.test((await check(at([1]))).error);
+    });
+    expect(await check(at([1, 2])), 1, /the endpoints disagree/);
+    expect(await check(at([1, 2]), '--anchor', anchor), FAILED, IGNORED);
+  });
+
+  await t.test('a trustee without an anchor waits if its endpoints are split evenly', async () => {
+    fs.rmSync(anchorOf(3));
+    startTrustee([1, 3]);
+    await hosts.until('it has doubted both logs', () =>
+      /(leave that host out[^]*){2}/.test(logOf(3)),
+    );
+    await hosts.stop(3, ['trustee']);
+    assert.doesNotMatch(fs.readdirSync(hosts.of(3, 'trustee')).join(), /anchor|fork/);
+  });
+
+  await t.test('otherwise it takes the log of most of its endpoints', async () => {
+    await meetsFalseLogFirst('f', /the first node alone/, [1, 2, 3]);
+    fs.rmSync(anchorOf(3));
+    await meetsFalseLogFirst('g', IGNORED, [3]);
   });
 });

@@ -120,10 +120,14 @@ static bool restart(struct follower *follower, enum conclave_code code, const ch
 
 void follower_forget(struct follower *follower)
 {
+    follower->restarts = follower->doubts++;
     (void)restart(follower, CONCLAVE_NOT_PROVEN,
-                  "the first node alone has signed the replayed log");
+                  "the nodes have two logs, and the first node alone may have signed one; if this "
+                  "goes on, leave that host out of the trustee's endpoints");
+    follower->trust.endpoint_count = follower->home->endpoint_count; /* others may be invented */
+    follower->endpoint = follower->doubts % follower->trust.endpoint_count;
     follower->trust.verified.leaves = 0;
-    follower->is_misled = false;
+    follower->is_misled = follower->trust.is_backed = false;
 }
 
 static void append_text(struct buffer *buffer, const char *text)
@@ -345,10 +349,16 @@ static bool cover(struct follower *follower, const struct replay_head *head, str
     if (!continues && weight == TRUST_NOTHING) {
         return restart(follower, CONCLAVE_NOT_PROVEN, "its log " ANCHOR_NOT_FOLLOWED);
     }
+    if (!continues && weight == TRUST_MISLED) {
+        follower->is_misled = true; /* the verified log may be too long to ever be compared */
+        disconnect(follower);
+        return false;
+    }
     replay->covered = true;
-    follower->restarts = follower->turns = 0;
+    follower->restarts = 0;
     if (continues) {
         trust_advance(&follower->trust, replay, note);
+        follower->turns = trust_is_in_doubt(&follower->trust) ? follower->turns : 0;
         return true;
     }
     return follower_compare(follower, &follower->trust.verified, note, weight) != REPLAY_DIFFERENT;
@@ -405,7 +415,7 @@ static void plan(struct follower *follower, uint64_t index, uint64_t leaves, boo
         follower->awaited_index = follower->awaited_leaves = 0;
         follower->urgent = false;
     }
-    bool behind = follower->urgent || replay->leaves < leaves ||
+    bool behind = follower->urgent || !replay->covered || replay->leaves < leaves ||
                   replay->leaves < follower->trust.verified.leaves;
     if (!behind || advanced || follower->awaited_ms == 0) {
         follower->awaited_ms = behind ? now_ms() : 0;

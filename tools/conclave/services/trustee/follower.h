@@ -25,7 +25,7 @@ struct follower {
     struct conclave_client *volatile client; /* NULL: not connected; a signal handler reads it */
     struct trust trust;
     size_t endpoint;                        /* in trust.endpoints */
-    bool is_misled;                         /* see TRUST_MISLED: start again with another node */
+    bool is_misled;                         /* see TRUST_MISLED: start again */
     uint64_t alarm_ms;                      /* when to report that no node can be followed */
     struct buffer fork;                     /* evidence of a fork as a text; empty: none */
     uint64_t awaited_index, awaited_leaves; /* what the node must deliver soon */
@@ -34,6 +34,7 @@ struct follower {
     uint64_t look_ms;                       /* monotonic time of the next look */
     unsigned failures;                      /* failed looks in a row */
     unsigned restarts;                      /* replays in a row that had to be dropped */
+    unsigned doubts;                        /* logs that follower_forget has dropped */
     unsigned turns;                         /* nodes in a row whose time ended during a replay */
     enum conclave_code reported[TRUST_ENDPOINTS]; /* each node's last logged failure; OK: none */
     volatile sig_atomic_t stopped;
@@ -58,7 +59,7 @@ void follower_await(struct follower *follower, uint64_t index, uint64_t leaves);
 /* Drops the node after a failed request, and goes on with the next one. */
 void follower_fail(struct follower *follower, enum conclave_code code, const char *why);
 
-/* Drops the log that has misled the follower, and goes on with the next node. */
+/* Drops the log that has misled the follower. Each call starts at the next configured endpoint. */
 void follower_forget(struct follower *follower);
 
 /* Compares the covered replay with a head that nodes have signed, and notes a contradiction in

@@ -374,7 +374,8 @@ static uint64_t run_jobs(struct service *service)
         wake_jobs(service);
     }
     /* The log of a lone signer must first be compared with those of the other endpoints. */
-    bool may_act = follower->trust.signers.count > 1 || service->survey.agreed_leaves > 0;
+    bool may_act = !trust_is_in_doubt(&follower->trust) &&
+                   (follower->trust.signers.count > 1 || service->survey.agreed_leaves > 0);
     for (struct job **link = &service->jobs; may_act && *link != NULL && follower->client != NULL &&
                                              follower->fork.size == 0 && !follower->stopped;) {
         struct job *job = *link;
@@ -406,7 +407,7 @@ static int report_fork(struct cli *cli, const char *path)
                      path);
 }
 
-/* Forgets everything that came from a false log, and goes on with the next node. */
+/* Forgets everything that came from a false log. */
 static void start_again(struct service *service)
 {
     survey_close(&service->survey);

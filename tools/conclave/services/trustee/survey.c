@@ -66,13 +66,14 @@ static void *ask_node(void *context)
 }
 
 static enum conclave_code add_question(struct survey *survey, const struct home *home,
-                                       const char *endpoint)
+                                       const char *endpoint, bool is_configured)
 {
     struct survey_question *question = &survey->questions[survey->count];
     struct conclave_failure failure;
     sigset_t all;
     sigset_t before;
-    *question = (struct survey_question){.endpoint = endpoint, .leaves = survey->begun_leaves};
+    *question = (struct survey_question){
+        .endpoint = endpoint, .is_configured = is_configured, .leaves = survey->begun_leaves};
     buffer_init(&question->answer, LIMIT_ANSWER_BYTES);
     enum conclave_code code = home_open_client(home, endpoint, &question->client, &failure);
     if (code != CONCLAVE_OK) {
@@ -105,7 +106,8 @@ enum conclave_code survey_begin(struct survey *survey, struct follower *follower
     survey->routine_ms = clock_monotonic_ms(&clock_system) + ROUTINE_MS;
     enum conclave_code code = trust_learn_nodes(trust, &follower->replay);
     for (size_t i = 0; code == CONCLAVE_OK && i < trust->endpoint_count; i++) {
-        code = add_question(survey, follower->home, trust->endpoints[i]);
+        code = add_question(survey, follower->home, trust->endpoints[i],
+                            i < follower->home->endpoint_count);
     }
     if (code != CONCLAVE_OK) {
         survey_close(survey);
@@ -171,9 +173,64 @@ static bool agrees(struct follower *follower, struct survey_question *question)
     return match == REPLAY_SAME;
 }
 
-void survey_settle(struct survey *survey, struct follower *follower)
+struct backing {
+    size_t in_favour, against, unknown;
+    uint64_t next_leaves; /* the smallest checkpoint that the replay has not reached; 0: none */
+};
+
+static void count_answer(struct backing *backing, const struct follower *follower,
+                         const struct survey_question *question)
 {
-    ASSERT(survey != NULL && follower->replay.covered);
+    struct codec_tree answer;
+    struct replay_head head;
+    enum conclave_code code = codec_parse(&answer, buffer_slice(&question->answer));
+    if (code != CONCLAVE_OK) {
+        backing->unknown += code == CONCLAVE_NO_MEMORY;
+        return;
+    }
+    if (replay_read_note(value_bytes(value_get(&answer.root, "note")), &head) &&
+        trust_has_say(&follower->trust, &answer.root)) {
+        enum replay_match match = replay_compare(&follower->replay, &head);
+        backing->in_favour += match == REPLAY_SAME;
+        backing->against += match == REPLAY_DIFFERENT;
+        backing->unknown += match != REPLAY_SAME && match != REPLAY_DIFFERENT;
+        if (head.leaves > follower->replay.leaves &&
+            (backing->next_leaves == 0 || head.leaves < backing->next_leaves)) {
+            backing->next_leaves = head.leaves;
+        }
+    }
+    codec_tree_close(&answer);
+}
+
+/* Sets `is_backed` or `is_misled`, unless that needs more answers or a longer replay. Even the true
+ * beginning of a log is not backed, because the founder could continue it in another way. */
+static void settle_doubt(struct survey *survey, struct follower *follower)
+{
+    struct backing backing = {0};
+    for (size_t i = 0; i < survey->count && survey->questions[i].is_configured; i++) {
+        if (atomic_load(&survey->questions[i].ended)) {
+            count_answer(&backing, follower, &survey->questions[i]);
+        } else {
+            backing.unknown++;
+        }
+    }
+    size_t others = backing.against + backing.unknown;
+    bool is_backed = others == 0 || backing.in_favour > others;
+    if (is_backed && survey->begun_set != follower->trust.signers.number) {
+        survey_close(survey); /* the answers are older than these signers, so ask again */
+    } else if (is_backed) {
+        follower->trust.is_backed = true;
+        follower->awaited_leaves = 0; /* an outvoted endpoint may have invented its size */
+    } else if (backing.against >= backing.in_favour + backing.unknown ||
+               clock_monotonic_ms(&clock_system) >= survey->routine_ms) {
+        follower->is_misled = true;
+    } else {
+        follower_await(follower, 0, backing.next_leaves);
+    }
+}
+
+static void settle_answers(struct survey *survey, struct follower *follower)
+{
     bool agreed = survey->count > 0;
     for (size_t i = 0; i < survey->count; i++) {
         struct survey_question *question = &survey->questions[i];
@@ -186,10 +243,21 @@ void survey_settle(struct survey *survey, struct follower *follower)
         survey->agreed_leaves = survey->begun_leaves;
         survey_close(survey);
     }
-    bool has_new_signers = survey->begun_set != follower->trust.signers.number;
-    if (agreed && !has_new_signers) {
+    if (agreed && survey->begun_set == follower->trust.signers.number) {
         trust_keep(&follower->trust);
     }
+}
+
+void survey_settle(struct survey *survey, struct follower *follower)
+{
+    ASSERT(survey != NULL && follower->replay.covered);
+    if (survey->count > 0 && trust_is_in_doubt(&follower->trust)) {
+        settle_doubt(survey, follower);
+    }
+    if (!trust_is_in_doubt(&follower->trust)) {
+        settle_answers(survey, follower);
+    }
+    bool has_new_signers = survey->begun_set != follower->trust.signers.number;
     if (survey->count == 0 &&
         (has_new_signers || clock_monotonic_ms(&clock_system) >= survey->routine_ms)) {
         enum conclave_code code = survey_begin(survey, follower);

@@ -3,7 +3,11 @@
  *
  * Each node is asked on a thread of its own, so that a silent one delays neither the others nor the
  * trustee's other polls. A refused connection ends the question at once, and silence after 10 s. An
- * answer counts only if its checkpoint is final, so one lying node cannot stop a trustee here. */
+ * answer counts only if its checkpoint is final, so one lying node cannot stop a trustee here.
+ *
+ * A log that is in doubt (trust.h) is put to the configured endpoints. It is backed if it contains
+ * the checkpoints of most of those that have a say, or if none has. Otherwise the trustee forgets
+ * it, and tries the next endpoint's. */
 #ifndef CONCLAVE_TRUSTEE_SURVEY_H
 #define CONCLAVE_TRUSTEE_SURVEY_H
 
@@ -15,6 +19,7 @@
 struct survey_question {
     struct conclave_client *client;
     const char *endpoint;
+    bool is_configured; /* the operator has named the endpoint, and not only the log */
     pthread_t thread;
     atomic_bool ended, cancelled;
     uint64_t leaves;      /* size of the replay when the survey began */

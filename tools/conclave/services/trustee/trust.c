@@ -80,7 +80,9 @@ void trust_close(struct trust *trust)
 void trust_advance(struct trust *trust, const struct replay *replay, struct slice note)
 {
     replay_head(replay, &trust->verified);
-    trust->signers = audit_present_signers(replay->audit)->set;
+    const struct signer_set *signers = &audit_present_signers(replay->audit)->set;
+    trust->is_backed = trust->is_backed && signers->number == trust->signers.number;
+    trust->signers = *signers;
     buffer_clear(&trust->note);
     buffer_append(&trust->note, note.data, note.size);
     if (trust->anchor_leaves == 0) {
@@ -142,13 +144,38 @@ void trust_keep(struct trust *trust)
     scope_clear(&scope);
 }
 
+static bool rests_on_lone_founder(const struct trust *trust)
+{
+    return trust->anchor_leaves == 0 && trust->anchor.count == 1;
+}
+
+bool trust_is_in_doubt(const struct trust *trust)
+{
+    return rests_on_lone_founder(trust) && !trust->is_backed;
+}
+
+bool trust_has_say(const struct trust *trust, const msgpack_object *answer)
+{
+    struct audit_signers signers = anchor_of(trust->home->cluster, &trust->anchor, NULL);
+    struct slice note = value_bytes(value_get(answer, "note"));
+    const size_t origin_bytes = strlen("conclave/") + 2 * sizeof trust->home->cluster;
+    return note.size > origin_bytes && trust->note.size > origin_bytes &&
+           memcmp(note.data, trust->note.data, origin_bytes) == 0 &&
+           !(replay_is_signed(&signers, answer) && signers.set.number == 0);
+}
+
 enum trust_weight trust_weigh(const struct trust *trust, const msgpack_object *answer)
 {
     struct audit_signers later = anchor_of(trust->home->cluster, &trust->signers, NULL);
     struct audit_signers rival = anchor_of(trust->home->cluster, &trust->anchor, NULL);
+    if (trust_is_in_doubt(trust)) {
+        return TRUST_MISLED;
+    }
     if (replay_is_signed(&later, answer)) {
         bool is_lone_founder = trust->signers.number == 0 && trust->signers.count == 1;
         return is_lone_founder && later.set.count > 1 ? TRUST_MISLED : TRUST_FORK;
     }
-    return replay_is_signed(&rival, answer) && rival.set.count > 1 ? TRUST_FORK : TRUST_NOTHING;
+    return !rests_on_lone_founder(trust) && replay_is_signed(&rival, answer) && rival.set.count > 1
+               ? TRUST_FORK
+               : TRUST_NOTHING;
 }
