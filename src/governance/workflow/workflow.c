@@ -6,6 +6,7 @@
 #include "governance/poll/call.h"
 #include "governance/proposal/proposal_record.h"
 #include "governance/run/discussed.h"
+#include "governance/state/outage.h"
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/workflow_step.h"
 
@@ -146,10 +147,15 @@ static enum conclave_code awaits_call(struct workflow *workflow)
     return undecided(workflow, MUTANT(absent_vote_forgotten) ? STUCK_NOT : STUCK_ABSENT);
 }
 
-/* The author may repeat the same call. A further one would let the trustees lower the quorum. */
+/* The author may repeat the same call. A further one would let the trustees lower the quorum. If a
+ * restore has ended the poll, the trustees have not failed, so the ballots stay hidden. */
 static enum conclave_code awaits_open_call(struct workflow *workflow)
 {
-    workflow->run.open_ballots = 1;
+    struct outage outage;
+    TRY(outage_latest(workflow->context->transaction, &outage));
+    if (outage.index == 0 || outage.until_ms != 0) {
+        workflow->run.open_ballots = 1;
+    }
     note_not_opened(workflow);
     return undecided(workflow, STUCK_NO_POLL);
 }

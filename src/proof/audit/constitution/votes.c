@@ -259,7 +259,8 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
     if (amends && strcmp(outcome, "not_opened") == 0) {
         /* Trustees must not be able to prevent every amendment, or to lower its quorum. */
         run->lack = AUDIT_LACK_POLL;
-        run->open_ballots = true;
+        bool is_restoring = audit->times.lost_from_ms != 0;
+        run->open_ballots = run->open_ballots || !is_restoring;
         matter->in_force = false;
     } else if (amends && poll->absence != AUDIT_ABSENCE_NONE) {
         run->lack = AUDIT_LACK_VOTERS;
