@@ -6,7 +6,9 @@
 #include "governance/cluster/node.h"
 #include "governance/roster/member_change.h"
 #include "governance/state/cluster_record.h"
+#include "governance/state/outage.h"
 #include "governance/state/share.h"
+#include "governance/state/timer.h"
 
 #define FIRST_CHAIR 1u /* the member number of the chair in genesis */
 
@@ -67,6 +69,17 @@ static enum conclave_code find_least(struct machine_context *context, uint32_t n
     return CONCLAVE_OK;
 }
 
+/* Names the trustees, and wakes the hidden votes that may wait for them after a restore. */
+static enum conclave_code name_and_wake(struct machine_context *context,
+                                        const struct trustee_list *list)
+{
+    struct outage outage;
+    TRY(trustees_name(context, list));
+    TRY(outage_latest(context->transaction, &outage));
+    return outage.trustees == 0 ? CONCLAVE_OK
+                                : timer_set(context, context->head.time_ms, TIMER_VOTES, 0);
+}
+
 enum conclave_code node_trustees_follow(struct machine_context *context)
 {
     struct trustee_list list;
@@ -82,7 +95,7 @@ enum conclave_code node_trustees_follow(struct machine_context *context)
         return CONCLAVE_OK;
     }
     TRY(trustees_set_following(context, true, false));
-    return trustees_name(context, &list);
+    return name_and_wake(context, &list);
 }
 
 enum conclave_code trustees_set(struct machine_context *context, const struct trustee_list *list)
@@ -90,7 +103,7 @@ enum conclave_code trustees_set(struct machine_context *context, const struct tr
     struct trustee_list named;
     TRY(trustees_named(context->transaction, &named));
     TRY(trustees_set_following(context, list->follows_nodes, list->follows_nodes && named.is_lost));
-    return list->follows_nodes ? node_trustees_follow(context) : trustees_name(context, list);
+    return list->follows_nodes ? node_trustees_follow(context) : name_and_wake(context, list);
 }
 
 static void share_of_node(struct key *share, uint64_t node_id)

@@ -19,6 +19,11 @@ enum conclave_code resume_prepare(struct machine_context *context)
     struct machine_head backup; /* this entry's own time is the restorer's choice */
     TRY(head_load(context->transaction, &backup));
     struct outage outage = {.index = context->index, .from_ms = backup.time_ms};
+    struct trustee_list named;
+    TRY(trustees_named(context->transaction, &named));
+    if (named.is_lost) {
+        outage.trustees = named.count < LIMIT_TRUSTEES_LEAST ? named.count : LIMIT_TRUSTEES_LEAST;
+    }
     TRY(notice_latest(context->transaction, &outage.notice));
     TRY(outage_save(context, &outage));
     /* Any due timer makes the first leader write an entry, and this one is always harmless. */

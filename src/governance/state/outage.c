@@ -9,7 +9,8 @@
     FIELD(U64, index)        \
     FIELD(U32, notice)       \
     FIELD(U64, from_ms)      \
-    FIELD(U64, until_ms)
+    FIELD(U64, until_ms)     \
+    FIELD(U32, trustees)
 RECORD_FUNCTIONS(outage, OUTAGE_RECORD)
 
 enum conclave_code outage_save(struct machine_context *context, const struct outage *outage)

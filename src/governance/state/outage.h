@@ -10,6 +10,7 @@ struct outage {
     uint32_t notice; /* the number of its notice */
     uint64_t from_ms;
     uint64_t until_ms; /* 0: no entry has followed the restore yet */
+    uint32_t trustees; /* how many of the new nodes' trustees a hidden vote waits for */
 };
 
 enum conclave_code outage_save(struct machine_context *context, const struct outage *outage)

@@ -11,6 +11,8 @@
 #include "governance/policy/policy_store.h"
 #include "governance/poll/poll_note.h"
 #include "governance/poll/poll_pool.h"
+#include "governance/state/outage.h"
+#include "governance/state/timer.h"
 #include "governance/voting/poll_draft.h"
 #include "governance/voting/poll_feasibility.h"
 
@@ -109,6 +111,24 @@ static enum conclave_code open_current(struct machine_context *context,
     return poll_flush(context);
 }
 
+/* Right after a restore, a hidden poll would get the lost trustees, or only the first host's. Sets
+ * a timer for the end of the wait. */
+static enum conclave_code await_trustees(struct machine_context *context, bool *waits)
+{
+    const uint64_t wait_max_ms = UINT64_C(24) * 3600 * 1000;
+    struct outage outage;
+    struct trustee_list named;
+    TRY(outage_latest(context->transaction, &outage));
+    uint64_t end_ms = (outage.until_ms != 0 ? outage.until_ms : context->head.time_ms) +
+                      wait_max_ms;
+    if (outage.trustees == 0 || context->head.time_ms > end_ms) {
+        return CONCLAVE_OK;
+    }
+    TRY(trustees_named(context->transaction, &named));
+    *waits = named.is_lost || named.count < outage.trustees;
+    return *waits ? timer_set(context, end_ms, TIMER_VOTES, 0) : CONCLAVE_OK;
+}
+
 enum conclave_code poll_request_waits(struct machine_context *context,
                                       const struct poll_request *request, bool *waits)
 {
@@ -126,7 +146,12 @@ enum conclave_code poll_request_waits(struct machine_context *context,
         code = roll_voting_lapsed(context, request->classes != NULL ? request->classes : &all,
                                   &found.policy, bytes, &lapsed);
     }
-    *waits = !has_place || context->in_effect || lapsed.size > 0 ||
+    bool awaits_trustees = false;
+    if (code == CONCLAVE_OK && !request->open_ballots &&
+        (request->hiding.mode != HIDING_NONE || found.policy.hidden != HIDING_NONE)) {
+        code = await_trustees(context, &awaits_trustees);
+    }
+    *waits = !has_place || awaits_trustees || context->in_effect || lapsed.size > 0 ||
              (context->in_timer && context->timer_built_roll);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* opening refuses an unknown policy */
 }

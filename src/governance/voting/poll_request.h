@@ -39,7 +39,8 @@ struct poll_request {
 };
 
 /* Sets `waits` if the poll cannot open now, but can later without anybody's help: it has no free
- * place, a term in one of its groups has just ended, or a timer of this entry has built a roll.
+ * place, a term in one of its groups has just ended, a timer of this entry has built a roll, or it
+ * is hidden and the hosts of a restored cluster are still joining.
  * A vote that an effect causes waits too. Otherwise the check of its own effects could cause
  * further votes, without a bound. Only under a constitution. */
 enum conclave_code poll_request_waits(struct machine_context *context,

@@ -188,6 +188,58 @@ static void the_upgrade_to_version_6_names_the_only_trustee(void **state)
     }
 }
 
+static void announce_restored_node(void)
+{
+    char seed[AUTH_SHA256_BYTES + 1] = ""; /* that of actor_node_key */
+    auth_sha256(slice_of_text("node 1"), (uint8_t *)seed);
+    announce(seed, "fresh");
+}
+
+/* A restore ends the secret vote on an amendment. Its author repeats it while one host is back. */
+static void repeat_secret_vote_after_restore(void)
+{
+    EXPECT("ok", "chair", "cluster.set", "{'trustees':['nodes']}");
+    join_two();
+    announce("node", "t1");
+    machine_audit_admit(&audited, "zoe");
+    constitution_put(
+        &audited, "chair",
+        constitution_file(
+            "{'trustees':['nodes'],'groups':{'ops':{'initial':['ann']}},"
+            "'powers':{'nodes':['ops']},'policies':{'majority':{'hidden':'secret'}}}"));
+    EXPECT("ok", "ann", "proposal.submit",
+           "{'id':'a','title':'A','body':'B','track':'amend',"
+           "'effects':[{'member.update':{'id':'zoe','name':'Z'}}]}");
+    audited.upgrading_restores = true;
+    machine_audit_restore(&audited, "ann");
+    EXPECT("ok", "ann", "proposal.repeat", "{'id':'a'}");
+    announce_restored_node();
+    tracks_pass(&audited, HOUR);
+    tracks_expect_field(&audited, "a", "waits", "true");
+}
+
+static void a_repeated_vote_stays_secret_and_waits_for_the_new_hosts(void **state)
+{
+    (void)state;
+    repeat_secret_vote_after_restore();
+    assert_string_equal(node_step_invite(&audited, "ann", "token", 9, DAY), "ok");
+    join("x", "x", "tx");
+    tracks_pass(&audited, MINUTE);
+    tracks_expect_field(&audited, "a", "waits", "true");
+    join("y", "y", "ty");
+    tracks_pass(&audited, MINUTE);
+    keys_expect("poll.get", "{'id':'a-vote-2'}", "hidden.mode", "'secret'");
+    keys_expect("poll.get", "{'id':'a-vote-2'}", "hidden.need", "2");
+}
+
+static void it_waits_for_a_day_at_most(void **state)
+{
+    (void)state;
+    repeat_secret_vote_after_restore();
+    tracks_pass(&audited, DAY);
+    keys_expect("poll.get", "{'id':'a-vote-2'}", "hidden.need", "1");
+}
+
 static void the_hosts_of_a_restored_cluster_replace_the_lost_trustees(void **state)
 {
     (void)state;
@@ -197,9 +249,7 @@ static void the_hosts_of_a_restored_cluster_replace_the_lost_trustees(void **sta
     audited.upgrading_restores = true;
     machine_audit_restore(&audited, "ann");
     expect_named("---");
-    char seed[AUTH_SHA256_BYTES + 1] = ""; /* that of actor_node_key */
-    auth_sha256(slice_of_text("node 1"), (uint8_t *)seed);
-    announce(seed, "fresh");
+    announce_restored_node();
     expect_named("1");
     keys_expect("trustee.list", "{}", "trustees.0.operator", "'ann'");
     assert_string_equal(auditor->people.trustees.all[0]->run_by->id, "ann");
@@ -251,6 +301,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         KEYS_TEST(three_nodes_name_their_trustees),
         KEYS_TEST(the_hosts_of_a_restored_cluster_replace_the_lost_trustees),
+        KEYS_TEST(a_repeated_vote_stays_secret_and_waits_for_the_new_hosts),
+        KEYS_TEST(it_waits_for_a_day_at_most),
         KEYS_TEST(the_list_stays_while_a_node_is_replaced),
         KEYS_TEST(a_node_gets_no_second_seat_and_few_trustees),
         KEYS_TEST(named_trustees_end_the_following),
