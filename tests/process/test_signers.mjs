@@ -229,5 +229,6 @@ test('an operator without a vote renews the signers with a later key', { timeout
   await record.ok('backup', 'verify', backup, '--cluster', record.id); // this command has the key itself
   const vote = await ask(['vote', 'after', 'q=no', '--yes', '--timeout', '30s'], trusting);
   assert.match(vote.out, /^receipt .*\.tlog-proof$/m, vote.error);
+  assert.match((await ask(['decision', 'check', 'after/q'])).error, /signers of the remembered trust anchor/);
   assert.equal((await ask(['status'], { CONCLAVE_CHAIR_KEY: 'chair' })).status, 2);
 });

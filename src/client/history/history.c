@@ -156,7 +156,7 @@ static void approve(struct check *check)
                               scope->failed ? history->contradiction : message);
         history->contradiction = NULL;
     }
-    if (check->now.size > check->remembered.size &&
+    if (check->now.size > check->remembered.size && !check->remembered.lacks_key &&
         (!is_about(history, &check->cluster) || check->now.size > history->remembered.size)) {
         memcpy(history->cluster_id, check->cluster.id, sizeof history->cluster_id);
         known_copy(&history->remembered, &check->now);

@@ -64,7 +64,7 @@ void known_verify(struct known *known, const struct known_cluster *cluster, stru
 {
     ASSERT(known != NULL && cluster != NULL);
     struct audit_receipt proven;
-    struct codec_error error;
+    struct codec_error error = {.text = ""};
     known->size = 0;
     known->is_ignored = false;
     if (receipt.size > 0 && audit_receipt_open_with(&proven, receipt, cluster->id,
@@ -79,6 +79,7 @@ void known_verify(struct known *known, const struct known_cluster *cluster, stru
         }
         audit_receipt_close(&proven);
     }
+    known->lacks_key = known->size == 0 && strstr(error.text, "CONCLAVE_CHAIR_KEY") != NULL;
 }
 
 /* --- Reading --- */

@@ -19,6 +19,7 @@ struct known {
     struct buffer receipt;        /* the receipt that contains and proves the checkpoint */
     struct audit_signers signers; /* of the checkpoint, as a trust anchor */
     bool is_ignored; /* there is no checkpoint, because the receipt was by former signers */
+    bool lacks_key;  /* likewise, because it rests on a chair whose key was not named */
 };
 
 /* A cluster, and the directory of its files. */

@@ -34,6 +34,10 @@ static int find_anchor(struct proven_state *state)
     newest = known[1].size > newest->size ? &known[1] : newest;
     known[2] = anchor_file_kept(cli, state->cluster_id, known_read_newest_receipt, newest);
     newest = known[2].size > newest->size ? &known[2] : newest;
+    if (newest->size == 0 && (known[1].lacks_key || known[2].lacks_key)) {
+        return cli_error(cli, CONCLAVE_NOT_PROVEN, "set CONCLAVE_CHAIR_KEY to that member's key",
+                         "a chair has appointed the signers of the remembered trust anchor");
+    }
     struct audit_signers signers = newest->signers;
     state->heads.is_remembered = known[0].size == 0 && newest->size > 0;
     /* A first contact accepts signers whom the first chair has appointed. This check must not. */
