@@ -329,7 +329,7 @@ test('clients learn of a restore', async (t) => {
       await named.exits(4, 'audit'),
       new RegExp(`a member restored the cluster ${first}.*earlier restores.*${third}`),
     );
-    assert.ok((await ada.lost())['vote budget']);
+    for (const poll of ['budget', 'late']) assert.ok((await ada.lost())[`vote ${poll}`], poll);
     await vote(ada, 'budget', 'no');
     assert.equal((await ada.lost())['vote budget'], undefined);
     await vote(ada, 'afterwards', 'no');

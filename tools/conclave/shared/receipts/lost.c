@@ -55,15 +55,28 @@ static enum conclave_code ask(const struct search *search, const char *method,
     return is_missing(code) ? CONCLAVE_OK : code;
 }
 
+static enum conclave_code ask_ballot(const struct search *search, const char *poll,
+                                     const char *member, struct answer *ballot)
+{
+    return ask(search, "ballot.get", PARAMS(param_text("poll", poll), param_text("member", member)),
+               ballot);
+}
+
+/* Returns when a ballot was last cast or revised, or 0 if there is none. */
+static uint64_t cast_ms(struct answer ballot)
+{
+    uint64_t first_ms = answer_u64(ballot, "time"),
+             revised_ms = answer_u64(ballot, "revision.time");
+    return revised_ms > first_ms ? revised_ms : first_ms;
+}
+
 static enum conclave_code add_ballot(const struct search *search, const char *id,
                                      const char *member)
 {
     struct answer poll, ballot;
     TRY(ask(search, "poll.get", PARAMS(param_text("id", id)), &poll));
-    TRY(ask(search, "ballot.get", PARAMS(param_text("poll", id), param_text("member", member)),
-            &ballot));
-    bool is_cast = answer_u64(ballot, "time") > search->time_ms ||
-                   answer_u64(ballot, "revision.time") > search->time_ms;
+    TRY(ask_ballot(search, id, member, &ballot));
+    bool is_cast = cast_ms(ballot) > search->time_ms;
     bool is_open = answer_is(poll, "state", "open") && !answer_is(poll, "hidden.phase", "opening");
     const char *sequel = poll.json == NULL     ? "lost.no_poll"
                          : is_cast             ? "lost.cast"
@@ -147,9 +160,15 @@ static enum conclave_code read_pending(struct search *search)
 {
     struct receipts_ballot ballot;
     if (!receipts_read_pending(search->losses.scope, search->file, &ballot) ||
-        !client_identity_continues(search->cluster, ballot.cluster) ||
-        ballot.index < search->cluster->index) {
+        !client_identity_continues(search->cluster, ballot.cluster)) {
         return CONCLAVE_OK;
+    }
+    if (ballot.index < search->cluster->index) { /* only an earlier restore can have lost it */
+        struct answer present;
+        TRY(ask_ballot(search, ballot.poll, ballot.member, &present));
+        if (cast_ms(present) >= ballot.time_ms) {
+            return CONCLAVE_OK;
+        }
     }
     search->time_ms = ballot.time_ms != 0 ? ballot.time_ms : search->cluster->lost_from_ms;
     return add_ballot(search, ballot.poll, ballot.member);
