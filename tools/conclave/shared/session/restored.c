@@ -96,9 +96,11 @@ static enum restored_step follow(struct cli *cli, struct scope *scope, struct re
         tell(news, scope, claim, scope_format(scope, "going on with the cluster %s", id));
         return RESTORED_MOVED;
     }
+    enum conclave_code code = cli->client->failure.code;
+    bool is_cut_off = code == CONCLAVE_UNAUTHORISED || code == CONCLAVE_UNREACHABLE;
     if (is_restored) {
         tell(news, scope, claim, target_hint(cli, scope, CONCLAVE_WRONG_CLUSTER));
-    } else if (client_has_distrust(cli->client)) {
+    } else if (is_cut_off && client_has_distrust(cli->client)) {
         tell(news, scope, "a certificate was refused",
              target_hint(cli, scope, CONCLAVE_UNAUTHORISED));
     } else {
