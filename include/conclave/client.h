@@ -293,7 +293,7 @@ struct conclave_event {
  *   NOT_FOUND     the cluster has not stored the events of `from`, because state machine version 4
  *                 was not in force yet. The message names the first index with stored events.
  *   BAD_REQUEST   `from` is after the end of the log, such as after a restore from a backup
- *   WRONG_CLUSTER only another cluster answers than that of an earlier conclave_cluster_id. After
+ *   WRONG_CLUSTER only another cluster answers than the one that this client met first. After
  *                 a restore, the message has the lost period and the new id: open a new client. */
 enum conclave_code conclave_follow(struct conclave_client *client,
                                    const struct conclave_place *from,
