@@ -15,7 +15,7 @@ COPY --from=build /packages/conclave_*.deb /tmp/
 RUN groupadd --system --gid 999 conclave \
     && useradd --system --uid 999 --gid 999 --home-dir /var/lib/conclave --shell /usr/sbin/nologin conclave \
     && apt-get update \
-    && apt-get install -y --no-install-recommends systemd-standalone-sysusers busybox curl jq lib25519-1 /tmp/conclave_*.deb \
+    && apt-get install -y --no-install-recommends systemd-standalone-sysusers busybox curl jq lib25519-1 rclone /tmp/conclave_*.deb \
     && rm -rf /var/lib/apt/lists/* /tmp/conclave_*.deb \
     && install -d -o 999 -g 999 /data /data/node /data/web /data/trustee /data/backup /data/mail /backups /token
 COPY cluster/container/conclave-container /usr/local/bin/

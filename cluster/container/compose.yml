@@ -44,6 +44,10 @@ x-first-hosts: &first-hosts
 x-endpoints: &endpoints
   CONCLAVE_ENDPOINTS: node1:7201,node2:7201,node3:7201
 
+x-offsite: &offsite
+  COPY_TO: ${COPY_TO:-}
+  COPY_CONFIG: ${COPY_CONFIG:-}
+
 x-node: &node
   <<: *container
   entrypoint: [conclaved, --config, /data/node/conclaved.ini]
@@ -61,10 +65,14 @@ x-trustee: &trustee
 services:
   setup1:
     <<: *setup
-    environment: {<<: *first-hosts, CONCLAVE_ADDRESS: node1}
+    environment:
+      <<: [*first-hosts, *offsite]
+      CONCLAVE_ADDRESS: node1
+      CONCLAVE_RESTORE: ${RESTORE:-}
+      CONCLAVE_RESTORE_KEY: ${RESTORE_KEY:-}
     build: {context: ../.., dockerfile: cluster/container/Dockerfile}
     volumes: ['host1:/data', 'node1:/data/node', 'trustee1:/data/trustee', 'token:/token',
-              'web:/data/web', 'mail:/data/mail', 'backup:/data/backup', 'backups:/backups:ro']
+              'web:/data/web', 'mail:/data/mail', 'backup:/data/backup', 'backups:/backups:ro', 'tmp:/var/tmp']
   node1:
     <<: *node
     environment:
@@ -164,7 +172,7 @@ services:
   backup:
     <<: *container
     entrypoint: [conclave-container, backups]
-    environment: *endpoints
+    environment: {<<: [*endpoints, *offsite]}
     volumes: ['backup:/data/backup:ro', 'backups:/backups', 'tmp:/var/tmp']
     depends_on: *after-setup1
 

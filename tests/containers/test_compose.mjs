@@ -22,6 +22,7 @@ test('the life of a Compose project', async (t) => {
   const relay = await machine.relay(t, 'vote:a $ecret');
   const mail = () => ({ RELAY: relay.url, RELAY_LOGIN: relay.login, RELAY_CA: relay.ca, MAIL_FROM: 'vote@example.org', OFFICER_MAIL: 'alice@example.org' });
   const five = () => ({ COMPOSE_PROFILES: 'five', ...mail() });
+  let code, offsite;
   const backup = () => compose.container('backup');
   const voters = (count) => votersIn(() => compose.container('backup'), count);
   const erase = (...volumes) => { for (const volume of volumes) fs.rmSync(compose.volume(volume), { recursive: true }); };
@@ -115,11 +116,34 @@ test('the life of a Compose project', async (t) => {
       assert.equal(relay.all('alice@example.org', /test/i).length, 2);
     },
 
+    'a failed off-site copy is a trouble, until it has been repeated': async () => {
+      [code] = /(\w{4}-){6}\w{4}/.exec(await assembly.conclave(['key', 'code']));
+      const store = await machine.store(t);
+      offsite = { COPY_TO: 'store:backups/hive', COPY_CONFIG: store.config };
+      await store.stop();
+      await compose.remove('backup');
+      await compose.up({ ...five(), ...offsite });
+      await until('the trouble', async () => /rclone/.test((await troublesIn(backup)).out), undefined, 500);
+      await store.start();
+      await untroubled(backup);
+    },
+
     'no second cluster is founded while a backup of the first exists': async () => {
       await compose.down();
       erase('token', 'host1', 'node1', 'trustee1');
       assert.equal(await compose.start('setup1').ended, 1);
       assert.match(compose.container('setup1').log, /has a cluster's backup/);
+    },
+
+    'after the loss of all volumes, the copy and a recovery code bring back votes and addresses': async () => {
+      const cluster = fs.readdirSync(compose.volume('backups')).find((name) => /^[0-9a-f]{32}$/.test(name));
+      await compose.down();
+      erase(...fs.readdirSync(machine.directory).flatMap((name) => /^volume-(.*)/.exec(name)?.[1] ?? []));
+      await compose.up({ ...mail(), ...offsite, SITE: 'https://vote.example.org', RESTORE: cluster, RESTORE_KEY: code });
+      assert.deepEqual(await voters(3), [1, 2, 3]);
+      await untroubled(backup);
+      assert.match((await backup().exec(['conclave-container', 'ask', 'tally', 'lunch'])).out, /2 of 3 in favour/);
+      assert.equal((await assembly.askMailer('bob', 'settings')).zone, 'Asia/Calcutta');
     },
   });
 });

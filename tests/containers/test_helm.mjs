@@ -22,6 +22,7 @@ test('the chart passes lint, and refuses wrong values', async () => {
     ['hive', 'founding.officer=alice,founding.operator=olga', /needs founding.operatorKey/],
     ['hive', 'founding.officer=alice,mail.relay=smtps://smtp.example.org:465', /needs mail.from/],
     ['hive', 'founding.officer=alice,mail.from=a@example.org,mail.relay=smtps://a:b@example.org', /relay/],
+    ['hive', 'founding.officer=alice,offsite.copyTo=store:hive', /needs offsite.secret/],
     ['a'.repeat(25), 'founding.officer=alice', /at most 24/],
   ]) {
     const { status, error } = await run('helm', ['template', release, chart, '--set', values]);
@@ -72,6 +73,16 @@ test('the life of a release', async (t) => {
     const { status, out, error } = await pod(ordinal).containers.get('backup').exec(command);
     assert.equal(status, 0, out + error);
     return out;
+  };
+  const loseAndRestore = async (volumes, id) => {
+    await kubernetes.helm('uninstall', 'hive');
+    for (const ordinal of [0, 1, 2]) await kubelet.kill(`hive-${ordinal}`);
+    await kubernetes.kubectl('delete', 'secret/hive-token', ...volumes.flatMap((volume) => [0, 1, 2].map((ordinal) => `pvc/${volume}-hive-${ordinal}`)));
+    await kubernetes.helm('install', 'hive', chart, '--set-string',
+      `founding.officer=alice,offsite.copyTo=store:backups/hive,offsite.secret=store,restore.cluster=${id},restore.keySecret=restore`);
+    assert.deepEqual(await voters(3), [1, 2, 3]);
+    assert.match(await inBackup(1, 'conclave-container', 'ask', 'tally', 'lunch'), /2 of 3 in favour/);
+    assert.ok(!fs.existsSync(path.join(pod(0).volumes.get('data'), 'host/restore.key')));
   };
   // Deletes claims as CONTAINERS.md says, but the pod gets no time to stop.
   const lose = async (ordinal, ...volumes) => {
@@ -228,14 +239,15 @@ test('the life of a release', async (t) => {
 
     'after the loss of all data, a new installation continues from the backup': async () => {
       await inBackup(0, 'conclave-container', 'backup');
-      await kubernetes.helm('uninstall', 'hive');
-      for (const ordinal of [0, 1, 2]) await kubelet.kill(`hive-${ordinal}`);
-      await kubernetes.kubectl('delete', 'secret/hive-token', ...[0, 1, 2].map((ordinal) => `pvc/data-hive-${ordinal}`));
+      await kubernetes.kubectl('create', 'secret', 'generic', 'store', `--from-literal=rclone.conf=${(await machine.store(t)).config}`);
       await kubernetes.kubectl('create', 'secret', 'generic', 'restore', `--from-file=key=${machine.directory}/alice.key`);
-      await kubernetes.helm('install', 'hive', chart, '--set-string', `founding.officer=alice,restore.cluster=${cluster},restore.keySecret=restore`);
-      assert.deepEqual(await voters(3), [1, 2, 3]);
-      assert.match(await inBackup(1, 'conclave-container', 'ask', 'tally', 'lunch'), /2 of 3 in favour/);
-      assert.ok(!fs.existsSync(path.join(pod(0).volumes.get('data'), 'host/restore.key')));
+      await loseAndRestore(['data'], cluster);
+    },
+
+    'after the loss of the backups too, it continues from the off-site copy': async () => {
+      await untroubled(() => pod(0).containers.get('backup'));
+      await wait('a copy', () => /^conclave_backup_copy_failed 0$/m.test(fs.readFileSync(path.join(pod(0).volumes.get('backups'), 'metrics/metrics.txt'), 'utf8')));
+      await loseAndRestore(['data', 'backups'], JSON.parse(fs.readFileSync(path.join(pod(0).volumes.get('data'), 'host/host.json'))).cluster);
     },
   });
   kubelet?.end();

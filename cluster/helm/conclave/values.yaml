@@ -28,9 +28,10 @@ founding:
   tokenNodes: 100
   tokenDays: 3650
 
-# To continue from a backup on the first pod's volume, instead of founding a new assembly.
+# To continue from a backup instead of founding a new assembly: that on the first pod's volume, or
+# else the off-site copy.
 restore:
-  cluster: ''  # the id of the lost cluster, which is a directory of /backups
+  cluster: ''  # the id of the lost cluster, with which the names of its backups' folders begin
   keySecret: ''  # a Secret whose item `key` is a key file or recovery code with the power nodes
 
 # The address of the web pages. Default: https:// and ingress.host, or without that
@@ -64,6 +65,11 @@ storage:
   backups: {size: 20Gi, className: ''}
 
 backupHours: 24
+
+# Each pod copies its backups off the site, with rclone.
+offsite:
+  copyTo: ''  # REMOTE:PATH
+  secret: ''  # a Secret whose item `rclone.conf` defines REMOTE
 
 # Both need the Prometheus operator, and are left out if its resource types are missing.
 monitoring:

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { run, sourceDirectory } from '../../process/support/cluster.mjs';
+import { startS3 } from '../../process/support/s3.mjs';
 import { Relay } from '../../web/support/mail.mjs';
 
 export const DOCKERFILE = fs.readFileSync(path.join(sourceDirectory, 'cluster/container/Dockerfile'), 'utf8');
@@ -100,6 +101,13 @@ export class Machine {
     return Object.assign(relay, { ca: fs.readFileSync(relay.files.certificate, 'utf8') });
   }
 
+  // Starts an S3 server that the containers can reach.
+  async store(t) {
+    const store = await startS3({ host: MACHINE_ADDRESS, port: 9000, directory: path.join(this.directory, 's3') });
+    t.after(store.stop);
+    return store;
+  }
+
   // Lets a name resolve in the containers, or no longer if `address` is null. The test itself cannot resolve it.
   name(name, address) {
     if (address === null) this.#names.delete(name);
@@ -130,7 +138,7 @@ export class Machine {
     };
     const script = `hostname ${name.replace('/', '-')}; mount -t tmpfs -o mode=755 tmpfs /mnt; cd /mnt
       mkdir upper work root; mount -t overlay overlay -o lowerdir=${this.image},upperdir=upper,workdir=work root; cd root
-      mount --rbind /dev dev; mount -t proc proc proc
+      mount --rbind /dev dev; mount -t tmpfs tmpfs dev/shm; mount -t proc proc proc
       ${[{ from: '/run/names', to: '/names' }, ...mounts].map(bind).join('\n')}
       mount -o remount,bind,ro /mnt/root
       exec chroot . env -i "$@"`;

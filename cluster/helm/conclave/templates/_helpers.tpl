@@ -28,6 +28,17 @@ http://localhost:8080
 {{- end -}}
 {{- end -}}
 
+{{/* The variables of the off-site copy. A missing Secret must not keep the pod's node from being ready. */}}
+{{- define "conclave.offsite" -}}
+{{- $offsite := .Values.offsite | default dict -}}
+{{- with $offsite.copyTo -}}
+- {name: COPY_TO, value: {{ quote . }}}
+- name: COPY_CONFIG
+  valueFrom:
+    secretKeyRef: {name: {{ required "offsite.copyTo needs offsite.secret" $offsite.secret | quote }}, key: rclone.conf, optional: true}
+{{- end -}}
+{{- end -}}
+
 {{/* The fields that all containers share. The argument is a list: the root, and the container's name. */}}
 {{- define "conclave.container" -}}
 {{- $root := first . -}}

@@ -83,10 +83,12 @@ spec:
             - name: CONCLAVE_RESTORE_KEY
               valueFrom:
                 secretKeyRef: {name: {{ required "restore.cluster needs restore.keySecret" $.Values.restore.keySecret | quote }}, key: key, optional: true}
+            {{- include "conclave.offsite" $ | nindent 12 }}
             {{- end }}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: backups, mountPath: /backups, readOnly: true}
+            - {name: tmp, mountPath: /var/tmp}
             - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       containers:
         - {{- include "conclave.container" (list . "node") | nindent 10 }}
@@ -142,6 +144,7 @@ spec:
           command: [conclave-container, backups]
           env:
             - {name: CONCLAVE_BACKUP_HOURS, value: "{{ .Values.backupHours }}"}
+            {{- include "conclave.offsite" . | nindent 12 }}
           ports:
             - {name: backup-metrics, containerPort: 7501}
           volumeMounts:
