@@ -129,7 +129,7 @@ To use it in this terminal:
   export CONCLAVE_LOCAL_DIR=$CONCLAVE_LOCAL_DIR
   eval "\$($here/cluster/local env)"
 $(printf '  %s\n' "$@")
-  $here/cluster/local wipe && rm -r $directory     # stops the nodes and removes everything
+  $here/cluster/local wipe --yes && rm -r $directory     # stops the nodes and removes everything
 
 TEXT
 }

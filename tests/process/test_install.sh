@@ -115,7 +115,7 @@ free_base {,10,20}{1,2,3}
 unset CONCLAVE_BIN_DIR CONCLAVE_LOCAL_DIR CONCLAVE_ENDPOINTS CONCLAVE_KEY CONCLAVE_CA NOTIFY_SOCKET XDG_STATE_HOME
 export HOME=$work/home
 mkdir "$HOME"
-trap '"$prefix/bin/conclave-local" wipe >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
+trap '"$prefix/bin/conclave-local" wipe --yes >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
 "$prefix/bin/conclave-local" --port "$base" up --tls >"$work/up.log" 2>&1 || {
     cat "$work/up.log"
     fail "conclave-local does not start a cluster"

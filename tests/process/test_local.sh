@@ -76,7 +76,10 @@ check "it reads without the founder's key" conclave member list --key "$director
 install -D -m 600 "$directory/ada.key" "$directory/config/conclave/key"
 said=$(env -u CONCLAVE_KEY XDG_CONFIG_HOME="$directory/config" "$CONCLAVE_BIN_DIR/conclave" notify --serve --state "$directory/mailer" 2>&1) || true
 check "a mailer warns if it has only its user's key" grep -q 'key of its own' <<<"$said"
-"$here/cluster/local" --dir "$directory/one" wipe >/dev/null
+said=$(script --quiet --command "'$here/cluster/local' --dir '$directory/one' wipe" /dev/null <<<n)
+check "wipe asks at a terminal" grep -q 'nothing was deleted' <<<"$said"
+said=$("$here/cluster/local" --dir "$directory/one" wipe 2>&1 >/dev/null)
+check "in a script it keeps a backup, and says where" conclave backup inspect "${said##* is in }/backup"
 up one
 unset CONCLAVE_ENDPOINTS CONCLAVE_KEY
 kill -STOP "$(cat "$directory/one/node1.pid")"
