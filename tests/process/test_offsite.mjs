@@ -80,6 +80,11 @@ test('off-site copies', async (t) => {
     assert.match(result.warnings.join(), /no private part/);
     await conclave(4, ['backup', 'rehearse', 'download'], { key: await cluster.admit('eve') });
     assert.match(await rehearse(3, 'store:backups/none'), /no complete copy/);
+    assert.match(await rehearse(1, 'other:backups'), /hint: .*rclone config/);
+    assert.match(
+      await conclave(3, ['backup', 'rehearse', 'one'], { key: file('none') }),
+      /hint: add --code/,
+    );
   });
 
   await t.test('an interrupted copy restores, and a shorter one must be named', async () => {

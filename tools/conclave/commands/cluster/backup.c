@@ -202,6 +202,7 @@ static const struct args_option verify_options[] = {
 
 static const struct args_option rehearse_options[] = {
     RESTORE_CODE_OPTION,
+    RESTORE_DESPITE_OPTION,
     OFFSITE_CONFIG_OPTION,
     {.name = "cluster", .argument = "ID", .help = "The expected cluster (CONCLAVE_CLUSTER)"},
     {.name = "name", .argument = "NAME", .help = "The assembly, if there are several"},

@@ -37,6 +37,10 @@ static int refuse(const struct fetch *fetch, enum conclave_code code, const char
         builder_format(&hint, "%s %s", chain_index == 0 ? "you can name a folder:" : ";",
                        scope_safe(hint.scope, describe(fetch, chain)));
     }
+    if (hint.size == 0 && fetch->rclone.root != NULL) {
+        builder_add(&hint,
+                    "check the path, and describe the store on this machine with `rclone config`");
+    }
     return cli_error(fetch->cli, code, hint.text, "%s: %s", fetch->rclone.name, problem);
 }
 

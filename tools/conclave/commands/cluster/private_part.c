@@ -98,7 +98,8 @@ int private_part_open(struct cli *cli, const struct backup_access *access, struc
 {
     *records = answer_borrow(&cli->scope, NULL);
     if (access->state == PRIVATE_MISSING) {
-        warnings_now(cli, "the backup has no private part, so " LACKING);
+        warnings_now(cli, "the backup has no private part, so " LACKING
+                          ". They go on only if this host has the former mailer's directory");
         return 0;
     }
     if (access->state == PRIVATE_DAMAGED) {

@@ -13,6 +13,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "proof/backup/backup_source.h"
 #include "common/base/bounded_file.h"
@@ -136,10 +137,11 @@ static int check_signer(struct cli *cli, struct audit *audit, const struct resto
                                     "this backup can be restored by %s: use --code, or --key FILE",
                                     backup_access_names(&restoring->access, false));
     if (args_given(&cli->args, "code") && !find_owner(cli, restoring->access.restorers)) {
-        return cli_error(cli, CONCLAVE_NOT_CHAIR, hint,
-                         "this code cannot restore the backup, which ends at %s: its owner may not "
-                         "restore, or it was made later, or had been replaced",
-                         scope_time(&cli->scope, restoring->summary.time_ms));
+        return cli_error(
+            cli, CONCLAVE_NOT_CHAIR, hint,
+            "this code cannot restore the backup, which ends at %s: its owner may not "
+            "restore, or it had been replaced, or it is so new that it needs a newer backup",
+            scope_time(&cli->scope, restoring->summary.time_ms));
     }
     enum conclave_code code = audit_chair(audit, slice_of_text(cli->author), cli->key.public_key);
     switch (code) {
@@ -361,6 +363,13 @@ static int parse_despite(struct cli *cli, struct restoring *restoring)
 
 int restore_load_signer(struct cli *cli)
 {
+    if (!cli->key_loaded && !args_given(&cli->args, "code") && access(cli->key_path, F_OK) != 0 &&
+        errno == ENOENT) {
+        return cli_error(
+            cli, CONCLAVE_NOT_FOUND,
+            "add --code to enter a recovery code, or name your key file with --key FILE",
+            "there is no key file %s", cli->key_path);
+    }
     if (cli->key_loaded || !args_given(&cli->args, "code")) {
         return session_load_key(cli);
     }
@@ -454,9 +463,7 @@ static const struct args_option restore_options[] = {
     {.name = "cluster",
      .argument = "ID",
      .help = "The id of the cluster in the backup, 32 hex digits (CONCLAVE_CLUSTER)"},
-    {.name = "despite-entry",
-     .argument = "INDEX",
-     .help = "Go on although the auditor's second opinion differs at this log entry"},
+    RESTORE_DESPITE_OPTION,
     ARGS_END};
 
 static const struct command restore_commands[] = {

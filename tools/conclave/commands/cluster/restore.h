@@ -12,6 +12,12 @@
         .name = "code", .help = "Use a recovery code, from standard input, instead of a key file" \
     }
 
+#define RESTORE_DESPITE_OPTION                                                          \
+    {                                                                                   \
+        .name = "despite-entry", .argument = "INDEX",                                   \
+        .help = "Go on although the auditor's second opinion differs at this log entry" \
+    }
+
 /* Reads the recovery code or the key file into cli->key, unless that is done. For a code, only the
  * following functions set cli->author. */
 int restore_load_signer(struct cli *cli) MUST_USE;

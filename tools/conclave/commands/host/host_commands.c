@@ -100,6 +100,7 @@ static const struct args_option found_options[] = {
      .help = "Continue from this backup or off-site copy, with --code or --key of a holder of the "
              "power nodes"},
     RESTORE_CODE_OPTION,
+    RESTORE_DESPITE_OPTION,
     OFFSITE_CONFIG_OPTION,
     {.name = "cluster",
      .argument = "ID",
