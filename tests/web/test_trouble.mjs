@@ -35,6 +35,7 @@ test('the pages show trouble', { timeout: 600_000 }, async (t) => {
   }
   await hosts.voters([1, 2, 3]);
   await hosts.json(['join'], { input: invitation });
+  await hosts.json(['key', 'code']); // or else Home asks for one
   const { public_key: key } = await hosts.json(['key', 'new', 'bob'], { as: 'bob' });
   await hosts.json(['member', 'admit', 'bob', '--public-key', key]);
   await hosts.until(
