@@ -134,7 +134,7 @@ enum conclave_code poll_request_waits(struct machine_context *context,
 {
     static const struct labels all = {0};
     uint8_t bytes[EXPERT_GROUP_BYTES];
-    struct policy_version found;
+    struct policy_version found = {0};
     struct slice lapsed = {0};
     bool has_place;
     ASSERT(has_constitution(context));
