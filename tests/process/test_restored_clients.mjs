@@ -196,6 +196,7 @@ test('clients learn of a restore', async (t) => {
   );
   await witness.says('cosigned');
   const [freeMcp, pinnedMcp] = [await ada.mcp(), await bob.mcp()];
+  const idleMcp = await bob.mcp(); // sees no outage, because its gateway stays up
   const waiting = pinnedMcp.call('todo_wait').then(JSON.stringify, String);
   await pinnedMcp.call('poll_list'); // the wait has begun
   const gate = ada.starts('decision', 'check', 'tea/q', '--wait', '5m', '--cluster', first);
@@ -220,6 +221,7 @@ test('clients learn of a restore', async (t) => {
     const refusal = new RegExp(`${claim}.*${login.join(' ')}`, 's');
     for (const job of Object.values(pinned)) await job.says(refusal);
     assert.match(await waiting, refusal);
+    await assert.rejects(idleMcp.call('poll_list'), refusal);
     for (const args of [['todo'], ['vote', 'tea', 'no'], ['verify', bobs]])
       assert.match(await bob.exits(4, ...args), refusal);
     for (const job of Object.values(pinned)) assert.doesNotMatch(job.text, /going on/);

@@ -72,6 +72,7 @@ struct conclave_client {
     bool cluster_known;
     struct client_identity cluster;
     bool cluster_unconfirmed; /* no node has described the cluster yet: only its id is known */
+    bool greets_any_cluster;  /* for client_answering_cluster */
     bool has_stranger;        /* another cluster has answered in the current call */
     struct client_identity stranger;
     struct conclave_failure failure;
@@ -160,6 +161,9 @@ enum conclave_code client_check_hello(struct client_route route, struct client_h
 /* Sends and checks `hello`, unless the open connection is known to lead to the client's cluster. */
 enum conclave_code client_greet(struct client_route route, uint64_t deadline_ms,
                                 struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Turns the outcome of a query into a failure if a gateway says that another cluster gave it. */
+void client_check_answer(struct client_route route, struct client_rpc_outcome *outcome);
 
 /* Makes client_greet ask again, because the cluster behind a gateway may have changed. */
 void client_doubt(struct conclave_client *client);

@@ -54,6 +54,7 @@ void client_connection_close(struct client_connection *connection)
     connection->answered = false;
     connection->checked = false;
     connection->greeted_ms = 0;
+    connection->cluster[0] = '\0';
     connection->has_no_leader = false;
     buffer_close(&connection->output);
     buffer_init(&connection->output, OUTPUT_BYTES_MAX);

@@ -13,6 +13,7 @@
 #ifndef CLIENT_CONNECTION_H
 #define CLIENT_CONNECTION_H
 
+#include <conclave/client.h>
 #include <conclave/codes.h>
 
 #include "common/base/buffer.h"
@@ -21,7 +22,8 @@
 #include "common/codec/reader.h"
 #include "common/tls/tls.h"
 
-#define CLIENT_WHY_BYTES 256u
+#define CLIENT_WHY_BYTES         256u
+#define CLIENT_CLUSTER_HEX_BYTES (2u * CONCLAVE_CLUSTER_ID_BYTES + 1u)
 
 struct client_connection {
     int fd; /* of the connection to a node; -1: none */
@@ -33,8 +35,10 @@ struct client_connection {
     bool checked;         /* the node has passed the fork check (guard.h) */
     uint64_t checked_ms;  /* when it passed */
     uint64_t greeted_ms;  /* when `hello` has shown the expected cluster; 0: not yet */
-    bool distrusted;      /* a certificate of the node or of the client was refused */
-    bool unread;          /* the connection failed before the node had read any request */
+    /* The id, in hex, of the cluster that has given the last answer; "": not known. */
+    char cluster[CLIENT_CLUSTER_HEX_BYTES];
+    bool distrusted; /* a certificate of the node or of the client was refused */
+    bool unread;     /* the connection failed before the node had read any request */
     struct buffer input;
     size_t consumed; /* size of the value that was returned last */
     struct codec_scan scan;

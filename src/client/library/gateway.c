@@ -182,6 +182,7 @@ enum conclave_code gateway_receive(struct client_route route, struct client_rpc_
     bool ours = false;
     *outcome = (struct client_rpc_outcome){.code = CONCLAVE_INTERNAL, .sent_any = true};
     route.connection->checked = route.connection->checked && !transfer->new_connection;
+    memcpy(route.connection->cluster, transfer->cluster, sizeof transfer->cluster);
     if (transfer->running && transfer->status != 0) {
         return client_rpc_fail(outcome, CONCLAVE_UNKNOWN_OUTCOME, "no answer in time");
     }

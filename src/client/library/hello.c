@@ -1,10 +1,13 @@
 /* Sends `hello`, which returns the cluster's id and time. */
+#include <sodium.h>
+
 #include "client/library/client.h"
 #include "client/library/pin.h"
 
 #define BELIEVED_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS
 #define TRY_MS            1000u
-/* The connection to a gateway can outlast its cluster, so its greeting expires. */
+/* The connection to a gateway can outlast its cluster. Gateways of earlier releases do not name the
+ * cluster in each answer, so a greeting expires. */
 #define GREETING_MS 30000u
 
 enum conclave_code client_read_hello(struct slice answer, struct client_hello *hello)
@@ -42,6 +45,8 @@ enum conclave_code client_check_hello(struct client_route route, struct client_h
         return client_rpc_fail(outcome, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL,
                                "the node's answer to hello has no cluster id");
     }
+    (void)sodium_bin2hex(route.connection->cluster, sizeof route.connection->cluster,
+                         hello->identity.id, sizeof hello->identity.id);
     if (!client->cluster_known) {
         return CONCLAVE_OK;
     }
@@ -69,11 +74,29 @@ enum conclave_code client_greet(struct client_route route, uint64_t deadline_ms,
     uint64_t greeted_ms = route.connection->greeted_ms;
     bool has_expired = route.endpoint->gateway != NULL &&
                        client_now_ms() - greeted_ms > GREETING_MS;
-    if (!route.client->cluster_known || (greeted_ms != 0 && !has_expired)) {
+    bool is_due = route.client->cluster_known
+                      ? greeted_ms == 0 || has_expired
+                      : route.client->greets_any_cluster && route.connection->cluster[0] == '\0';
+    if (!is_due) {
         return CONCLAVE_OK;
     }
     TRY(route.endpoint->transport->call(route, "hello", client_no_params, deadline_ms, outcome));
     return client_check_hello(route, &hello, outcome);
+}
+
+void client_check_answer(struct client_route route, struct client_rpc_outcome *outcome)
+{
+    const char *named = route.connection->cluster;
+    char own[CLIENT_CLUSTER_HEX_BYTES];
+    if (route.endpoint->gateway == NULL || !outcome->answered || named[0] == '\0') {
+        return;
+    }
+    (void)sodium_bin2hex(own, sizeof own, route.client->cluster.id, CONCLAVE_CLUSTER_ID_BYTES);
+    if (strcmp(named, own) != 0) { /* the greeting of the next try learns more */
+        *outcome = (struct client_rpc_outcome){.code = CONCLAVE_UNREACHABLE,
+                                               .message = "another cluster has answered"};
+        client_connection_close(route.connection);
+    }
 }
 
 void client_doubt(struct conclave_client *client)

@@ -396,6 +396,8 @@ static void read_header(struct client_transfer *transfer)
     transfer->retry_after_ms = retry_after_ms(transfer->handle);
     transfer->has_index =
         decimal_parse_u64(header_value(transfer, "Conclave-Index"), &transfer->index);
+    snprintf(transfer->cluster, sizeof transfer->cluster, "%s",
+             header_value(transfer, "Conclave-Cluster"));
     const char *type = header_value(transfer, "Content-Type");
     size_t size = strcspn(type, "; ");
     for (size_t i = 0; i < size && i + 1 < sizeof transfer->type; i++) {

@@ -71,8 +71,9 @@ struct client_transfer {
     char type[CLIENT_HTTP_TYPE_BYTES]; /* in lower case, without parameters */
     uint64_t retry_after_ms;           /* Retry-After, but a day at most; 0: none */
     bool has_index;
-    uint64_t index;     /* Conclave-Index */
-    struct buffer body; /* the bytes so far; the caller may remove them */
+    uint64_t index;                         /* Conclave-Index */
+    char cluster[CLIENT_CLUSTER_HEX_BYTES]; /* Conclave-Cluster; "": none */
+    struct buffer body;                     /* the bytes so far; the caller may remove them */
 
     /* Private to http.c. */
     bool has_own_ca, is_plain_gateway;

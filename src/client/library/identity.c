@@ -16,6 +16,16 @@ const struct client_identity *client_identity(const struct conclave_client *clie
     return &client->cluster;
 }
 
+void client_greet_any_cluster(struct conclave_client *client)
+{
+    client->greets_any_cluster = true;
+}
+
+const char *client_answering_cluster(const struct conclave_client *client)
+{
+    return client->endpoints[client->current].connection.cluster;
+}
+
 const struct client_identity *client_stranger(const struct conclave_client *client)
 {
     return client->failure.code == CONCLAVE_WRONG_CLUSTER && client->has_stranger

@@ -27,6 +27,12 @@ struct client_identity {
 /* Returns the client's own cluster. It is valid after conclave_cluster_id has succeeded. */
 const struct client_identity *client_identity(const struct conclave_client *client);
 
+/* Makes a client that is bound to no cluster ask each node for its id, once for each connection. */
+void client_greet_any_cluster(struct conclave_client *client);
+
+/* Returns the id, in hex, of the cluster that has answered the last query, or "" if not known. */
+const char *client_answering_cluster(const struct conclave_client *client);
+
 /* Returns the other cluster that has made the last call fail, or NULL. */
 const struct client_identity *client_stranger(const struct conclave_client *client);
 

@@ -120,7 +120,7 @@ static void note_failure(struct client_route route, const struct client_rpc_outc
     route.client->lost = outcome->answered ? route.client->lost : route.endpoint;
 }
 
-/* Checks which cluster has answered `hello`, or has refused a command as one of another cluster. */
+/* Checks which cluster has answered a query, or has refused a command as one of another cluster. */
 static void check_cluster(struct client_route route, const struct client_call *call,
                           uint64_t deadline_ms, struct client_rpc_outcome *outcome)
 {
@@ -128,7 +128,9 @@ static void check_cluster(struct client_route route, const struct client_call *c
     struct client_rpc_outcome greeting;
     if (outcome->code == CONCLAVE_OK && strcmp(call->method, "hello") == 0) {
         outcome->code = client_check_hello(route, &hello, outcome);
-    } else if (call->command && outcome->code == CONCLAVE_WRONG_CLUSTER) {
+    } else if (!call->command) {
+        client_check_answer(route, outcome);
+    } else if (outcome->code == CONCLAVE_WRONG_CLUSTER) {
         client_doubt(route.client);
         if (client_greet(route, deadline_ms, &greeting) == CONCLAVE_WRONG_CLUSTER) {
             memcpy(outcome->message, greeting.message, sizeof outcome->message);
@@ -163,7 +165,7 @@ void client_try(struct conclave_client *client, struct client_endpoint *endpoint
     }
     /* A command needs no greeting, because it names its cluster. */
     bool is_bound = client->cluster_known && !call->is_pinned;
-    if (is_bound && !call->command && strcmp(call->method, "hello") != 0 &&
+    if (!call->is_pinned && !call->command && strcmp(call->method, "hello") != 0 &&
         client_greet(route, start_ms + wait_ms, outcome) != CONCLAVE_OK) {
         goto done;
     }

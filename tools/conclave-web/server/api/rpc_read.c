@@ -1,6 +1,10 @@
 /* See rpc_read.h. */
 #include "server/api/rpc_read.h"
 
+#include <stdio.h>
+
+#include "client/library/connection.h"
+#include "client/library/identity.h"
 #include "client/view/client_source.h"
 #include "common/base/memory.h"
 #include "common/codec/writer.h"
@@ -14,6 +18,8 @@ struct rpc_read {
     struct rpc_caller caller;
     const char *method;
     uint64_t needed; /* the least log index that the answer must show; 0: any */
+    /* The cluster that has answered. A query can wait for a node during a restore. */
+    char cluster[CLIENT_CLUSTER_HEX_BYTES];
 };
 
 /* --- On a thread --- */
@@ -69,8 +75,10 @@ static void ask(struct rpc_read *read, struct conclave_client *client)
     if (!job_limit_time(job, client, read->caller.deadline_ms)) {
         return;
     }
+    client_greet_any_cluster(client);
     enum conclave_code code =
         conclave_query(client, read->method, job->params.data, job->params.size, &result);
+    snprintf(read->cluster, sizeof read->cluster, "%s", client_answering_cluster(client));
     if (code == CONCLAVE_OK) {
         keep_result(read, slice_of(result.data, result.size));
     } else {
@@ -131,6 +139,9 @@ static void done(struct upstream_job *job)
     struct rpc_read *read = (struct rpc_read *)job;
     struct api_job *this = &read->job;
     charge(read);
+    if (read->cluster[0] != '\0' && !problem_is_retryable(this->code)) {
+        http_replace_header(read->caller.request, "Conclave-Cluster", read->cluster);
+    }
     if (this->code == CONCLAVE_OK) {
         job_know_index(this);
         rpc_caller_answer(&read->caller, buffer_slice(&this->answer), this->index);

@@ -184,6 +184,9 @@ struct slice http_body(const struct http_request *request);
  * Content-Security-Policy get one that allows nothing. */
 void http_add_header(struct http_request *request, const char *name, const char *value);
 
+/* Likewise, but removes an earlier header of that name. */
+void http_replace_header(struct http_request *request, const char *name, const char *value);
+
 /* Answers the request, which is then no longer valid. Copies the body. */
 void http_answer(struct http_request *request, int status, const char *type, struct slice body);
 

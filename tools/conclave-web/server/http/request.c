@@ -264,6 +264,12 @@ void http_add_header(struct http_request *request, const char *name, const char 
     }
 }
 
+void http_replace_header(struct http_request *request, const char *name, const char *value)
+{
+    (void)evhttp_remove_header(evhttp_request_get_output_headers(request->raw), name);
+    http_add_header(request, name, value);
+}
+
 static void add_common_headers(struct http_request *request, const char *type)
 {
     http_add_header(request, "Content-Type", type);
