@@ -122,8 +122,8 @@ void follower_forget(struct follower *follower)
 {
     follower->restarts = follower->doubts++;
     (void)restart(follower, CONCLAVE_NOT_PROVEN,
-                  "the nodes have two logs, and the first node alone may have signed one; if this "
-                  "goes on, leave that host out of the trustee's endpoints");
+                  "the nodes have not confirmed a log that the first node alone may have signed; "
+                  "if this goes on, leave that host out of the trustee's endpoints");
     follower->trust.endpoint_count = follower->home->endpoint_count; /* others may be invented */
     follower->endpoint = follower->doubts % follower->trust.endpoint_count;
     follower->trust.verified.leaves = 0;

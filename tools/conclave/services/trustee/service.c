@@ -428,7 +428,7 @@ static void serve(struct service *service)
                    enrolment_submit(home, follower->trust.endpoints[follower->endpoint]);
         uint64_t next_ms = follower_look(follower) && list_jobs(service) ? run_jobs(service)
                                                                          : NEVER;
-        if (follower->is_misled) {
+        if (follower->is_misled || survey_is_overdue(&service->survey, follower)) {
             start_again(service);
         } else if (!follower->stopped && follower->fork.size == 0) {
             follower_wait(follower, next_ms);

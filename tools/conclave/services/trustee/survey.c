@@ -202,9 +202,19 @@ static void count_answer(struct backing *backing, const struct follower *followe
     codec_tree_close(&answer);
 }
 
+/* Returns whether a survey runs, and no configured endpoint still owes its answer. */
+static bool has_answers(const struct survey *survey)
+{
+    bool has = survey->count > 0;
+    for (size_t i = 0; i < survey->count && survey->questions[i].is_configured; i++) {
+        has = has && atomic_load(&survey->questions[i].ended);
+    }
+    return has;
+}
+
 /* Sets `is_backed` or `is_misled`, unless that needs more answers or a longer replay. Even the true
  * beginning of a log is not backed, because the founder could continue it in another way. */
-static void settle_doubt(struct survey *survey, struct follower *follower)
+static void settle_doubt(struct survey *survey, struct follower *follower, bool is_answered)
 {
     struct backing backing = {0};
     for (size_t i = 0; i < survey->count && survey->questions[i].is_configured; i++) {
@@ -221,10 +231,9 @@ static void settle_doubt(struct survey *survey, struct follower *follower)
     } else if (is_backed) {
         follower->trust.is_backed = true;
         follower->awaited_leaves = 0; /* an outvoted endpoint may have invented its size */
-    } else if (backing.against >= backing.in_favour + backing.unknown ||
-               clock_monotonic_ms(&clock_system) >= survey->routine_ms) {
+    } else if (backing.against >= backing.in_favour + backing.unknown) {
         follower->is_misled = true;
-    } else {
+    } else if (is_answered) { /* an invented size would drive the trustee from honest nodes */
         follower_await(follower, 0, backing.next_leaves);
     }
 }
@@ -251,10 +260,16 @@ static void settle_answers(struct survey *survey, struct follower *follower)
 void survey_settle(struct survey *survey, struct follower *follower)
 {
     ASSERT(survey != NULL && follower->replay.covered);
-    if (survey->count > 0 && trust_is_in_doubt(&follower->trust)) {
-        settle_doubt(survey, follower);
+    bool is_answered = has_answers(survey);
+    if (is_answered) {
+        follower->trust.is_backed = false; /* each survey must back the log again */
     }
-    if (!trust_is_in_doubt(&follower->trust)) {
+    if (survey->count > 0 && trust_is_in_doubt(&follower->trust)) {
+        settle_doubt(survey, follower, is_answered);
+    }
+    /* This discards answers, so settle_doubt must have counted them all. */
+    if (!trust_rests_on_lone_founder(&follower->trust) ||
+        (is_answered && follower->trust.is_backed)) {
         settle_answers(survey, follower);
     }
     bool has_new_signers = survey->begun_set != follower->trust.signers.number;
@@ -266,6 +281,13 @@ void survey_settle(struct survey *survey, struct follower *follower)
             LOG_WARN("the nodes cannot be asked", FIELD_TEXT("why", conclave_code_text(code)));
         }
     }
+}
+
+bool survey_is_overdue(const struct survey *survey, const struct follower *follower)
+{
+    return survey->count > 0 && trust_rests_on_lone_founder(&follower->trust) &&
+           !(follower->trust.is_backed && follower->replay.covered) &&
+           clock_monotonic_ms(&clock_system) >= survey->routine_ms;
 }
 
 void survey_close(struct survey *survey)

@@ -51,6 +51,10 @@ enum conclave_code survey_begin(struct survey *survey, struct follower *follower
  * due. */
 void survey_settle(struct survey *survey, struct follower *follower);
 
+/* Returns whether the running survey has failed to back a log in time. The replay need not be
+ * covered, because invented nodes can keep it from that. */
+bool survey_is_overdue(const struct survey *survey, const struct follower *follower);
+
 /* Cancels the running survey. */
 void survey_close(struct survey *survey);
 

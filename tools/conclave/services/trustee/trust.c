@@ -144,14 +144,14 @@ void trust_keep(struct trust *trust)
     scope_clear(&scope);
 }
 
-static bool rests_on_lone_founder(const struct trust *trust)
+bool trust_rests_on_lone_founder(const struct trust *trust)
 {
     return trust->anchor_leaves == 0 && trust->anchor.count == 1;
 }
 
 bool trust_is_in_doubt(const struct trust *trust)
 {
-    return rests_on_lone_founder(trust) && !trust->is_backed;
+    return trust_rests_on_lone_founder(trust) && !trust->is_backed;
 }
 
 bool trust_has_say(const struct trust *trust, const msgpack_object *answer)
@@ -175,7 +175,8 @@ enum trust_weight trust_weigh(const struct trust *trust, const msgpack_object *a
         bool is_lone_founder = trust->signers.number == 0 && trust->signers.count == 1;
         return is_lone_founder && later.set.count > 1 ? TRUST_MISLED : TRUST_FORK;
     }
-    return !rests_on_lone_founder(trust) && replay_is_signed(&rival, answer) && rival.set.count > 1
+    return !trust_rests_on_lone_founder(trust) && replay_is_signed(&rival, answer) &&
+                   rival.set.count > 1
                ? TRUST_FORK
                : TRUST_NOTHING;
 }

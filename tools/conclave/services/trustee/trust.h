@@ -43,6 +43,7 @@ enum conclave_code trust_learn_nodes(struct trust *trust, const struct replay *r
 /* Makes the verified checkpoint the anchor, and stores it. A failure is logged. */
 void trust_keep(struct trust *trust);
 
+bool trust_rests_on_lone_founder(const struct trust *trust);
 bool trust_is_in_doubt(const struct trust *trust);
 
 /* Returns whether an answer to record.checkpoint has a say about a log that is in doubt: it names
