@@ -19,7 +19,7 @@ int stage_open(void **state)
     stage = (struct stage){
         .initial = json_object(), .additions = json_array(), .straw_polls = json_object()};
     stage.transcript = builder_begin(&stage.scope);
-    machine_audit_open(&stage.machine, NULL, 5);
+    machine_audit_open(&stage.machine, NULL, 6);
     machine_ok(&stage.machine, "chair", "member.admit", "{'id':'ada','key':'%s','roles':['chair']}",
                machine_real_key("ada"));
     stage_send("ada", "member.update", "{'id':'chair','status':'retired'}");
