@@ -21,6 +21,9 @@
 
 #define AUDIT_RULES_OUTAGES 6u /* first version in which a restore extends the open polls */
 
+/* First version whose rules allow for members who resign, tie or go silent. */
+#define AUDIT_RULES_LIFE 6u
+
 #define AUDIT_LINK_ID_BYTES (2u * LIMIT_ID_BYTES + 2u) /* "poll/question", with its NUL */
 #define AUDIT_UPHELD_MAX    100u /* most items in `upheld_by`; later ones are dropped */
 
