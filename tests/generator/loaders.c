@@ -17,6 +17,7 @@
 #include "governance/roster/cap.h"
 #include "governance/run/concerns.h"
 #include "governance/run/review_sweep.h"
+#include "governance/run/lapse.h"
 #include "governance/run/slate.h"
 #include "governance/state/labels.h"
 #include "governance/state/replies.h"
@@ -407,6 +408,14 @@ static enum conclave_code load_debate(const struct record *record)
     return attached_is_closed(record->transaction, &attached, &is_closed);
 }
 
+static enum conclave_code load_lapse(const struct record *record)
+{
+    const struct workflow_run idle = {.number = load_be32(record->rest.data),
+                                      .state = RUN_RETURNED};
+    uint64_t due_ms;
+    return lapse_due(record->transaction, &idle, PROPOSAL_REVISION, &due_ms);
+}
+
 static enum conclave_code load_slate(const struct record *record)
 {
     struct slate slate;
@@ -505,6 +514,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_CAP] = load_cap,
         [KEY_ELECTION] = load_election,
         [KEY_ELECTION_PLAN] = load_election_plan,
+        [KEY_LAPSE] = load_lapse,
         [KEY_DEBATE] = load_debate,
         [KEY_OPTION] = load_option,
         [KEY_SLATE] = load_slate,

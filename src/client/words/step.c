@@ -169,8 +169,14 @@ const char *words_step(struct answer step, uint64_t now_ms)
         return "";
     }
     const char *id = words_id(step.scope, "step.state.", answer_text(step, "state"));
-    return id == NULL ? active_step(step, now_ms)
-                      : words_say(step.scope, id, "step", words_step_name(step));
+    const char *text = id == NULL ? active_step(step, now_ms)
+                                  : words_say(step.scope, id, "step", words_step_name(step));
+    uint64_t lapses_ms = answer_u64(step, "lapses");
+    if (lapses_ms == 0 || now_ms == 0) {
+        return text;
+    }
+    return words_say(step.scope, "step.lapses", "text", text, "day",
+                     words_day(step.scope, lapses_ms, now_ms, false));
 }
 
 static const char *waits_for_reviews(struct answer step)

@@ -18,6 +18,7 @@
 #include "governance/run/review_sweep.h"
 #include "governance/state/events.h"
 #include "governance/track/track_store.h"
+#include "governance/workflow/workflow.h"
 
 struct genesis_body {
     struct slice name;
@@ -242,6 +243,7 @@ enum conclave_code cluster_raise_version(struct machine_context *context, struct
     }
     if (version >= STATE_VERSION_6) {
         TRY(node_trustees_follow(context)); /* one or two may be enough now */
+        TRY(workflow_upgraded(context));
     }
     return event_cluster_upgraded(context, version);
 }

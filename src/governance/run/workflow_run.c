@@ -4,6 +4,7 @@
 #include "common/base/state_version.h"
 #include "governance/run/attached_index.h"
 #include "governance/run/election_record.h"
+#include "governance/run/lapse.h"
 
 #define RUN_VERSION        1u
 #define RUN_VERSION_5      2u /* state machine version 5 adds RUN_FIELDS_5 and the refusal */
@@ -262,6 +263,7 @@ enum conclave_code workflow_run_save(struct machine_context *context, struct wor
     struct key key;
     key_of_u32(&key, KEY_RUN, run->number);
     TRY(store_put(context->transaction, &key, &context->record));
+    TRY(lapse_follow(context, run));
     return election_follow(context, run);
 }
 

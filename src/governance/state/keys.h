@@ -89,6 +89,7 @@
  *   VOTE_QUEUE      pool u8, time u64,          empty; its vote waits for a poll workflow_vote.c
  *                   proposal u32
  *   SWEEP                                       progress, count of restores      workflow_sweep.c
+ *   LAPSE           proposal u32                when an idle proposal lapses     lapse.c
  *   ATTACHED        proposal u32, list u8,      empty; see attached_index.h      attached_index.c
  *                   [group,] proposal u32
  *   DEBATE          proposal u32                which attached ones are closed   attached_index.c
@@ -313,6 +314,7 @@ enum key_space {
     KEY_POLL_RESERVED = 0x94,
     KEY_VOTE_QUEUE = 0x98,
     KEY_SWEEP = 0x99,
+    KEY_LAPSE = 0x9b,
     KEY_ATTACHED = 0xc8,
     KEY_DEBATE = 0xc9,
     KEY_OPTION = 0xd8,

@@ -25,7 +25,8 @@ enum timer_kind {
     TIMER_RECOVERY, /* the wait of the recovery of the member with this number */
     TIMER_CEREMONY, /* a stage in the making of the key of the poll with this number */
     TIMER_UNSEAL,   /* the next sealed ballots of the poll with this number can be opened */
-    TIMER_MEETINGS  /* steps that wait for a meeting may be able to begin; `number` is 0 */
+    TIMER_MEETINGS, /* steps that wait for a meeting may be able to begin; `number` is 0 */
+    TIMER_LAPSE,    /* the proposal with this number has been idle for too long */
 };
 
 /* The handlers, which the state machine calls when a timer is due:
@@ -46,6 +47,7 @@ enum timer_kind {
     H(TIMER_VOTES, track_timer_votes)       \
     H(TIMER_REVIEWS, track_timer_reviews)   \
     H(TIMER_MEETINGS, track_timer_meetings) \
+    H(TIMER_LAPSE, track_timer_lapse)       \
     H(TIMER_ABSENCE, group_timer_absence)   \
     H(TIMER_ELECTION, election_timer)       \
     H(TIMER_RECOVERY, recovery_timer)       \

@@ -1,7 +1,8 @@
-/* Handles the timers of steps: the time of a step is over, a report on the work is due, or its
- * reviews must be counted again (run/review_sweep.h). */
+/* Handles the timers of steps: the time of a step is over, a report on the work is due, its
+ * reviews must be counted again (run/review_sweep.h), or the proposal lapses (run/lapse.h). */
 #include "common/base/mutant.h"
 #include "common/schema/track.h"
+#include "governance/run/lapse.h"
 #include "governance/run/review_sweep.h"
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
@@ -140,6 +141,23 @@ static enum conclave_code lose_timer(struct workflow *workflow)
 enum conclave_code track_timer_step_lost(struct machine_context *context, uint32_t number)
 {
     return workflow_with_run(context, number, lose_timer);
+}
+
+static enum conclave_code lapse(struct workflow *workflow)
+{
+    struct proposal proposal;
+    uint64_t due_ms = 0;
+    TRY(workflow_proposal(workflow, &proposal));
+    TRY(lapse_due(workflow->context->transaction, &workflow->run, proposal.stage, &due_ms));
+    if (due_ms == 0 || workflow->context->head.time_ms <= due_ms) {
+        return CONCLAVE_OK;
+    }
+    return workflow_halt_for(workflow, RUN_WITHDRAWN, REFUSAL_PROPOSAL_LAPSED, .limit = LAPSE_DAYS);
+}
+
+enum conclave_code track_timer_lapse(struct machine_context *context, uint32_t number)
+{
+    return workflow_with_run(context, number, lapse);
 }
 
 static enum conclave_code recount(struct machine_context *context, uint32_t proposal)

@@ -128,6 +128,9 @@ enum conclave_code workflow_constitution_changed(struct machine_context *context
 /* Reports that the cluster was restored, so that the waits of `enact` steps start again. */
 enum conclave_code workflow_restored(struct machine_context *context) MUST_USE;
 
+/* Reports an upgrade to STATE_VERSION_6 or later, whose rules undecided proposals then follow. */
+enum conclave_code workflow_upgraded(struct machine_context *context) MUST_USE;
+
 /* Reports that a member was revoked. If the member has ever sponsored an option, the sponsors of
  * all options are counted again (workflow_sweep.c). */
 enum conclave_code reviews_revoked_member(struct machine_context *context, uint32_t member)

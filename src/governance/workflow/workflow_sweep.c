@@ -6,6 +6,7 @@
  * reached calls workflow_follow_constitution or workflow_wait_is_void first. A vote with options
  * waits until the sweep is over. */
 #include "governance/effect/effect_store.h"
+#include "governance/run/lapse.h"
 #include "governance/run/review_sweep.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/attached/attached.h"
@@ -104,6 +105,11 @@ enum conclave_code workflow_constitution_changed(struct machine_context *context
 enum conclave_code workflow_restored(struct machine_context *context)
 {
     return has_constitution(context) ? sweep_begin(context, 1) : CONCLAVE_OK;
+}
+
+enum conclave_code workflow_upgraded(struct machine_context *context)
+{
+    return has_constitution(context) ? workflow_sweep_again(context) : CONCLAVE_OK;
 }
 
 /* --- One proposal --- */
@@ -207,6 +213,7 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
 
 static enum conclave_code sweep_run(struct workflow *workflow, bool *moved)
 {
+    TRY(lapse_follow(workflow->context, &workflow->run)); /* it may predate the upgrade */
     TRY(option_drop_revoked(workflow));
     TRY(workflow_wait_is_void(workflow, moved));
     if (*moved) {

@@ -90,6 +90,7 @@ struct audit_workflow_run {
     enum audit_turn turn;
     char turn_word[LIMIT_ID_BYTES + 1];
     bool stuck;
+    uint64_t idle_ms;        /* when its step began, ended, or first became stuck or late */
     bool awaits_meeting;     /* its discussion has not begun, because it needs a meeting */
     uint64_t quiet_ms;       /* the end of the latest quiet time of its discussion, or 0 */
     uint64_t review_moment;  /* audit_people.declarations when its latest round of reviews began */

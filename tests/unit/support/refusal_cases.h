@@ -671,6 +671,7 @@ static const struct {
      "{'poll':'tea','proposal':'P-7'}"},
     {REFUSAL_STEP_OVER, "wrong_stage", "step_over",
      "{'proposal':'P-7','time':1790000000000,'step':'vote'}"},
+    {REFUSAL_PROPOSAL_LAPSED, "limit_reached", "proposal_lapsed", "{'limit':64}"},
     {REFUSAL_ATTEMPTS_USED, "limit_reached", "attempts_used", "{'limit':64,'step':'vote'}"},
     {REFUSAL_REPEAT_NOT_STUCK, "wrong_stage", "repeat_not_stuck", "{'proposal':'P-7'}"},
     {REFUSAL_REPEATS_USED, "limit_reached", "repeats_used", "{'proposal':'P-7','limit':64}"},

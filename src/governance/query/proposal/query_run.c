@@ -5,6 +5,7 @@
 #include "governance/policy/condition_map.h"
 #include "governance/query/proposal/query_meeting_steps.h"
 #include "governance/query/proposal/query_option.h"
+#include "governance/run/lapse.h"
 #include "governance/state/head.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/step_counts.h"
@@ -139,6 +140,17 @@ static void write_step(struct buffer *buffer, const struct workflow_run *run,
     pair_u64(buffer, "report_due", run->report_ms);
 }
 
+static enum conclave_code write_lapse(struct kv_transaction *transaction, struct buffer *buffer,
+                                      const struct workflow_run *run, enum proposal_stage stage)
+{
+    uint64_t due_ms = 0;
+    TRY(lapse_due(transaction, run, stage, &due_ms));
+    if (due_ms != 0) {
+        pair_u64(buffer, "lapses", due_ms);
+    }
+    return CONCLAVE_OK;
+}
+
 /* Clears the mark of a review that has enough reviewers again. */
 static enum conclave_code confirm_stuck(const struct query *query, struct reviewers_known *known,
                                         struct workflow_run *run)
@@ -198,6 +210,7 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
     codec_write_text(buffer, "step");
     struct codec_map map = codec_map_begin(buffer);
     write_step(buffer, &run, &counts);
+    TRY(write_lapse(transaction, buffer, &run, proposal->stage));
     TRY(option_write_step(transaction, &run, buffer));
     if (step != NULL) {
         TRY(write_bound(transaction, buffer, &run, &version.track));

@@ -10,6 +10,8 @@
 #include "proof/audit/route.h"
 #include "proof/audit/run.h"
 
+#define IDLE_MAX_MS (180 * UINT64_C(86400000))
+
 /* One event about a proposal. */
 struct change {
     struct audit *audit;
@@ -479,13 +481,25 @@ static enum audit_workflow_run_state end_of_election(const struct change *change
                : AUDIT_RUN_NONE;
 }
 
+/* Returns true if the proposal has waited so long for a member that the cluster withdraws it. */
+static bool has_lapsed(const struct change *change)
+{
+    const struct audit *audit = change->audit;
+    const struct audit_workflow_run *run = change->run;
+    bool is_idle = run->state != AUDIT_RUN_ACTIVE || run->stuck || run->late;
+    return audit->links.rules >= AUDIT_RULES_LIFE && is_idle && run->poll == NULL &&
+           audit_is_undecided(&audit->rights, change->proposal) &&
+           (audit->times.now_ms > run->idle_ms + IDLE_MAX_MS || audit->times.was_set);
+}
+
 static enum conclave_code follow_step(struct change *change)
 {
     const bool is_election = change->proposal->election.group != NULL;
     if (is_election && end_of_election(change) != AUDIT_RUN_NONE) {
         return stop(change, end_of_election(change));
     }
-    if (ends_as(change, "withdrawn") && audit_attached_is_over(change->proposal)) {
+    if (ends_as(change, "withdrawn") &&
+        (audit_attached_is_over(change->proposal) || has_lapsed(change))) {
         return stop(change, AUDIT_RUN_OVER);
     }
     if (ends_as(change, "returned") && audit_attached_is_outdated(change->proposal)) {
@@ -554,6 +568,10 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
     struct change change = {
         .audit = audit, .proposal = proposal, .run = run, .event = event, .turn = run->turn};
     audit_touch_proposal(audit, proposal);
+    if ((event->type == AUDIT_EVENT_STUCK || event->type == AUDIT_EVENT_LATE) && !run->stuck &&
+        !run->late) {
+        run->idle_ms = audit->times.now_ms;
+    }
     run->stuck = run->stuck || event->type == AUDIT_EVENT_STUCK;
     if (event->type == AUDIT_EVENT_STUCK && strcmp(event->word, "no_reviewers") == 0) {
         run->reviews.deserted = true;
@@ -578,6 +596,7 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
     enum conclave_code code = read_track(audit, proposal, &change.track);
     const struct audit_step left = run->step;
     code = code == CONCLAVE_OK ? follow_step(&change) : code;
+    run->idle_ms = audit->times.now_ms;
     audit_attached_note_step(audit, proposal, left.name, event);
     return code;
 }

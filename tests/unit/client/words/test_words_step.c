@@ -148,7 +148,7 @@ static void a_nominee_and_a_postponed_author_read_what_they_can_do(void **state)
     expect_words(words_todo_note, "{'kind': 'nominated', 'detail': ''}",
                  "you were nominated, and can withdraw until the vote opens");
     expect_words(words_todo_note, "{'kind': 'postponed', 'detail': ''}",
-                 "your proposal was postponed, and you can start it again at any time");
+                 "your proposal was postponed, and you can start it again");
     expect_words(words_todo_note, "{'kind': 'task', 'detail': 'Paint it'}", "Paint it");
 }
 
