@@ -19,6 +19,7 @@ struct workflow_vote {
     bool waits;         /* the vote must wait for a free poll */
     bool waits_turn;    /* the proposal is attached, and must wait for its turn */
     bool returns;       /* the proposal could not be enacted, so it returns to its author */
+    bool rivals_only;   /* its own text could not be enacted, and is left off the slate */
     bool lacks_meeting; /* the vote must wait for a meeting */
     bool is_skipped;    /* the vote is unopposed, or has no candidate */
     struct refusal why;

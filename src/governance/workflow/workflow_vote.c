@@ -189,7 +189,10 @@ static enum conclave_code try_open(struct workflow *workflow, const struct track
         return CONCLAVE_OK;
     }
     enum conclave_code code = workflow_check_enact(workflow);
-    vote->returns = code != CONCLAVE_OK;
+    if (code != CONCLAVE_OK && !store_failed(code)) {
+        TRY(slate_leave_to_rivals(workflow, step));
+    }
+    vote->returns = code != CONCLAVE_OK && !vote->rivals_only;
     return vote->returns ? code : slate_open_vote(workflow, step, &request);
 }
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "common/hidden/terms.h"
 #include "governance/member/affiliation.h"
 #include "governance/member/member.h"
@@ -117,7 +118,7 @@ static enum conclave_code draw_up(const struct workflow *workflow, const struct 
     struct slate_option option = {.proposal = ""};
     struct workflow_run run;
     struct scan scan;
-    if (track->elects_group.size == 0) {
+    if (track->elects_group.size == 0 && !workflow->vote.rivals_only) {
         COPY_TEXT(option.proposal, workflow->run.id);
         insert(slate, numbers, workflow->run.number, &option);
     }
@@ -154,6 +155,22 @@ static enum conclave_code prepare(const struct workflow *workflow, const struct 
     enum conclave_code code =
         slate_load(workflow->context->transaction, workflow->run.number, slate);
     return code == CONCLAVE_NOT_FOUND ? draw_up(workflow, step, slate) : code;
+}
+
+enum conclave_code slate_leave_to_rivals(struct workflow *workflow, const struct track_step *step)
+{
+    struct machine_context *context = workflow->context;
+    struct slate slate;
+    if (context->head.state_version < STATE_VERSION_6 ||
+        workflow->version.track.elects_group.size > 0) {
+        return CONCLAVE_OK;
+    }
+    const struct refusal why = context->error.refusal; /* options that do not fit overwrite it */
+    workflow->vote.rivals_only = true;
+    TRY(prepare(workflow, step, &slate));
+    workflow->vote.rivals_only = slate.to > 0 && slate_find(&slate, workflow->run.id) >= slate.to;
+    context->error.refusal = why;
+    return CONCLAVE_OK;
 }
 
 /* --- The poll --- */
@@ -258,8 +275,14 @@ static enum conclave_code needs_options(const struct workflow *workflow, struct 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* opening refuses an unknown policy */
 }
 
-static bool is_skipped(const struct slate *slate, const struct track_step *step)
+static bool is_skipped(const struct workflow *workflow, const struct slate *slate,
+                       const struct track_step *step)
 {
+    /* The steps after `unopposed` are written for the main text, so a lone rival needs its vote. */
+    if (workflow->version.track.elects_group.size == 0 && slate->decided == 0 &&
+        slate_find(slate, workflow->run.id) == slate->count) {
+        return false;
+    }
     bool is_unopposed = slate->to - slate->from <=
                         slate->seats + (MUTANT(rival_overlooked) ? 1 : 0);
     return slate->count == 0 ||
@@ -274,7 +297,7 @@ enum conclave_code slate_open_vote(struct workflow *workflow, const struct track
     struct ballot_paper paper;
     bool has_options = false;
     enum conclave_code code = prepare(workflow, step, &slate);
-    workflow->vote.is_skipped = code == CONCLAVE_OK && is_skipped(&slate, step);
+    workflow->vote.is_skipped = code == CONCLAVE_OK && is_skipped(workflow, &slate, step);
     if (code != CONCLAVE_OK || workflow->vote.is_skipped) {
         return code;
     }

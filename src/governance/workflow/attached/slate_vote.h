@@ -24,9 +24,14 @@ enum conclave_code slate_next_option(struct machine_context *context, const stru
 
 /* Opens the poll of a vote step, with options if the proposal has any. If the vote is not to be
  * held, only sets workflow->vote.is_skipped. A refusal writes nothing. Call workflow_copy_proposal
- * before this function and the next. */
+ * before this function and the next two. */
 enum conclave_code slate_open_vote(struct workflow *workflow, const struct track_step *step,
                                    struct poll_request *request) MUST_USE;
+
+/* Call this if the proposal's own text could not be enacted. Sets workflow->vote.rivals_only if the
+ * vote can go on among its rivals, which would otherwise be at the mercy of its author. */
+enum conclave_code slate_leave_to_rivals(struct workflow *workflow, const struct track_step *step)
+    MUST_USE;
 
 /* Ends the present step, which is a vote that is not held: it is unopposed, or has no candidate. */
 enum conclave_code slate_skip_vote(struct workflow *workflow) MUST_USE;

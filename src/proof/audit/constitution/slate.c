@@ -101,13 +101,14 @@ static bool fits(const struct audit *audit, const struct audit_authorship *optio
 }
 
 /* Returns the proposal's slate. Before the first vote, returns the slate that this vote must
- * have. */
-static struct audit_slate slate_of(const struct audit *audit, struct audit_authorship *proposal)
+ * have, with or without the proposal's own text. */
+static struct audit_slate slate_of(const struct audit *audit, struct audit_authorship *proposal,
+                                   bool with_own)
 {
     if (proposal->slate != NULL) {
         return *proposal->slate;
     }
-    struct audit_slate slate = {.options = {proposal}, .count = !is_election(proposal)};
+    struct audit_slate slate = {.options = {proposal}, .count = with_own && !is_election(proposal)};
     const struct audit_rule *rule =
         audit_votes_rule(audit->constitution.file, proposal, proposal->run.step.map);
     bool takes_options = rule == NULL || rule->method != AUDIT_METHOD_YESNO;
@@ -149,7 +150,9 @@ static enum conclave_code keep(const struct audit *audit, struct audit_authorshi
 
 static bool is_unopposed(const struct audit_authorship *proposal, const struct audit_slate *slate)
 {
-    return slate->running <= slate->seats &&
+    bool is_lone_rival = !is_election(proposal) && !slate->is_decided &&
+                         !audit_slate_has(slate, proposal);
+    return slate->running <= slate->seats && !is_lone_rival &&
            value_get(value_get(proposal->run.step.map, "routes"), "unopposed") != NULL;
 }
 
@@ -185,10 +188,32 @@ static const char *object_to_ballot(const struct audit_authorship *proposal,
                                                                      : NULL;
 }
 
+bool audit_slate_shows_only_rivals(const struct audit *audit,
+                                   const struct audit_authorship *proposal,
+                                   const msgpack_object *shown)
+{
+    const msgpack_object *options = value_get(shown, "options");
+    bool has_own = options == NULL;
+    for (uint32_t i = 0; i < value_count(options); i++) {
+        has_own = has_own || value_is(value_get(value_item(options, i), "proposal"), proposal->id);
+    }
+    return !has_own && !is_election(proposal) && audit->links.rules >= AUDIT_RULES_LIFE;
+}
+
+bool audit_slate_owes_vote(const struct audit *audit, struct audit_authorship *proposal)
+{
+    return audit->links.rules >= AUDIT_RULES_LIFE && !is_election(proposal) &&
+           proposal->slate == NULL && slate_of(audit, proposal, false).count > 0;
+}
+
 enum conclave_code audit_slate_open(struct audit *audit, struct audit_authorship *proposal,
                                     const msgpack_object *shown)
 {
-    struct audit_slate slate = slate_of(audit, proposal);
+    bool is_left_out = false;
+    if (proposal->slate == NULL && audit_slate_shows_only_rivals(audit, proposal, shown)) {
+        TRY(audit_trial(audit, proposal, AUDIT_TRIAL_VOTE, &is_left_out));
+    }
+    struct audit_slate slate = slate_of(audit, proposal, !is_left_out);
     const char *objection = object_to_ballot(proposal, &slate, shown);
     if (objection != NULL) {
         return audit_break(audit, AUDIT_INVARIANT_STEPS,
@@ -217,13 +242,13 @@ static void decide(struct audit_slate *slate, uint32_t more)
 
 bool audit_slate_is_skipped(const struct audit *audit, struct audit_authorship *proposal)
 {
-    const struct audit_slate slate = slate_of(audit, proposal);
+    const struct audit_slate slate = slate_of(audit, proposal, true);
     return slate.count == 0 || is_unopposed(proposal, &slate);
 }
 
 enum conclave_code audit_slate_skip(const struct audit *audit, struct audit_authorship *proposal)
 {
-    struct audit_slate slate = slate_of(audit, proposal);
+    struct audit_slate slate = slate_of(audit, proposal, true);
     decide(&slate, slate.running);
     return slate.count == 0 ? CONCLAVE_OK : keep(audit, proposal, &slate);
 }

@@ -58,6 +58,15 @@ uint32_t audit_slate_seats(const struct audit_authorship *proposal);
 enum conclave_code audit_slate_open(struct audit *audit, struct audit_authorship *proposal,
                                     const msgpack_object *shown) MUST_USE;
 
+/* Returns true if the question `shown` lacks the proposal's own text, under a version that leaves
+ * out a text which could not be enacted. */
+bool audit_slate_shows_only_rivals(const struct audit *audit,
+                                   const struct audit_authorship *proposal,
+                                   const msgpack_object *shown);
+
+/* Returns true if rival texts wait for their first vote, which must then be held. */
+bool audit_slate_owes_vote(const struct audit *audit, struct audit_authorship *proposal);
+
 /* Returns true if the present vote is not to be held: it is unopposed, or has no candidate. */
 bool audit_slate_is_skipped(const struct audit *audit, struct audit_authorship *proposal);
 

@@ -369,6 +369,9 @@ static bool is_tried(const struct change *change)
 static enum conclave_code fail_trial(struct change *change)
 {
     bool enacts = change->run->step.kind == AUDIT_STEP_ENACT;
+    if (!enacts && audit_slate_owes_vote(change->audit, change->proposal)) {
+        return unfounded(change, "returned it to its author, although its rivals had no vote");
+    }
     bool may_fail = enacts && parts_is_aside(&change->audit->replay.parts, change->event->part);
     struct audit_stand_in rival;
     const struct audit_authorship *tried =

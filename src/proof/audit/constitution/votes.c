@@ -192,7 +192,10 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
         return audit_break(audit, AUDIT_INVARIANT_ROLL, "no group of poll \"%.*s\" could vote",
                            SHOWN(id));
     }
-    TRY(audit_place_check_replaces(audit, proposal, run->track));
+    if (!audit_slate_shows_only_rivals(audit, proposal,
+                                       value_item(value_get(shown, "questions"), 0))) {
+        TRY(audit_place_check_replaces(audit, proposal, run->track));
+    }
     TRY(audit_record_shown(audit, shown, &electorate));
     run->poll = audit_polls_find(&audit->polls, id);
     run->poll->proposal = proposal;
