@@ -51,7 +51,17 @@ STORY(a_return_gives_the_author_the_whole_time)
     wait_for(170 * DAY);
     object_to("m4", "idea");
     expect_proposal("idea", "step.lapses", TEXT("%llu", time_in(180 * DAY)));
-    expect_lapse("revision at check");
+    expect_lapse("revision");
+}
+
+STORY(a_postponed_proposal_is_kept_for_two_years)
+{
+    found(REVIEW ",'routes':{'late':'postpone'}}");
+    propose("m3", "idea", CATEGORY("own"));
+    wait_for(2 * YEAR);
+    expect_proposal("idea", "step.state", "'postponed'");
+    wait_for(DAY + MOMENT);
+    expect_status("idea", "withdrawn");
 }
 
 STORY(an_accepted_proposal_with_late_work_stays_in_force)
@@ -73,9 +83,9 @@ STORY(a_rival_is_voted_on_without_a_void_main_text)
     propose("m3", "old", CATEGORY("own"));
     wait_for(10 * DAY + MOMENT);
     settle("old", "m1..m8", "");
-    propose("m3", "quick", REPLACES("old"));
+    propose("m3", "quick", CATEGORY("own") REPLACES("old"));
     wait_for(5 * DAY);
-    propose("m4", "idea", REPLACES("old"));
+    propose("m4", "idea", CATEGORY("own") REPLACES("old"));
     attach("m5", "other", "idea", "rival");
     wait_for(5 * DAY + MOMENT);
     settle("quick", "m1..m8", "");

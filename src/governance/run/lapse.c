@@ -5,7 +5,7 @@
 #include "governance/state/timer.h"
 
 #define LAPSE_VERSION 1u
-#define LAPSE_MS      (LAPSE_DAYS * UINT64_C(86400000))
+#define DAY_MS        UINT64_C(86400000)
 
 /* The time starts again if `steps` or `state` of the workflow run changes. */
 struct lapse {
@@ -61,7 +61,8 @@ enum conclave_code lapse_follow(struct machine_context *context, const struct wo
     if (!is_idle(run)) {
         return CONCLAVE_OK;
     }
-    lapse = (struct lapse){context->head.time_ms + LAPSE_MS, run->steps, run->state};
+    lapse =
+        (struct lapse){context->head.time_ms + lapse_days(run) * DAY_MS, run->steps, run->state};
     lapse_encode(record_begin(context, LAPSE_VERSION), &lapse);
     TRY(store_put(context->transaction, &key, &context->record));
     return timer_set(context, lapse.due_ms, TIMER_LAPSE, run->number);

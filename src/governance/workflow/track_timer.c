@@ -152,7 +152,8 @@ static enum conclave_code lapse(struct workflow *workflow)
     if (due_ms == 0 || workflow->context->head.time_ms <= due_ms) {
         return CONCLAVE_OK;
     }
-    return workflow_halt_for(workflow, RUN_WITHDRAWN, REFUSAL_PROPOSAL_LAPSED, .limit = LAPSE_DAYS);
+    return workflow_halt_for(workflow, RUN_WITHDRAWN, REFUSAL_PROPOSAL_LAPSED,
+                             .limit = lapse_days(&workflow->run));
 }
 
 enum conclave_code track_timer_lapse(struct machine_context *context, uint32_t number)

@@ -10,7 +10,7 @@
 #include "proof/audit/route.h"
 #include "proof/audit/run.h"
 
-#define IDLE_MAX_MS (180 * UINT64_C(86400000))
+#define DAY_MS UINT64_C(86400000)
 
 /* One event about a proposal. */
 struct change {
@@ -489,10 +489,11 @@ static bool has_lapsed(const struct change *change)
 {
     const struct audit *audit = change->audit;
     const struct audit_workflow_run *run = change->run;
+    uint64_t most_ms = (run->state == AUDIT_RUN_POSTPONED ? 730 : 180) * DAY_MS;
     bool is_idle = run->state != AUDIT_RUN_ACTIVE || run->stuck || run->late;
     return audit->links.rules >= AUDIT_RULES_LIFE && is_idle && run->poll == NULL &&
            audit_is_undecided(&audit->rights, change->proposal) &&
-           (audit->times.now_ms > run->idle_ms + IDLE_MAX_MS || audit->times.was_set);
+           (audit->times.now_ms > run->idle_ms + most_ms || audit->times.was_set);
 }
 
 static enum conclave_code follow_step(struct change *change)
