@@ -54,7 +54,9 @@ static enum conclave_code draft(struct machine_context *context, const struct po
                                                  .choice = request->choice};
     TRY(poll_draft_times(context, poll, request->open_for_ms));
     TRY(poll_draft_question(context, poll, &question));
-    TRY(replace_check(context, poll));
+    if (!request->rivals_only) {
+        TRY(replace_check(context, poll));
+    }
     if (request->classes != NULL && !MUTANT(track_classes_ignored)) {
         poll->electorate = *request->classes;
     }

@@ -307,6 +307,7 @@ enum conclave_code slate_open_vote(struct workflow *workflow, const struct track
     }
     code = print_paper(context->transaction, &slate, &paper);
     request->choice = &paper.choice;
+    request->rivals_only = workflow->vote.rivals_only;
     code = code == CONCLAVE_OK ? workflow_open_poll(workflow, request) : code;
     request->choice = NULL;
     return code == CONCLAVE_OK ? slate_save(context, workflow->run.number, &slate) : code;
