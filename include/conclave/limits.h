@@ -241,6 +241,7 @@
 #define LIMIT_AFFILIATIONS_A_DAY 3u /* declarations of one member in 24 hours */
 #define LIMIT_CORRECTION_MS      (90ull * 24u * 3600u * 1000u) /* a corrected affiliation stays */
 #define LIMIT_PAUSES_A_DAY       8u                            /* of one member in 24 hours */
+#define LIMIT_MAX_TERMS          100u /* the highest `max_terms` of a group */
 #define LIMIT_INACTIVE_AFTER     100u /* the highest `inactive_after` of a group */
 #define LIMIT_ABSENCE_LEAST_MS   (30ull * 24u * 3600u * 1000u) /* the span of the missed votes */
 

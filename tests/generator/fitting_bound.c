@@ -6,6 +6,7 @@
 
 #include <inttypes.h>
 
+#include "common/base/state_version.h"
 #include "generator/debates.h"
 #include "generator/fitting.h"
 #include "generator/queries.h"
@@ -208,6 +209,12 @@ bool bound_presence(struct draft *draft, const struct schema_field *field, unsig
     const char *name = field->name;
     if (same(draft->owner, "file_track") || same(draft->owner, "file_step")) {
         return track_presence(draft, name, percent);
+    }
+    /* These often make a file invalid. debates.c has groups in which they fit. */
+    if (same(name, "requires") || same(name, "excludes") || same(name, "max_terms") ||
+        same(name, "member_for")) {
+        *percent = draft->history->version >= STATE_VERSION_6 ? 2 : 0;
+        return true;
     }
     if (is_bound_submission(draft)) {
         return submission_presence(draft, name, percent);

@@ -4,6 +4,7 @@
 #include "governance/cluster/signers.h"
 #include "governance/group/absence.h"
 #include "governance/group/election_plan.h"
+#include "governance/group/eligibility_record.h"
 #include "governance/group/seats.h"
 #include "governance/hidden/box.h"
 #include "governance/machine.h"
@@ -439,6 +440,20 @@ static enum conclave_code load_absence(const struct record *record)
     return code == CONCLAVE_OK ? absence_load(record->transaction, &group, member, &absence) : code;
 }
 
+static enum conclave_code load_eligibility(const struct record *record)
+{
+    const struct machine_context context = {.transaction = record->transaction};
+    const struct group group = {.number = load_be32(record->rest.data)};
+    struct eligibility rules = {0};
+    uint64_t served_ms;
+    if (record->rest.size == sizeof group.number) {
+        return eligibility_load(record->transaction, group.number, &rules);
+    }
+    rules.terms_from_ms = load_be64(record->rest.data + 2 * sizeof(uint32_t));
+    return eligibility_served(&context, &group, &rules,
+                              load_be32(record->rest.data + sizeof(uint32_t)), false, &served_ms);
+}
+
 static enum conclave_code load_cap(const struct record *record)
 {
     struct group group;
@@ -511,6 +526,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_AFFILIATION] = load_affiliation,
         [KEY_AFFILIATION_NAME] = load_number,
         [KEY_ABSENCE] = load_absence,
+        [KEY_ELIGIBILITY] = load_eligibility,
         [KEY_CAP] = load_cap,
         [KEY_ELECTION] = load_election,
         [KEY_ELECTION_PLAN] = load_election_plan,

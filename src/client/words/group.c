@@ -90,14 +90,40 @@ static const char *inactivity_words(struct answer group)
                                         words_count(scope, "holders.inactive_after", votes)));
 }
 
+static const char *with_groups(struct answer group, const char *key, const char *message)
+{
+    struct answer names = answer_own(group.scope, json_array());
+    answer_foreach (name, group, key) {
+        words_add(names, words_name(group.scope, WORDS_GROUP, answer_text(name, "")));
+    }
+    return answer_count(names, "") == 0
+               ? ""
+               : words_say(group.scope, message, "groups", words_and_all(names));
+}
+
+static const char *eligibility_words(struct answer group)
+{
+    struct scope *scope = group.scope;
+    uint64_t terms = answer_u64(group, "max_terms");
+    const char *needs =
+        words_commas(scope, with_groups(group, "requires", "holders.requires"),
+                     terms == 0 ? "" : words_count(scope, "holders.max_terms", terms),
+                     words_with_length(group, "member_for", "holders.member_for"));
+    if (needs[0] != '\0' && answer_has(group, "waived")) {
+        needs = words_note(scope, needs, words_say(scope, "holders.waived"));
+    }
+    return words_commas(scope, needs, with_groups(group, "excludes", "holders.excludes"));
+}
+
 const char *words_group(struct answer group)
 {
     bool is_too_small = json_is_false(answer_at(group, "can_vote").json) &&
                         answer_u64(group, "seats") > 0;
-    return words_commas(
-        group.scope, size_words(group), words_with_length(group, "term", "holders.term"),
-        words_with_length(group, "holdover", "holders.holdover"), cap_words(group),
-        inactivity_words(group), is_too_small ? words_say(group.scope, "holders.cannot_vote") : "");
+    return words_commas(group.scope, size_words(group),
+                        words_with_length(group, "term", "holders.term"),
+                        words_with_length(group, "holdover", "holders.holdover"), cap_words(group),
+                        eligibility_words(group), inactivity_words(group),
+                        is_too_small ? words_say(group.scope, "holders.cannot_vote") : "");
 }
 
 const char *words_constitution(struct answer constitution)

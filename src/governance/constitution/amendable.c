@@ -5,6 +5,7 @@
 #include "governance/constitution/file_step.h"
 #include "governance/constitution/file_track.h"
 #include "governance/constitution/file_ways.h"
+#include "governance/group/eligibility_record.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/policy/policy_conditions.h"
@@ -328,10 +329,48 @@ static enum conclave_code check_powers(struct machine_context *context, struct f
     return CONCLAVE_OK;
 }
 
+/* Refuses a power to fill one of the groups `others` by hand, which decide who may join the group
+ * `name`, unless its holders can fill `name` too. They could otherwise bar a rival, or a voter. */
+static enum conclave_code check_gatekeepers(struct machine_context *context, struct slice name,
+                                            const struct labels *others)
+{
+    struct labels rulers;
+    struct labels own;
+    struct labels keepers;
+    for (uint32_t i = 0; i < others->count; i++) {
+        TRY(power_groups(context->transaction, POWER_RULES, slice_of_text(""), &rulers));
+        TRY(power_groups(context->transaction, POWER_GROUP, name, &own));
+        TRY(power_groups(context->transaction, POWER_GROUP, others->items[i], &keepers));
+        for (uint32_t j = 0; j < keepers.count; j++) {
+            if (!labels_have(&own, keepers.items[j]) && !labels_have(&rulers, keepers.items[j])) {
+                return refuse(context, REFUSAL_SEAT_GATEKEEPER, .value = keepers.items[j],
+                              .group = others->items[i], .other = name);
+            }
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code check_eligibility(struct machine_context *context, struct file *file)
+{
+    for (uint32_t i = 0; i < file_count(file->groups); i++) {
+        struct slice name = file_name(file->groups, i);
+        struct group group;
+        struct eligibility rules;
+        place_entry(&file->place, "groups", name);
+        TRY(group_named(context, name, &group));
+        TRY(eligibility_load(context->transaction, group.number, &rules));
+        TRY(check_gatekeepers(context, name, &rules.required));
+        TRY(check_gatekeepers(context, name, &rules.excluded));
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code amendable_check(struct machine_context *context, struct file *file,
                                    struct slice id, const struct track *track)
 {
     ASSERT(track->amends);
+    TRY(check_eligibility(context, file));
     place_entry(&file->place, "tracks", id);
     if (track_find_vote(track) == track->step_count) {
         place_text(&file->place, 2, "steps");

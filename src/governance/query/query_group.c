@@ -7,6 +7,7 @@
 #include "governance/group/absence.h"
 #include "governance/group/census.h"
 #include "governance/group/election_plan.h"
+#include "governance/group/eligibility_record.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/group/seats.h"
@@ -125,6 +126,7 @@ static enum conclave_code write_pairs(struct view *view, const struct group *gro
 {
     struct kv_transaction *transaction = view->query->transaction;
     const struct census_label *label = census_find(&view->census, group_name(group));
+    struct eligibility rules;
     struct group_size size = {0};
     if (label == NULL) {
         TRY(group_size(transaction, group_name(group), view->now_ms, &size));
@@ -141,6 +143,14 @@ static enum conclave_code write_pairs(struct view *view, const struct group *gro
     TRY(write_cap(transaction, group, buffer));
     pair_bool(buffer, "pause", group->pause);
     pair_u64_or_nil(buffer, "inactive_after", group->inactive_after);
+    TRY(eligibility_load(transaction, group->number, &rules));
+    codec_write_text(buffer, "requires");
+    labels_write(buffer, &rules.required);
+    codec_write_text(buffer, "excludes");
+    labels_write(buffer, &rules.excluded);
+    pair_u64_or_nil(buffer, "max_terms", rules.max_terms);
+    pair_u64_or_nil(buffer, "member_for", rules.member_for_ms);
+    pair_bool(buffer, "waived", rules.waived);
     TRY(write_election(transaction, group, buffer));
     pair_bool(buffer, "can_vote", size.can_vote);
     codec_write_text(buffer, "powers");

@@ -1,11 +1,14 @@
 /* See group_adopt.h. */
 #include "governance/roster/group_adopt.h"
 
+#include "common/base/state_version.h"
 #include "governance/group/absence.h"
 #include "governance/group/census.h"
 #include "governance/group/group.h"
 #include "governance/member/applicant.h"
 #include "governance/roster/cap.h"
+#include "governance/roster/eligibility.h"
+#include "governance/roster/eligibility_adopt.h"
 #include "governance/roster/holder.h"
 #include "governance/roster/member_change.h"
 
@@ -21,7 +24,8 @@ struct written {
     const msgpack_object *cap; /* or NULL */
     bool pause;
     uint64_t inactive_after;
-    const msgpack_object *initial; /* an array, or NULL */
+    const msgpack_object *initial; /* an array; NULL if there is none, or once it is seated */
+    struct eligibility_keys eligibility;
 };
 
 struct adoption {
@@ -37,7 +41,7 @@ struct adoption {
 
 /* --- Reading the file --- */
 
-static const struct written *find_written(const struct adoption *adoption, struct slice name)
+static struct written *find_written(struct adoption *adoption, struct slice name)
 {
     for (uint32_t i = 0; i < adoption->count; i++) {
         if (slice_equal(adoption->groups[i].name, name)) {
@@ -83,11 +87,19 @@ static enum conclave_code read_fields(struct machine_context *context, const msg
         {"inactive_after", CODEC_U64, false, offsetof(struct written, inactive_after), 1,
          LIMIT_INACTIVE_AFTER},
         {"initial", CODEC_ARRAY, false, offsetof(struct written, initial), 0, 0},
+        /* The last four exist from STATE_VERSION_6 on. */
+        {"requires", CODEC_ARRAY, false, offsetof(struct written, eligibility.required), 0, 0},
+        {"excludes", CODEC_ARRAY, false, offsetof(struct written, eligibility.excluded), 0, 0},
+        {"max_terms", CODEC_U64, false, offsetof(struct written, eligibility.max_terms), 1,
+         LIMIT_MAX_TERMS},
+        {"member_for", CODEC_U64, false, offsetof(struct written, eligibility.member_for_ms), 1,
+         LIMIT_TERM_MS},
     };
     if (map->type != MSGPACK_OBJECT_MAP) {
         return refuse(context, REFUSAL_FIELD_NOT_MAP, .field = group->name);
     }
-    TRY(codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true, group,
+    size_t unknown = context->head.state_version < STATE_VERSION_6 ? 4 : 0;
+    TRY(codec_decode_map(map, fields, sizeof fields / sizeof fields[0] - unknown, true, group,
                          &context->error));
     /* A group that exists ignores `initial`, but the file is stored and shown with it. */
     for (uint32_t i = 0; group->initial != NULL && i < group->initial->via.array.size; i++) {
@@ -212,6 +224,7 @@ static enum conclave_code seat_initial(struct holders *holders, const msgpack_ob
     TRY(check_until(holders, &initial));
     TRY(holders_find(holders, initial.id, &member));
     TRY(holder_check_status(holders, &member));
+    TRY(eligibility_check(holders->context, &holders->group, &member, ELIGIBILITY_SEAT));
     bool joins = !group_has(&holders->group, &member);
     if (joins) {
         TRY(holders_check_room(holders));
@@ -360,6 +373,26 @@ static enum conclave_code seat_all_initial(struct adoption *adoption, const stru
     return holders_end(&holders, code);
 }
 
+/* Seats the first holders of a group after those of the groups that it requires. eligibility_link
+ * has bounded the depth. */
+static enum conclave_code seat_in_order(struct adoption *adoption, struct written *written,
+                                        struct slice *refused)
+{
+    const msgpack_object *required = written->initial == NULL ? NULL
+                                                              : written->eligibility.required;
+    for (uint32_t i = 0; required != NULL && i < required->via.array.size; i++) {
+        struct slice name;
+        TRY(codec_get_string(&required->via.array.ptr[i], &name));
+        struct written *earlier = find_written(adoption, name);
+        ASSERT(earlier != NULL);
+        TRY(seat_in_order(adoption, earlier, refused));
+    }
+    *refused = written->name;
+    TRY(seat_all_initial(adoption, written));
+    written->initial = NULL;
+    return CONCLAVE_OK;
+}
+
 /* Removes the groups that the file omits. Their labels stay with the members, and mean nothing. */
 static enum conclave_code remove_omitted(struct adoption *adoption)
 {
@@ -418,11 +451,18 @@ static enum conclave_code adopt_all(struct adoption *adoption, const msgpack_obj
         *refused = adoption->groups[i].name;
         TRY(define(adoption, &adoption->groups[i]));
     }
+    for (uint32_t i = 0; i < adoption->count; i++) {
+        *refused = adoption->groups[i].name;
+        TRY(eligibility_define(adoption->context, *refused, &adoption->groups[i].eligibility));
+    }
+    for (uint32_t i = 0; i < adoption->count; i++) {
+        *refused = adoption->groups[i].name;
+        TRY(eligibility_link(adoption->context, *refused, &adoption->groups[i].eligibility));
+    }
     /* All groups exist before the first member joins one, or the label of a later group could give
      * way in a full list. */
     for (uint32_t i = 0; i < adoption->count; i++) {
-        *refused = adoption->groups[i].name;
-        TRY(seat_all_initial(adoption, &adoption->groups[i]));
+        TRY(seat_in_order(adoption, &adoption->groups[i], refused));
     }
     return group_totals_save(adoption->context, &adoption->totals);
 }

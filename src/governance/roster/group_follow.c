@@ -1,7 +1,9 @@
 /* Keeps the counters, bitmaps and seats of groups in step with the records of members. Every change
  * of a member passes through groups_follow (holder.h). */
+#include "common/base/state_version.h"
 #include "governance/group/absence.h"
 #include "governance/group/election_plan.h"
+#include "governance/group/eligibility_record.h"
 #include "governance/group/group.h"
 #include "governance/roster/holder.h"
 
@@ -133,6 +135,10 @@ enum conclave_code groups_follow(struct machine_context *context, const struct m
     static const struct member nobody = {.status = MEMBER_RETIRED};
     if (!has_constitution(context)) {
         return CONCLAVE_OK;
+    }
+    if (before != NULL && !member_may_hold(before) && member_may_hold(after) &&
+        context->head.state_version >= STATE_VERSION_6) {
+        TRY(membership_begin(context, after->number));
     }
     before = before == NULL ? &nobody : before;
     /* An adoption does not rewrite the labels of applicants and former members. So these are also

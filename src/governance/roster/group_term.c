@@ -5,6 +5,7 @@
 #include "governance/group/absence.h"
 #include "governance/member/affiliation.h"
 #include "governance/roster/cap.h"
+#include "governance/roster/eligibility.h"
 #include "governance/state/timer.h"
 
 /* The leader plans at least TIMER_US for a timer, and more in a large cluster, in which a timer may
@@ -136,6 +137,7 @@ enum conclave_code holder_elect(struct holders *holders, const struct member *me
                       .group = group_name(&holders->group),
                       .time = own->until_ms - own->term_ms / 4);
     }
+    TRY(eligibility_check(context, &holders->group, member, ELIGIBILITY_SEAT));
     TRY(cap_check_election(holders, member, &stake, AFFILIATION_NOW, 0));
     return holder_take_seat(holders, member, &stake);
 }

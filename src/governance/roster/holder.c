@@ -7,6 +7,7 @@
 #include "governance/group/election_plan.h"
 #include "governance/group/group.h"
 #include "governance/roster/cap.h"
+#include "governance/roster/eligibility.h"
 #include "governance/roster/member_change.h"
 #include "governance/state/events.h"
 
@@ -97,6 +98,7 @@ enum conclave_code holder_count(struct machine_context *context, const struct gr
         return CONCLAVE_OK;
     }
     TRY(group_bitmap_mark(context, group, member->number, taken > 0));
+    TRY(eligibility_follow_holder(context, group, member->number, taken > 0));
     return cap_follow_holder(context, group, member, taken > 0);
 }
 
@@ -244,6 +246,7 @@ enum conclave_code holder_add(struct holders *holders, const struct member *memb
         return holder_return(holders, member);
     }
     TRY(holder_check_status(holders, member));
+    TRY(eligibility_check(context, group, member, ELIGIBILITY_SEAT));
     TRY(holders_check_room(holders));
     TRY(cap_check_addition(holders, member));
     TRY(check_kept_places(holders, member));

@@ -51,6 +51,8 @@ bool labels_equal(const struct labels *a, const struct labels *b);
 void labels_encode(struct buffer *buffer, const struct labels *labels);
 void labels_decode(struct decoder *decoder, struct labels *labels);
 void labels_write(struct buffer *buffer, const struct labels *labels);
+#define RECORD_ENCODE_LABELS(field_) labels_encode(buffer, &record->field_);
+#define RECORD_DECODE_LABELS(field_) labels_decode(decoder, &record->field_);
 
 /* Finds the number of a class set. Stores the set if it is new. */
 enum conclave_code class_set_number(struct machine_context *context, const struct labels *labels,

@@ -13,6 +13,9 @@ static enum conclave_code settle_proposal(struct audit *audit, const struct audi
         return CONCLAVE_OK;
     }
     if (matter->passed && proposal->admits) {
+        if (audit->people.all[proposal->author]->applies) {
+            audit_membership_begin(audit, audit->people.all[proposal->author]);
+        }
         audit_people_vote_in(audit->people.all[proposal->author]);
         proposal->admits = false;
         if (audit->constitution.file != NULL) {

@@ -326,6 +326,7 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
 {
     enum conclave_code code = CONCLAVE_OK;
     audit_times_enter(&audit->times, entry->time_ms);
+    audit->people.now_ms = audit->times.now_ms;
     if (audit->times.lost_from_ms != 0) {
         audit_polls_resume(&audit->polls, audit->times.lost_from_ms, audit->times.now_ms);
         audit_nominations_resume(audit, audit->times.lost_from_ms);

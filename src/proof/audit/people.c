@@ -276,6 +276,7 @@ enum conclave_code audit_people_admit_as(struct audit_people *people, struct sli
     }
     made->weight = 1;
     made->active = true;
+    made->since_ms = people->now_ms;
     enum conclave_code code = value_get(body, "link") != NULL ? CONCLAVE_OK
                                                               : append_key(people->heap, made, key);
     if (code == CONCLAVE_OK) {

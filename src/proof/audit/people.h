@@ -79,6 +79,7 @@ struct audit_person {
     struct audit_invitation invitation;
     struct audit_recovery recovery;
     bool revoked;
+    uint64_t since_ms; /* when the present membership began */
     uint64_t weight;
     bool active;
     bool applies; /* the member is an applicant */
@@ -111,6 +112,7 @@ struct audit_people {
     size_t count, capacity;
     struct audit_index by_id;
     uint32_t revocations; /* number of revoked members */
+    uint64_t now_ms;      /* log time of the current entry */
     bool confirm_joins;
     /* The members that existed when the chair with this number, alone, turned it off. */
     size_t still_confirmed;

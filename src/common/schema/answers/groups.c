@@ -24,6 +24,11 @@ const struct shape shapes_of_groups[] = {
         F("over_cap", FLAG, "A change has broken the cap"),
         F("pause", FLAG, ""),
         F("inactive_after", NULLABLE(NUMBER), ""),
+        MAY("requires", LIST(TEXT), ""),
+        MAY("excludes", LIST(TEXT), "Also the groups that exclude this one"),
+        MAY("max_terms", NULLABLE(NUMBER), ""),
+        MAY("member_for", NULLABLE(NUMBER), "In milliseconds"),
+        MAY("waived", FLAG, "Nobody stood, so only `excludes` applies to candidates"),
         F("election", NULLABLE(OBJECT(
             F("track", ID, ""),
             F("proposal", NULLABLE(ID), "The election that is running"),

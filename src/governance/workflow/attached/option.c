@@ -5,28 +5,14 @@
 #include "governance/effect/effect_store.h"
 #include "governance/member/member.h"
 #include "governance/poll/poll.h"
+#include "governance/roster/eligibility.h"
+#include "governance/run/option_record.h"
 #include "governance/run/slate.h"
 #include "governance/state/query.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/attached/attached.h"
 #include "governance/workflow/election/election.h"
 #include "governance/workflow/placement.h"
-
-/* The records of the key space OPTION. */
-enum option_part {
-    OPTION_SPONSOR = 1, /* option u32, revision u32, member u32: empty */
-    OPTION_NOMINATION,  /* main proposal u32, member id: number of the latest nomination u32 */
-    OPTION_DECLINED,    /* main proposal u32, member id: empty */
-    OPTION_TIE,         /* poll u32: struct option_tie */
-    OPTION_SPONSORED    /* member u32: empty; this member has been a sponsor */
-};
-
-static void option_key(struct key *key, enum option_part part, uint32_t number)
-{
-    key_begin(key, KEY_OPTION);
-    key_u8(key, (uint8_t)part);
-    key_u32(key, number);
-}
 
 static void candidate_key(struct key *key, enum option_part part, uint32_t main_number,
                           const char *candidate)
@@ -182,6 +168,9 @@ static enum conclave_code check_candidate(struct machine_context *context, uint3
     }
     TRY(code);
     TRY(election_check_candidate(context, main_number, &member));
+    TRY(eligibility_check_candidate(context, main_number, number,
+                                    number == request->author ? ELIGIBILITY_STANDS
+                                                              : ELIGIBILITY_NOMINATED));
     candidate_key(&key, OPTION_DECLINED, main_number, candidate);
     TRY(store_has(context->transaction, &key, &declined));
     if (declined && number != request->author) {

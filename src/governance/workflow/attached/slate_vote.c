@@ -10,6 +10,7 @@
 #include "governance/member/member.h"
 #include "governance/policy/policy_store.h"
 #include "governance/proposal/replaces.h"
+#include "governance/roster/eligibility.h"
 #include "governance/state/timer.h"
 #include "governance/voting/poll_request.h"
 #include "governance/workflow/attached/attached.h"
@@ -84,6 +85,9 @@ static enum conclave_code check_fit(struct machine_context *context, const struc
     }
     if (code == CONCLAVE_OK && replaces.count > 0) {
         code = option_check_replaces(context, run->main, &replaces);
+    }
+    if (code == CONCLAVE_OK && run->nominee != 0) {
+        code = eligibility_check_candidate(context, run->main, run->nominee, ELIGIBILITY_BALLOT);
     }
     *fits = false;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
@@ -319,6 +323,7 @@ enum conclave_code slate_skip_vote(struct workflow *workflow)
     struct slate slate;
     TRY(prepare(workflow, &workflow->version.track.steps[run->step], &slate));
     if (slate.count == 0) {
+        TRY(eligibility_nobody_stands(workflow->context, run->number));
         return workflow_halt_for(workflow, RUN_REJECTED, REFUSAL_OPTIONS_NONE_STANDS,
                                  .proposal = run->id);
     }

@@ -221,6 +221,38 @@ static const char *object_to_track(const struct audit_file *file, const msgpack_
                  : "a track names a group, policy or track that does not exist";
 }
 
+/* Returns true if somebody can fill the group `gate` by hand, but not the group `guarded`. */
+static bool keeps_gate(const struct audit_file *file, struct slice gate, struct slice guarded)
+{
+    const msgpack_object *keepers = audit_file_power(file, "group", gate);
+    bool keeps = false;
+    for (uint32_t i = 0; i < value_names(keepers); i++) {
+        struct slice keeper = value_name(keepers, i);
+        keeps |= !value_lists(audit_file_power(file, "group", guarded), keeper) &&
+                 !value_lists(audit_file_power(file, "rules", slice_of("", 0)), keeper);
+    }
+    return keeps;
+}
+
+static const char *object_to_gates(const struct audit_file *file, struct slice *name)
+{
+    const msgpack_object *groups = value_get(file->map, "groups");
+    bool bars = false;
+    for (uint32_t i = 0; !bars && i < value_pairs(groups); i++) {
+        const msgpack_object *required = value_get(value_at(groups, i), "requires");
+        const msgpack_object *excluded = value_get(value_at(groups, i), "excludes");
+        *name = value_key(groups, i);
+        for (uint32_t j = 0; j < value_names(required); j++) {
+            bars |= keeps_gate(file, value_name(required, j), *name);
+        }
+        for (uint32_t j = 0; j < value_names(excluded); j++) {
+            bars |= keeps_gate(file, value_name(excluded, j), *name) ||
+                    keeps_gate(file, *name, value_name(excluded, j));
+        }
+    }
+    return bars ? "an officer can keep members out of a group" : NULL;
+}
+
 static const char *object_to_names(const struct audit_file *file, struct slice *name)
 {
     const msgpack_object *powers = value_get(file->map, "powers");
@@ -277,5 +309,5 @@ const char *audit_file_object(const struct audit_file *file, struct slice *name)
             objection = object_to_packing(file, audit_file_by(&amending.all[i]), name);
         }
     }
-    return objection;
+    return objection != NULL ? objection : object_to_gates(file, name);
 }

@@ -257,6 +257,7 @@ static void put_in_force(const struct audit_case *command, struct audit_file *fi
     file->earlier = constitution->file;
     file->version = file->earlier == NULL ? 1 : file->earlier->version + 1;
     file->index = command->index;
+    file->time_ms = command->audit->times.now_ms;
     if (command->enacted != NULL) {
         memcpy(file->proposal, command->enacted->id, sizeof file->proposal);
     } else {

@@ -182,6 +182,30 @@ enum conclave_code audit_cap_check(struct audit *audit, struct audit_group *grou
 /* Checks and applies an accepted member.affiliate. */
 enum conclave_code audit_caps_affiliate(struct audit_case *command) MUST_USE;
 
+/* --- eligibility.c --- */
+
+enum audit_way {
+    AUDIT_WAY_SEATED,    /* by a file, a command or an effect */
+    AUDIT_WAY_STANDS,    /* by the member's own nomination */
+    AUDIT_WAY_NOMINATED, /* by another member's */
+    AUDIT_WAY_BALLOT
+};
+
+/* Returns why this way into the group is closed to the person, or NULL. Both may be NULL. */
+const char *audit_eligibility_object(const struct audit *audit, const struct audit_group *group,
+                                     const struct audit_person *person, enum audit_way way);
+
+/* Reports a fault if the person may not be seated. */
+enum conclave_code audit_eligibility_check(struct audit *audit, const struct audit_group *group,
+                                           const struct audit_person *person) MUST_USE;
+
+/* Notes the person's time in the group. Call it before the person joins or leaves. */
+enum conclave_code audit_tenure_note(const struct audit *audit, struct audit_group *group,
+                                     const struct audit_person *person, bool joins) MUST_USE;
+
+/* Notes that an applicant or a former member becomes a member. */
+void audit_membership_begin(const struct audit *audit, struct audit_person *person);
+
 /* --- absences.c --- */
 
 /* Checks and applies an accepted group.pause or group.return. */

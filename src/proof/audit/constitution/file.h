@@ -13,6 +13,7 @@ struct audit_file {
     uint32_t version; /* from 1 */
     uint8_t sha256[32];
     uint64_t index;                    /* of the log entry that adopted it */
+    uint64_t time_ms;                  /* of that entry */
     char by[LIMIT_ID_BYTES + 1];       /* who applied it by hand, or "" */
     char proposal[LIMIT_ID_BYTES + 1]; /* the proposal that enacted it, or "" */
     msgpack_object *map;               /* owned */

@@ -15,6 +15,7 @@ void audit_groups_close(struct audit_groups *groups)
         paged_free(groups->heap, group->joined);
         paged_free(groups->heap, group->seats);
         paged_free(groups->heap, group->absences);
+        paged_free(groups->heap, group->tenures);
         paged_free(groups->heap, group);
     }
 }
@@ -57,8 +58,13 @@ static enum conclave_code copy_group(struct audit_groups *groups, const struct a
     made->joined = paged_allocate(groups->heap, made->joined_capacity, sizeof *made->joined);
     made->seats = paged_allocate(groups->heap, made->seat_capacity, sizeof *made->seats);
     made->absences = paged_allocate(groups->heap, group->absence_count + 1, sizeof *made->absences);
-    if (made->joined == NULL || made->seats == NULL || made->absences == NULL) {
+    made->tenures = paged_allocate(groups->heap, group->tenure_count + 1, sizeof *made->tenures);
+    if (made->joined == NULL || made->seats == NULL || made->absences == NULL ||
+        made->tenures == NULL) {
         return CONCLAVE_NO_MEMORY;
+    }
+    for (size_t i = 0; i < group->tenure_count; i++) {
+        made->tenures[i] = group->tenures[i];
     }
     for (size_t i = 0; i < group->absence_count; i++) {
         made->absences[i] = group->absences[i];

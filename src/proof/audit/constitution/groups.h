@@ -31,6 +31,11 @@ struct audit_holder_absence {
     uint64_t missed, from_ms, until_ms;
 };
 
+/* A member's time in a group, as of the last joining or leaving. */
+struct audit_tenure {
+    uint64_t noted_ms, served_ms;
+};
+
 struct audit_group {
     char name[LIMIT_ID_BYTES + 1];
     bool in_force;
@@ -40,6 +45,12 @@ struct audit_group {
     uint64_t cap, cap_of; /* a number, or the fraction cap/cap_of; 0: not set */
     bool cap_broken, pause;
     uint64_t inactive_after;
+    const msgpack_object *map;    /* in the latest file that has the group */
+    bool waived;                  /* only exclusions apply to its candidates */
+    bool is_founded;              /* its `initial` is seated */
+    uint64_t limited_ms;          /* when it got `max_terms` */
+    struct audit_tenure *tenures; /* owned; indexed by member number */
+    size_t tenure_count;
     struct audit_holder_absence *absences; /* owned; by member number */
     size_t absence_count;
     /* The file under which a missed vote has just made a holder due to become inactive, or NULL. */

@@ -21,6 +21,7 @@ enum conclave_code audit_holder_join(struct audit *audit, struct audit_group *gr
                            group->name);
     }
     audit_touch(audit, person);
+    TRY(audit_tenure_note(audit, group, person, true));
     TRY(audit_group_join(&audit->constitution.groups, group, person));
     return audit_cap_follow(audit, group);
 }
@@ -57,6 +58,7 @@ static enum conclave_code add_within_cap(struct audit *audit, struct audit_group
                                          struct audit_person *person)
 {
     if (!audit_group_has_place(group, person)) {
+        TRY(audit_eligibility_check(audit, group, person));
         TRY(audit_cap_check(audit, group, person, NULL));
     }
     return add(audit, group, person);
@@ -74,6 +76,7 @@ static enum conclave_code remove_holder(struct audit *audit, struct audit_group 
     if (promised != NULL) {
         promised->successor = NULL;
     }
+    TRY(audit_tenure_note(audit, group, person, false));
     audit_group_leave(group, person);
     audit_touch(audit, person);
     return audit_cap_follow(audit, group);
@@ -134,6 +137,12 @@ static enum conclave_code define(struct audit *audit, struct slice name, const m
     if (is_new) {
         group->in_roles = strncmp(group->name, EXPERT, strlen(EXPERT)) == 0;
     }
+    if (value_get(group->map, "max_terms") == NULL) {
+        group->limited_ms = audit->times.now_ms;
+        group->tenure_count = 0;
+    }
+    group->map = map;
+    group->waived = false;
     group->seat_limit = value_u64(value_get(map, "seats"), 0);
     group->term_ms = value_u64(value_get(map, "term"), 0);
     group->holdover_ms = value_u64(value_get(map, "holdover"), 0);
@@ -173,6 +182,7 @@ static enum conclave_code seat_initial(struct audit *audit, struct audit_group *
         struct audit_person *person;
         TRY(find_person(audit, value_bytes(value_pairs(item) > 0 ? value_get(item, "id") : item),
                         &person));
+        TRY(audit_eligibility_check(audit, group, person));
         TRY(add(audit, group, person));
         struct audit_seat *seat = audit_seat_held(group, person);
         if (seat != NULL) {
@@ -180,6 +190,23 @@ static enum conclave_code seat_initial(struct audit *audit, struct audit_group *
         }
     }
     return CONCLAVE_OK;
+}
+
+/* Seats the first holders of a new group, after those of the groups that it requires. */
+static enum conclave_code found(struct audit *audit, struct slice name)
+{
+    struct audit_group *group = audit_groups_find(&audit->constitution.groups, name);
+    if (group == NULL || group->is_founded) {
+        return CONCLAVE_OK;
+    }
+    group->is_founded = true;
+    const msgpack_object *required = value_get(group->map, "requires");
+    for (uint32_t i = 0; i < value_names(required); i++) {
+        TRY(found(audit, value_name(required, i)));
+    }
+    enum conclave_code code = seat_initial(audit, group, value_get(group->map, "initial"));
+    audit_seats_settle(&audit->constitution.groups, group);
+    return code;
 }
 
 enum conclave_code audit_holders_adopt(struct audit *audit, const struct audit_file *earlier)
@@ -207,10 +234,10 @@ enum conclave_code audit_holders_adopt(struct audit *audit, const struct audit_f
         if (group->term_ms > 0) {
             code = begin_terms(audit, group, value_get(was, "term") != NULL);
         }
-        if (code == CONCLAVE_OK && was == NULL) {
-            code = seat_initial(audit, group, value_get(value_at(after, i), "initial"));
-        }
         audit_seats_settle(groups, group);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_pairs(after); i++) {
+        code = found(audit, value_key(after, i));
     }
     return code;
 }
@@ -300,6 +327,24 @@ bool audit_holders_change(const msgpack_object *body, const struct audit_group *
     return added ? !had : had ? removed : is_named;
 }
 
+/* Adds the member to the groups that the body names, in its order: one can require another. */
+static enum conclave_code join_named(struct audit *audit, struct audit_person *person,
+                                     const msgpack_object *body)
+{
+    struct audit_groups *groups = &audit->constitution.groups;
+    for (size_t list = 0; list < 4; list++) {
+        const msgpack_object *names = value_get(body, LABEL_FIELDS[list % 2][list / 2]);
+        for (uint32_t i = 0; i < value_names(names); i++) {
+            struct audit_group *group = audit_groups_find(groups, value_name(names, i));
+            if (group != NULL) {
+                TRY(add_within_cap(audit, group, person));
+                audit_seats_settle(groups, group);
+            }
+        }
+    }
+    return CONCLAVE_OK;
+}
+
 /* Follows a change of the member's status, and of the groups that the body names. */
 static enum conclave_code update_groups(struct audit *audit, struct audit_person *person,
                                         bool was_active, bool was_taken,
@@ -325,14 +370,12 @@ static enum conclave_code update_groups(struct audit *audit, struct audit_person
         if (!leaves && !audit_holders_change(body, group, person, &joins)) {
             continue;
         }
-        if (joins) {
-            code = add_within_cap(audit, group, person);
-        } else if (leaves || !slice_is_text(envelope->kind, "member.admit")) {
+        if (!joins && (leaves || !slice_is_text(envelope->kind, "member.admit"))) {
             code = remove_holder(audit, group, person);
         }
         audit_seats_settle(groups, group);
     }
-    return code;
+    return code != CONCLAVE_OK || leaves ? code : join_named(audit, person, body);
 }
 
 /* Applies an effect that admits a member whom somebody has registered in the meantime. */
@@ -371,5 +414,8 @@ enum conclave_code audit_holders_apply(struct audit_case *command)
                             : audit_record_member(command));
     TRY(find_person(audit, id, &person));
     audit_touch(audit, person);
+    if (!was_taken && audit_groups_take(person)) {
+        audit_membership_begin(audit, person);
+    }
     return update_groups(audit, person, was_active, was_taken, envelope);
 }

@@ -36,8 +36,11 @@ const char *audit_option_object(const struct audit *audit, const struct audit_au
                      other->attachment.kind == AUDIT_ATTACHES_OPTION &&
                      audit_attached_is_open(other);
     }
-    return of_author > audit_slate_seats(decides) ? "its author had added an option for each seat"
-                                                  : NULL;
+    bool is_own = person != NULL && person->number == option->author;
+    return of_author > audit_slate_seats(decides)
+               ? "its author had added an option for each seat"
+               : audit_eligibility_object(audit, decides->election.group, person,
+                                          is_own ? AUDIT_WAY_STANDS : AUDIT_WAY_NOMINATED);
 }
 
 static const char *object_to_sponsor(const struct audit_case *command,

@@ -96,6 +96,11 @@ static bool fits(const struct audit *audit, const struct audit_authorship *optio
     for (uint32_t i = 0; i < value_count(steps); i++) {
         is_taken |= value_lists_text(value_get(value_item(steps, i), "takes"), option->run.track);
     }
+    if (audit_eligibility_object(audit, option->attachment.main->election.group,
+                                 audit_people_find(&audit->people, audit_candidate(option)),
+                                 AUDIT_WAY_BALLOT) != NULL) {
+        return false;
+    }
     return is_taken && !audit_place_is_outdated(&audit->constitution, option) &&
            audit_place_find_irreplaceable(audit, option, option->run.track) == NULL;
 }
@@ -249,6 +254,10 @@ bool audit_slate_is_skipped(const struct audit *audit, struct audit_authorship *
 enum conclave_code audit_slate_skip(const struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_slate slate = slate_of(audit, proposal, true);
+    struct audit_group *group = proposal->election.group;
+    if (group != NULL && slate.count == 0) {
+        group->waived = group->taken <= group->seat_limit / 2;
+    }
     decide(&slate, slate.running);
     return slate.count == 0 ? CONCLAVE_OK : keep(audit, proposal, &slate);
 }

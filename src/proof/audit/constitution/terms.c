@@ -12,6 +12,7 @@ static enum conclave_code end_term(struct audit *audit, struct audit_group *grou
                                    struct audit_seat *seat)
 {
     audit_touch(audit, seat->holder);
+    TRY(audit_tenure_note(audit, group, seat->holder, false));
     audit_group_leave(group, seat->holder);
     seat->holder = NULL;
     TRY(expect_notice(audit));
@@ -36,6 +37,7 @@ static enum conclave_code begin_term(struct audit *audit, struct audit_group *gr
     if (audit_group_has(group, person)) {
         return CONCLAVE_OK;
     }
+    TRY(audit_tenure_note(audit, group, person, true));
     TRY(succeeds ? audit_group_join(&audit->constitution.groups, group, person)
                  : audit_holder_join(audit, group, person));
     return audit_cap_follow(audit, group);
@@ -104,6 +106,7 @@ static enum conclave_code elect(struct audit *audit, struct audit_group *group,
     if (audit_seat_promised(group, person) != NULL) {
         return CONCLAVE_OK;
     }
+    TRY(audit_eligibility_check(audit, group, person));
     TRY(audit_cap_check(audit, group, person, &stake));
     return audit_terms_seat(audit, group, person, &stake);
 }

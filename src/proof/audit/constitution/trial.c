@@ -224,9 +224,11 @@ static enum conclave_code try_on_copy(struct audit *trial, const struct audit *a
     struct audit_file next = {.map = &map};
     struct audit_constitution *constitution = &trial->constitution;
     trial->polls.delegations = (struct audit_delegations){0};
-    trial->people = (struct audit_people){.heap = audit->people.heap};
+    trial->people =
+        (struct audit_people){.heap = audit->people.heap, .now_ms = audit->times.now_ms};
     *constitution = (struct audit_constitution){
         .file = audit->constitution.file,
+        .first = audit->constitution.first,
         .groups = {.heap = audit->people.heap, .people = &trial->people}};
     enum conclave_code code = audit_people_copy(&trial->people, &audit->people);
     if (code == CONCLAVE_OK) {
@@ -235,7 +237,7 @@ static enum conclave_code try_on_copy(struct audit *trial, const struct audit *a
     if (code == CONCLAVE_OK) {
         code = try_effects(trial, proposal, track, &next);
     }
-    constitution->file = NULL;
+    constitution->file = constitution->first = NULL;
     audit_constitution_close(constitution);
     audit_people_close(&trial->people);
     return code;

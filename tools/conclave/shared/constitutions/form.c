@@ -19,7 +19,8 @@ static const struct form holder = NESTED("", HOLDER, (TABLE(KEY("id", TEXT), KEY
 static const struct form group = MAP("",
     KEY("title", TEXT), KEY("seats", NUMBER), KEY("term", DURATION), KEY("holdover", DURATION),
     NESTED("initial", LIST, &holder),
-    KEY("cap", ANY), KEY("pause", FLAG), KEY("inactive_after", NUMBER));
+    KEY("cap", ANY), KEY("pause", FLAG), KEY("inactive_after", NUMBER),
+    TEXTS("requires"), TEXTS("excludes"), KEY("max_terms", NUMBER), KEY("member_for", DURATION));
 
 static const struct form policy = MAP("",
     KEY("title", TEXT), KEY("for", TEXT), KEY("method", TEXT), KEY("min", NUMBER),

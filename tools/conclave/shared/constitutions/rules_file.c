@@ -156,7 +156,8 @@ static void pack_bytes(struct reading *reading, struct value value)
 /* Returns whether a term of office is written like `6m`, which looks like months. */
 static bool looks_like_months(struct value value, const char *text)
 {
-    return (strcmp(value.key, "term") == 0 || strcmp(value.key, "holdover") == 0) &&
+    return (strcmp(value.key, "term") == 0 || strcmp(value.key, "holdover") == 0 ||
+            strcmp(value.key, "member_for") == 0) &&
            strcmp(text + strspn(text, "0123456789 "), "m") == 0;
 }
 
