@@ -46,7 +46,7 @@ static void find_abilities(struct abilities *abilities)
     const struct planning *planning = abilities->planning;
     const struct census *census = &planning->census;
     answer_foreach_field (power, groups, census->file, "powers") {
-        if (strcmp(power, "recover") == 0 && powers_recovery_officers(planning) > 1) {
+        if (powers_officers(planning, power) > 1) {
             continue;
         }
         bool is_group = strncmp(power, "group:", strlen("group:")) == 0;

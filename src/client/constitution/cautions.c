@@ -17,8 +17,7 @@ static void add_names(json_t *set, struct answer names)
     }
 }
 
-/* Returns the set of the groups that hold a power or have a part in a track. */
-static json_t *find_needed(const struct planning *planning)
+const json_t *cautions_find_offices(const struct planning *planning)
 {
     struct answer needed = answer_own(planning->scope, json_object());
     answer_foreach_field (power, groups, planning->census.file, "powers") {
@@ -29,6 +28,7 @@ static json_t *find_needed(const struct planning *planning)
         struct answer gates = words_list(needed.scope);
         words_add(gates, answer_text(question.policy, "veto.class"));
         words_add(gates, answer_format(question.policy, "[expert:{experts.domain}]"));
+        words_add(gates, answer_text(question.track, "elects.group"));
         add_names(needed.json, gates);
         add_names(needed.json, answer_at(question.track, "from"));
         add_names(needed.json, answer_at(question.track, "managers"));
@@ -39,30 +39,17 @@ static json_t *find_needed(const struct planning *planning)
     return needed.json;
 }
 
-/* Returns whether a track holds the elections of a group. */
-static bool is_elected(const struct planning *planning, const char *group)
-{
-    answer_foreach_field (name, track, planning->census.file, "tracks") {
-        if (answer_is(track, "elects.group", group)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void warn_of_groups(const struct planning *planning, struct answer list)
 {
     const struct census *census = &planning->census;
     struct answer empty = words_list(list.scope);
-    struct answer unused = words_list(list.scope);
-    const json_t *needed = find_needed(planning);
     answer_foreach_field (name, group, census->file, "groups") {
         struct answer old = answer_field(answer_at(census->before, "groups"), name);
         uint32_t count = census_holder_count(census, name);
-        if (!census_can_vote(census, name) && is_elected(planning, name)) {
+        if (!census_can_vote(census, name) && routes_election(planning, name) != NULL) {
             words_add(list, words_say(list.scope, "plan.warn.election", "group", name));
         } else if (count == 0) {
-            words_add(json_object_get(needed, name) != NULL ? empty : unused, name);
+            words_add(empty, json_object_get(planning->offices, name) != NULL ? name : "");
         } else if (!census_can_vote(census, name)) {
             words_add(list, words_count(list.scope, "plan.warn.seats", count, "group", name,
                                         "seats", words_number(group, "seats")));
@@ -73,7 +60,6 @@ static void warn_of_groups(const struct planning *planning, struct answer list)
         }
     }
     planning_say_names(list, "plan.warn.empty", empty);
-    planning_say_names(list, "plan.warn.unused", unused);
 }
 
 /* --- Tracks --- */
@@ -122,7 +108,7 @@ static bool awaits_election(const struct planning *planning, const struct route 
 {
     bool awaits = false;
     answer_foreach (group, voters_of(route), "") {
-        awaits = awaits || is_elected(planning, answer_text(group, ""));
+        awaits = awaits || routes_election(planning, answer_text(group, "")) != NULL;
     }
     return awaits && route->figures.voters == 0 && !answer_has(route->question.track, "elects");
 }
@@ -149,12 +135,7 @@ static const char *why_impossible(const struct planning *planning, const struct 
 static void warn_of_managers(struct answer list, const struct route *route)
 {
     struct answer track = route->question.track;
-    bool can_name = false;
-    answer_foreach (allowed, track, "may") {
-        const char *name = answer_text(allowed, "");
-        can_name = can_name || strncmp(name, "member", 6) == 0 || strncmp(name, "group", 5) == 0;
-    }
-    if (can_name && answer_count(track, "managers") > 0) {
+    if (routes_can_name(track) && answer_count(track, "managers") > 0) {
         words_add(list, words_say(list.scope, "plan.warn.managers", "track", route->name));
     }
 }
@@ -249,7 +230,8 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
             is_stuck = warn_of_steps(planning, list, route);
             warn_of_managers(list, route);
         }
-        if (route->figures.pass == COVER_NONE && !is_stuck && !awaits_election(planning, route)) {
+        if (route->figures.pass == COVER_NONE && route->figures.is_exact && !is_stuck &&
+            !awaits_election(planning, route)) {
             words_add(list, words_say(list.scope, "plan.warn.never", "track", route->label, "why",
                                       why_impossible(planning, route)));
         }
@@ -273,8 +255,7 @@ static const struct route *find_recall(const struct planning *planning, const ch
 {
     const struct route *recall = NULL;
     const struct route *amendment = NULL;
-    for (const struct route *route = planning->routes;
-         route < planning->routes + planning->route_count; route++) {
+    planning_foreach_route (route, planning) {
         if (route->figures.pass == COVER_NONE || !route->is_easiest) {
             continue;
         }
@@ -310,19 +291,6 @@ static bool removes_by_hand(const struct planning *planning, const char *group,
     return removes;
 }
 
-/* Returns the least time in which others can amend the file, or 0 if they cannot. */
-static uint64_t amendment_ms(const struct planning *planning, const char *group)
-{
-    for (size_t i = 0; i < planning->route_count; i++) {
-        const struct route *route = &planning->routes[i];
-        if (route->is_easiest && answer_contains(route->question.track, "may", "rules") &&
-            !is_decided_by(route, group)) {
-            return route->least_ms;
-        }
-    }
-    return 0;
-}
-
 static void warn_of_purge(const struct planning *planning, struct answer list, const char *group)
 {
     const struct route *recall = find_recall(planning, group);
@@ -335,8 +303,7 @@ static void warn_of_purge(const struct planning *planning, struct answer list, c
                                   recall->name));
         return;
     }
-    for (const struct route *route = planning->routes;
-         route < planning->routes + planning->route_count; route++) {
+    planning_foreach_route (route, planning) {
         if (route->figures.pass == COVER_NONE || !removes_voters(route->question.track, voters) ||
             !is_decided_by(route, group)) {
             continue;
@@ -350,7 +317,9 @@ static void warn_of_purge(const struct planning *planning, struct answer list, c
             return;
         }
         /* A recall does not stop what the group has passed. A manager or an amendment does. */
-        uint64_t amend_ms = amendment_ms(planning, group);
+        const struct route *amendment = planning->amendment;
+        uint64_t amend_ms =
+            amendment == NULL || is_decided_by(amendment, group) ? 0 : amendment->least_ms;
         if (route->least_ms <= amend_ms && answer_count(route->question.track, "managers") == 0) {
             words_add(list, words_say(list.scope, "plan.warn.purge_stays", "group", group, "track",
                                       route->name, "time", words_length(list.scope, amend_ms)));

@@ -161,6 +161,36 @@ bool census_can_vote(const struct census *census, const char *group)
     return 2u * (uint64_t)census_holder_count(census, group) > seats;
 }
 
+uint64_t census_seats(const struct census *census, struct answer groups)
+{
+    uint64_t total = 0;
+    answer_foreach (group, groups, "") {
+        struct answer map = answer_field(answer_at(census->file, "groups"), answer_text(group, ""));
+        if (!answer_has(map, "seats")) {
+            return 0;
+        }
+        total += answer_u64(map, "seats");
+    }
+    return total;
+}
+
+/* Returns whether more than half of the groups' seats are filled, or one without seats is held. */
+static bool can_vote_together(const struct census *census, struct answer names)
+{
+    uint64_t seats = 0;
+    uint64_t holders = 0;
+    answer_foreach (item, names, "") {
+        const char *name = answer_text(item, "");
+        uint64_t own = answer_u64(answer_field(answer_at(census->file, "groups"), name), "seats");
+        if (own == 0 && (census_holder_count(census, name) > 0 || strcmp(name, "members") == 0)) {
+            return true;
+        }
+        seats += own;
+        holders += census_holder_count(census, name);
+    }
+    return 2 * holders > seats;
+}
+
 /* --- Sets --- */
 
 uint64_t *census_nobody(const struct census *census, struct scope *scope)
@@ -195,6 +225,12 @@ uint64_t *census_group(const struct census *census, struct scope *scope, const c
 uint64_t *census_groups(const struct census *census, struct answer names, enum census_use use)
 {
     uint64_t *set = census_group(census, names.scope, answer_text(names, ""), use);
+    if (use == CENSUS_VOTING && !census->is_version_5) {
+        if (!can_vote_together(census, names)) {
+            return set;
+        }
+        use = CENSUS_ACTING;
+    }
     answer_foreach (name, names, "") {
         add_group(census, set, answer_text(name, ""), use);
     }
@@ -208,6 +244,13 @@ uint32_t census_count(const struct census *census, const uint64_t *set)
         count += (uint32_t)__builtin_popcountll(set[i]);
     }
     return count;
+}
+
+void census_keep(const struct census *census, uint64_t *set, const uint64_t *others)
+{
+    for (size_t i = 0; set != NULL && i < words_of(census); i++) {
+        set[i] &= others == NULL ? 0 : others[i];
+    }
 }
 
 void census_remove(const struct census *census, uint64_t *set, const uint64_t *others)

@@ -30,6 +30,7 @@ struct census {
     struct buffer *records;     /* holds `members` */
     const struct census_member *members;
     uint32_t count;
+    bool is_version_5; /* of the state machine; the caller sets it */
     uint64_t *holders[LIMIT_CONSTITUTION_ITEMS];
     uint32_t holder_counts[LIMIT_CONSTITUTION_ITEMS];
 };
@@ -47,9 +48,12 @@ uint32_t census_holder_count(const struct census *census, const char *group);
 /* Returns whether a group has holders, in more than half of its seats. */
 bool census_can_vote(const struct census *census, const char *group);
 
+/* Returns the total seats of the groups, or 0 if any group has no `seats`. */
+uint64_t census_seats(const struct census *census, struct answer groups);
+
 enum census_use {
     CENSUS_ACTING, /* for powers, `from` and `managers`: all holders */
-    CENSUS_VOTING  /* for votes and reviews: only the holders of groups that can vote */
+    CENSUS_VOTING  /* for votes and reviews: nobody unless the groups can vote together */
 };
 
 /* Return a new set: of nobody, of one group or `members`, or of a list of these. */
@@ -72,7 +76,8 @@ static inline void census_put(uint64_t *set, uint32_t rank)
 
 uint32_t census_count(const struct census *census, const uint64_t *set);
 
-/* Removes the members of `others` from `set`. */
+/* Remove from `set` the members who are not in `others`, or those who are. */
+void census_keep(const struct census *census, uint64_t *set, const uint64_t *others);
 void census_remove(const struct census *census, uint64_t *set, const uint64_t *others);
 
 void census_remove_invitees(const struct census *census, uint64_t *set);

@@ -5,29 +5,48 @@
 #include <string.h>
 
 #include "client/constitution/gates.h"
+#include "client/constitution/planning.h"
 
 #define VISITS_MAX 1024u /* of one search for one author */
 
-/* The ends of a step that the supporters can bring about: if the others do nothing, and if the
- * others oppose. */
+/* Sets of modes (enum gates_mode). */
+#define HELPED    (1u << GATES_HELPED)
+#define UNOPPOSED (1u << GATES_UNOPPOSED)
+#define OPPOSED   (1u << GATES_OPPOSED)
+#define BLOCKED   (1u << GATES_BLOCKED)
+#define PASSING   (HELPED | UNOPPOSED | OPPOSED)
+
+/* The ends of a step, and the modes in which the supporters can bring them about: by meeting the
+ * step's gates, or without any. */
 static const struct exit {
     const char *kind, *end;
-    bool if_unopposed, if_opposed;
+    unsigned gated, ungated;
 } exits[] = {
-    {"review", "late", true, true},      {"review", "done", true, true},
-    {"review", "objected", false, true}, {"vote", "passed", true, true},
-    {"vote", "failed", false, true},     {"vote", "no_quorum", true, false},
-    {"discussion", "done", true, true},  {"discussion", "late", false, true},
-    {"vote", "tied", false, true},       {"work", "done", true, true},
+    {"review", "late", PASSING | BLOCKED, 0},
+    {"review", "done", PASSING | BLOCKED, 0},
+    {"review", "objected", HELPED | OPPOSED | BLOCKED, 0},
+    {"vote", "passed", PASSING | BLOCKED, 0},
+    {"vote", "failed", UNOPPOSED | OPPOSED | BLOCKED, HELPED},
+    {"vote", "tied", PASSING | BLOCKED, 0},
+    {"vote", "no_quorum", UNOPPOSED | OPPOSED, HELPED},
+    {"vote", "to_revision", UNOPPOSED | OPPOSED, HELPED},
+    {"vote", "rejected_by_veto", UNOPPOSED | OPPOSED, HELPED},
+    {"vote", "experts_missing", PASSING, 0},
+    {"vote", "not_opened", 0, PASSING},
+    {"vote", "unopposed", 0, PASSING},
+    {"discussion", "done", PASSING | BLOCKED, 0},
+    {"discussion", "late", PASSING | BLOCKED, 0},
+    {"work", "done", PASSING | BLOCKED, 0},
+    {"work", "late", PASSING | BLOCKED, 0},
 };
 
 #define EXIT_COUNT (sizeof exits / sizeof exits[0])
 
 /* The steps that a proposal has taken so far, and their demands on its supporters. */
 struct path {
-    uint32_t steps; /* a bitmap */
-    bool if_unopposed, if_opposed;
-    struct cover_demand unopposed, opposed;
+    uint32_t steps;                             /* a bitmap */
+    unsigned modes;                             /* in which it can take them */
+    struct cover_demand demands[GATES_BLOCKED]; /* by mode */
 };
 
 /* A partial choice of the exits that the opponents close. */
@@ -43,6 +62,7 @@ struct blockade {
 struct counting {
     struct gates gates;
     size_t next[LIMIT_STEPS + 1][EXIT_COUNT]; /* the step to which each exit leads */
+    uint32_t moves[LIMIT_STEPS + 1];          /* a bitmap of the steps to which motions lead */
     struct cover cover;
     uint32_t author; /* the author's kind; COVER_NONE: an applicant, or the cluster */
     uint32_t visits; /* in the current search */
@@ -92,12 +112,9 @@ struct answer coalition_authors(struct answer track)
 
 bool coalition_falls_back(const struct census *census, struct answer track)
 {
-    bool can_vote = !answer_contains(track, "may", "rules");
-    answer_foreach (group, coalition_step_groups(coalition_vote_step(track)), "") {
-        can_vote = can_vote || answer_is(group, "", "members") ||
-                   census_can_vote(census, answer_text(group, ""));
-    }
-    return !can_vote;
+    struct answer voters = coalition_step_groups(coalition_vote_step(track));
+    return answer_contains(track, "may", "rules") &&
+           census_count(census, census_groups(census, voters, CENSUS_VOTING)) == 0;
 }
 
 uint64_t coalition_least_ballots(struct answer vote, struct answer policy)
@@ -161,16 +178,19 @@ static void mark_alone(const struct counting *counting, const struct cover_deman
 static void count_path(struct counting *counting, const struct path *path)
 {
     struct coalition *result = &counting->result;
-    if (path->if_unopposed && is_possible(counting, &path->unopposed)) {
-        result->unopposed =
-            cover_fewest(&counting->cover, &path->unopposed, counting->author, result->unopposed);
-    }
-    if (path->if_opposed && is_possible(counting, &path->opposed)) {
-        counting->can_pass = true;
-        result->pass =
-            cover_fewest(&counting->cover, &path->opposed, counting->author, result->pass);
-        if (result->pass <= 1) {
-            mark_alone(counting, &path->opposed);
+    uint32_t *figures[] = {[GATES_HELPED] = &result->least,
+                           [GATES_UNOPPOSED] = &result->unopposed,
+                           [GATES_OPPOSED] = &result->pass};
+    for (enum gates_mode mode = 0; mode < GATES_BLOCKED; mode++) {
+        const struct cover_demand *demand = &path->demands[mode];
+        if ((path->modes >> mode & 1u) == 0 || !is_possible(counting, demand)) {
+            continue;
+        }
+        *figures[mode] = cover_fewest(&counting->cover, demand, counting->author, *figures[mode]);
+        counting->can_pass |= mode == GATES_OPPOSED;
+        if (mode == GATES_OPPOSED && result->pass <= 1 &&
+            !answer_has(counting->gates.track, "elects")) {
+            mark_alone(counting, demand);
         }
     }
 }
@@ -198,12 +218,20 @@ static void follow(struct counting *counting, size_t index, const struct path *s
         if (next != FLOW_NO_STEP && (so_far->steps >> next & 1u) == 0) {
             struct path path = *so_far;
             path.steps |= 1u << next;
-            path.if_unopposed &= exits[i].if_unopposed;
-            path.if_opposed &= exits[i].if_opposed;
-            add_gates(counting, index, exits[i].end, GATES_UNOPPOSED, &path.unopposed);
-            add_gates(counting, index, exits[i].end, GATES_OPPOSED, &path.opposed);
+            path.modes &= exits[i].gated | exits[i].ungated;
+            for (enum gates_mode mode = 0; mode < GATES_BLOCKED; mode++) {
+                if (((path.modes & exits[i].gated) >> mode & 1u) != 0) {
+                    add_gates(counting, index, exits[i].end, mode, &path.demands[mode]);
+                }
+            }
             follow(counting, next, &path);
         }
+    }
+    for (uint32_t moves = counting->moves[index] & ~so_far->steps; moves != 0; moves &= moves - 1) {
+        struct path path = *so_far;
+        size_t next = (size_t)__builtin_ctz(moves);
+        path.steps |= 1u << next;
+        follow(counting, next, &path);
     }
 }
 
@@ -269,6 +297,9 @@ static void block(struct counting *counting, struct blockade blockade)
 {
     struct coalition *result = &counting->result;
     size_t enact = counting->gates.flow.enact;
+    for (size_t index = 0; index < enact; index++) {
+        blockade.reached |= (blockade.reached >> index & 1u) != 0 ? counting->moves[index] : 0;
+    }
     if (blockade.reached >> enact != 0 || blockade.heads > result->block) {
         return;
     }
@@ -276,7 +307,7 @@ static void block(struct counting *counting, struct blockade blockade)
         while ((blockade.reached >> index & 1u) != 0 && blockade.decided[index] < EXIT_COUNT) {
             size_t i = blockade.decided[index]++;
             size_t next = counting->next[index][i];
-            if (exits[i].if_opposed && next != FLOW_NO_STEP &&
+            if ((exits[i].gated & BLOCKED) != 0 && next != FLOW_NO_STEP &&
                 (blockade.reached >> next & 1u) == 0) {
                 if (may_visit(counting, result->block != COVER_NONE)) {
                     decide_exit(counting, index, exits[i].end, blockade);
@@ -292,30 +323,64 @@ static void block(struct counting *counting, struct blockade blockade)
 
 /* --- All authors, and all recused members --- */
 
-static void find_exits(struct counting *counting)
+static void find_exits(struct counting *counting, size_t index)
 {
-    const struct flow *flow = &counting->gates.flow;
-    for (size_t index = 0; index < flow->enact; index++) {
-        for (size_t i = 0; i < EXIT_COUNT; i++) {
-            size_t next = flow_next(flow, index, exits[i].end);
-            bool is_exit = answer_is(flow->steps[index], "kind", exits[i].kind);
-            /* The two ends of a discussion have the same gates, so one path stands for both. */
-            bool is_double = strcmp(exits[i].kind, "discussion") == 0 && !exits[i].if_unopposed &&
-                             next == flow_next(flow, index, "done");
-            counting->next[index][i] = is_exit && !is_double && next <= flow->enact ? next
-                                                                                    : FLOW_NO_STEP;
+    const struct gates *gates = &counting->gates;
+    const struct flow *flow = &gates->flow;
+    for (size_t i = 0; i < EXIT_COUNT; i++) {
+        size_t next = answer_is(flow->steps[index], "kind", exits[i].kind)
+                          ? flow_next(flow, index, exits[i].end)
+                          : FLOW_NO_STEP;
+        /* Except in a review, `late` has the gates of `done`, so one path stands for both. */
+        bool is_double = strcmp(exits[i].kind, "review") != 0 &&
+                         strcmp(exits[i].end, "late") == 0 &&
+                         next == flow_next(flow, index, "done");
+        counting->next[index][i] = !is_double && next <= flow->enact ? next : FLOW_NO_STEP;
+    }
+    answer_foreach (name, flow->steps[index], "takes") {
+        size_t next = flow_moved_to(
+            flow, answer_field(answer_at(gates->census->file, "tracks"), answer_text(name, "")));
+        counting->moves[index] |= next <= flow->enact ? 1u << next : 0;
+    }
+}
+
+/* Sets the flags of the result, after its figures. */
+static void judge_votes(const struct gates *gates, struct coalition *result)
+{
+    bool amends = answer_contains(gates->track, "may", "rules");
+    /* In a further call, two thirds can overrule a group that the policy names. */
+    bool may_overrule = amends && !gates->census->is_version_5 &&
+                        3 * ((uint64_t)result->pass - 1) >= 2 * (uint64_t)result->voters;
+    size_t runoff = FLOW_NO_STEP; /* only chooses among options that have passed */
+    for (size_t index = 0; index < gates->flow.enact; index++) {
+        const struct gates_step *vote = &gates->steps[index];
+        if (vote->policy.json == NULL || index == runoff) {
+            continue;
         }
+        bool minority_wins = gates_minority_wins(gates, index);
+        bool names_group = answer_has(vote->policy, "veto");
+        for (uint32_t i = 0; i < vote->condition_count; i++) {
+            names_group |= vote->conditions[i].set != vote->set;
+        }
+        result->minority_wins |= minority_wins;
+        result->counts_abstentions |= gates_counts_abstentions(vote);
+        result->is_pass_open |= (minority_wins && gates_has_rivals(vote->policy)) ||
+                                (may_overrule && names_group) || result->pass == 0;
+        result->is_least_open |= amends || answer_has(gates->flow.steps[index], "delegation");
+        runoff = flow_next(&gates->flow, index, "tied");
     }
 }
 
 static void count_for_author(struct counting *counting, uint32_t author)
 {
     struct gates *gates = &counting->gates;
-    /* Any manager can reject a proposal, so the supporters need all of them. */
+    /* Any manager can reject a proposal, so the supporters need all but the one it names. */
     const struct gate managers = {.set = SET_MANAGERS, .heads = gates->total.heads[SET_MANAGERS]};
-    struct path path = {.steps = 1, .if_unopposed = true, .if_opposed = true};
+    struct path path = {.steps = 1, .modes = PASSING};
     struct blockade rejection = {.ways = COALITION_MANAGER};
-    path.opposed.heads[SET_MANAGERS] = managers.heads;
+    bool can_spare_one = managers.heads > 0 && routes_names_member(gates->track) &&
+                         !answer_has(gates->track, "recuse");
+    path.demands[GATES_OPPOSED].heads[SET_MANAGERS] = managers.heads - can_spare_one;
     gates->author_sets = author == COVER_NONE ? 0 : counting->cover.kinds[author].sets;
     counting->author = author;
     counting->can_pass = false;
@@ -378,11 +443,14 @@ struct coalition coalition_count(const struct census *census,
     struct scope scope = {.parent = census->scope};
     struct coalition_question own = *question;
     struct counting counting = {
-        .result = {.pass = COVER_NONE, .unopposed = COVER_NONE, .block = COVER_NONE}};
+        .result = {
+            .pass = COVER_NONE, .unopposed = COVER_NONE, .least = COVER_NONE, .block = COVER_NONE}};
     counting.alone = alone;
     own.track.scope = &scope;
     gates_init(&counting.gates, census, &own);
-    find_exits(&counting);
+    for (size_t index = 0; index < counting.gates.flow.enact; index++) {
+        find_exits(&counting, index);
+    }
     counting.result.voters = census_count(census, counting.gates.sets[SET_VOTERS]);
     if (cover_init(&counting.cover, &scope, census, counting.gates.sets, question->budget)) {
         if (answer_has(own.track, "recuse")) {
@@ -391,8 +459,9 @@ struct coalition coalition_count(const struct census *census,
             count_for_authors(&counting);
         }
         counting.result.is_exact = (counting.cover.is_exact && counting.gates.is_exact) ||
-                                   counting.result.pass == COVER_NONE;
+                                   counting.result.voters == 0;
     }
+    judge_votes(&counting.gates, &counting.result);
     scope_clear(&scope);
     return counting.result;
 }

@@ -3,16 +3,17 @@
  * Each figure is the least over all possible authors and, with `recuse`, over all members whom the
  * proposal could concern. That member then takes no part. The figures are:
  *
- *   pass       the fewest who get it enacted, whatever the others do. They include the author,
- *              unless that is an applicant, and all managers. They review before the others do,
- *              because a review ends with its last approval.
+ *   pass       the fewest who get it enacted while all others vote no, and veto, object and reject
+ *              where they may. They include the author, unless that is an applicant. They review
+ *              before the others do, because a review ends with its last approval.
  *   unopposed  the same if all others do nothing
+ *   least      a lower bound whatever the others do, such as filling the quorum with abstentions
  *   block      the fewest, without the author, who stop a proposal that all others support. They
  *              object before the others approve.
  *
- * If routes give a proposal several paths to `enact`, `pass` is for the easiest path, and `block`
- * closes all of them. The figures describe the first call of a vote, without delegations and
- * attached proposals, and as if all members had different affiliations. */
+ * If a proposal has several paths to `enact`, the first three are for the easiest path, and `block`
+ * closes all of them. `unopposed` and `least` are for the first call, without delegations. Motions
+ * count as free, and members as if all had different affiliations. */
 #ifndef CONSTITUTION_COALITION_H
 #define CONSTITUTION_COALITION_H
 
@@ -33,15 +34,18 @@ struct coalition_question {
     struct answer track;
     struct answer policy; /* of its first vote */
     const char *category; /* selects the policies of later votes; may be NULL */
-    const char *group;    /* a group that the proposal's own effects name, or NULL */
     uint64_t budget;      /* as in struct cover */
 };
 
 struct coalition {
     uint32_t voters;
-    uint32_t pass, unopposed, block; /* COVER_NONE: impossible */
-    unsigned ways;                   /* in which `block` members can block */
-    bool is_exact;                   /* otherwise fewer members may be enough */
+    uint32_t pass, unopposed, least, block; /* COVER_NONE: impossible */
+    unsigned ways;                          /* in which `block` members can block */
+    bool is_exact;                          /* otherwise fewer members may be enough */
+    bool minority_wins;                     /* a vote can pass with more against than for */
+    bool counts_abstentions;                /* against a proposal */
+    bool is_pass_open;  /* fewer than `pass` may win: without a rival, or by overruling a veto */
+    bool is_least_open; /* fewer than `least` may win: by further calls, or with delegations */
 };
 
 /* Also adds the members who can pass a proposal alone to the set `alone`, unless that is NULL. */

@@ -6,6 +6,7 @@
 #include "client/constitution/planning.h"
 
 #define NOBODY_CAN (LIMIT_MEMBERS + 1) /* more heads than any set has */
+#define ROLL_TRIED 1001u               /* a size to which a body without `seats` may grow */
 
 static const struct gate_miss unapproved = {COALITION_REVIEW, "late"},
                               objected = {COALITION_REVIEW, "objected"},
@@ -52,25 +53,28 @@ static uint32_t number_of(struct gates *gates, const uint64_t *set)
     return gates->set_count++;
 }
 
-/* Returns the number of the set that has the holders of a group within the set `whole`. */
-static uint32_t part_of(struct gates *gates, uint32_t whole, const char *group)
+/* Returns the holders of a group that count in a step. A part of its body need not be half full. */
+static uint64_t *counted_in(const struct gates *gates, struct answer step, const char *group)
 {
-    struct scope *scope = gates->track.scope;
-    uint64_t *part = census_group(gates->census, scope, group, CENSUS_VOTING);
-    uint64_t *outsiders = census_group(gates->census, scope, "members", CENSUS_ACTING);
-    census_remove(gates->census, outsiders, gates->sets[whole]);
-    census_remove(gates->census, part, outsiders);
+    bool is_part = !gates->census->is_version_5 && answer_contains(step, "by", group);
+    return census_group(gates->census, step.scope, group, is_part ? CENSUS_ACTING : CENSUS_VOTING);
+}
+
+/* Returns the number of the set that has the holders of a group within the set `whole`. */
+static uint32_t part_of(struct gates *gates, struct answer step, uint32_t whole, const char *group)
+{
+    uint64_t *part = counted_in(gates, step, group);
+    census_keep(gates->census, part, gates->sets[whole]);
     return number_of(gates, part);
 }
 
 /* Returns the managers of a track. Managers cannot act if an effect names them or their group, so
- * this omits the members that the fixed effects name, and the holders of `group`. */
-static uint64_t *find_managers(const struct census *census, struct answer track, const char *group)
+ * this omits the members that the fixed effects name, and all if the author can name them. */
+static uint64_t *find_managers(const struct census *census, struct answer track)
 {
     uint64_t *managers = census_groups(census, answer_at(track, "managers"), CENSUS_ACTING);
     uint64_t *named = census_nobody(census, track.scope);
     json_t *ids = scope_json(track.scope, json_object());
-    census_remove(census, managers, group == NULL ? NULL : census_holders(census, group));
     answer_foreach (effect, track, "effects") {
         struct answer body =
             answer_borrow(track.scope, json_object_iter_value(json_object_iter(effect.json)));
@@ -86,7 +90,7 @@ static uint64_t *find_managers(const struct census *census, struct answer track,
         }
     }
     census_remove(census, managers, named);
-    return managers;
+    return routes_can_name(track) ? NULL : managers;
 }
 
 /* Returns the voters of a step. If the amending track has none, all members vote. */
@@ -128,26 +132,13 @@ static uint64_t *find_authors(const struct census *census, struct answer track)
     return authors;
 }
 
-/* Returns the total seats of the groups, or 0 if any group has no `seats`. */
-static uint64_t seats_of(const struct census *census, struct answer groups)
-{
-    uint64_t total = 0;
-    answer_foreach (group, groups, "") {
-        struct answer map = answer_field(answer_at(census->file, "groups"), answer_text(group, ""));
-        if (!answer_has(map, "seats")) {
-            return 0;
-        }
-        total += answer_u64(map, "seats");
-    }
-    return total;
-}
-
 /* Finds the set of members that a condition counts. `in GROUP` narrows the set of the step. */
 static void place_condition(struct gates *gates, struct answer step, const struct gates_step *own,
                             struct gates_condition *condition)
 {
     struct answer groups = coalition_step_groups(step);
     const struct condition_term *term;
+    bool counts_all = false; /* a measure counts the answers of the whole roll */
     condition->set = condition_counts(&condition->parsed, MEASURE_VETO) &&
                              !condition_counts(&condition->parsed, MEASURE_YES)
                          ? own->veto_set
@@ -156,12 +147,20 @@ static void place_condition(struct gates *gates, struct answer step, const struc
         if (term->group.size > 0) {
             groups = words_list(step.scope);
             words_add(groups, scope_copy(step.scope, term->group));
-            uint32_t set = part_of(gates, own->set, answer_text(groups, "0"));
+            uint32_t set = part_of(gates, step, own->set, answer_text(groups, "0"));
             gates->is_exact &= condition->set == own->set || condition->set == set;
             condition->set = set;
+        } else if (term->measure == MEASURE_VETO) {
+            gates->is_exact &= condition->set == own->veto_set;
+        } else {
+            counts_all |= term->measure != MEASURE_ROLL;
         }
     }
-    condition->seats = seats_of(gates->census, groups);
+    gates->is_exact &= !counts_all || condition->set == own->set;
+    gates->is_exact &=
+        condition->parsed.unit != CONDITION_AFFILIATIONS ||
+        (condition->parsed.right.count == 0 && condition->parsed.comparison < CONDITION_LESS);
+    condition->seats = census_seats(gates->census, groups);
 }
 
 static void read_conditions(struct gates *gates, struct answer step, struct gates_step *own)
@@ -199,10 +198,9 @@ static void read_step(struct gates *gates, const struct coalition_question *ques
                                    : answer_field(answer_at(census->file, "policies"), name);
         own->policy = answer_borrow(step.scope, policy.json);
         own->set = number_of(gates, find_voters(census, gates->track, step));
-        own->veto_set = part_of(gates, own->set, answer_text(own->policy, "veto.class"));
+        own->veto_set = part_of(gates, step, own->set, answer_text(own->policy, "veto.class"));
         const char *experts = answer_format(own->policy, "[expert:{experts.domain}]");
-        own->expert_set =
-            number_of(gates, census_group(census, step.scope, experts, CENSUS_VOTING));
+        own->expert_set = number_of(gates, counted_in(gates, step, experts));
     }
     read_conditions(gates, step, own);
 }
@@ -215,7 +213,7 @@ void gates_init(struct gates *gates, const struct census *census,
         (struct gates){.census = census, .track = track, .set_count = SETS_FIXED, .is_exact = true};
     flow_read(track, &gates->flow);
     gates->sets[SET_VOTERS] = find_voters(census, track, coalition_vote_step(track));
-    gates->sets[SET_MANAGERS] = find_managers(census, track, question->group);
+    gates->sets[SET_MANAGERS] = find_managers(census, track);
     gates->sets[SET_ALL] = census_group(census, track.scope, "members", CENSUS_ACTING);
     gates->sets[SET_AUTHORS] = coalition_falls_back(census, track) ? gates->sets[SET_ALL]
                                                                    : find_authors(census, track);
@@ -265,8 +263,13 @@ static uint32_t heads_of(const struct listing *listing, uint32_t set)
 static void add_gate(const struct listing *listing, struct gate gate)
 {
     ASSERT(listing->list->count < GATES_MAX);
-    if ((gate.heads > 0 || gate.weight > 0) && strcmp(gate.miss.end, listing->end) != 0) {
+    if ((gate.heads == 0 && gate.weight == 0) || listing->list->is_complete) {
+        return;
+    }
+    if (strcmp(gate.miss.end, listing->end) != 0) {
         listing->list->all[listing->list->count++] = gate;
+    } else {
+        listing->list->is_complete = listing->mode != GATES_BLOCKED;
     }
 }
 
@@ -363,7 +366,8 @@ static uint64_t support_to_meet(const struct condition *condition, struct outcom
     return low;
 }
 
-/* Demands enough support to meet a condition against each of the `count` answers in `others`. */
+/* Demands enough support to meet a condition against each of the `count` answers in `others`,
+ * or with the best of them if the others help. */
 static void need_condition(const struct listing *listing, const struct gates_condition *condition,
                            struct gate_miss miss, const enum condition_measure *others,
                            size_t count)
@@ -374,13 +378,21 @@ static void need_condition(const struct listing *listing, const struct gates_con
     struct outcome outcome = {.total = weighs ? weight_of(listing, condition->set)
                                               : heads_of(listing, condition->set),
                               .roll = weighs ? weight_of(listing, whole) : heads_of(listing, whole),
-                              .seats = condition->seats,
                               .score_min = answer_u64(listing->own->policy, "min"),
                               .score_max = answer_u64(listing->own->policy, "max")};
+    /* Further calls discount vacant seats, and waive a condition if all are in favour. */
+    bool has_calls = listing->mode >= GATES_OPPOSED && listing->own->policy.json != NULL &&
+                     answer_contains(listing->gates->track, "may", "rules");
+    outcome.seats = has_calls ? 0 : condition->seats;
     uint64_t needed = 0;
     for (size_t i = 0; i < count; i++) {
         outcome.others = others[i];
-        needed = greatest(needed, support_to_meet(parsed, outcome));
+        uint64_t support = support_to_meet(parsed, outcome);
+        needed = i == 0 || (support < needed) == (listing->mode == GATES_HELPED) ? support : needed;
+    }
+    if (has_calls && needed > outcome.total) {
+        need_heads(listing, outvoted, whole, heads_of(listing, whole));
+        return;
     }
     (weighs ? need_weight : need_heads)(listing, miss, condition->set, needed);
 }
@@ -406,9 +418,12 @@ static uint64_t support_needed(struct answer policy, uint64_t total, bool is_opp
     bool must_exceed = answer_is(policy, "pass.2", ">");
     uint64_t top = is_score ? answer_u64(policy, "max") : 1;
     uint64_t bottom = is_score ? answer_u64(policy, "min") : 0;
-    uint64_t numerator = answer_u64(policy, "pass.0");
-    uint64_t denominator = answer_u64(policy, "pass.1");
-    uint64_t low = 1;
+    bool is_default = answer_is(policy, "method", "ranked") && !answer_has(policy, "pass") &&
+                      !json_is_false(answer_at(policy, "none").json);
+    uint64_t numerator = is_default ? 1 : answer_u64(policy, "pass.0");
+    uint64_t denominator = is_default ? 2 : answer_u64(policy, "pass.1");
+    uint64_t low = is_opposed && bottom > 0 && total > 0 ? 0
+                                                         : 1; /* the lowest score may be enough */
     for (uint64_t high = total + 1; low < high && denominator > 0;) {
         uint64_t yes = low + (high - low) / 2;
         uint64_t no = is_opposed ? total - yes : 0;
@@ -423,6 +438,48 @@ static uint64_t support_needed(struct answer policy, uint64_t total, bool is_opp
         }
     }
     return low;
+}
+
+bool gates_has_rivals(struct answer policy)
+{
+    return !answer_is(policy, "method", "yesno") && !answer_is(policy, "method", "score");
+}
+
+bool gates_counts_abstentions(const struct gates_step *vote)
+{
+    bool counts = answer_is(vote->policy, "base", "cast");
+    for (uint32_t i = 0; i < vote->condition_count; i++) {
+        const struct condition *condition = &vote->conditions[i].parsed;
+        counts |= condition->outcome != TALLY_NO_QUORUM &&
+                  condition_counts(condition, MEASURE_YES) &&
+                  (condition_counts(condition, MEASURE_ABSTAIN) ||
+                   condition_counts(condition, MEASURE_PRESENT));
+    }
+    return counts;
+}
+
+bool gates_minority_wins(const struct gates *gates, size_t index)
+{
+    const struct gates_step *own = &gates->steps[index];
+    struct outcome outcome = {
+        .seats = census_seats(gates->census, coalition_step_groups(gates->flow.steps[index])),
+        .others = MEASURE_NO,
+        .score_min = answer_u64(own->policy, "min"),
+        .score_max = answer_u64(own->policy, "max")};
+    uint64_t most = outcome.seats > 0 ? outcome.seats : greatest(gates->census->count, ROLL_TRIED);
+    /* A least number of yes is weakest on a large roll, and a greatest number of no on a small one.
+     */
+    for (uint64_t roll = most; roll >= 3; roll = roll / 2 + 1) {
+        uint64_t needed = support_needed(own->policy, roll, true);
+        outcome.total = outcome.roll = roll;
+        for (uint32_t i = 0; i < own->condition_count; i++) {
+            needed = greatest(needed, support_to_meet(&own->conditions[i].parsed, outcome));
+        }
+        if (2 * needed < roll) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Returns the quorum if the policy counts it in `unit` ("heads" or "weight"), and otherwise 0. */
@@ -442,9 +499,14 @@ static void need_vetoers(const struct listing *listing, struct gate_miss miss, c
 
 static void need_vote_conditions(const struct listing *listing)
 {
-    static const enum condition_measure others[] = {MEASURE_MISSING, MEASURE_NO, MEASURE_ABSTAIN,
-                                                    MEASURE_VETO};
-    size_t count = listing->mode == GATES_UNOPPOSED ? 1 : sizeof others / sizeof others[0];
+    static const struct {
+        size_t count;
+        enum condition_measure all[4];
+    } others[] = {
+        [GATES_HELPED] = {3, {MEASURE_MISSING, MEASURE_ABSTAIN, MEASURE_NO}},
+        [GATES_UNOPPOSED] = {1, {MEASURE_MISSING}},
+        [GATES_OPPOSED] = {1, {MEASURE_VETO}},
+        [GATES_BLOCKED] = {4, {MEASURE_MISSING, MEASURE_ABSTAIN, MEASURE_NO, MEASURE_VETO}}};
     for (uint32_t i = 0; i < listing->own->condition_count; i++) {
         const struct gates_condition *condition = &listing->own->conditions[i];
         enum tally_outcome outcome = condition->parsed.outcome;
@@ -452,41 +514,69 @@ static void need_vote_conditions(const struct listing *listing)
                                  : outcome == TALLY_NO_QUORUM ? COALITION_QUORUM
                                                               : COALITION_VOTE;
         need_condition(listing, condition, (struct gate_miss){way, tally_outcome_name(outcome)},
-                       others, count);
+                       others[listing->mode].all, others[listing->mode].count);
     }
 }
 
+/* Lists the gates in the order in which a count tests them. */
 static void list_vote(const struct listing *listing)
 {
     const struct gates_step *own = listing->own;
     struct answer policy = own->policy;
-    bool is_opposed = listing->mode != GATES_UNOPPOSED;
+    bool is_opposed = listing->mode >= GATES_OPPOSED;
+    bool may_tie = strcmp(listing->end, "tied") == 0;
     uint32_t voters = heads_of(listing, own->set);
     uint64_t weight = weight_of(listing, own->set);
-    /* A secret vote with too few voters is counted like an open one. trustees.c warns of it. */
-    uint64_t ballots = coalition_least_ballots(listing->step, policy);
-    need_heads(listing, no_quorum, own->set, ballots <= voters ? ballots : 0);
-    need_heads(listing, no_quorum, own->set,
-               answer_has(listing->gates->track, "recuse") && voters < 2
-                   ? NOBODY_CAN
-                   : quorum_needed(policy, "heads", voters));
-    need_weight(listing, no_quorum, own->set, quorum_needed(policy, "weight", weight));
-    need_weight(listing, outvoted, own->set, support_needed(policy, weight, is_opposed));
-    need_heads(listing, no_experts, own->expert_set, answer_u64(policy, "experts.approvals"));
-    need_vote_conditions(listing);
-    if (!is_opposed) {
-        return;
+    if (answer_has(listing->gates->track, "recuse") && voters < 2) {
+        need_heads(listing, no_quorum, own->set, NOBODY_CAN);
     }
-    if (!answer_is(policy, "method", "yesno") && !answer_is(policy, "method", "score")) {
+    if (listing->mode == GATES_UNOPPOSED || listing->mode == GATES_BLOCKED) {
+        /* A secret vote with too few voters is counted like an open one. trustees.c warns of it. */
+        uint64_t ballots = coalition_least_ballots(listing->step, policy);
+        need_heads(listing, no_quorum, own->set, ballots <= voters ? ballots : 0);
+        need_heads(listing, no_quorum, own->set, quorum_needed(policy, "heads", voters));
+        need_weight(listing, no_quorum, own->set, quorum_needed(policy, "weight", weight));
+    }
+    if (is_opposed) {
+        need_vetoers(listing, veto_rejects, "veto.reject");
+        need_vetoers(listing, veto_revises, "veto.revise");
+    }
+    need_vote_conditions(listing);
+    bool needs_none = listing->mode != GATES_UNOPPOSED && listing->mode != GATES_BLOCKED &&
+                      support_needed(policy, weight, true) == 0;
+    need_weight(listing, outvoted, own->set,
+                needs_none ? 0
+                           : greatest(1, support_needed(policy, weight, is_opposed && !may_tie)));
+    if (is_opposed && gates_has_rivals(policy)) {
         /* The option must beat a rival that all others support, or else tie with it. */
-        bool may_tie = strcmp(listing->end, "tied") == 0;
         need_weight(listing, outvoted, own->set, may_tie ? (weight + 1) / 2 : weight / 2 + 1);
     }
-    need_vetoers(listing, veto_revises, "veto.revise");
-    need_vetoers(listing, veto_rejects, "veto.reject");
-    need_heads(
-        listing, no_experts, own->expert_set,
-        surplus(heads_of(listing, own->expert_set), answer_u64(policy, "experts.objections")));
+    uint32_t objectors = is_opposed ? heads_of(listing, own->expert_set) : 0;
+    need_heads(listing, no_experts, own->expert_set, answer_u64(policy, "experts.approvals"));
+    need_heads(listing, no_experts, own->expert_set,
+               surplus(objectors, answer_u64(policy, "experts.objections")));
+}
+
+/* Demands so many supporters that the quorum fails if they stay away, although all others vote. */
+static void list_boycott(const struct listing *listing)
+{
+    const struct gates_step *own = listing->own;
+    struct outcome outcome = {.total = heads_of(listing, own->set), .others = MEASURE_MISSING};
+    uint64_t quorum = greatest(quorum_needed(own->policy, "heads", outcome.total),
+                               coalition_least_ballots(listing->step, own->policy));
+    outcome.roll = outcome.total;
+    listing->gates->is_exact &= !answer_is(own->policy, "quorum.2", "weight");
+    for (uint32_t i = 0; i < own->condition_count; i++) {
+        const struct gates_condition *condition = &own->conditions[i];
+        if (condition->parsed.outcome == TALLY_NO_QUORUM) {
+            outcome.seats = condition->seats;
+            quorum = greatest(quorum, support_to_meet(&condition->parsed, outcome));
+            listing->gates->is_exact &= condition->set == own->set &&
+                                        condition->parsed.unit == CONDITION_HEADS &&
+                                        !condition_counts(&condition->parsed, MEASURE_YES);
+        }
+    }
+    need_heads(listing, outvoted, own->set, outcome.total + 1 - least(quorum, outcome.total + 1));
 }
 
 /* --- Reviews and discussions --- */
@@ -509,7 +599,7 @@ static bool is_for_sponsors(struct answer step)
 /* Demands the approvals that end the review if the others are silent. */
 static void need_approvals(const struct listing *listing)
 {
-    static const enum condition_measure silent = MEASURE_MISSING;
+    static const enum condition_measure others[] = {MEASURE_MISSING, MEASURE_OBJECT};
     const struct gates_step *own = listing->own;
     uint32_t reviewers = heads_of(listing, own->set);
     uint64_t approvals = own->condition_count > 0 ? !answer_has(listing->step, "at_least")
@@ -522,7 +612,8 @@ static void need_approvals(const struct listing *listing)
     }
     need_heads(listing, unapproved, own->set, approvals);
     for (uint32_t i = 0; i < own->condition_count; i++) {
-        need_condition(listing, &own->conditions[i], unapproved, &silent, 1);
+        need_condition(listing, &own->conditions[i], unapproved, others,
+                       listing->mode == GATES_HELPED ? 2 : 1);
     }
 }
 
@@ -546,16 +637,12 @@ static void need_to_outlast(const struct listing *listing)
 }
 
 /* Demands the reviewers who make the review end with objections. */
-static void need_objections(const struct listing *listing, bool has_late_route)
+static void need_objections(const struct listing *listing)
 {
     const struct gates_step *own = listing->own;
     uint64_t objections = answer_u64(listing->step, "objections") + 1;
     if (listing->mode == GATES_BLOCKED || heads_of(listing, own->set) < objections) {
         need_heads(listing, unapproved, own->set, objections);
-    } else if (!has_late_route && !gates_passes_by_silence(listing->step)) {
-        /* If the others stay silent, the supporters must approve, or object themselves. */
-        uint64_t approvals = own->condition_count > 0 ? 1 : answer_u64(listing->step, "approvals");
-        need_heads(listing, unapproved, own->set, least(approvals, objections));
     }
 }
 
@@ -564,14 +651,14 @@ static void list_review(const struct listing *listing, size_t index)
     const struct flow *flow = &listing->gates->flow;
     size_t if_late = flow_next(flow, index, "late");
     if (strcmp(listing->end, "objected") == 0) {
-        need_objections(listing, if_late != FLOW_NO_STEP);
+        need_objections(listing);
     } else if (strcmp(listing->end, "done") == 0) {
         need_approvals(listing);
         if (listing->mode == GATES_BLOCKED ||
             (listing->mode == GATES_OPPOSED && answer_has(listing->step, "at_least"))) {
             need_to_outlast(listing);
         }
-    } else if (listing->mode != GATES_UNOPPOSED && flow_next(flow, index, "objected") != if_late) {
+    } else if (listing->mode >= GATES_OPPOSED && flow_next(flow, index, "objected") != if_late) {
         need_to_outlast(listing);
     }
 }
@@ -602,11 +689,14 @@ void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mod
                                     .bars_author = reviews && !answer_has(step, "self_review"),
                                     .list = list};
     list->count = 0;
+    list->is_complete = false;
     if (reviews) {
         list_review(&listing, index);
-    } else if (answer_is(step, "kind", "vote") && strcmp(end, "no_quorum") != 0) {
-        list_vote(&listing);
     } else if (answer_is(step, "kind", "discussion")) {
         list_discussion(&listing, index);
+    } else if (mode == GATES_OPPOSED && strcmp(end, "no_quorum") == 0) {
+        list_boycott(&listing);
+    } else if (answer_is(step, "kind", "vote")) {
+        list_vote(&listing);
     }
 }

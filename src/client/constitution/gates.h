@@ -21,6 +21,7 @@ enum gates_set {
 
 /* How all members other than the supporters behave. */
 enum gates_mode {
+    GATES_HELPED,    /* they do whatever helps most, short of supporting it */
     GATES_UNOPPOSED, /* they do nothing */
     GATES_OPPOSED,   /* they oppose it, but in a review the approvals arrive first */
     GATES_BLOCKED    /* they oppose it, and their objections arrive first */
@@ -44,6 +45,7 @@ struct gate {
 
 struct gate_list {
     uint32_t count;
+    bool is_complete; /* a missed gate has given the wanted end, so later ones do not matter */
     struct gate all[GATES_MAX];
 };
 
@@ -82,6 +84,15 @@ void gates_init(struct gates *gates, const struct census *census,
 
 /* Returns whether a step is a review that can end without any approval. */
 bool gates_passes_by_silence(struct answer step);
+
+/* Returns whether the vote `index` can pass with more against than for, on a roll of any size. */
+bool gates_minority_wins(const struct gates *gates, size_t index);
+
+/* Returns whether abstentions can make a vote fail. */
+bool gates_counts_abstentions(const struct gates_step *vote);
+
+/* Returns whether a policy makes an option beat its rivals. */
+bool gates_has_rivals(struct answer policy);
 
 /* Lists the gates that the supporters must meet, so that the step `index` ends with `end`. */
 void gates_of(struct gates *gates, size_t index, const char *end, enum gates_mode mode,

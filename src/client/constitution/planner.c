@@ -5,6 +5,7 @@
 #include "client/constitution/planning.h"
 #include "client/words/flow.h"
 #include "client/words/track.h"
+#include "common/base/state_version.h"
 
 #define SHORT_LINES 12u /* of each part of the analysis, for voters */
 
@@ -65,22 +66,30 @@ static struct answer flows(const struct census *census)
 static json_t *make(struct planning *planning, struct source *source)
 {
     const struct census *census = &planning->census;
-    if (!read_members(&planning->census, source) || !planning_find_routes(planning) ||
-        !planning_read_trustees(planning, source)) {
+    planning->cluster = source_ask(source, "cluster.get");
+    planning->census.is_version_5 = answer_u64(planning->cluster, "rules") == STATE_VERSION_5;
+    if (planning->cluster.json == NULL || !read_members(&planning->census, source) ||
+        !planning_find_routes(planning) || !planning_read_trustees(planning, source)) {
         return NULL;
     }
-    struct answer consequences = transition_sentences(planning, source);
+    size_t main_count = 0;
+    struct answer consequences = transition_sentences(planning, source, &main_count);
     if (consequences.json == NULL) {
         return NULL;
     }
     struct answer changes = planner_differences(census->before, census->file);
-    return json_pack("{s:s, s:s, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O}", "summary",
-                     summary_text(census, answer_count(changes, "")), "members",
+    struct answer times = words_list(planning->scope);
+    planning->offices = cautions_find_offices(planning);
+    return json_pack("{s:s, s:s, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:O, s:s}",
+                     "summary", summary_text(census, answer_count(changes, "")), "members",
                      scope_number(planning->scope, census->count), "changes", changes.json,
                      "consequences", consequences.json, "alone", alone_sentences(planning).json,
                      "tracks", routes_rows(planning).json, "powers", powers_rows(planning).json,
                      "detours", powers_detours(planning).json, "warnings",
-                     cautions_sentences(planning).json, "flows", flows(census).json);
+                     cautions_sentences(planning).json, "flows", flows(census).json, "dangers",
+                     dangers_rows(planning).json, "remedies", remedies_rows(planning, times).json,
+                     "times", times.json, "main_consequences",
+                     scope_number(planning->scope, main_count));
 }
 
 struct answer planner_make(struct source *source, struct answer before, struct answer after,
@@ -100,6 +109,46 @@ struct answer planner_make(struct source *source, struct answer before, struct a
         scope_fail(source->scope);
     }
     return scope.failed ? answer_borrow(source->scope, NULL) : result;
+}
+
+/* Returns whether a plan has a danger with the same code, and all of its subjects. */
+static bool has_danger(struct answer plan, struct answer danger)
+{
+    answer_foreach (known, plan, "dangers") {
+        bool is_same = answer_is(known, "code", answer_text(danger, "code"));
+        answer_foreach (subject, danger, "subjects") {
+            is_same = is_same && answer_contains(known, "subjects", answer_text(subject, ""));
+        }
+        if (is_same) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct answer dangers_beyond(struct answer plan, struct answer old)
+{
+    struct answer lines = words_list(plan.scope);
+    answer_foreach (danger, plan, "dangers") {
+        words_add(lines, has_danger(old, danger) ? "" : answer_format(danger, "{text} {amend}"));
+    }
+    return lines;
+}
+
+struct answer planner_dangers(struct answer plan)
+{
+    return dangers_beyond(plan, answer_borrow(plan.scope, NULL));
+}
+
+struct answer planner_new_dangers(struct source *source, struct answer before, struct answer plan)
+{
+    struct answer old = planner_make(source, before, before, "");
+    struct answer lines = dangers_beyond(plan, old);
+    answer_foreach (warning, plan, "warnings") {
+        const char *text = answer_text(warning, "");
+        words_add(lines, answer_contains(old, "warnings", text) ? "" : text);
+    }
+    return old.json == NULL ? old : lines;
 }
 
 /* --- For voters --- */
@@ -178,6 +227,7 @@ struct answer planner_summary(struct answer plan)
 {
     struct answer lines = words_list(plan.scope);
     words_add_all(lines, answer_at(plan, "changes"));
+    add_lines(lines, planner_dangers(plan), warning_line);
     add_lines(lines, flow_lines(plan), plain_line);
     add_lines(lines, answer_at(plan, "consequences"), plain_line);
     words_add(lines, answer_text(plan, "summary"));

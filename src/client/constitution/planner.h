@@ -19,15 +19,22 @@ struct answer planner_differences(struct answer before, struct answer after) MUS
  *     members    the number of active members
  *     changes    sentences: those of planner_differences
  *     consequences  sentences: what happens to chairs, labels and undecided proposals
+ *     main_consequences  of a first constitution: how many lead the rest; otherwise 0
  *     alone      sentences: what members can do by hand
- *     tracks     [{track, categories, policy, voters, pass, unopposed, block, exact, words}]
+ *     tracks     [{track, categories, policy, voters, pass, unopposed, least, block, exact, words}]
  *     powers     [{powers, track, pass, block, exact, words}]; `track` is null for "by hand"
  *     detours    sentences
  *     warnings   sentences
  *     flows      [{track, change, use, steps}]: `change` is added, changed or none, `use` has the
  *                sentences of words_track, and `steps` is the result of words_flow
+ *     dangers    [{code, subjects, text, amend}], one for each code (dangers.c)
+ *     remedies   [{what, group, track, power, needs, time_ms, longest_ms}]: `what` is elect,
+ *                recover, remove or amend. It takes at most `time_ms` if `needs` members agree,
+ *                and `longest_ms` by further calls, if the amending track finds an author and
+ *                sponsors. Both presume no tie, and no other amendment that is waiting
+ *     times      the remedies as sentences
  *
- * coalition.h defines `pass`, `unopposed` and `block`. They are null if no members can do it. */
+ * coalition.h defines the figures. A figure is null if it is unknown, or no members can do it. */
 struct answer planner_make(struct source *source, struct answer before, struct answer after,
                            const char *proposal) MUST_USE;
 
@@ -35,6 +42,14 @@ struct answer planner_make(struct source *source, struct answer before, struct a
  * the analysis, shortened. `body` is that of the effect constitution.apply. The answer is missing
  * after a failure. */
 struct answer planner_lines(struct source *source, struct answer body) MUST_USE;
+
+/* Returns a text for each danger of a plan, which also says what to amend. */
+struct answer planner_dangers(struct answer plan);
+
+/* Likewise for those dangers and warnings that the file in force, `before`, does not have. Reads
+ * all members. The answer is missing after a failure. */
+struct answer planner_new_dangers(struct source *source, struct answer before, struct answer plan)
+    MUST_USE;
 
 /* Returns the name of the track that has `may: [rules]`, or "". */
 const char *planner_amending_track(struct answer file);

@@ -8,6 +8,8 @@
  * powers.c       who can use each power, and the detours
  * alone.c        what members can do alone
  * trustees.c     who could read hidden ballots, and votes that could not be hidden
+ * remedies.c     how soon members can fill a seat, recover, remove and amend
+ * dangers.c      where the file fails in ordinary life
  * cautions.c     the warnings */
 #ifndef CONSTITUTION_PLANNING_H
 #define CONSTITUTION_PLANNING_H
@@ -36,28 +38,42 @@ struct planning {
     const char *proposal; /* as in planner_make */
     struct route *routes;
     size_t route_count;
+    const struct route *amendment; /* the easiest route of the amending track */
+    const json_t *offices;         /* the set of the groups that the rules rely on */
+    struct answer cluster;         /* of cluster.get */
     struct answer trustees; /* under the new file, as in trustee.list; empty if it needs none */
     bool trustees_follow_nodes;
 };
 
+#define planning_foreach_route(route_, planning_)          \
+    for (const struct route *route_ = (planning_)->routes; \
+         route_ < (planning_)->routes + (planning_)->route_count; route_++)
+
 /* What effects can do to the holders of a group, as bits. */
 enum routes_change {
     ROUTES_ADD = 1,
-    ROUTES_REMOVE = 2
+    ROUTES_REMOVE = 2,
+    ROUTES_REVOKE = 4, /* of members: they also stop reading */
+    ROUTES_WEIGH = 8,  /* of members */
+    ROUTES_CALL = 16   /* call an election */
 };
 
 /* The powers that name no group. The list ends with NULL. */
 extern const char *const powers_general[];
 
-/* Returns how many holders of `recover` must confirm a new key. */
-uint64_t powers_recovery_officers(const struct planning *planning);
+/* Return how many holders must use a power together, and how long their act then waits. */
+uint32_t powers_officers(const struct planning *planning, const char *power);
+uint64_t powers_wait_ms(const struct planning *planning, const char *power);
+
+/* Returns how long a further call of an amendment is open. */
+uint64_t powers_call_ms(const struct planning *planning);
 
 /* Adds the message `id` about a list of names, unless that is empty. */
 void planning_say_names(struct answer list, const char *id, struct answer names);
 
 /* --- routes.c --- */
 
-/* Fills `routes`. Returns false if memory runs out. */
+/* Fills `routes` and `amendment`. Returns false if memory runs out. */
 bool planning_find_routes(struct planning *planning) MUST_USE;
 
 /* Returns the name of the policy that a vote step has for a category. */
@@ -66,8 +82,36 @@ const char *routes_policy_for(struct answer vote, const char *category);
 /* Returns what a track's effects can do to a group's holders, or for `members` to all members. */
 unsigned routes_changes(struct answer track, const char *group);
 
+/* Return whether an author can name members in the effects: any number, or one as `$member`. */
+bool routes_can_name(struct answer track);
+bool routes_names_member(struct answer track);
+
+/* Returns the route that elects a group, or NULL. */
+const struct route *routes_election(const struct planning *planning, const char *group);
+
 /* Adds `pass`, `block` and `exact` to a row of the plan, and these figures as texts to `words`. */
 void routes_write_figures(struct answer row, const struct coalition *figures);
+
+/* --- remedies.c --- */
+
+enum remedy_kind {
+    REMEDY_ELECT,
+    REMEDY_RECOVER,
+    REMEDY_REMOVE,
+    REMEDY_AMEND
+};
+
+struct remedy {
+    const struct route *route; /* NULL: by hand, or impossible */
+    const char *power;
+    uint32_t needs; /* the members who must take part; COVER_NONE: impossible */
+    uint64_t time_ms;
+};
+
+/* Returns the way by hand, or else the route that needs the fewest members. Only REMEDY_AMEND uses
+ * the amending track. `group` is "" except for REMEDY_ELECT. */
+struct remedy remedies_find(const struct planning *planning, enum remedy_kind kind,
+                            const char *group);
 
 /* --- trustees.c --- */
 
@@ -80,14 +124,20 @@ void trustees_warn(const struct planning *planning, struct answer list);
 
 /* --- The parts of the plan, as planner.h describes them --- */
 
+struct answer dangers_rows(const struct planning *planning);
+struct answer remedies_rows(const struct planning *planning, struct answer sentences);
 struct answer routes_rows(const struct planning *planning);
 struct answer powers_rows(const struct planning *planning);
 struct answer powers_detours(const struct planning *planning);
 struct answer alone_sentences(const struct planning *planning);
 struct answer cautions_sentences(const struct planning *planning);
 
-/* The answer is missing after a failed query. */
-struct answer transition_sentences(const struct planning *planning, struct source *source);
+/* The answer is missing after a failed query. Sets `main_count` only for a first constitution. */
+struct answer transition_sentences(const struct planning *planning, struct source *source,
+                                   size_t *main_count);
+
+/* Returns the set of the groups that are elected, hold a power or have a part in a track. */
+const json_t *cautions_find_offices(const struct planning *planning);
 
 /* Returns a new set of the members who hold a power. */
 uint64_t *powers_holders(const struct planning *planning, const char *power);

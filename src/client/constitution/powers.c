@@ -5,10 +5,8 @@
 #include "client/words/time.h"
 #include "common/schema/recovery.h"
 
-/* The most searches that are repeated without the managers whom an effect on a group excludes. */
-#define RECOUNTS_MAX 256u
-
 #define DEFAULT_CALL_MS (90ull * 24u * 3600u * 1000u) /* of a file without `second_call` */
+#define DEPARTURE_MS    (14ull * 24u * 3600u * 1000u)
 
 const char *const powers_general[] = {"rules",    "membership", "register", "recover", "polls",
                                       "meetings", "moderate",   "nodes",    NULL};
@@ -30,44 +28,46 @@ uint64_t *powers_holders(const struct planning *planning, const char *power)
                          CENSUS_ACTING);
 }
 
-uint64_t powers_recovery_officers(const struct planning *planning)
+uint32_t powers_officers(const struct planning *planning, const char *power)
 {
-    uint64_t officers = answer_u64(planning->census.file, "recovery.officers");
-    return officers > 0 ? officers : DEFAULT_RECOVERY_OFFICERS;
-}
-
-/* Returns the way to recover a seat by hand, which takes several officers. */
-static struct way by_officers(const struct planning *planning)
-{
-    struct way way = no_way;
-    uint64_t officers = powers_recovery_officers(planning);
-    if (census_count(&planning->census, powers_holders(planning, "recover")) >= officers) {
-        way.power = "recover";
-        way.figures.pass = (uint32_t)officers;
+    uint32_t officers = (uint32_t)answer_u64(planning->census.file, "recovery.officers");
+    if (strcmp(power, "recover") == 0) {
+        return officers > 0 ? officers : DEFAULT_RECOVERY_OFFICERS;
     }
-    return way;
+    return strcmp(power, "depart") == 0 ? 2 : 1;
 }
 
-/* Fills in a message about recoveries by hand. */
-static const char *recovery_text(const struct planning *planning, const char *id)
+uint64_t powers_wait_ms(const struct planning *planning, const char *power)
+{
+    uint64_t wait_ms = answer_u64(planning->census.file, "recovery.wait");
+    if (strcmp(power, "recover") == 0) {
+        return wait_ms > 0 ? wait_ms : DEFAULT_RECOVERY_WAIT_MS;
+    }
+    return strcmp(power, "depart") == 0 ? DEPARTURE_MS : 0;
+}
+
+uint64_t powers_call_ms(const struct planning *planning)
+{
+    uint64_t call_ms = answer_u64(planning->census.file, "second_call");
+    return call_ms > 0 ? call_ms : DEFAULT_CALL_MS;
+}
+
+/* Fills in a message about a power that takes several officers, and a wait. */
+static const char *officers_text(const struct planning *planning, const char *power, const char *id)
 {
     struct scope *scope = planning->scope;
-    uint64_t wait_ms = answer_u64(planning->census.file, "recovery.wait");
-    return words_say(scope, id, "count", scope_number(scope, powers_recovery_officers(planning)),
-                     "names", census_names(&planning->census, powers_holders(planning, "recover")),
-                     "time", words_length(scope, wait_ms > 0 ? wait_ms : DEFAULT_RECOVERY_WAIT_MS));
+    return words_say(scope, id, "count", scope_number(scope, powers_officers(planning, power)),
+                     "names", census_names(&planning->census, powers_holders(planning, power)),
+                     "time", words_length(scope, powers_wait_ms(planning, power)));
 }
 
 static struct way by_hand(const struct planning *planning, const char *power)
 {
-    const struct census *census = &planning->census;
     struct way way = no_way;
-    answer_foreach (group, answer_field(answer_at(census->file, "powers"), power), "") {
-        if (answer_is(group, "", "members") ||
-            census_holder_count(census, answer_text(group, "")) > 0) {
-            way.power = power;
-            way.figures.pass = 1;
-        }
+    uint32_t officers = powers_officers(planning, power);
+    if (census_count(&planning->census, powers_holders(planning, power)) >= officers) {
+        way.power = power;
+        way.figures.pass = officers;
     }
     return way;
 }
@@ -82,30 +82,10 @@ static struct way on_route(const struct route *route)
     return (struct way){.route = route, .figures = route->figures};
 }
 
-/* Returns the way on a route for effects that name a group. Its holders cannot manage these. */
-static struct way on_route_about(const struct planning *planning, const struct route *route,
-                                 const char *group, unsigned *recounts)
-{
-    struct way way = on_route(route);
-    struct coalition_question question = route->question;
-    if (answer_count(question.track, "managers") == 0 || !answer_has(question.track, "may") ||
-        census_holder_count(&planning->census, group) == 0) {
-        return way;
-    }
-    if (++*recounts > RECOUNTS_MAX) {
-        way.figures.is_exact = false;
-        return way;
-    }
-    question.group = group;
-    question.budget /= 8;
-    way.figures = coalition_count(&planning->census, &question, NULL);
-    return way;
-}
-
 /* Returns the easiest way to make one of these changes to a group or to `members`, other than an
  * amendment. */
 static struct way way_to_change(const struct planning *planning, const char *group,
-                                unsigned changes, unsigned *recounts)
+                                unsigned changes)
 {
     struct way best = by_hand(planning, strcmp(group, "members") == 0
                                             ? "membership"
@@ -113,7 +93,7 @@ static struct way way_to_change(const struct planning *planning, const char *gro
     for (size_t i = 0; i < planning->route_count && best.figures.pass > 1; i++) {
         const struct route *route = &planning->routes[i];
         if (route->is_easiest && (routes_changes(route->question.track, group) & changes) != 0) {
-            prefer(&best, on_route_about(planning, route, group, recounts));
+            prefer(&best, on_route(route));
         }
     }
     return best;
@@ -122,8 +102,7 @@ static struct way way_to_change(const struct planning *planning, const char *gro
 /* Returns the easiest way to use a whole power. The amending track has all powers. */
 static struct way way_to_use(const struct planning *planning, const char *power)
 {
-    struct way best = strcmp(power, "recover") == 0 ? by_officers(planning)
-                                                    : by_hand(planning, power);
+    struct way best = by_hand(planning, power);
     for (size_t i = 0; i < planning->route_count; i++) {
         struct answer track = planning->routes[i].question.track;
         if (answer_contains(track, "may", power) || answer_contains(track, "may", "rules")) {
@@ -140,8 +119,8 @@ static const char *way_text(const struct planning *planning, struct way way)
     if (way.route != NULL) {
         return words_say(planning->scope, "plan.way.track", "track", way.route->label);
     }
-    if (way.power != NULL && strcmp(way.power, "recover") == 0) {
-        return recovery_text(planning, "plan.way.recover");
+    if (way.power != NULL && powers_wait_ms(planning, way.power) > 0) {
+        return officers_text(planning, way.power, "plan.way.recover");
     }
     if (way.power != NULL &&
         answer_contains(answer_field(answer_at(planning->census.file, "powers"), way.power), "",
@@ -177,12 +156,13 @@ struct answer powers_rows(const struct planning *planning)
 {
     struct answer rows = words_list(planning->scope);
     struct answer file = planning->census.file;
-    unsigned recounts = 0;
     for (const char *const *power = powers_general; *power != NULL; power++) {
         add_power(planning, rows, *power, way_to_use(planning, *power));
     }
     answer_foreach_field (name, holders, file, "powers") {
-        if (strchr(name, ':') != NULL && strncmp(name, "group:", strlen("group:")) != 0) {
+        if (strcmp(name, "depart") == 0) {
+            add_power(planning, rows, name, by_hand(planning, name));
+        } else if (strchr(name, ':') != NULL && strncmp(name, "group:", strlen("group:")) != 0) {
             struct way way = way_to_use(planning, name);
             prefer(&way, way_to_use(planning, name[0] == 'p' ? "polls" : "meetings"));
             add_power(planning, rows, name, way);
@@ -190,7 +170,7 @@ struct answer powers_rows(const struct planning *planning)
     }
     answer_foreach_field (name, group, file, "groups") {
         const char *power = scope_format(planning->scope, "group:%s", name);
-        struct way way = way_to_change(planning, name, ROUTES_ADD | ROUTES_REMOVE, &recounts);
+        struct way way = way_to_change(planning, name, ROUTES_ADD | ROUTES_REMOVE);
         prefer(&way, way_to_use(planning, power));
         add_power(planning, rows, power, way);
     }
@@ -212,7 +192,6 @@ struct detour {
 struct detours {
     const struct planning *planning;
     struct detour known[LIMIT_CONSTITUTION_ITEMS + 1][2]; /* the first row is for `members` */
-    unsigned recounts;
 };
 
 static void offer_change(struct detours *detours, struct detour *best, const char *group,
@@ -222,7 +201,7 @@ static void offer_change(struct detours *detours, struct detour *best, const cha
     json_int_t number = json_integer_value(json_object_get(planning->census.group_numbers, group));
     struct detour *known = &detours->known[number][change == ROUTES_ADD];
     if (known->deed == NULL) {
-        known->way = way_to_change(planning, group, change, &detours->recounts);
+        known->way = way_to_change(planning, group, change);
         known->deed =
             number == 0
                 ? words_say(planning->scope,
@@ -262,23 +241,6 @@ static const char *detour_text(const struct planning *planning, struct detour de
                            census_names(&planning->census, powers_holders(planning, way->power)));
 }
 
-/* Says that further calls can amend the file without the absent. Returns "" if one member can
- * already do that in the first call. */
-static const char *calls_text(const struct planning *planning)
-{
-    uint64_t call_ms = answer_u64(planning->census.file, "second_call");
-    for (size_t i = 0; i < planning->route_count; i++) {
-        const struct route *route = &planning->routes[i];
-        if (answer_contains(route->question.track, "may", "rules") &&
-            route->figures.unopposed > 1) {
-            return words_say(
-                planning->scope, "plan.detour.calls", "time",
-                words_length(planning->scope, call_ms > 0 ? call_ms : DEFAULT_CALL_MS));
-        }
-    }
-    return "";
-}
-
 struct answer powers_detours(const struct planning *planning)
 {
     struct scope *scope = planning->scope;
@@ -303,10 +265,14 @@ struct answer powers_detours(const struct planning *planning)
         words_add(sentences, words_say(scope, "plan.detour.none"));
     }
     if (answer_count(planning->census.file, "powers.recover") > 0) {
-        words_add(sentences, recovery_text(planning, by_officers(planning).power != NULL
-                                                         ? "plan.detour.recover"
-                                                         : "plan.detour.recover_too_easy"));
+        words_add(sentences, officers_text(planning, "recover",
+                                           by_hand(planning, "recover").power != NULL
+                                               ? "plan.detour.recover"
+                                               : "plan.detour.recover_too_easy"));
     }
-    words_add(sentences, calls_text(planning));
+    if (planning->amendment != NULL && planning->amendment->figures.unopposed > 1) {
+        words_add(sentences, words_say(scope, "plan.detour.calls", "time",
+                                       words_length(scope, powers_call_ms(planning))));
+    }
     return sentences;
 }

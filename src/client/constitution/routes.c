@@ -111,6 +111,9 @@ static void count_routes(struct planning *planning)
             easiest = route;
         }
         easiest->is_easiest = true;
+        if (answer_contains(route->question.track, "may", "rules")) {
+            planning->amendment = easiest;
+        }
     }
 }
 
@@ -131,27 +134,62 @@ bool planning_find_routes(struct planning *planning)
     return !planning->scope->failed;
 }
 
+const struct route *routes_election(const struct planning *planning, const char *group)
+{
+    planning_foreach_route (route, planning) {
+        if (answer_is(route->question.track, "elects.group", group)) {
+            return route;
+        }
+    }
+    return NULL;
+}
+
 /* --- What effects can do --- */
+
+bool routes_can_name(struct answer track)
+{
+    bool can_name = false;
+    answer_foreach (allowed, track, "may") {
+        const char *name = answer_text(allowed, "");
+        can_name = can_name || strncmp(name, "member", 6) == 0 ||
+                   (strncmp(name, "group", 5) == 0 && strcmp(name, "group.call-election") != 0);
+    }
+    return can_name;
+}
+
+bool routes_names_member(struct answer track)
+{
+    bool names = false;
+    answer_foreach (effect, track, "effects") {
+        answer_foreach_field (command, body, effect, "") {
+            names = names || answer_is(body, "id", "$member") ||
+                    answer_contains(body, "members", "$member");
+        }
+    }
+    return names;
+}
 
 static unsigned changes_members(struct answer track)
 {
-    unsigned changes = answer_has(track, "admits") ? ROUTES_ADD : 0;
-    if (answer_contains(track, "may", "membership") ||
-        answer_contains(track, "may", "member.update")) {
-        return ROUTES_ADD | ROUTES_REMOVE;
-    }
-    changes |= answer_contains(track, "may", "member.admit") ? ROUTES_ADD : 0;
-    changes |= answer_contains(track, "may", "member.revoke") ? ROUTES_REMOVE : 0;
+    bool has_all = answer_contains(track, "may", "membership");
+    bool updates = has_all || answer_contains(track, "may", "member.update");
+    bool revokes = has_all || answer_contains(track, "may", "member.revoke");
+    unsigned changes = updates ? ROUTES_ADD | ROUTES_REMOVE | ROUTES_WEIGH : 0;
+    changes |= answer_has(track, "admits") || answer_contains(track, "may", "member.admit")
+                   ? ROUTES_ADD
+                   : 0;
     answer_foreach (effect, track, "effects") {
         struct answer update = answer_field(effect, "member.update");
+        struct answer revoke = answer_field(effect, "member.revoke");
+        revokes = revokes || (revoke.json != NULL && !answer_is(revoke, "id", "$author"));
+        changes |= answer_has(update, "weight") ? ROUTES_WEIGH : 0;
         if (answer_is(update, "status", "active")) {
             changes |= ROUTES_ADD;
-        } else if (answer_has(update, "status") ||
-                   answer_field(effect, "member.revoke").json != NULL) {
+        } else if (answer_has(update, "status") && !answer_is(update, "id", "$author")) {
             changes |= ROUTES_REMOVE;
         }
     }
-    return changes;
+    return changes | (revokes ? ROUTES_REMOVE | ROUTES_REVOKE : 0);
 }
 
 unsigned routes_changes(struct answer track, const char *group)
@@ -168,6 +206,7 @@ unsigned routes_changes(struct answer track, const char *group)
         bool does_both = is_power || strcmp(right, "member.update") == 0;
         changes |= does_both || strcmp(right, "group.add") == 0 ? ROUTES_ADD : 0;
         changes |= does_both || strcmp(right, "group.remove") == 0 ? ROUTES_REMOVE : 0;
+        changes |= strcmp(right, "group.call-election") == 0 ? ROUTES_CALL : 0;
     }
     answer_foreach (effect, track, "effects") {
         struct answer update = answer_field(effect, "member.update");
@@ -179,29 +218,31 @@ unsigned routes_changes(struct answer track, const char *group)
                        answer_contains(update, "remove_classes", group) ||
                        answer_contains(update, "remove_roles", group);
         changes |= (adds ? ROUTES_ADD : 0) | (removes ? ROUTES_REMOVE : 0);
+        changes |= answer_is(answer_field(effect, "group.call-election"), "group", group)
+                       ? ROUTES_CALL
+                       : 0;
     }
     return changes;
 }
 
 /* --- Rows --- */
 
-static void put_figure(struct answer row, const char *key, uint32_t figure, bool is_exact)
+static void put_figure(struct answer row, const char *key, uint32_t figure, bool is_known)
 {
     struct scope *scope = row.scope;
-    (void)json_object_set_new(row.json, key,
-                              figure == COVER_NONE ? json_null()
-                                                   : json_string(scope_number(scope, figure)));
-    const char *text = figure == COVER_NONE      ? words_say(scope, "plan.figure.none")
-                       : is_exact || figure == 1 ? words_number(row, key)
-                                                 : words_say(scope, "plan.figure.at_most", "figure",
-                                                             words_number(row, key));
+    (void)json_object_set_new(
+        row.json, key,
+        figure == COVER_NONE || !is_known ? json_null() : json_string(scope_number(scope, figure)));
+    const char *text = !is_known              ? "?"
+                       : figure == COVER_NONE ? words_say(scope, "plan.figure.none")
+                                              : words_number(row, key);
     (void)json_object_set_new(json_object_get(row.json, "words"), key, json_string(text));
 }
 
 void routes_write_figures(struct answer row, const struct coalition *figures)
 {
-    put_figure(row, "pass", figures->pass, figures->is_exact);
-    put_figure(row, "block", figures->block, figures->is_exact);
+    put_figure(row, "pass", figures->pass, figures->is_exact && !figures->is_pass_open);
+    put_figure(row, "block", figures->block, figures->is_exact || figures->block == 1);
     (void)json_object_set_new(row.json, "exact", json_boolean(figures->is_exact));
 }
 
@@ -236,6 +277,7 @@ struct answer routes_rows(const struct planning *planning)
                              route->label, "blocked_by", ways_text(scope, figures->ways)));
         put_figure(row, "voters", figures->voters, true);
         put_figure(row, "unopposed", figures->unopposed, figures->is_exact);
+        put_figure(row, "least", figures->least, figures->is_exact && !figures->is_least_open);
         routes_write_figures(row, figures);
         (void)json_array_append(rows.json, row.json);
     }

@@ -122,16 +122,15 @@ static bool say_displaced(const struct planning *planning, struct source *source
     return items.code == CONCLAVE_OK;
 }
 
-static bool say_reads(const struct planning *planning, struct source *source, struct answer list)
+static void say_reads(const struct planning *planning, struct answer list)
 {
     struct answer file = planning->census.file;
-    struct answer cluster = source_ask(source, "cluster.get");
-    if (answer_has(file, "reads") && !answer_is(cluster, "reads", answer_text(file, "reads"))) {
+    if (answer_has(file, "reads") &&
+        !answer_is(planning->cluster, "reads", answer_text(file, "reads"))) {
         words_add(list,
                   words_say(list.scope, answer_is(file, "reads", "public") ? "plan.reads.public"
                                                                            : "plan.reads.members"));
     }
-    return cluster.json != NULL;
 }
 
 /* --- Undecided proposals --- */
@@ -206,22 +205,25 @@ static bool say_proposals(const struct planning *planning, struct source *source
     return proposals.code == CONCLAVE_OK;
 }
 
-struct answer transition_sentences(const struct planning *planning, struct source *source)
+struct answer transition_sentences(const struct planning *planning, struct source *source,
+                                   size_t *main_count)
 {
     const struct census *census = &planning->census;
     struct answer list = words_list(planning->scope);
     if (json_equal(census->before.json, census->file.json)) {
         return list;
     }
-    bool is_read = say_reads(planning, source, list) && say_proposals(planning, source, list);
+    say_reads(planning, list);
+    bool is_read = say_proposals(planning, source, list);
+    trustees_say_readers(planning, list);
     if (is_read && census->before.json == NULL) {
         say_chairs(planning, list);
         say_operators(planning, list);
+        *main_count = answer_count(list, "");
         is_read = say_displaced(planning, source, list, &displaced[0]) &&
                   say_displaced(planning, source, list, &displaced[1]);
     }
     say_lost_labels(planning, list);
     say_new_groups(planning, list);
-    trustees_say_readers(planning, list);
     return is_read ? list : answer_borrow(list.scope, NULL);
 }

@@ -106,6 +106,11 @@ size_t flow_next(const struct flow *flow, size_t index, const char *end)
     return find_step(flow, target_of(flow, index, end));
 }
 
+size_t flow_moved_to(const struct flow *flow, struct answer attached)
+{
+    return find_step(flow, answer_text(fixed_effect(attached, "proposal.move"), "to"));
+}
+
 /* --- Words --- */
 
 static const char *const ends[] = {

@@ -25,6 +25,10 @@ const char *flow_success(struct answer step);
  */
 size_t flow_next(const struct flow *flow, size_t index, const char *end);
 
+/* Returns the index of the step to which a motion on the track `attached` leads, or FLOW_NO_STEP.
+ */
+size_t flow_moved_to(const struct flow *flow, struct answer attached);
+
 /* Returns a sentence for each of the step's `routes`. */
 const char *words_routes_of(struct answer step);
 

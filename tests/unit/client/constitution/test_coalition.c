@@ -262,8 +262,9 @@ static bool meets_condition(const struct world *world, unsigned roll, unsigned y
     return is_met[world->condition];
 }
 
-/* Members in no set stay away. Opponents who vote also veto, and object as experts. */
-static bool vote_passes(const struct play *play, unsigned yes, unsigned no, unsigned abstaining)
+/* Members in no set stay away. If `are_hostile`, opponents also veto, and object as experts. */
+static bool vote_passes(const struct play *play, unsigned yes, unsigned no, unsigned abstaining,
+                        bool are_hostile)
 {
     const struct world *world = play->world;
     const struct tally_rule *rule = &world->rule;
@@ -275,12 +276,13 @@ static bool vote_passes(const struct play *play, unsigned yes, unsigned no, unsi
         bool reviews = rule->has_experts && (world->experts & play->present & bit) != 0;
         const struct tally_voter voter = {world->weights[i], votes,
                                           votes && rule->has_veto && (world->vetoers & bit) != 0};
-        struct tally_answer answer = {.veto = voter.in_veto_class &&
+        struct tally_answer answer = {.veto = are_hostile && voter.in_veto_class &&
                                               ((no | abstaining) & bit) != 0};
         roll.heads += votes;
         roll.weight += votes ? voter.weight : 0;
         roll.veto_heads += voter.in_veto_class;
         roll.expert_heads += reviews;
+        reviews = reviews && (are_hostile || (yes & bit) != 0);
         if (((yes | no | abstaining) & bit) == 0 || (!votes && !reviews)) {
             continue;
         }
@@ -301,21 +303,34 @@ static bool vote_passes(const struct play *play, unsigned yes, unsigned no, unsi
            meets_condition(world, voters, yes & voters, no & voters, abstaining & voters);
 }
 
-static bool vote_survives(const struct play *play, unsigned yes, unsigned opponents)
+/* What those do who are not in favour. */
+enum others {
+    OTHERS_HELP,   /* whatever makes it pass, short of supporting it */
+    OTHERS_SAY_NO, /* they vote no, and review after the friends */
+    OTHERS_HINDER  /* whatever stops it */
+};
+
+static bool vote_survives(const struct play *play, unsigned yes, unsigned opponents,
+                          enum others others)
 {
+    if (others == OTHERS_SAY_NO) {
+        return vote_passes(play, yes, opponents, 0, true);
+    }
+    bool helps = others == OTHERS_HELP;
     for (unsigned no = 0; no <= opponents; no++) {
         for (unsigned abstaining = 0; (no & ~opponents) == 0 && abstaining <= opponents;
              abstaining++) {
-            if ((abstaining & (no | ~opponents)) == 0 && !vote_passes(play, yes, no, abstaining)) {
-                return false;
+            if ((abstaining & (no | ~opponents)) == 0 &&
+                vote_passes(play, yes, no, abstaining, !helps) == helps) {
+                return helps;
             }
         }
     }
-    return true;
+    return !helps;
 }
 
 static bool is_enacted(const struct play *play, unsigned friends, unsigned opponents,
-                       bool friends_are_first)
+                       enum others others)
 {
     const struct world *world = play->world;
     bool has_manager = (world->managers & play->present) != 0;
@@ -336,12 +351,13 @@ static bool is_enacted(const struct play *play, unsigned friends, unsigned oppon
         bool is_approved = size_of(review->by & friends & ~barred) >= review->approvals;
         bool is_returned = !review->sponsors &&
                            size_of(review->by & opponents) > review->objections;
-        if (review->approvals > 0 && !(is_approved && friends_are_first) &&
+        if (review->approvals > 0 && !(is_approved && others != OTHERS_HINDER) &&
             (is_returned || !(is_approved || review->ends_late))) {
             return false;
         }
     }
-    return vote_survives(play, friends, opponents);
+    return vote_survives(play, friends,
+                         others == OTHERS_HELP ? play->present & ~friends : opponents, others);
 }
 
 static void lower(uint32_t *figure, bool is_enough, unsigned set)
@@ -351,24 +367,26 @@ static void lower(uint32_t *figure, bool is_enough, unsigned set)
 
 static void try_coalitions(const struct play *play, struct coalition *best, unsigned *alone)
 {
-    if (!is_enacted(play, play->present, 0, true)) {
+    if (!is_enacted(play, play->present, 0, OTHERS_SAY_NO)) {
         return;
     }
     for (unsigned friends = 0; friends <= play->present; friends++) {
         unsigned others = play->present & ~friends;
         if ((friends & ~play->present) == 0 && (friends & play->author) == play->author) {
-            bool passes = is_enacted(play, friends, others, true);
+            bool passes = is_enacted(play, friends, others, OTHERS_SAY_NO);
             *alone |= passes && size_of(friends) == 1 ? friends : 0;
             lower(&best->pass, passes, friends);
-            lower(&best->unopposed, is_enacted(play, friends, 0, true), friends);
-            lower(&best->block, !is_enacted(play, friends, others, false), others);
+            lower(&best->unopposed, is_enacted(play, friends, 0, OTHERS_SAY_NO), friends);
+            lower(&best->least, is_enacted(play, friends, 0, OTHERS_HELP), friends);
+            lower(&best->block, !is_enacted(play, friends, others, OTHERS_HINDER), others);
         }
     }
 }
 
 static struct coalition brute_force(const struct world *world, unsigned *alone)
 {
-    struct coalition best = {.pass = COVER_NONE, .unopposed = COVER_NONE, .block = COVER_NONE};
+    struct coalition best = {
+        .pass = COVER_NONE, .unopposed = COVER_NONE, .least = COVER_NONE, .block = COVER_NONE};
     unsigned all = (1u << world->count) - 1;
     for (unsigned recused = 0; recused < (world->recuses ? world->count : 1); recused++) {
         struct play play = {.world = world, .present = world->recuses ? all ^ 1u << recused : all};
@@ -415,6 +433,10 @@ static void the_figures_of_a_track_are_those_of_brute_force(void **state)
             fail_msg("seed %u: pass %u (%u), unopposed %u (%u), block %u (%u), alone %x (%x)", seed,
                      found.pass, expected.pass, found.unopposed, expected.unopposed, found.block,
                      expected.block, numbers_of(&census, alone), expected_alone);
+        }
+        if (found.least > expected.least ||
+            (found.least < expected.least && !found.counts_abstentions)) {
+            fail_msg("seed %u: least %u (%u)", seed, found.least, expected.least);
         }
         assert_true(found.is_exact);
         possible += found.pass != COVER_NONE;

@@ -256,7 +256,7 @@ static void a_manager_cannot_block_a_change_of_the_own_group(void **state)
         "{'groups':{'lead':{'initial':['m1']}},'powers':{'rules':['lead']},'policies':{" MAJORITY
         "},'tracks':{" AMEND ",'offices':{'may':['group:lead'],'managers':['lead'],'steps':[" VOTE(
             "members", DAY) "]}}}");
-    assert_string_equal(answer_text(plan, "tracks.1.block"), "1");
+    assert_string_equal(answer_text(plan, "tracks.1.block"), "5");
     assert_string_equal(
         answer_format(plan, "{powers.2.powers:list} {powers.2.pass} {powers.2.block}"),
         "group:lead 5 5");
@@ -418,12 +418,12 @@ static void an_outcome_with_a_route_does_not_block(void **state)
 }
 
 /* The second vote has the weights 5, 6 and 7, so any two win it, and no single member blocks. */
-static void unequal_weights_of_a_second_body_give_an_upper_bound(void **state)
+static void unequal_weights_of_a_second_body_give_no_figure(void **state)
 {
     (void)state;
     node.has_weights = true;
     expect_block(BODIES(OWN(""), FIRST_VOTE("head", "'failed':'vote'") VOTE("b", DAY)),
-                 "at most 3: voting no");
+                 "?: voting no");
 }
 
 static void a_silence_of_less_than_72_hours_is_a_warning(void **state)
@@ -662,7 +662,7 @@ int main(void)
         TEST(the_figures_follow_routes_and_conditions),
         TEST(blockers_must_close_every_path),
         TEST(an_outcome_with_a_route_does_not_block),
-        TEST(unequal_weights_of_a_second_body_give_an_upper_bound),
+        TEST(unequal_weights_of_a_second_body_give_no_figure),
         TEST(a_silence_of_less_than_72_hours_is_a_warning),
         TEST(a_review_after_an_unwritten_enact_is_a_warning),
         TEST(an_override_of_objections_needs_no_reviewer),

@@ -31,7 +31,7 @@ static const struct args_option show_options[] = {
 static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END};
 
 static const struct args_option plan_options[] = {
-    {.name = "all", .help = "Print every row of a long plan"}, ARGS_END};
+    {.name = "all", .help = "Also print powers, detours, and the steps of each track"}, ARGS_END};
 
 static const struct args_option apply_options[] = {
     {.name = "reason", .argument = "TEXT", .help = "The reason, for the notice to all members"},
@@ -62,10 +62,10 @@ static const struct command constitution_commands[] = {
      .words_max = 1,
      .run = template_run},
     {.verb = "plan",
-     .summary = "Show what a file would change, and who could pass or block what",
+     .summary = "Show the dangers of a file, and who could pass or block what",
      .usage = "[FILE] [--all]",
      .details = "Changes nothing. Checks FILE (YAML or JSON; - for standard input), and compares "
-                "it with the rules in force. Without FILE, analyses the constitution in force. The "
+                "it with the rules in force. Without FILE, judges the constitution in force. The "
                 "figures are for the members of today.",
      .manual = "Mistakes are reported with their lines, and exit status 2.",
      .examples = "conclave constitution plan constitution.yaml\nconclave constitution plan\n",

@@ -2,6 +2,7 @@
 #include "shared/constitutions/plan_print.h"
 
 #include "client/constitution/drawing.h"
+#include "client/constitution/planner.h"
 #include "client/words/words.h"
 #include "shared/session/listing.h"
 
@@ -71,21 +72,6 @@ void plan_print_track(const struct output *output, const char *name, struct answ
     plan_print_steps(output, flow);
 }
 
-/* Draws the tracks that a file adds or changes. Draws all if it changes nothing. */
-static void print_flows(const struct output *output, struct answer plan, bool is_whole)
-{
-    bool draws_all = is_whole || answer_count(plan, "changes") == 0;
-    size_t count = 0;
-    answer_foreach (flow, plan, "flows") {
-        if ((draws_all || !answer_is(flow, "change", "none")) &&
-            (count++ < SHORT_ROWS || is_whole)) {
-            plan_print_track(output, answer_text(flow, "track"), answer_at(flow, "use"),
-                             answer_at(flow, "steps"));
-        }
-    }
-    print_omitted(output, count, is_whole ? SIZE_MAX : SHORT_ROWS);
-}
-
 void plan_print(const struct output *output, struct answer plan, bool is_whole)
 {
     static const struct listing_column tracks[] = {
@@ -93,6 +79,7 @@ void plan_print(const struct output *output, struct answer plan, bool is_whole)
         {"VOTERS", OUTPUT_RIGHT, "{words.voters}"},
         {"PASS", OUTPUT_RIGHT, "{words.pass}"},
         {"UNOPPOSED", OUTPUT_RIGHT, "{words.unopposed}"},
+        {"LEAST", OUTPUT_RIGHT, "{words.least}"},
         {"BLOCK", OUTPUT_RIGHT, "{words.block}"},
         {"BLOCKED BY", OUTPUT_WRAP, "{words.blocked_by}"},
         {NULL}};
@@ -103,17 +90,32 @@ void plan_print(const struct output *output, struct answer plan, bool is_whole)
                                                    {NULL}};
     size_t most = is_whole ? SIZE_MAX : SHORT_ROWS;
     output_styled_words(output, OUTPUT_BOLD, 0, answer_text(plan, "summary"));
-    print_texts(output, "Changes", answer_at(plan, "changes"), OUTPUT_PLAIN, SIZE_MAX);
-    print_flows(output, plan, is_whole);
-    print_texts(output, "Consequences", answer_at(plan, "consequences"), OUTPUT_PLAIN, most);
-    print_texts(output, "What members can do alone", answer_at(plan, "alone"), OUTPUT_PLAIN, most);
+    print_texts(output, "Dangers", planner_dangers(plan), OUTPUT_NOTICE, SIZE_MAX);
+    print_texts(output, "Warnings", answer_at(plan, "warnings"), OUTPUT_NOTICE, most);
+    size_t main_count = is_whole ? 0 : answer_u64(plan, "main_consequences");
+    if (main_count == 0) {
+        print_texts(output, "Changes", answer_at(plan, "changes"), OUTPUT_PLAIN, SIZE_MAX);
+    }
+    print_texts(output, "Consequences", answer_at(plan, "consequences"), OUTPUT_PLAIN,
+                main_count > 0 ? main_count : most);
     print_table(output, "The fewest members who can pass or block a proposal",
                 answer_at(plan, "tracks"), tracks, most);
-    output_styled_words(output, OUTPUT_DIM, 0,
-                        "PASS: against all others. UNOPPOSED: if the others do nothing. BLOCK: "
-                        "although all others are in favour.");
+    output_styled_words(
+        output, OUTPUT_DIM, 0,
+        "PASS: against all others. UNOPPOSED: if they stay away. LEAST: whatever they do. "
+        "?: unknown, as with further calls, delegations or rival candidates.");
+    print_texts(output, "How long it takes", answer_at(plan, "times"), OUTPUT_PLAIN, most);
+    if (!is_whole) {
+        output_print(output, OUTPUT_DIM,
+                     "\n`plan --all` adds powers, detours and the steps of each track.\n");
+        return;
+    }
+    print_texts(output, "What members can do alone", answer_at(plan, "alone"), OUTPUT_PLAIN, most);
     print_table(output, "The fewest members who can use a power", answer_at(plan, "powers"), powers,
                 most);
     print_texts(output, "Detours", answer_at(plan, "detours"), OUTPUT_PLAIN, most);
-    print_texts(output, "Warnings", answer_at(plan, "warnings"), OUTPUT_NOTICE, most);
+    answer_foreach (flow, plan, "flows") {
+        plan_print_track(output, answer_text(flow, "track"), answer_at(flow, "use"),
+                         answer_at(flow, "steps"));
+    }
 }

@@ -5,7 +5,8 @@
 #include "client/answer/answer.h"
 #include "shell/terminal/output.h"
 
-/* Unless `is_whole`, shortens the long parts of the analysis. Never omits a change. */
+/* Unless `is_whole`, prints about one screen. Never omits a danger, or what an amendment changes.
+ */
 void plan_print(const struct output *output, struct answer plan, bool is_whole);
 
 /* Draw the steps of a track. plan_print_track first prints the track's name and its description.

@@ -1,0 +1,189 @@
+/* Finds where a file fails its members in ordinary life: when they lose keys, fall silent, resign
+ * or are outnumbered. Each danger has a stable code, which is also the id of its two messages. See
+ * planning.h. */
+#include "client/constitution/planning.h"
+
+#define FEW_OF_MEMBERS 3u  /* under a third are too few to decide against all others */
+#define FEW_OF_VOTERS  10u /* under a tenth are too few to decide at all */
+#define ALONE_AMONG    4u  /* so is one of this many voters, or more */
+
+struct findings {
+    const struct planning *planning;
+    const struct census *census;
+    struct answer subjects; /* lists of tracks, groups or powers, by code */
+};
+
+/* Notes a danger if it is present. `subject` is "" if it concerns the whole file. */
+static void note(const struct findings *findings, bool is_present, const char *code,
+                 const char *subject)
+{
+    if (is_present) {
+        words_add(answer_field_array(findings->subjects, code), subject);
+    }
+}
+
+static bool is_held(const struct findings *findings, const char *power)
+{
+    return census_count(findings->census, powers_holders(findings->planning, power)) > 0;
+}
+
+/* Returns "name (2 of 9)". */
+static const char *with_share(struct scope *scope, const char *name, uint64_t part, uint64_t whole)
+{
+    return words_note(scope, name,
+                      words_say(scope, "plan.share", "part", words_figure(scope, part), "whole",
+                                words_figure(scope, whole)));
+}
+
+static void check_route(const struct findings *findings, const struct route *route)
+{
+    const struct census *census = findings->census;
+    const struct coalition *figures = &route->figures;
+    struct answer track = route->question.track;
+    uint64_t *voters =
+        census_groups(census, coalition_step_groups(coalition_vote_step(track)), CENSUS_VOTING);
+    uint32_t roll = census_count(census, voters);
+    census_remove_invitees(census, voters);
+    uint32_t joined = census_count(census, voters);
+    note(findings, joined < roll && joined < figures->unopposed && figures->unopposed != COVER_NONE,
+         "invitees-block", route->label);
+    note(findings, figures->minority_wins && !answer_has(track, "elects"), "minority-wins",
+         route->label);
+    if (!answer_contains(track, "may", "rules") && routes_changes(track, "members") == 0) {
+        return;
+    }
+    /* If abstentions count against a proposal, `least` may be out of reach. */
+    uint64_t fewest = figures->counts_abstentions ? figures->unopposed : figures->least;
+    note(findings, (uint64_t)figures->pass * FEW_OF_MEMBERS < census->count, "few-decide",
+         with_share(census->scope, route->label, figures->pass, census->count));
+    note(findings,
+         fewest * FEW_OF_VOTERS < figures->voters ||
+             (fewest == 1 && figures->voters >= ALONE_AMONG),
+         "few-suffice", with_share(census->scope, route->label, fewest, figures->voters));
+}
+
+static void check_amendment(const struct findings *findings, const struct route *route)
+{
+    const struct coalition *figures = &route->figures;
+    struct answer authors = coalition_authors(route->question.track);
+    /* Further calls overcome absence, and from version 6 on the veto of a group. */
+    bool is_veto_final = findings->census->is_version_5 ||
+                         answer_is(route->question.policy, "veto.class", "members");
+    unsigned overcome = COALITION_QUORUM | (is_veto_final ? 0 : COALITION_VETO);
+    note(findings, figures->block == 1 && figures->voters >= 3 && (figures->ways & ~overcome) != 0,
+         "one-blocks", route->name);
+    note(findings, !answer_contains(authors, "", "members"), "rules-freeze", words_and(authors));
+}
+
+static void check_membership(const struct findings *findings)
+{
+    const struct planning *planning = findings->planning;
+    struct answer file = findings->census->file;
+    struct remedy removal = remedies_find(planning, REMEDY_REMOVE, "");
+    unsigned changes = 0;
+    planning_foreach_route (route, planning) {
+        changes |= routes_changes(route->question.track, "members");
+    }
+    bool is_private =
+        answer_is(answer_has(file, "reads") ? file : planning->cluster, "reads", "members");
+    /* Half of the voters must be enough. */
+    bool needs_most = removal.route != NULL &&
+                      2 * removal.needs > removal.route->figures.voters +
+                                              !answer_has(removal.route->question.track, "recuse");
+    note(findings, is_held(findings, "rules"), "few-decide", "`powers.rules`");
+    note(findings, is_held(findings, "membership"), "few-decide", "`powers.membership`");
+    note(findings, remedies_find(planning, REMEDY_RECOVER, "").needs == COVER_NONE, "no-recovery",
+         "");
+    note(findings, removal.needs == COVER_NONE || (needs_most && removal.needs > 2), "silent-stay",
+         "");
+    note(findings,
+         is_private && (changes & ROUTES_REVOKE) == 0 &&
+             (removal.power != NULL || (changes & ROUTES_REMOVE) != 0),
+         "expelled-read", "");
+}
+
+/* Returns whether a group's veto stands in every way to remove its holders. From version 6 on, two
+ * thirds overrule it in a further call of an amendment. */
+static bool vetoes_own_removal(const struct findings *findings, const char *group)
+{
+    const struct census *census = findings->census;
+    planning_foreach_route (route, findings->planning) {
+        struct answer track = route->question.track;
+        bool amends = answer_contains(track, "may", "rules");
+        bool is_overruled = amends && !census->is_version_5 &&
+                            3 * census_holder_count(census, group) <= route->figures.voters;
+        bool vetoes = answer_is(route->question.policy, "veto.class", group) &&
+                      !answer_has(track, "recuse") && !is_overruled;
+        if (!vetoes &&
+            (amends || ((routes_changes(track, group) | routes_changes(track, "members")) &
+                        ROUTES_REMOVE) != 0)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Counts the members whom `requires` and `excludes` allow. The other limits pass with time. */
+static uint32_t count_qualified(const struct census *census, const char *name, struct answer group)
+{
+    uint64_t *qualified = census_group(census, census->scope, "members", CENSUS_ACTING);
+    answer_foreach_field (other, rules, census->file, "groups") {
+        if (answer_contains(group, "requires", other)) {
+            census_keep(census, qualified, census_holders(census, other));
+        } else if (answer_contains(group, "excludes", other) ||
+                   answer_contains(rules, "excludes", name)) {
+            census_remove(census, qualified, census_holders(census, other));
+        }
+    }
+    return census_count(census, qualified);
+}
+
+static void check_group(const struct findings *findings, const char *name, struct answer group)
+{
+    const struct census *census = findings->census;
+    struct remedy refill = remedies_find(findings->planning, REMEDY_ELECT, name);
+    uint32_t qualified = count_qualified(census, name, group);
+    uint64_t seats = answer_u64(group, "seats");
+    bool votes = false;
+    planning_foreach_route (route, findings->planning) {
+        answer_foreach (step, route->question.track, "steps") {
+            votes = votes || (answer_is(step, "kind", "vote") &&
+                              (answer_is(step, "by", name) || answer_contains(step, "by", name)));
+        }
+    }
+    note(findings, refill.power != NULL && votes, "picks-voters", name);
+    note(findings, refill.power == NULL && vetoes_own_removal(findings, name), "own-veto", name);
+    note(findings, refill.needs == COVER_NONE, "no-refill", name);
+    note(findings, qualified < seats, "few-qualify",
+         with_share(census->scope, name, qualified, seats));
+}
+
+struct answer dangers_rows(const struct planning *planning)
+{
+    struct scope *scope = planning->scope;
+    const struct findings findings = {planning, &planning->census,
+                                      answer_own(scope, json_object())};
+    struct answer rows = words_list(scope);
+    planning_foreach_route (route, planning) {
+        check_route(&findings, route);
+    }
+    if (planning->amendment != NULL) {
+        check_amendment(&findings, planning->amendment);
+    }
+    check_membership(&findings);
+    answer_foreach_field (name, group, planning->census.file, "groups") {
+        if (json_object_get(planning->offices, name) != NULL) {
+            check_group(&findings, name, group);
+        }
+    }
+    note(&findings, planning->census.is_version_5, "old-version", "");
+    answer_foreach_field (code, subjects, findings.subjects, "") {
+        (void)json_array_append_new(
+            rows.json,
+            json_pack("{s:s, s:O, s:s, s:s}", "code", code, "subjects", subjects.json, "text",
+                      words_say(scope, words_id(scope, "plan.danger.", code), "names",
+                                words_and(subjects)),
+                      "amend", words_lookup(scope, "plan.mend.", code, "")));
+    }
+    return rows;
+}
