@@ -307,18 +307,6 @@ enum conclave_code command_decide(struct machine_context *context, struct comman
     return refuse(context, REFUSAL_KIND_UNKNOWN, .kind = envelope->kind);
 }
 
-/* Tells all members of an accepted command that has used a power by hand (power_require). */
-static enum conclave_code add_notice(struct machine_context *context,
-                                     const struct envelope *envelope)
-{
-    const struct notice notice = {.kind = NOTICE_ACT,
-                                  .by = envelope->author,
-                                  .power = slice_of_text(context->power_used),
-                                  .command = envelope->kind,
-                                  .body = envelope->body};
-    return notice_add(context, &notice);
-}
-
 /* Runs checks 8 and 9 on a new command, and stores its reply. */
 static enum conclave_code decide_and_store(struct machine_context *context, struct command *command)
 {
@@ -328,7 +316,7 @@ static enum conclave_code decide_and_store(struct machine_context *context, stru
         context->power_used[0] = '\0';
         decided = command_decide(context, command);
         if (decided == CONCLAVE_OK && context->power_used[0] != '\0') {
-            decided = add_notice(context, command->envelope);
+            decided = notice_add_act(context, command->envelope);
         }
     } else if (decided == CONCLAVE_SET_ASIDE) {
         decided = refuse(context, REFUSAL_COMMAND_SET_ASIDE, .entry = context->index);

@@ -7,6 +7,7 @@
 #include "common/schema/comment.h"
 #include "common/schema/constitution.h"
 #include "common/schema/delegation.h"
+#include "common/schema/departure.h"
 #include "common/schema/event.h"
 #include "common/schema/group.h"
 #include "common/schema/hidden.h"
@@ -36,6 +37,7 @@
     COMMENT_COMMANDS(C) \
     CONSTITUTION_COMMANDS(C) \
     DELEGATION_COMMANDS(C) \
+    DEPARTURE_COMMANDS(C) \
     GROUP_COMMANDS(C) \
     MEETING_COMMANDS(C) \
     SITTING_COMMANDS(C) \
@@ -61,6 +63,7 @@
     COMMENT_QUERIES(Q) \
     CONSTITUTION_QUERIES(Q) \
     DELEGATION_QUERIES(Q) \
+    DEPARTURE_QUERIES(Q) \
     EVENT_QUERIES(Q) \
     GROUP_QUERIES(Q) \
     MEETING_QUERIES(Q) \
@@ -84,6 +87,7 @@
 
 #define SCHEMA_ITEMS(I) \
     COMMENT_ITEMS(I) \
+    DEPARTURE_ITEMS(I) \
     POLL_ITEMS(I) \
     SITTING_ITEMS(I) \
     TODO_ITEMS(I) \
@@ -96,6 +100,7 @@
     COMMENT_EVENTS(E) \
     CONSTITUTION_EVENTS(E) \
     DELEGATION_EVENTS(E) \
+    DEPARTURE_EVENTS(E) \
     GROUP_EVENTS(E) \
     MEETING_EVENTS(E) \
     SITTING_EVENTS(E) \

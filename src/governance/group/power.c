@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/group/group.h"
 #include "governance/state/head.h"
 
@@ -14,6 +15,7 @@ static const char *const NAMES[] = {
     [POWER_RULES] = "rules",       [POWER_MEMBERSHIP] = "membership", [POWER_REGISTER] = "register",
     [POWER_GROUP] = "group",       [POWER_POLLS] = "polls",           [POWER_MEETINGS] = "meetings",
     [POWER_MODERATE] = "moderate", [POWER_NODES] = "nodes",           [POWER_RECOVER] = "recover",
+    [POWER_DEPART] = "depart",
 };
 
 /* What the file says about one power. The slices point into the store. */
@@ -121,7 +123,8 @@ static enum conclave_code adopt_power(struct machine_context *context, struct sl
 {
     enum power power;
     struct slice group;
-    if (!power_parse(name, &power, &group)) {
+    if (!power_parse(name, &power, &group) ||
+        (power == POWER_DEPART && context->head.state_version < STATE_VERSION_6)) {
         return refuse(context, REFUSAL_POWER_UNKNOWN, .power = name);
     }
     struct key key;
@@ -144,7 +147,8 @@ static enum conclave_code adopt_power(struct machine_context *context, struct sl
             TRY(check_group(context, holder));
         }
     }
-    if (power == POWER_RECOVER && labels_have(&grant.groups, slice_of_text(GROUP_APPLICANTS))) {
+    if ((power == POWER_RECOVER || power == POWER_DEPART) &&
+        labels_have(&grant.groups, slice_of_text(GROUP_APPLICANTS))) {
         return refuse(context, REFUSAL_FILE_RECOVERY_APPLICANTS);
     }
     return grant_save(context, name, &grant);
@@ -325,7 +329,7 @@ enum conclave_code power_require(struct machine_context *context, const struct c
         return refuse_author(context, envelope->author, power, name);
     }
     bool is_noticed = power == POWER_MEMBERSHIP || power == POWER_GROUP || power == POWER_NODES ||
-                      power == POWER_RECOVER;
+                      power == POWER_RECOVER || power == POWER_DEPART;
     if (is_noticed && context->power_used[0] == '\0') {
         _Static_assert(sizeof context->power_used == sizeof text, "room for the name");
         memcpy(context->power_used, text, name.size + 1);

@@ -13,7 +13,8 @@ enum power {
     POWER_MEETINGS, /* likewise */
     POWER_MODERATE,
     POWER_NODES,
-    POWER_RECOVER
+    POWER_RECOVER,
+    POWER_DEPART /* from STATE_VERSION_6 on, and only by hand */
 };
 
 /* Reads a name such as `polls` or `group:council`. `group` is empty or a part of `name`. Returns

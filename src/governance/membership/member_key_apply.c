@@ -539,8 +539,8 @@ static enum conclave_code revoke_access(struct machine_context *context, uint32_
     return invitation_end(context, member, MEMBER_KEY_REVOKED);
 }
 
-static enum conclave_code revoke(struct machine_context *context, const struct member *before,
-                                 const struct member_revoke_body *body)
+enum conclave_code member_revoke(struct machine_context *context, const struct member *before,
+                                 struct slice reason)
 {
     if (before->status == MEMBER_REVOKED) {
         return refuse(context, REFUSAL_KEY_REVOKED_ALREADY, .member = before->id);
@@ -554,8 +554,7 @@ static enum conclave_code revoke(struct machine_context *context, const struct m
     TRY(member_check_chairs(context, before, &after));
     TRY(member_keys_load(context->transaction, before, &keys));
     for (uint32_t i = 0; i < keys.count; i++) {
-        TRY(member_key_end(context, after.number, &keys.items[i], MEMBER_KEY_REVOKED,
-                           body->reason));
+        TRY(member_key_end(context, after.number, &keys.items[i], MEMBER_KEY_REVOKED, reason));
     }
     TRY(revoke_access(context, after.number));
     TRY(member_save_id(context, &after, true));
@@ -580,7 +579,7 @@ enum conclave_code member_apply_revoke(struct machine_context *context,
         code = recovery_guard(context, &before, 0);
     }
     if (code == CONCLAVE_OK && (before.status != MEMBER_REVOKED || command->enactment == NULL)) {
-        code = revoke(context, &before, &body);
+        code = member_revoke(context, &before, body.reason);
     }
     buffer_close(&record);
     return code;

@@ -31,4 +31,8 @@ enum conclave_code member_key_remove(struct machine_context *context, uint32_t m
                                      struct slice key, enum member_key_end how, struct slice reason)
     MUST_USE;
 
+/* Ends all keys and the membership for good. `before` must not point into the store. */
+enum conclave_code member_revoke(struct machine_context *context, const struct member *before,
+                                 struct slice reason) MUST_USE;
+
 #endif

@@ -7,13 +7,8 @@
 #include "governance/poll/roll_change.h"
 #include "governance/recovery/recovery.h"
 #include "governance/state/body.h"
-#include "governance/state/cluster_record.h"
 #include "governance/state/daily.h"
 #include "governance/state/timer.h"
-
-/* A timer that is later than this suggests that the cluster was down, so the owner could not stop
- * the recovery. */
-#define LATE_MS (UINT64_C(3600) * 1000)
 
 static const struct slice NOBODY = {(const uint8_t *)"", 0};
 
@@ -62,8 +57,6 @@ static enum conclave_code save_change(struct machine_context *context, const str
 static enum conclave_code check_people(struct machine_context *context,
                                        const struct command *command, const struct member *member)
 {
-    struct member officer;
-    uint64_t until_ms = 0;
     if (member->number == command->author) {
         return refuse(context, REFUSAL_RECOVERY_OWN);
     }
@@ -71,13 +64,7 @@ static enum conclave_code check_people(struct machine_context *context,
         return refuse(context, REFUSAL_RECOVERY_STATUS, .member = member->id,
                       .state = slice_of_text(member_status_name(member->status)));
     }
-    TRY(member_load(context->transaction, command->author, &officer));
-    TRY(recovery_stoppable_until(context->transaction, &officer, context->head.time_ms, &until_ms));
-    if (until_ms != 0) {
-        return refuse(context, REFUSAL_RECOVERY_OFFICER_NEW, .member = officer.id,
-                      .time = until_ms);
-    }
-    return CONCLAVE_OK;
+    return recovery_check_officer(context, command->author);
 }
 
 /* Makes room for the officer's confirmation, in place of an earlier one of another key. Writes
@@ -249,19 +236,16 @@ static enum conclave_code end_wait(struct machine_context *context, const struct
     const uint8_t *key = recovery->confirmations[0].key;
     struct recovery_count count;
     struct member_keys keys;
-    struct restore_record restore = {0};
-    enum conclave_code code = restore_load(context->transaction, &restore);
-    code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-    TRY(code);
+    bool is_void = false;
+    TRY(recovery_wait_is_void(context, recovery->index, recovery->until_ms, &is_void));
     TRY(count_now(context, member, recovery, &count));
     TRY(member_keys_load(context->transaction, member, &keys));
     bool too_few = count.confirmed < count.rule.officers && !MUTANT(recalled_officers_count);
     if (too_few || !recovery_is_possible(member)) {
         return lapse(context, member, recovery, key);
     }
-    return restore.index > recovery->index || context->head.time_ms > recovery->until_ms + LATE_MS
-               ? begin_wait(context, member, recovery, &count, NOBODY)
-               : grant(context, member, &keys, recovery);
+    return is_void ? begin_wait(context, member, recovery, &count, NOBODY)
+                   : grant(context, member, &keys, recovery);
 }
 
 enum conclave_code recovery_timer(struct machine_context *context, uint32_t number)

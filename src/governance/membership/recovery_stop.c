@@ -104,14 +104,10 @@ static enum conclave_code stop(struct machine_context *context, const struct com
         return refuse(context, REFUSAL_RECOVERY_KEY_CANNOT_STOP, .member = member->id);
     }
     TRY(end_newer(context, member->number, &keys, newer_from));
-    const struct notice notice = {.kind = NOTICE_ACT,
-                                  .by = member->id,
-                                  .command = command->envelope->kind,
-                                  .body = command->envelope->body};
     recovery_keep_key(&recovery, 0);
     TRY(recovery_enter(context, member, &recovery, RECOVERY_STOPPED, RECOVERY_AFTERWARDS_MS));
     TRY(recovery_save(context, member, &recovery));
-    TRY(notice_add(context, &notice));
+    TRY(notice_add_act(context, command->envelope));
     return recovery_emit(context, member, "stopped", recovery.confirmations[0].key, member->id,
                          recovery.until_ms);
 }

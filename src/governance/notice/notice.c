@@ -128,6 +128,16 @@ enum conclave_code notice_add(struct machine_context *context, const struct noti
     return event_emit(context, "notice.added", &event);
 }
 
+enum conclave_code notice_add_act(struct machine_context *context, const struct envelope *envelope)
+{
+    const struct notice notice = {.kind = NOTICE_ACT,
+                                  .by = envelope->author,
+                                  .power = slice_of_text(context->power_used),
+                                  .command = envelope->kind,
+                                  .body = envelope->body};
+    return notice_add(context, &notice);
+}
+
 static enum conclave_code save_read(struct machine_context *context, uint32_t member,
                                     uint32_t through)
 {

@@ -40,6 +40,10 @@ struct notice {
 enum conclave_code notice_add(struct machine_context *context, const struct notice *notice)
     MUST_USE;
 
+/* Adds the notice of a member's command, with the power that it has used (power_require). */
+enum conclave_code notice_add_act(struct machine_context *context, const struct envelope *envelope)
+    MUST_USE;
+
 /* Marks all notices so far as read for a new member. */
 enum conclave_code notice_skip_all(struct machine_context *context, uint32_t member) MUST_USE;
 

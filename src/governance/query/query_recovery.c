@@ -161,7 +161,8 @@ enum conclave_code todo_recoveries(const struct todo *todo)
     bool is_officer = false;
     enum conclave_code code = begin(todo->query, &reading);
     if (code == CONCLAVE_OK) {
-        code = recovery_may_confirm(reading.transaction, todo->member, todo->now_ms, &is_officer);
+        code = recovery_may_confirm(reading.transaction, todo->member, POWER_RECOVER, todo->now_ms,
+                                    &is_officer);
     }
     while (code == CONCLAVE_OK && (code = next(&reading, &found)) == CONCLAVE_OK) {
         const bool is_own = found.member.number == todo->member->number;

@@ -3,12 +3,15 @@
 
 #include "common/base/mutant.h"
 #include "common/schema/recovery.h"
-#include "governance/group/power.h"
+#include "governance/state/cluster_record.h"
 #include "governance/state/constitution.h"
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
 
 #define RECOVERY_VERSION 1u
+
+/* A timer that is later than this suggests that the cluster was down. */
+#define LATE_MS (UINT64_C(3600) * 1000)
 
 #define RECOVERY_FIELDS(FIELD) \
     FIELD(U8, state)           \
@@ -137,6 +140,15 @@ enum conclave_code recovery_key_member(struct kv_transaction *transaction,
     return store_get_u32(transaction, &key, member);
 }
 
+enum conclave_code recovery_wait_is_void(struct machine_context *context, uint64_t index,
+                                         uint64_t until_ms, bool *is_void)
+{
+    struct restore_record restore = {0};
+    enum conclave_code code = restore_load(context->transaction, &restore);
+    *is_void = restore.index > index || context->head.time_ms > until_ms + LATE_MS;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 /* --- Confirmations --- */
 
 uint32_t recovery_find_officer(const struct recovery *recovery, uint32_t officer)
@@ -188,16 +200,30 @@ enum conclave_code recovery_stoppable_until(struct kv_transaction *transaction,
 }
 
 enum conclave_code recovery_may_confirm(struct kv_transaction *transaction,
-                                        const struct member *officer, uint64_t now_ms, bool *may)
+                                        const struct member *officer, enum power power,
+                                        uint64_t now_ms, bool *may)
 {
     uint64_t until_ms = 0;
     enum conclave_code code =
-        power_holds(transaction, officer, POWER_RECOVER, slice_of("", 0), now_ms, may);
+        power_holds(transaction, officer, power, slice_of("", 0), now_ms, may);
     if (code == CONCLAVE_OK && *may) {
         code = recovery_stoppable_until(transaction, officer, now_ms, &until_ms);
     }
     *may = *may && until_ms == 0;
     return code;
+}
+
+enum conclave_code recovery_check_officer(struct machine_context *context, uint32_t number)
+{
+    struct member officer;
+    uint64_t until_ms = 0;
+    TRY(member_load(context->transaction, number, &officer));
+    TRY(recovery_stoppable_until(context->transaction, &officer, context->head.time_ms, &until_ms));
+    if (until_ms != 0) {
+        return refuse(context, REFUSAL_RECOVERY_OFFICER_NEW, .member = officer.id,
+                      .time = until_ms);
+    }
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code load_rule(struct kv_transaction *transaction,
@@ -228,7 +254,7 @@ enum conclave_code recovery_count(struct kv_transaction *transaction,
         const struct recovery_confirmation *confirmation = &recovery->confirmations[i];
         struct member officer;
         TRY(member_load(transaction, confirmation->officer, &officer));
-        TRY(recovery_may_confirm(transaction, &officer, now_ms, &count->counts[i]));
+        TRY(recovery_may_confirm(transaction, &officer, POWER_RECOVER, now_ms, &count->counts[i]));
         uint32_t first = MUTANT(any_key_confirms) ? 0
                                                   : recovery_find_key(recovery, confirmation->key);
         by_first[first] += count->counts[i] ? 1 : 0;

@@ -19,7 +19,7 @@
 #define GOVERNANCE_RECOVERY_H
 
 #include "common/auth/auth.h"
-#include "governance/member/member.h"
+#include "governance/group/power.h"
 
 #define RECOVERY_DAY_MS (UINT64_C(24) * 3600 * 1000)
 /* How long a confirmation waits for the others. */
@@ -128,8 +128,17 @@ enum conclave_code recovery_stoppable_until(struct kv_transaction *transaction,
 /* Sets `may` to whether the member's confirmations count now. They do not while the member's own
  * recovery can be stopped, or each stolen office would help to steal the next. */
 enum conclave_code recovery_may_confirm(struct kv_transaction *transaction,
-                                        const struct member *officer, uint64_t now_ms, bool *may)
+                                        const struct member *officer, enum power power,
+                                        uint64_t now_ms, bool *may) MUST_USE;
+
+/* Refuses a confirmation by an officer whose own recovery can be stopped. */
+enum conclave_code recovery_check_officer(struct machine_context *context, uint32_t number)
     MUST_USE;
+
+/* Sets `is_void` if a restore or an outage may have kept members from acting during a wait that
+ * began in the entry `index`, and is over. */
+enum conclave_code recovery_wait_is_void(struct machine_context *context, uint64_t index,
+                                         uint64_t until_ms, bool *is_void) MUST_USE;
 
 enum conclave_code recovery_count(struct kv_transaction *transaction,
                                   const struct machine_head *head, const struct member *member,

@@ -7,6 +7,7 @@
 #include "governance/member/member_table.h"
 #include "governance/notice/notice.h"
 #include "governance/poll/roll_change.h"
+#include "governance/recovery/departure.h"
 #include "governance/roster/holder.h"
 #include "governance/run/review_sweep.h"
 #include "governance/state/events.h"
@@ -102,6 +103,7 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
     TRY(roll_change_note(context, after->number, &changes));
     if (before->status != after->status) {
         TRY(task_update_abandoned(context, after->number));
+        TRY(departure_end(context, after->id, "lapsed"));
     }
     if (changes.count > 0) {
         TRY(reviews_changed(context));

@@ -5,6 +5,7 @@
 #define DAY_MS           (UINT64_C(24) * 3600 * 1000)
 #define TIMES_MAX        128u
 #define AMENDMENTS_A_DAY 20u
+#define DEPARTURES_MAX   100u
 
 _Static_assert(LIMIT_REGISTERED_A_DAY <= TIMES_MAX && LIMIT_STRAW_A_DAY <= TIMES_MAX &&
                    LIMIT_KEYS_A_DAY <= TIMES_MAX && LIMIT_WITHHOLDINGS_A_DAY <= TIMES_MAX &&
@@ -22,6 +23,7 @@ static const struct {
     [DAILY_WITHHOLDINGS] = {LIMIT_WITHHOLDINGS_A_DAY, REFUSAL_WITHHOLD_DAY_FULL},
     [DAILY_CONFIRMED] = {LIMIT_CONFIRMED_A_DAY, REFUSAL_RECOVERY_DAY_FULL},
     [DAILY_LINKS] = {LIMIT_LINKS_A_DAY, REFUSAL_LINK_DAY_FULL},
+    [DAILY_DEPARTURES] = {DEPARTURES_MAX, REFUSAL_DEPARTURES_FULL},
     [DAILY_ARRIVALS] = {LIMIT_ARRIVALS_A_DAY, REFUSAL_ATTEND_DAY_FULL},
     [DAILY_AFFILIATIONS] = {LIMIT_AFFILIATIONS_A_DAY, REFUSAL_AFFILIATIONS_DAY_FULL},
     [DAILY_PAUSES] = {LIMIT_PAUSES_A_DAY, REFUSAL_PAUSES_DAY_FULL},
@@ -30,9 +32,11 @@ static const struct {
     [DAILY_AMENDMENTS] = {AMENDMENTS_A_DAY, REFUSAL_AMENDMENTS_DAY_FULL},
 };
 
-/* The times of all that was counted for one member and kind in the last 24 hours, oldest first. */
+/* The times of all that was counted for one member and kind in the last `length_ms`, oldest first.
+ */
 struct day {
     struct key key;
+    uint64_t length_ms;
     uint32_t count;
     uint64_t times_ms[TIMES_MAX];
 };
@@ -42,6 +46,7 @@ static enum conclave_code load(struct machine_context *context, uint32_t member,
 {
     struct slice value;
     day->count = 0;
+    day->length_ms = kind == DAILY_DEPARTURES ? 30 * DAY_MS : DAY_MS;
     key_of_u32(&day->key, KEY_DAILY, member);
     key_u8(&day->key, (uint8_t)kind);
     enum conclave_code code = store_get(context->transaction, &day->key, &value);
@@ -53,18 +58,17 @@ static enum conclave_code load(struct machine_context *context, uint32_t member,
     uint32_t stored = decode_u32(&decoder);
     for (uint32_t i = 0; i < stored && i < KINDS[kind].limit; i++) {
         uint64_t time_ms = decode_u64(&decoder);
-        if (time_ms + DAY_MS > context->head.time_ms) {
+        if (time_ms + day->length_ms > context->head.time_ms) {
             day->times_ms[day->count++] = time_ms;
         }
     }
     return decoder_done(&decoder) && version == DAILY_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code daily_check(struct machine_context *context, const struct command *command,
-                               enum daily_kind kind, uint32_t count)
+static enum conclave_code check(struct machine_context *context, const struct command *command,
+                                enum daily_kind kind, uint32_t count, uint32_t limit)
 {
     struct day day;
-    uint32_t limit = KINDS[kind].limit;
     ASSERT(count <= limit);
     TRY(load(context, command->author, kind, &day));
     if (day.count + count <= limit) {
@@ -72,7 +76,13 @@ enum conclave_code daily_check(struct machine_context *context, const struct com
     }
     uint32_t excess = day.count + count - limit;
     return refuse(context, KINDS[kind].refusal, .member = command->envelope->author, .limit = limit,
-                  .time = day.times_ms[excess - 1] + DAY_MS);
+                  .time = day.times_ms[excess - 1] + day.length_ms);
+}
+
+enum conclave_code daily_check(struct machine_context *context, const struct command *command,
+                               enum daily_kind kind, uint32_t count)
+{
+    return check(context, command, kind, count, KINDS[kind].limit);
 }
 
 enum conclave_code daily_count(struct machine_context *context, const struct command *command,
@@ -97,4 +107,11 @@ enum conclave_code daily_take(struct machine_context *context, const struct comm
 {
     TRY(daily_check(context, command, kind, count));
     return daily_count(context, command, kind, count);
+}
+
+enum conclave_code daily_take_below(struct machine_context *context, const struct command *command,
+                                    enum daily_kind kind, uint32_t limit)
+{
+    TRY(check(context, command, kind, 1, limit));
+    return daily_take(context, command, kind, 1);
 }

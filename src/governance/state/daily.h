@@ -11,6 +11,7 @@ enum daily_kind {
     DAILY_RENAMES = 6,        /* of their own name; LIMIT_RENAMES_A_DAY */
     DAILY_CONFIRMED = 8,      /* keys confirmed for recoveries; LIMIT_CONFIRMED_A_DAY */
     DAILY_LINKS = 9,          /* open links; LIMIT_LINKS_A_DAY */
+    DAILY_DEPARTURES = 10,    /* recorded by an officer. These count for 30 days */
     DAILY_WITHHOLDINGS = 12,  /* by hand, under a constitution. Each is a notice */
     DAILY_AFFILIATIONS = 13,  /* LIMIT_AFFILIATIONS_A_DAY */
     DAILY_PAUSES = 14,        /* LIMIT_PAUSES_A_DAY */
@@ -31,5 +32,9 @@ enum conclave_code daily_count(struct machine_context *context, const struct com
 /* Does both. For a handler, this is the last check and the first write. */
 enum conclave_code daily_take(struct machine_context *context, const struct command *command,
                               enum daily_kind kind, uint32_t count) MUST_USE;
+
+/* Takes one, under a further limit that may differ from call to call. */
+enum conclave_code daily_take_below(struct machine_context *context, const struct command *command,
+                                    enum daily_kind kind, uint32_t limit) MUST_USE;
 
 #endif

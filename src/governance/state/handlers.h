@@ -42,6 +42,8 @@ struct query;
     H("decision.state", decision_apply_state)                 \
     H("delegation.end", delegation_apply_end)                 \
     H("delegation.set", delegation_apply_set)                 \
+    H("departure.object", departure_apply_object)             \
+    H("departure.record", departure_apply_record)             \
     H("group.add", group_apply_add)                           \
     H("group.elect", group_apply_elect)                       \
     H("group.pause", group_apply_pause)                       \
@@ -63,6 +65,7 @@ struct query;
     H("member.dispute", member_apply_dispute)                 \
     H("member.invite", member_apply_invite)                   \
     H("member.join", member_apply_join)                       \
+    H("member.leave", member_apply_leave)                     \
     H("member.recover", member_apply_recover)                 \
     H("member.remove-key", member_apply_remove_key)           \
     H("member.rename", member_apply_rename)                   \
@@ -128,6 +131,7 @@ struct query;
     H("decision.get", query_decision_get)               \
     H("decision.list", query_decision_list)             \
     H("delegation.list", query_delegation_list)         \
+    H("departure.list", query_departure_list)           \
     H("event.list", query_event_list)                   \
     H("decision.overdue", query_decision_overdue)       \
     H("group.get", query_group_get)                     \

@@ -170,6 +170,7 @@
  *   RECOVERY        member id                   the latest recovery              recovery.c
  *   RECOVERY_KEY    public key 32               member u32; it was confirmed     recovery.c
  *   RECOVERY_STOP   member u32, public key 32   until when it stops recoveries   recovery_keys.c
+ *   DEPARTURE       member id                   the latest departure             departure.c
  *   OPEN_LINK       link u32                    a link (none: latest number)     open_link.c
  *   OPEN_LINK_KEY   public key 32               link u32                         open_link.c
  *   ASK             id                          a request to join                open_link.c
@@ -336,6 +337,7 @@ enum key_space {
     KEY_ASK_KEY = 0xb6,
     KEY_ASK_OF = 0xb7,
     KEY_ASK_QUEUE = 0xb8,
+    KEY_DEPARTURE = 0xb9,
     KEY_LEFT_TRACK = 0x9a
 };
 

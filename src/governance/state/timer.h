@@ -27,6 +27,7 @@ enum timer_kind {
     TIMER_UNSEAL,   /* the next sealed ballots of the poll with this number can be opened */
     TIMER_MEETINGS, /* steps that wait for a meeting may be able to begin; `number` is 0 */
     TIMER_LAPSE,    /* the proposal with this number has been idle for too long */
+    TIMER_DEPART,   /* the wait of the departure of the member with this number */
 };
 
 /* The handlers, which the state machine calls when a timer is due:
@@ -51,6 +52,7 @@ enum timer_kind {
     H(TIMER_ABSENCE, group_timer_absence)   \
     H(TIMER_ELECTION, election_timer)       \
     H(TIMER_RECOVERY, recovery_timer)       \
+    H(TIMER_DEPART, departure_timer)        \
     H(TIMER_CEREMONY, ceremony_timer)       \
     H(TIMER_UNSEAL, unseal_timer)
 

@@ -20,6 +20,7 @@ static const struct form {
     [AUDIT_EVENT_STUCK] = {"proposal.stuck", "proposal", "", "why", "step", ""},
     [AUDIT_EVENT_ENACTED] = {"proposal.enacted", "proposal", "", "", "", "revision"},
     [AUDIT_EVENT_REPLACED] = {"proposal.replaced", "proposal", "", "", "by", ""},
+    [AUDIT_EVENT_DEPART] = {"departure.changed", "", "member", "change", "", ""},
     [AUDIT_EVENT_RECOVERY] = {"recovery.changed", "", "member", "change", "", ""},
 };
 
@@ -87,7 +88,7 @@ enum conclave_code audit_events_add(struct audit_events *events, struct part par
     } else if (type == count) {
         return CONCLAVE_OK;
     }
-    if (type == AUDIT_EVENT_RECOVERY && part.kind == PART_COMMAND) {
+    if ((type == AUDIT_EVENT_RECOVERY || type == AUDIT_EVENT_DEPART) && part.kind == PART_COMMAND) {
         return CONCLAVE_OK;
     }
     struct codec_tree tree;

@@ -25,6 +25,7 @@ enum audit_event_type {
     AUDIT_EVENT_STUCK,    /* proposal.stuck */
     AUDIT_EVENT_ENACTED,  /* proposal.enacted */
     AUDIT_EVENT_REPLACED, /* proposal.replaced */
+    AUDIT_EVENT_DEPART,   /* departure.changed, if a timer has sent it */
     AUDIT_EVENT_RECOVERY  /* recovery.changed, if a timer has sent it */
 };
 

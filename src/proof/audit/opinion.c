@@ -176,6 +176,10 @@ enum conclave_code audit_record_command(struct audit_case *command)
     if (audit_open_link_concerns(envelope->kind)) {
         return audit_open_link_apply(command);
     }
+    if (audit_kind_begins(envelope->kind, "departure.") ||
+        slice_is_text(envelope->kind, "member.leave")) {
+        return audit_departure_apply(command);
+    }
     if (audit_recovery_concerns(envelope->kind)) {
         return audit_recovery_apply(command);
     }

@@ -62,6 +62,12 @@ struct audit_recovery {
     uint32_t older_keys, older_access, guarded;
 };
 
+/* The latest departure that officers have recorded of a member (departure.c). */
+struct audit_departure {
+    const struct audit_person *first, *second; /* the officers while it is under way, or NULL */
+    uint64_t index, until_ms, barred_until_ms;
+};
+
 /* The latest invitation of a member. */
 struct audit_invitation {
     uint32_t inviter;
@@ -78,6 +84,7 @@ struct audit_person {
     uint32_t access_count;
     struct audit_invitation invitation;
     struct audit_recovery recovery;
+    struct audit_departure departure;
     bool revoked;
     uint64_t since_ms; /* when the present membership began */
     uint64_t weight;

@@ -325,11 +325,9 @@ static enum conclave_code fault(struct audit *audit, const struct audit_event *e
                              event->member, reason);
 }
 
-/* Returns true if an outage or a restore during the wait may have kept the owner from a stop. */
-static bool was_interrupted(const struct audit *audit, const struct audit_recovery *recovery)
+bool audit_wait_was_interrupted(const struct audit *audit, uint64_t index, uint64_t until_ms)
 {
-    return audit->times.now_ms > recovery->until_ms + LATE_MS ||
-           audit->founded_index > recovery->index;
+    return audit->times.now_ms > until_ms + LATE_MS || audit->founded_index > index;
 }
 
 /* Returns the key that the member is to get after the wait, or NULL if the recovery must lapse. */
@@ -346,7 +344,7 @@ static enum conclave_code grant(struct audit *audit, struct audit_person *person
     if (key == NULL || !same_key(key, event->key)) {
         return fault(audit, event, "was granted without enough officers");
     }
-    if (was_interrupted(audit, recovery)) {
+    if (audit_wait_was_interrupted(audit, recovery->index, recovery->until_ms)) {
         return fault(audit, event, "was granted right after an outage or a restore");
     }
     uint32_t oldest = 0;
@@ -380,7 +378,8 @@ enum conclave_code audit_recovery_follow(struct audit *audit, const struct audit
         return grant(audit, person, event);
     }
     const bool waits_again = strcmp(event->word, "waiting") == 0;
-    if (waits_again && !was_interrupted(audit, &person->recovery)) {
+    if (waits_again &&
+        !audit_wait_was_interrupted(audit, person->recovery.index, person->recovery.until_ms)) {
         return fault(audit, event, "waited again without an outage or a restore");
     }
     if (!waits_again && due_key(audit, person) != NULL) {

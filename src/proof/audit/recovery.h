@@ -24,4 +24,13 @@ enum conclave_code audit_recovery_follow(struct audit *audit, const struct audit
     MUST_USE;
 enum conclave_code audit_recovery_follow_all(struct audit *audit) MUST_USE;
 
+/* Returns true if an outage or a restore may have kept members from acting during a wait that began
+ * in the entry `index`, and is over. */
+bool audit_wait_was_interrupted(const struct audit *audit, uint64_t index, uint64_t until_ms);
+
+/* departure.c: check and record an accepted member.leave or departure.*, or a timer's event. */
+enum conclave_code audit_departure_apply(struct audit_case *command) MUST_USE;
+enum conclave_code audit_departure_follow(struct audit *audit, const struct audit_event *event)
+    MUST_USE;
+
 #endif

@@ -1,4 +1,4 @@
-/* Answers about recoveries and open links. See rows.h. */
+/* Answers about recoveries, departures and open links. See rows.h. */
 #include "common/schema/answers/rows.h"
 
 /* clang-format off */
@@ -21,6 +21,9 @@ const struct shape shapes_of_recoveries[] = {
         F("key", BYTES(32), ""),
         F("time", TIME, ""),
         F("counts", FLAG, "False if the officer could not confirm it now")),
+
+    ANSWER("departure.list", PAGE(NAMED("departure"))),
+    SHAPE("departure", "", ITEM_OF("departure.list")),
 
     RESULT("link.open", F("link", NUMBER, "")),
     ANSWER("link.list", PAGE(NAMED("open_link"))),

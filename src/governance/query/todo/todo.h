@@ -26,6 +26,7 @@
     S(todo_joins)           /* joins that wait for confirmation */                         \
     S(todo_asks)            /* one item for all requests to join */                        \
     S(todo_recoveries)      /* recoveries that wait, or lack a confirmation */             \
+    S(todo_departures)      /* likewise for departures */                                  \
     S(todo_restorer)        /* for officers: nobody could restore a backup */              \
     S(todo_notices)         /* one item for all unread notices, one for a restore */       \
     S(todo_meetings)        /* meetings within a week, also if moved or cancelled */

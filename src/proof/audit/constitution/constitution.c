@@ -140,6 +140,8 @@ static enum conclave_code follow(struct audit *audit, const struct audit_event *
         return audit_steps_follow(audit, event);
     case AUDIT_EVENT_REPLACED:
         return follow_replacing(audit, event);
+    case AUDIT_EVENT_DEPART:
+        return audit_departure_follow(audit, event);
     case AUDIT_EVENT_RECOVERY:
         return audit_recovery_follow(audit, event);
     case AUDIT_EVENT_ENACTED: /* before all others */
@@ -205,9 +207,11 @@ enum conclave_code audit_part_end(struct audit *audit)
     if ((event = audit_part_find(audit, AUDIT_EVENT_CLOSED, NULL)) != NULL) {
         TRY(follow_closing(audit, event));
     }
+    const bool by_term = constitution->part.kind == PART_TIMER && !enacted &&
+                         audit_part_find(audit, AUDIT_EVENT_DEPART, NULL) == NULL;
     while ((event = event_at(audit, events->taken)) != NULL) {
         events->taken++;
-        TRY(follow(audit, event, constitution->part.kind == PART_TIMER && !enacted));
+        TRY(follow(audit, event, by_term));
     }
     if (constitution->adoptions > 0) {
         return audit_break(audit, AUDIT_INVARIANT_EFFECTS,

@@ -417,5 +417,8 @@ enum conclave_code audit_holders_apply(struct audit_case *command)
     if (!was_taken && audit_groups_take(person)) {
         audit_membership_begin(audit, person);
     }
+    if (!person->active) {
+        person->departure.first = person->departure.second = NULL;
+    }
     return update_groups(audit, person, was_active, was_taken, envelope);
 }

@@ -48,7 +48,7 @@ static void offer_words(struct suggestion *suggestion, const char *words)
 static void offer_powers(struct suggestion *suggestion, struct answer file)
 {
     offer_words(suggestion,
-                "rules, membership, register, recover, polls, meetings, moderate, nodes");
+                "rules, membership, register, recover, depart, polls, meetings, moderate, nodes");
     offer_keys(suggestion, answer_at(file, "groups"), "group:");
     offer_keys(suggestion, answer_at(file, "groups"), "polls:");
     offer_keys(suggestion, answer_at(file, "groups"), "meetings:");

@@ -1,0 +1,194 @@
+/* Ends a membership without a vote: member.leave, and the commands and the timer of a departure
+ * (recovery/departure.h). */
+#include "common/schema/departure.h"
+#include "governance/group/group.h"
+#include "governance/group/group_record.h"
+#include "governance/membership/member_key_apply.h"
+#include "governance/notice/notice.h"
+#include "governance/recovery/departure.h"
+#include "governance/roster/member_change.h"
+#include "governance/state/body.h"
+#include "governance/state/daily.h"
+#include "governance/state/timer.h"
+
+/* An officer may record one in DEPARTURES_SHARE of the active members, or else DEPARTURES_LEAST. */
+#define DEPARTURES_SHARE 10u
+#define DEPARTURES_LEAST 3u
+
+static enum conclave_code retire(struct machine_context *context, const struct member *before)
+{
+    struct member after = *before;
+    after.status = MEMBER_RETIRED;
+    TRY(member_check_chairs(context, before, &after));
+    return member_replace(context, before, &after);
+}
+
+/* --- member.leave --- */
+
+/* Refuses to leave a constitution without anybody who could amend it or restore a backup. */
+static enum conclave_code check_not_last(struct machine_context *context)
+{
+    const struct labels all = {1, {slice_of_text(GROUP_MEMBERS)}};
+    uint32_t count = 0;
+    TRY(groups_count_joined(context->transaction, &all, context->head.time_ms, 2, &count));
+    return count < 2 ? refuse(context, REFUSAL_LEAVE_LAST) : CONCLAVE_OK;
+}
+
+static enum conclave_code leave(struct machine_context *context, const struct command *command,
+                                const struct member *member, struct slice reason)
+{
+    uint64_t until_ms = 0;
+    if (member->status == MEMBER_RETIRED) {
+        return refuse(context, REFUSAL_LEAVE_AGAIN, .member = member->id);
+    }
+    /* Officers could otherwise remove a member by a recovery, and no stop would undo that. */
+    TRY(recovery_stoppable_until(context->transaction, member, context->head.time_ms, &until_ms));
+    if (until_ms != 0) {
+        return refuse(context, REFUSAL_LEAVE_RECOVERED, .time = until_ms);
+    }
+    /* If they were retired, a suspended member would read again, and a pending application would
+     * still admit its author. */
+    if (member->status != MEMBER_ACTIVE) {
+        return member_revoke(context, member, reason);
+    }
+    if (has_constitution(context)) {
+        TRY(check_not_last(context));
+    }
+    TRY(retire(context, member));
+    return notice_add_act(context, command->envelope);
+}
+
+enum conclave_code member_apply_leave(struct machine_context *context,
+                                      const struct command *command)
+{
+    struct member_leave_body body = {0};
+    struct buffer copy;
+    struct member member;
+    TRY(body_decode(context, command, &body));
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code =
+        member_load_copy(context->transaction, command->author, &copy, &member);
+    code = code == CONCLAVE_OK ? leave(context, command, &member, body.reason) : code;
+    buffer_close(&copy);
+    return code;
+}
+
+/* --- departure.record and departure.object --- */
+
+static enum conclave_code officer_counts(struct machine_context *context, uint32_t number,
+                                         bool *counts)
+{
+    struct member officer;
+    TRY(member_load(context->transaction, number, &officer));
+    return recovery_may_confirm(context->transaction, &officer, POWER_DEPART, context->head.time_ms,
+                                counts);
+}
+
+static enum conclave_code take_quota(struct machine_context *context, const struct command *command)
+{
+    struct group_totals totals;
+    TRY(group_totals_load(context->transaction, &totals));
+    uint32_t share = totals.active / DEPARTURES_SHARE;
+    return daily_take_below(context, command, DAILY_DEPARTURES,
+                            share > DEPARTURES_LEAST ? share : DEPARTURES_LEAST);
+}
+
+static enum conclave_code record(struct machine_context *context, const struct command *command,
+                                 const struct member *member)
+{
+    struct departure_record departure;
+    bool seconds = false;
+    if (member->status != MEMBER_ACTIVE || member->number == command->author) {
+        return refuse(context, REFUSAL_DEPARTURE_MEMBER, .member = member->id);
+    }
+    TRY(departure_load(context->transaction, member->id, context->head.time_ms, &departure));
+    if (departure.state == DEPARTURE_OBJECTED) {
+        return refuse(context, REFUSAL_DEPARTURE_OBJECTED, .member = member->id,
+                      .time = departure.until_ms);
+    }
+    if (departure.state == DEPARTURE_WAITING ||
+        (departure.state == DEPARTURE_CONFIRMING && departure.officer == command->author)) {
+        return refuse(context, REFUSAL_DEPARTURE_RECORDED, .member = member->id);
+    }
+    if (departure.state == DEPARTURE_CONFIRMING) {
+        TRY(officer_counts(context, departure.officer, &seconds));
+    }
+    TRY(take_quota(context, command));
+    if (seconds) {
+        departure.second = command->author;
+        return departure_enter(context, member->id, &departure, DEPARTURE_WAITING);
+    }
+    departure = (struct departure_record){.member = member->number, .officer = command->author};
+    return departure_enter(context, member->id, &departure, DEPARTURE_CONFIRMING);
+}
+
+enum conclave_code departure_apply_record(struct machine_context *context,
+                                          const struct command *command)
+{
+    struct departure_record_body body = {0};
+    struct buffer copy;
+    struct member member;
+    TRY(body_decode(context, command, &body));
+    if (!has_constitution(context)) {
+        return refuse(context, REFUSAL_DEPARTURE_UNBOUND);
+    }
+    TRY(power_require(context, command, POWER_DEPART, slice_of("", 0)));
+    TRY(recovery_check_officer(context, command->author));
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = member_named(context, body.id, &copy, &member);
+    code = code == CONCLAVE_OK ? record(context, command, &member) : code;
+    buffer_close(&copy);
+    return code;
+}
+
+enum conclave_code departure_apply_object(struct machine_context *context,
+                                          const struct command *command)
+{
+    struct departure_object_body body = {0};
+    struct departure_record departure;
+    TRY(body_decode(context, command, &body));
+    TRY(member_check_named(context, body.id));
+    TRY(departure_load(context->transaction, body.id, context->head.time_ms, &departure));
+    if (!departure_is_under_way(&departure)) {
+        return refuse(context, REFUSAL_DEPARTURE_NONE, .member = body.id);
+    }
+    departure.objector = command->author;
+    TRY(departure_enter(context, body.id, &departure, DEPARTURE_OBJECTED));
+    return notice_add_act(context, command->envelope);
+}
+
+/* --- The end of the wait --- */
+
+static enum conclave_code end_wait(struct machine_context *context, const struct member *member)
+{
+    struct departure_record departure;
+    bool counts[2] = {false, false};
+    bool is_void = false;
+    TRY(departure_load(context->transaction, member->id, context->head.time_ms, &departure));
+    if (departure.state != DEPARTURE_WAITING || context->head.time_ms <= departure.until_ms) {
+        return CONCLAVE_OK; /* the timer had been set aside */
+    }
+    timer_add_load(context, 1);
+    TRY(officer_counts(context, departure.officer, &counts[0]));
+    TRY(officer_counts(context, departure.second, &counts[1]));
+    if (!counts[0] || !counts[1]) {
+        return departure_end(context, member->id, "lapsed");
+    }
+    TRY(recovery_wait_is_void(context, departure.index, departure.until_ms, &is_void));
+    if (is_void) {
+        return departure_enter(context, member->id, &departure, DEPARTURE_WAITING);
+    }
+    TRY(departure_end(context, member->id, "departed"));
+    return retire(context, member);
+}
+
+enum conclave_code departure_timer(struct machine_context *context, uint32_t number)
+{
+    struct buffer copy;
+    struct member member;
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = member_load_copy(context->transaction, number, &copy, &member);
+    code = code == CONCLAVE_OK ? end_wait(context, &member) : code;
+    buffer_close(&copy);
+    return code;
+}

@@ -1,0 +1,97 @@
+/* See departure.h. */
+#include "governance/recovery/departure.h"
+
+#include "common/schema/departure.h"
+#include "governance/state/events.h"
+#include "governance/state/timer.h"
+
+#define DEPARTURE_VERSION 1u
+
+#define DEPARTURE_FIELDS(FIELD) \
+    FIELD(U8, state)            \
+    FIELD(U64, index)           \
+    FIELD(U64, since_ms)        \
+    FIELD(U64, until_ms)        \
+    FIELD(U32, member)          \
+    FIELD(U32, officer)         \
+    FIELD(U32, second)          \
+    FIELD(U32, objector)
+RECORD_FUNCTIONS(departure_record, DEPARTURE_FIELDS)
+
+static const struct {
+    const char *name;
+    uint64_t length_ms;
+} STATES[] = {
+    [DEPARTURE_CONFIRMING] = {"confirming", RECOVERY_CONFIRMATION_MS},
+    [DEPARTURE_WAITING] = {"waiting", 14 * RECOVERY_DAY_MS},
+    /* Officers could otherwise repeat it until the objector is away. */
+    [DEPARTURE_OBJECTED] = {"objected", 365 * RECOVERY_DAY_MS},
+};
+
+const char *departure_state_name(enum departure_state state)
+{
+    return STATES[state].name;
+}
+
+enum conclave_code departure_read(struct slice value, uint64_t now_ms,
+                                  struct departure_record *departure)
+{
+    TRY(departure_record_unpack(value, DEPARTURE_VERSION, departure));
+    if (departure->state != DEPARTURE_WAITING && now_ms > departure->until_ms) {
+        departure->state = DEPARTURE_NONE;
+    }
+    return departure->state <= DEPARTURE_OBJECTED ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code departure_load(struct kv_transaction *transaction, struct slice id,
+                                  uint64_t now_ms, struct departure_record *departure)
+{
+    struct key key;
+    struct slice value;
+    *departure = (struct departure_record){0};
+    key_of_id(&key, KEY_DEPARTURE, id);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    code = code == CONCLAVE_OK ? departure_read(value, now_ms, departure) : code;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static enum conclave_code emit(struct machine_context *context, struct slice id, const char *change,
+                               uint64_t until_ms)
+{
+    const struct departure_changed_event event = {id, slice_of_text(change), until_ms};
+    return event_emit(context, "departure.changed", &event);
+}
+
+enum conclave_code departure_enter(struct machine_context *context, struct slice id,
+                                   struct departure_record *departure, enum departure_state state)
+{
+    struct key key;
+    TRY(timer_clear(context, departure->until_ms, TIMER_DEPART, departure->member));
+    departure->state = (uint8_t)state;
+    departure->index = context->index;
+    departure->since_ms = context->head.time_ms;
+    departure->until_ms = context->head.time_ms + STATES[state].length_ms;
+    if (state == DEPARTURE_WAITING) {
+        TRY(timer_set(context, departure->until_ms, TIMER_DEPART, departure->member));
+    }
+    key_of_id(&key, KEY_DEPARTURE, id);
+    departure_record_encode(record_begin(context, DEPARTURE_VERSION), departure);
+    TRY(store_put(context->transaction, &key, &context->record));
+    return emit(context, id, STATES[state].name, departure->until_ms);
+}
+
+enum conclave_code departure_end(struct machine_context *context, struct slice id,
+                                 const char *change)
+{
+    struct key key;
+    struct departure_record departure;
+    /* Also finds a record that has lapsed, because cluster.time could bring it back. */
+    TRY(departure_load(context->transaction, id, 0, &departure));
+    if (!departure_is_under_way(&departure)) {
+        return CONCLAVE_OK;
+    }
+    key_of_id(&key, KEY_DEPARTURE, id);
+    TRY(store_remove(context->transaction, &key));
+    TRY(timer_clear(context, departure.until_ms, TIMER_DEPART, departure.member));
+    return departure.state == DEPARTURE_WAITING ? emit(context, id, change, 0) : CONCLAVE_OK;
+}

@@ -1,0 +1,47 @@
+/* A departure retires an active member who has gone without saying so. Two officers record it, and
+ * it waits in public as a recovery does (recovery.h). Any member's objection leaves it to a vote.
+ *
+ * A member has one record. Only the wait has a timer: in the other states the record stops counting
+ * after `until_ms`. membership/departure_apply.c has the commands and the timer. */
+#ifndef GOVERNANCE_DEPARTURE_H
+#define GOVERNANCE_DEPARTURE_H
+
+#include "governance/recovery/recovery.h"
+
+enum departure_state {
+    DEPARTURE_NONE,
+    DEPARTURE_CONFIRMING,
+    DEPARTURE_WAITING,
+    DEPARTURE_OBJECTED
+};
+
+struct departure_record {
+    uint8_t state;  /* enum departure_state */
+    uint64_t index; /* of the log entry in which this state began */
+    uint64_t since_ms, until_ms;
+    uint32_t member, officer, second, objector; /* member numbers; 0: nobody */
+};
+
+static inline bool departure_is_under_way(const struct departure_record *departure)
+{
+    return departure->state == DEPARTURE_CONFIRMING || departure->state == DEPARTURE_WAITING;
+}
+
+const char *departure_state_name(enum departure_state state);
+
+/* Decode or load a record. Its state is DEPARTURE_NONE if there is no departure at `now_ms`. */
+enum conclave_code departure_read(struct slice value, uint64_t now_ms,
+                                  struct departure_record *departure) MUST_USE;
+enum conclave_code departure_load(struct kv_transaction *transaction, struct slice id,
+                                  uint64_t now_ms, struct departure_record *departure) MUST_USE;
+
+/* Begins a state now: saves the record, moves the timer and sends the event. */
+enum conclave_code departure_enter(struct machine_context *context, struct slice id,
+                                   struct departure_record *departure, enum departure_state state)
+    MUST_USE;
+
+/* Removes the member's departure if it is under way. The end of a wait sends the event `change`. */
+enum conclave_code departure_end(struct machine_context *context, struct slice id,
+                                 const char *change) MUST_USE;
+
+#endif

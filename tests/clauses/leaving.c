@@ -1,0 +1,203 @@
+/* Members who leave, and departures that officers record. */
+#include "clauses/scenario.h"
+
+#define VOTE "'steps':[{'name':'vote','kind':'vote','policy':'p','open_for':86400000}]"
+#define RULES                                                                              \
+    "{'file':{'title':'Club','reads':'members','default_category':'text',"                 \
+    "'groups':{'board':{'seats':4,'term':86400000000,'initial':['ada','bob','cy','m1']}}," \
+    "'powers':{'register':['board'],'nodes':['board']%s},"                                 \
+    "'policies':{'p':{'title':'Majority','method':'yesno','pass':[1,2,'>']}},'tracks':{"   \
+    "'text':{'categories':['text']," VOTE "},'admit':{'admits':true," VOTE "},"            \
+    "'expel':{'effects':[{'member.revoke':{'id':'$member'}}],'recuse':true," VOTE "},"     \
+    "'status':{'may':['%s']," VOTE "},'amend':{'may':['rules']," VOTE "}}}}"
+#define DEPART ",'depart':['board']"
+
+static void found(const char *members, const char *powers)
+{
+    admit(TEXT("bob cy %s", members));
+    act("ada", "constitution.apply", RULES, powers, "membership");
+}
+
+static void leave(const char *who)
+{
+    act(who, "member.leave", "{}");
+}
+
+static void record(const char *officers, const char *member)
+{
+    act(officers, "departure.record", "{'id':'%s','reason':'Moved away'}", member);
+}
+
+static void object(const char *who, const char *member)
+{
+    act(who, "departure.object", "{'id':'%s'}", member);
+}
+
+static void vote_status(const char *member, const char *status)
+{
+    const char *id = TEXT("%s-%s", member, status);
+    propose("bob", id, EFFECTS("{'member.update':{'id':'%s','status':'%s'}}"), member, status);
+    settle(id, "bob cy", "");
+    expect_member(member, "status", TEXT("'%s'", status));
+}
+
+static void expect_departure(const char *member, const char *state)
+{
+    struct answer list = stage_ask("departure.list", "{'member':'%s'}", member);
+    assert_string_equal(answer_text(list, "items.0.state"), state);
+}
+
+STORY(leaving_without_a_constitution)
+{
+    admit("bob cy dan");
+    REFUSED("chair_last", leave("ada"));
+    REFUSED("departure_unbound", record("ada", "bob"));
+    leave("cy");
+    REFUSED("leave_again", leave("cy"));
+    act("ada", "member.update", "{'id':'dan','status':'suspended'}");
+    leave("dan");
+    expect_member("dan", "status", "'revoked'");
+    act("ada", "member.update", "{'id':'bob','add_roles':['chair']}");
+    leave("ada");
+    expect_member("ada", "status", "'retired'");
+    REFUSED("chair_last", leave("bob"));
+    act("bob", "member.update", "{'id':'cy','status':'active'}");
+}
+
+STORY(leaving_keeps_open_polls_and_a_way_back)
+{
+    found("m1 m2", "");
+    propose("ada", "P", TEXT_ONLY);
+    vote("ada", "yes", "P");
+    leave("ada m2");
+    expect_holders("board", "bob cy m1");
+    settle("P", "m2", "bob");
+    expect_result("P", "passed 2/3");
+    expect_status("P", "accepted");
+    vote_status("ada", "active");
+    expect_holders("board", "bob cy m1");
+}
+
+STORY(leaving_escapes_no_expulsion_and_gains_nothing)
+{
+    found("m1..m3", "");
+    propose("bob", "OUT", TRACK("expel") ABOUT("m2"));
+    leave("m2");
+    settle("OUT", "bob cy", "");
+    expect_member("m2", "status", "'revoked'");
+
+    vote_status("m1", "suspended");
+    leave("m1");
+    expect_member("m1", "status", "'revoked'");
+    expect_holders("board", "ada bob cy");
+
+    register_applicant("ada", "eve");
+    propose("eve", "IN", TRACK("admit"));
+    leave("eve");
+    settle("IN", "bob cy", "");
+    expect_member("eve", "status", "'revoked'");
+}
+
+STORY(leaving_ends_with_one_member_who_can_run_the_group)
+{
+    found("m1 m2", "");
+    leave("ada bob cy m1");
+    REFUSED("leave_last", leave("m2"));
+    expect_answer("cluster.restorers", "{}", "items.0.id", "'m2'");
+    propose("m2", "BACK", EFFECTS("{'member.update':{'id':'cy','status':'active'}}"));
+    settle("BACK", "m2", "");
+    leave("m2");
+}
+
+STORY(departure_needs_its_own_power)
+{
+    admit("bob cy m1");
+    REFUSED("file_may_unknown", act("ada", "constitution.apply", RULES, "", "depart"));
+    REFUSED("file_recovery_applicants",
+            act("ada", "constitution.apply", RULES, ",'depart':['applicants']", "membership"));
+    act("ada", "constitution.apply", RULES,
+        ",'rules':['board'],'membership':['board'],'recover':['board']", "membership");
+    REFUSED("power_only_by_effect", record("ada", "m1"));
+}
+
+STORY(departure_takes_two_officers_and_fourteen_days)
+{
+    found("m1 m2", DEPART);
+    REFUSED("power_missing", record("m2", "m1"));
+    REFUSED("departure_member", record("m1", "m1"));
+    record("bob", "m1");
+    wait_for(7 * DAY + MOMENT);
+    expect_departure("m1", "");
+    record("ada", "m1");
+    REFUSED("departure_recorded", record("ada", "m1"));
+    expect_todo("m1", "departure", "m1");
+    expect_todo("bob", "depart", "m1");
+    expect_todo("ada", "depart", "");
+    expect_todo("m2", "depart", "");
+    wait_for(6 * DAY);
+    record("bob", "m1");
+    REFUSED("departure_recorded", record("cy", "m1"));
+    expect_todo("m2", "departure", "m1");
+    wait_for(14 * DAY - MINUTE);
+    expect_member("m1", "status", "'active'");
+    wait_for(2 * MINUTE);
+    expect_member("m1", "status", "'retired'");
+    expect_holders("board", "ada bob cy");
+    expect_todo("m2", "departure", "");
+    REFUSED("departure_none", object("m2", "m1"));
+    REFUSED("departure_member", record("cy", "m1"));
+}
+
+STORY(departure_is_left_to_a_vote_by_any_objection)
+{
+    found("m1..m3", DEPART);
+    record("ada bob", "m2");
+    record("ada", "m3");
+    object("m3", "m3");
+    wait_for(14 * DAY - MINUTE);
+    object("m3", "m2");
+    REFUSED("departure_none", object("m2", "m2"));
+    wait_for(360 * DAY);
+    expect_member("m2", "status", "'active'");
+    REFUSED("departure_objected", record("cy", "m2"));
+    record("cy", "m3");
+    vote_status("m2", "retired");
+}
+
+STORY(departure_lapses_with_an_officer_or_a_new_status)
+{
+    found("m1..m5", DEPART);
+    record("ada bob", "m2");
+    record("ada", "m3");
+    record("bob cy", "m4");
+    record("bob cy", "m5");
+    resign("ada", "board");
+    record("cy", "m3");
+    expect_departure("m3", "confirming");
+    vote_status("m4", "suspended");
+    vote_status("m4", "active");
+    leave("m5");
+    vote_status("m5", "active");
+    wait_for(15 * DAY);
+    answer_foreach (member, stage_names("m2..m5"), "") {
+        expect_member(answer_text(member, ""), "status", "'active'");
+        expect_departure(answer_text(member, ""), "");
+    }
+}
+
+STORY(departure_has_a_quota_of_a_tenth)
+{
+    found("m1..m37", DEPART);
+    answer_foreach (member, stage_names("m2..m5"), "") {
+        record("ada bob", answer_text(member, ""));
+    }
+    object("m2", "m2");
+    REFUSED("departures_full", record("ada", "m6"));
+    wait_for(29 * DAY);
+    REFUSED("departures_full", record("ada", "m6"));
+    wait_for(DAY + MINUTE);
+    answer_foreach (member, stage_names("m6..m8"), "") { /* 37 members remain */
+        record("ada", answer_text(member, ""));
+    }
+    REFUSED("departures_full", record("ada", "m9"));
+}
