@@ -37,6 +37,8 @@ static const struct headline {
     {"comment.unhide", "effect.unhide", {"comment"}},
     {APPLY, "effect.constitution", {"file"}},
     {"decision.state", "effect.statement", {"poll"}},
+    {"departure.object", "effect.object_departure", {"id"}},
+    {"departure.record", "effect.record_departure", {"id"}},
     {"group.add", "effect.add", {"members", "group"}},
     {"group.elect", "effect.elect", {"members", "group"}},
     {"group.remove", "effect.remove_all", {"all", "group"}},
@@ -53,6 +55,7 @@ static const struct headline {
     {"member.answer", "effect.answer", {"id", "status"}},
     {"member.confirm", "effect.confirm_join", {"id"}},
     {"member.invite", "effect.invite", {"people"}},
+    {"member.leave", "effect.leave", {NULL}},
     {"member.recover", "effect.recover", {"id", "key"}},
     {"member.replace-keys", "effect.replace_keys", {"id", "key"}},
     {"member.remove-key", "effect.remove_key", {"id", "key"}},
@@ -312,7 +315,7 @@ static const struct named_field {
     {"meeting.", "id", WORDS_MEETING},         {"poll.", "id", WORDS_POLL},
     {"proposal.", "id", WORDS_PROPOSAL},       {"task.", "owner", WORDS_MEMBER},
     {"proposal.transfer", "to", WORDS_MEMBER}, {"option.", "id", WORDS_PROPOSAL},
-    {"option.", "member", WORDS_SUBJECT},
+    {"departure.", "id", WORDS_SUBJECT},       {"option.", "member", WORDS_SUBJECT},
 };
 
 static const char *named_words(struct answer texts, const struct named_field *field,

@@ -39,7 +39,8 @@ const char *page_of_todo(struct answer item)
         {"join", "/members/{id}"},     {"asks", "/people"},
         {"reconsider", "/polls/{id}"}, {"recovery", "/people"},
         {"recover", "/people"},        {"restored", "/notices"},
-        {"restorer", "/account"},
+        {"restorer", "/account"},      {"departure", "/members/{id}"},
+        {"depart", "/members/{id}"},
     };
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (answer_is(item, "kind", pages[i].kind)) {

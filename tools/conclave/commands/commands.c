@@ -11,6 +11,7 @@ extern const struct command_group cli_group_invite;
 extern const struct command_group cli_group_join;
 extern const struct command_group cli_group_link;
 extern const struct command_group cli_group_recovery;
+extern const struct command_group cli_group_departure;
 extern const struct command_group cli_group_key;
 extern const struct command_group cli_group_host;
 extern const struct command_group cli_group_init;
@@ -77,7 +78,7 @@ static const struct {
       &cli_group_calendar, &cli_group_mcp, &cli_group_agent}},
     {"people",
      {&cli_group_invite, &cli_group_join, &cli_group_link, &cli_group_member, &cli_group_group,
-      &cli_group_notice, &cli_group_key, &cli_group_recovery}},
+      &cli_group_notice, &cli_group_key, &cli_group_recovery, &cli_group_departure}},
     {"cluster",
      {&cli_group_status, &cli_group_top, &cli_group_watch, &cli_group_cluster, &cli_group_host,
       &cli_group_init, &cli_group_certs, &cli_group_backup, &cli_group_restore,

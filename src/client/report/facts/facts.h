@@ -75,7 +75,7 @@ struct facts {
         struct shelf events;     /* by acts_event_key */
         struct answer transfers; /* maps "PROPOSAL/MEMBER" to the entry that took it from them */
         struct shelf accepted; /* by log index, the events of the proposals that it has accepted */
-        struct shelf granted;  /* by log index, the events of the recoveries whose wait it ended */
+        struct shelf granted;  /* by log index, the events of completed recoveries and departures */
         bool has_repairs;      /* there is an event for each repair of the cluster */
         uint64_t first_notice; /* 0: there is none */
         uint64_t last_notice;

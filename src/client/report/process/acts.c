@@ -332,6 +332,7 @@ static const struct kind {
     {.prefix = "comment.resolve", "votes", describe_resolution},
     {.prefix = "decision.state", "votes"},
     {.prefix = "genesis", "rules", describe_genesis},
+    {.prefix = "departure.", "members"},
     {.prefix = "group.add", "members", NULL, {"add", "members", ""}},
     {.prefix = "group.elect", "members", NULL, {"elect", "members", ""}},
     {.prefix = "group.remove", "members", describe_resignation, {"remove", "members", ""}},
@@ -347,6 +348,7 @@ static const struct kind {
     {.prefix = "member.answer", "members", describe_answer},
     {.prefix = "member.confirm", "members"},
     {.prefix = "member.invite", "members"},
+    {.prefix = "member.leave", "members"},
     {.prefix = "member.recover", "members"},
     {.prefix = "member.remove-key", "members", describe_key},
     {.prefix = "member.replace-keys", "members"},
@@ -492,7 +494,9 @@ void acts_add_recoveries(struct acts *acts, const struct act_place *place, struc
     answer_foreach (event, granted, "") {
         const char *member = words_name(scope, WORDS_MEMBER, answer_text(event, "member"));
         add_without_author(acts, place, scope,
-                           words_say(scope, "process.recovered", "member", member));
+                           answer_is(event, "change", "departed")
+                               ? words_say(scope, "process.departed", "member", member)
+                               : words_say(scope, "process.recovered", "member", member));
     }
 }
 

@@ -33,7 +33,7 @@ bool acts_add_command(struct acts *acts, const struct act_place *place, struct a
 bool acts_add_admissions(struct acts *acts, const struct act_place *place, struct scope *scope)
     MUST_USE;
 
-/* Adds the members who got a new key in this log entry, because the wait of a recovery ended. */
+/* Adds the members whose recovery or departure took effect in this log entry. */
 void acts_add_recoveries(struct acts *acts, const struct act_place *place, struct scope *scope);
 
 void acts_add_notice(struct acts *acts, struct answer notice);

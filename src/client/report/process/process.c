@@ -22,6 +22,7 @@ static const struct trace {
     {"cluster.", NULL},
     {"comment.changed", "comment"},
     {"decision.stated", NULL},
+    {"departure.", NULL},
     {"group.", NULL},
     {"link.", NULL},
     {"meeting.called", NULL},
@@ -108,7 +109,8 @@ void process_note_event(struct facts *facts, struct answer event)
                     PARAMS(param_number(answer_format(event, "{proposal}/{from}"), index)));
     } else if (strcmp(type, "proposal.changed") == 0 && answer_is(event, "stage", "accepted")) {
         shelf_add(&facts->traces.accepted, answer_format(event, "{index}"), event);
-    } else if (strcmp(type, "recovery.changed") == 0 && answer_is(event, "change", "granted")) {
+    } else if ((strcmp(type, "recovery.changed") == 0 && answer_is(event, "change", "granted")) ||
+               answer_is(event, "change", "departed")) {
         shelf_add(&facts->traces.granted, answer_format(event, "{index}"), event);
     }
     for (size_t i = 0; i < sizeof traces / sizeof traces[0]; i++) {

@@ -6,6 +6,7 @@
 #include "client/words/group.h"
 #include "common/base/state_version.h"
 #include "common/json/convert.h"
+#include "shared/proposals/consent.h"
 #include "shared/session/listing.h"
 #include "shared/session/member_id.h"
 #include "shared/session/session.h"
@@ -319,6 +320,29 @@ static int run_confirm(struct cli *cli)
     return cli_done(cli, reply, scope_format(&cli->scope, "%s has joined", id));
 }
 
+static int print_leaving(struct cli *cli, const struct output *output, struct answer lines)
+{
+    (void)cli;
+    output_words(output, 0, answer_text(lines, "0"));
+    return 0;
+}
+
+static int run_leave(struct cli *cli)
+{
+    TRY(session_load_key(cli));
+    const struct consent consent = {.subject = words_list(&cli->scope),
+                                    .print = print_leaving,
+                                    .question = "Leave the group?",
+                                    .flags = "--yes",
+                                    .why = "you cannot undo this",
+                                    .what = "the consequences"};
+    words_add(consent.subject, words_say(&cli->scope, "leave.warning", "member", cli->author));
+    TRY(consent_obtain(cli, &consent));
+    struct answer reply = cli_submit(cli, "member.leave",
+                                     PARAMS(param_text("reason", args_text(&cli->args, "reason"))));
+    return cli_done(cli, reply, "you have left the group");
+}
+
 static const char *status_text(struct answer member, void *context)
 {
     (void)context;
@@ -506,6 +530,11 @@ static const struct args_option update_options[] = {
     MEMBER_OPTIONS,
     ARGS_END};
 
+static const struct args_option leave_options[] = {
+    {.name = "reason", .argument = "TEXT", .help = "The reason, which all members can read"},
+    CONSENT_OPTION,
+    ARGS_END};
+
 static const struct args_option list_options[] = {
     {.name = "invited", .help = "Only the members who have not joined"},
     LISTING_PAGE_OPTIONS,
@@ -580,6 +609,16 @@ static const struct command member_commands[] = {
      .words_min = 1,
      .words_max = 1,
      .run = member_clean_up},
+    {.verb = "leave",
+     .summary = "End your own membership",
+     .usage = "[--reason TEXT] [--yes]",
+     .details = "Shows the consequences, and asks. Transfer your proposals first. Your open links "
+                "and tokens for hosts end. Hosts and trustees have their own keys and go on, but a "
+                "gateway or backup job that you gave your key needs another. The last chair or "
+                "active member needs a successor first.",
+     .examples = "conclave member leave --reason 'Moving abroad'\n",
+     .options = leave_options,
+     .run = run_leave},
     {.verb = "rotate-key",
      .summary = "Replace your own key with a new one",
      .usage = "[--new-key FILE]",
@@ -607,3 +646,7 @@ static const struct command member_commands[] = {
 
 const struct command_group cli_group_member = {"member", "Admit, change and list members",
                                                member_commands, COMMANDS_COUNT(member_commands)};
+
+/* All its commands are generated (commands/plain.h). */
+const struct command_group cli_group_departure = {
+    "departure", "Record that a member has left, or object", member_commands, 0};

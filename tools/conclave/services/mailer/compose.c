@@ -325,19 +325,22 @@ static void write_warning(struct draft *draft)
     struct answer letter = draft->letter;
     const char *what = answer_text(letter, "what");
     bool is_recovery = answer_is(letter, "what", "recovery");
+    bool waits = is_recovery || answer_is(letter, "what", "departure");
     const char *subject = words_id(scope, "mail.warning.subject.", what);
     const char *text = words_id(scope, "mail.warning.text.", what);
     if (subject == NULL || text == NULL ||
-        (is_recovery && answer_u64(letter, "until") <= draft->now_ms)) {
+        (waits && answer_u64(letter, "until") <= draft->now_ms)) {
         return;
     }
     draft->mail->to = answer_text(letter, "to");
     draft->token = "";
     draft->mail->subject = words_say(scope, subject, "group", draft->group);
-    const char *time = words_date(scope, answer_u64(letter, is_recovery ? "until" : "since"));
+    const char *time = words_date(scope, answer_u64(letter, waits ? "until" : "since"));
     say(draft, words_say(scope, text, "group", draft->group, "time", time), NULL);
     if (is_recovery) {
         say(draft, words_say(scope, "mail.warning.stop"), "/lost/stop");
+    } else if (waits) {
+        say(draft, words_say(scope, "mail.warning.object"), "/account");
     } else if (answer_is(letter, "what", "joined") || answer_has(draft->fields, "inviter")) {
         say(draft, words_say(scope, "mail.warning.dispute"), NULL);
     } else {

@@ -162,13 +162,14 @@ void letters_address_warning(struct mailer *mailer, struct mailbox *box, struct 
     letters_remove(mailer, box, "id", answer_text(warning, "id"));
 }
 
-/* Warns of a recovery when its wait begins, halfway, and a day before its end. */
-static void follow_recovery(struct mailer *mailer, struct mailbox *box, struct answer event)
+/* Warns of a recovery or departure when its wait begins, halfway, and a day before its end. */
+static void follow_wait(struct mailer *mailer, struct mailbox *box, struct answer event)
 {
     if (answer_is(event, "change", "confirmed") || answer_is(event, "change", "withdrawn")) {
         return;
     }
-    letters_remove(mailer, box, "what", "recovery");
+    const char *what = answer_is(event, "type", "recovery.changed") ? "recovery" : "departure";
+    letters_remove(mailer, box, "what", what);
     uint64_t since_ms = answer_u64(event, "time");
     uint64_t until_ms = answer_u64(event, "until");
     if (!answer_is(event, "change", "waiting") || until_ms < since_ms + MAILER_DAY_MS) {
@@ -177,8 +178,9 @@ static void follow_recovery(struct mailer *mailer, struct mailbox *box, struct a
     const uint64_t times_ms[] = {since_ms, since_ms + (until_ms - since_ms) / 2,
                                  until_ms - MAILER_DAY_MS};
     for (size_t i = 0; i < sizeof times_ms / sizeof times_ms[0]; i++) {
-        struct answer letter = add_warning(mailer, event.scope, box, "recovery",
-                                           scope_number(event.scope, times_ms[i]), times_ms[i]);
+        const char *about =
+            scope_join(event.scope, " ", what, scope_number(event.scope, times_ms[i]));
+        struct answer letter = add_warning(mailer, event.scope, box, what, about, times_ms[i]);
         mailer_set_number(letter, "until", until_ms);
     }
 }
@@ -309,9 +311,9 @@ static bool is_about_ballot(struct answer item)
 
 static const char *topic_of(struct answer item)
 {
-    static const char *const personal[] = {"question", "answered",  "mention",  "review", "revise",
-                                           "stuck",    "applicant", "recover",  "asks",   "join",
-                                           "repeat",   "nominated", "postponed"};
+    static const char *const personal[] = {"question", "answered",  "mention",   "review", "revise",
+                                           "stuck",    "applicant", "recover",   "asks",   "join",
+                                           "repeat",   "nominated", "postponed", "depart"};
     if (answer_is(item, "change", "reminder")) {
         return "deadlines";
     }
@@ -328,9 +330,10 @@ static void add_todo(struct mailer *mailer, struct mailbox *box, struct answer i
 {
     uint64_t due_ms = answer_u64(item, "due");
     /* The plan also reminds an hour before a deadline, which is too late for a mail. Nobody needs a
-     * reminder of another member's recovery, and the owner gets warnings. */
+     * reminder of another member's recovery or departure, and the owner gets warnings. */
     if (answer_is(item, "change", "reminder") &&
-        (due_ms <= mailer_now_ms(mailer) + HOUR_MS || answer_is(item, "kind", "recovery"))) {
+        (due_ms <= mailer_now_ms(mailer) + HOUR_MS || answer_is(item, "kind", "recovery") ||
+         answer_is(item, "kind", "departure"))) {
         return;
     }
     struct answer news = make_item(item.scope, topic_of(item), answer_text(item, "kind"),
@@ -515,11 +518,9 @@ void letters_of_event(struct mailer *mailer, struct answer event,
         const char *type;
         void (*handle)(struct mailer *mailer, struct mailbox *box, struct answer event);
     } handlers[] = {
-        {"ballot.in", add_receipt},
-        {"member.joined", warn_joined},
-        {"member.key-added", warn_key},
-        {"member.spare-added", warn_spare},
-        {"recovery.changed", follow_recovery},
+        {"ballot.in", add_receipt},        {"member.joined", warn_joined},
+        {"member.key-added", warn_key},    {"member.spare-added", warn_spare},
+        {"recovery.changed", follow_wait}, {"departure.changed", follow_wait},
     };
     struct mailbox *box = mailbox_find(mailer, answer_text(event, "member"));
     if (answer_is(event, "type", "poll.closed")) {

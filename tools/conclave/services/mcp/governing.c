@@ -1,10 +1,11 @@
 /* The tools that act under a constitution, and their table. See agent.h.
  *
- * Without a constitution they are refused: only chairs could use them, and an agent must not use a
- * chair's powers. A repeated command is refused by the cluster or changes nothing, so no tool needs
- * `stands` (outbox.h). */
+ * Without a constitution all but leaving are refused: only chairs could use them, and an agent must
+ * not use a chair's powers. A repeated command is refused by the cluster or changes nothing, so no
+ * tool needs `stands` (outbox.h). */
 #include <string.h>
 
+#include "services/mcp/confirm.h"
 #include "services/mcp/contributing.h"
 #include "client/words/words.h"
 #include "common/base/sha256.h"
@@ -81,6 +82,57 @@ static void run_group(struct agent *agent, const struct agent_tool *tool,
                  PARAMS(agent_fields(agent, tool, call->arguments),
                         param_if(!is_own, param_json("members", members.json))),
                  result);
+}
+
+/* --- Leaving --- */
+
+static void add_departure_arguments(json_t *properties, json_t *required)
+{
+    add_action(properties, required, json_pack("[s, s, s]", "leave", "record", "object"));
+}
+
+/* Returns whether a person has confirmed the end of a membership. No option waives this, because
+ * the agent reads texts that may ask for it. */
+static bool confirm_end(struct agent *agent, const struct mcp_call *call, struct answer arguments,
+                        struct mcp_result *result)
+{
+    const bool leaves = answer_is(arguments, "action", "leave");
+    const char *id = scope_safe(arguments.scope, answer_text(arguments, "id"));
+    const struct confirm_words words = {
+        .title = leaves ? "Leave the group" : "Record the departure",
+        .description = "Yes signs and sends it. No sends nothing.",
+        .nothing = "nothing was sent",
+        .command = leaves ? "conclave member leave" : "conclave departure record"};
+    if (agent->confirm == AGENT_CONFIRM_NEVER) {
+        agent_fail(result, "nothing was sent: only a person ends a membership, with `%s`",
+                   words.command);
+        return false;
+    }
+    struct builder message = builder_begin(arguments.scope);
+    builder_format(&message, "An agent wants to end the membership of %s.\n%s\nIts reason: ", id,
+                   leaves ? words_say(arguments.scope, "leave.warning", "member", id) : "");
+    confirm_quote(&message, answer_text(arguments, "reason"), LIMIT_TITLE_BYTES);
+    return confirm_message(call, &words, message.text, arguments.json, result);
+}
+
+static void run_departure(struct agent *agent, const struct agent_tool *tool,
+                          const struct mcp_call *call, struct mcp_result *result)
+{
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    const bool leaves = answer_is(arguments, "action", "leave");
+    const char *reason = json_string_value(answer_at(arguments, "reason").json);
+    struct outbox_call sent = {.kind = leaves ? "member.leave"
+                                              : answer_format(arguments, "departure.{action}")};
+    if (leaves && !answer_is(arguments, "id", agent->cli->author)) {
+        agent_fail(result, "nothing was sent: `leave` needs your own `id`");
+    } else if ((answer_is(arguments, "action", "object") ||
+                confirm_end(agent, call, arguments, result)) &&
+               outbox_begin(agent, &sent, sent.kind, NULL,
+                            PARAMS(leaves ? param_text("reason", reason)
+                                          : agent_fields(agent, tool, call->arguments)),
+                            result)) {
+        contributing_send(agent, &sent, result);
+    }
 }
 
 /* --- Proposals --- */
@@ -183,6 +235,15 @@ const struct agent_tool agent_governing[] = {
      .signs = true,
      .replaces = true,
      .run = run_plain},
+    {.name = "departure",
+     .title = "Leave",
+     .description = "Leaves, or records a departure, if a person confirms. Or objects to one.",
+     .source = "departure.object",
+     .fields = "id reason",
+     .add_arguments = add_departure_arguments,
+     .signs = true,
+     .replaces = true,
+     .run = run_departure},
     {.name = "proposal_manage",
      .title = "Manage a proposal",
      .description = "The author can repeat a proposal's vote or a postponed track. A manager "

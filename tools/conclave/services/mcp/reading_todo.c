@@ -17,8 +17,8 @@
  * an application, `{poll}` by the subject of the item's poll, and `{before}` by the cursor that
  * makes a list begin with the item's comment.
  *
- * `applicant`, `join`, `recovery`, `recover`, `asks` and `restorer` are missing, because no tool
- * changes the status or the keys of a member. */
+ * `applicant`, `join`, `recovery`, `recover`, `depart`, `asks` and `restorer` are missing, because
+ * only a person changes the status or the keys of a member. */
 static const struct todo_way {
     const char *kind;
     struct todo_call {
@@ -102,6 +102,9 @@ static const struct todo_way {
     {.kind = "notices",
      .read = {"notice_list", {{NULL}}},
      .settle = {"notice_acknowledge", {{"through", "{number}"}}}},
+    {.kind = "departure",
+     .read = {"notice_list", {{NULL}}},
+     .settle = {"departure", {{"id", "{id}"}, {"action", "object"}}}},
     {.kind = "restored",
      .read = {"notice_list", {{NULL}}},
      .settle = {"notice_acknowledge", {{"through", "{number}"}}}},

@@ -89,7 +89,8 @@ static int refuse(struct cli *cli, const struct consent *consent)
 static int refuse_json(struct cli *cli, const struct consent *consent)
 {
     cli->status = 0;
-    struct answer lines = consent->lines(cli, consent->subject);
+    struct answer lines = consent->lines == NULL ? consent->subject
+                                                 : consent->lines(cli, consent->subject);
     if (cli->status != 0) {
         return cli->status;
     }

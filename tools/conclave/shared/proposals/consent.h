@@ -31,7 +31,8 @@ struct consent {
     struct answer subject; /* passed to the two functions */
     /* Prints the consequences. Returns 0 or the exit status. */
     int (*print)(struct cli *cli, const struct output *output, struct answer subject);
-    /* Returns them as a list of sentences, for a JSON error. Sets cli->status on failure. */
+    /* Returns them as a list of sentences, for a JSON error. Sets cli->status on failure.
+     * NULL: `subject` is that list. */
     struct answer (*lines)(struct cli *cli, struct answer subject);
     const char *question; /* such as "Submit it?" */
     const char *flags;    /* the options that sign without asking, such as "--yes" */

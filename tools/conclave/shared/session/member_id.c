@@ -116,6 +116,8 @@ bool member_id_is_field(const char *source, const char *field)
         return strncmp(source, "delegation.", strlen("delegation.")) == 0 ||
                strcmp(source, "proposal.transfer") == 0;
     }
-    return strcmp(field, "id") == 0 && strncmp(source, "member.", strlen("member.")) == 0 &&
+    return strcmp(field, "id") == 0 &&
+           (strncmp(source, "member.", strlen("member.")) == 0 ||
+            strncmp(source, "departure.", strlen("departure.")) == 0) &&
            strcmp(source, "member.admit") != 0;
 }

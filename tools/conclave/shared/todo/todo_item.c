@@ -43,6 +43,8 @@ static const struct {
     {"join", "member confirm {id} LETTERS"},
     {"recovery", "recovery list"},
     {"recover", "recovery confirm {id} --letters LETTERS"},
+    {"departure", "departure object {id}"},
+    {"depart", "departure record {id} --reason TEXT"},
     {"asks", "link asks"},
     {"apply", "proposal submit {id} --track {track} --title Application --file application.md"},
     {"applicant", "member show {id}"},
