@@ -13,7 +13,7 @@ const NEWS = ['discuss', 'answered', 'meeting', 'moved', 'cancelled', 'nominated
 
 /** Returns true if an item asks `member` to do something, and false if it only informs them. */
 export const needsAction = ({ kind, id }: Pick<Api.TodoItem, 'kind' | 'id'>, member: string) =>
-  kind === 'recovery' ? id === member : !NEWS.includes(kind);
+  kind === 'recovery' || kind === 'departure' ? id === member : !NEWS.includes(kind);
 
 /** Returns the page on which the member can settle a to-do item. */
 export function todoPage({ kind, id, on }: Api.TodoItem) {
@@ -40,6 +40,8 @@ export function todoPage({ kind, id, on }: Api.TodoItem) {
       return '/submit';
     case 'applicant':
     case 'join':
+    case 'departure':
+    case 'depart':
       return `/${pathOf('members', id)}`;
     case 'recovery':
     case 'recover':

@@ -17,6 +17,7 @@ import { addCode, addKeyFile, addPasskey, addSignInLink } from '../lib/spare.ts'
 import { Act } from '../parts/act.tsx';
 import { LanguageChoice } from '../parts/brand.tsx';
 import { OwnDelegations } from '../parts/delegations.tsx';
+import { Departure, Leave } from '../parts/departure.tsx';
 import { Input } from '../parts/input.tsx';
 import { keyName, KeyRow, type AnyKey } from '../parts/key_list.tsx';
 import { MailSettings } from '../parts/mail_settings.tsx';
@@ -248,7 +249,7 @@ const LockedOut = ({ who, isRevoked }: { who: Identity; isRevoked: boolean }) =>
 function SignedIn({ who }: { who: Identity }) {
   const concerns = aboutMember(who.member);
   const answer = useAnswer('members/{id}', { id: who.member }, concerns);
-  const found = useLoaded(`whose ${keyText(who.publicKey)}`, () => whose(who), concerns).value;
+  const { value: found, reload } = useLoaded(`whose ${keyText(who.publicKey)}`, () => whose(who), concerns);
   if (found === null || (found && found.state !== 'valid'))
     return <LockedOut who={who} isRevoked={found?.status === 'revoked'} />;
   const name = answer.value?.name || found?.name || who.member;
@@ -261,10 +262,13 @@ function SignedIn({ who }: { who: Identity }) {
           {t('You are suspended. You can vote only in polls that were open before.')}
         </p>
       )}
+      {status === 'retired' && <p class="note">{t('You have left the group. To return, ask a member or an officer.')}</p>}
+      {status === 'active' && <Departure id={who.member} />}
       <Loaded from={answer}>
         {(member) => <Settings member={member} who={who} reload={answer.reload} />}
       </Loaded>
       {!answer.value && answer.problem && <SignOut who={who} isLast={false} />}
+      {status && status !== 'retired' && <Leave isActive={status === 'active'} onDone={reload} />}
     </>
   );
 }

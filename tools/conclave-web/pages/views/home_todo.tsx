@@ -196,9 +196,9 @@ const Waiting = ({ item }: { item: Api.TodoItem }) => (
   </Item>
 );
 
-/** Orders the list: a recovery first, then votes, then what people have asked the reader. */
+/** Orders the list: recoveries and departures, votes, then what people have asked the reader. */
 const rankOf = ({ kind }: Api.TodoItem) =>
-  kind === 'recovery'
+  kind === 'recovery' || kind === 'departure'
     ? 0
     : kind === 'vote' || kind === 'reconsider'
       ? 1

@@ -24,6 +24,7 @@ import { longDate } from '../lib/time.tsx';
 import { CompareLetters } from '../parts/check_letters.tsx';
 import { Delegations } from '../parts/delegations.tsx';
 import { hasExpired, mayInvite, renewLinks } from '../parts/expired_links.tsx';
+import { Departure } from '../parts/departure.tsx';
 import { keyName, KeyRow } from '../parts/key_list.tsx';
 import { MemberAddress } from '../parts/member_address.tsx';
 import { Action, Badge, Heading, Loaded, Status } from '../parts/parts.tsx';
@@ -183,6 +184,7 @@ export function Member({ id }: { id: string }) {
             <Invited member={member} reader={reader} />
             <MemberAddress member={member} />
             <Recovery id={id} />
+            {member.status === 'active' && <Departure id={id} />}
             <div class="columns">
               <div class="stack wide">
                 <Votes member={id} />

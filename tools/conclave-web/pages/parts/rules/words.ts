@@ -46,6 +46,7 @@ const generalPowers = (): [string, string][] => [
   ['membership', t('invite and suspend members')],
   ['register', t('invite applicants')],
   ['recover', t('confirm who has lost access')],
+  ['depart', t('record who has left')],
   ['polls', t('hold straw polls')],
   ['meetings', t('call meetings')],
   ['moderate', t('hide and take down texts')],
