@@ -18,6 +18,7 @@ export interface Paths {
   'constitution': ConstitutionGetAnswer;
   'constitution/versions': ConstitutionListAnswer;
   'delegations': DelegationListAnswer;
+  'departures': DepartureListAnswer;
   'log/events': EventListAnswer;
   'groups/{group}': GroupGetAnswer;
   'groups/{group}/holders': GroupHoldersAnswer;
@@ -185,6 +186,14 @@ export interface Queries {
     after?: string;
     /** The maximum number of items */
     limit?: number | Integer;
+  };
+  'departures': {
+    /** Start after this member */
+    after?: string;
+    /** The maximum number of items */
+    limit?: number | Integer;
+    /** Only the departure of this member */
+    member?: string;
   };
   'log/events': {
     /** The log entry whose events come first */
@@ -747,6 +756,9 @@ export interface Bodies {
   'constitution.apply': ConstitutionApplyBody;
   'delegation.set': DelegationSetBody;
   'delegation.end': DelegationEndBody;
+  'departure.object': DepartureObjectBody;
+  'departure.record': DepartureRecordBody;
+  'member.leave': MemberLeaveBody;
   'group.add': GroupAddBody;
   'group.elect': GroupElectBody;
   'group.pause': GroupPauseBody;
@@ -839,6 +851,9 @@ export interface Results {
   'constitution.apply': ConstitutionApplyResult;
   'delegation.set': EmptyResult;
   'delegation.end': EmptyResult;
+  'departure.object': EmptyResult;
+  'departure.record': EmptyResult;
+  'member.leave': EmptyResult;
   'group.add': EmptyResult;
   'group.elect': EmptyResult;
   'group.pause': EmptyResult;
@@ -1253,6 +1268,18 @@ export type ConstitutionListAnswer = {
 
 export type DelegationListAnswer = {
   items: Array<Delegation>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type DepartureListAnswer = {
+  items: Array<Departure>;
   /** The log index of the state that is shown */
   index: Integer;
   /** Whether another page follows */
@@ -3768,6 +3795,28 @@ export type DelegationEndBody = {
   category?: string;
 };
 
+/** Object to a recorded departure, also to your own */
+export type DepartureObjectBody = {
+  /** The member */
+  id: string;
+  /** The reason, which all members can read */
+  reason?: string;
+};
+
+/** Record that a member has left (power depart) */
+export type DepartureRecordBody = {
+  /** The member */
+  id: string;
+  /** How you know. All members can read it */
+  reason: string;
+};
+
+/** End your own membership */
+export type MemberLeaveBody = {
+  /** The reason, which all members can read */
+  reason?: string;
+};
+
 /** Become inactive in a group, until you return */
 export type GroupPauseBody = {
   /** The group */
@@ -5386,6 +5435,20 @@ export type Delegation = {
   time: Time;
 };
 
+export type Departure = {
+  /** The member */
+  id: string;
+  state: 'confirming' | 'waiting' | 'objected';
+  /** When this state ends */
+  until: Time;
+  /** The first officer */
+  officer: string;
+  /** The second officer, or empty */
+  second: string;
+  /** The member who objected, or empty */
+  objector: string;
+};
+
 /** a ballot was accepted */
 export type BallotInEvent = {
   type: 'ballot.in';
@@ -5580,6 +5643,22 @@ export type DelegationChangedEvent = {
   to: string;
   /** all, category/NAME or poll/ID */
   scope: string;
+};
+
+/** a recorded departure began, went on or ended */
+export type DepartureChangedEvent = {
+  type: 'departure.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  change: 'confirming' | 'waiting' | 'objected' | 'lapsed' | 'departed';
+  /** When the new state ends, or 0 */
+  until: Time;
 };
 
 /** a member joined or left a group */
@@ -6555,6 +6634,7 @@ export type Event =
   | CommentChangedEvent
   | ConstitutionAdoptedEvent
   | DelegationChangedEvent
+  | DepartureChangedEvent
   | GroupChangedEvent
   | MeetingCalledEvent
   | MeetingChangedEvent
@@ -7076,6 +7156,25 @@ export type RecoveryWithdrawQuoted = {
   id: string;
 };
 
+export type MemberLeaveQuoted = {
+  /** The reason, which all members can read */
+  reason?: string;
+};
+
+export type DepartureObjectQuoted = {
+  /** The member */
+  id: string;
+  /** The reason, which all members can read */
+  reason?: string;
+};
+
+export type DepartureRecordQuoted = {
+  /** The member */
+  id: string;
+  /** How you know. All members can read it */
+  reason: string;
+};
+
 export type MemberConfirmQuoted = {
   /** The member */
   id: string;
@@ -7220,6 +7319,9 @@ export type Act = {
   'member.recover'?: MemberRecoverQuoted;
   'member.stop'?: MemberStopQuoted;
   'recovery.withdraw'?: RecoveryWithdrawQuoted;
+  'member.leave'?: MemberLeaveQuoted;
+  'departure.object'?: DepartureObjectQuoted;
+  'departure.record'?: DepartureRecordQuoted;
   'member.confirm'?: MemberConfirmQuoted;
   'member.invite'?: MemberInviteQuoted;
   'node.invite'?: NodeInviteQuoted;
@@ -8162,6 +8264,8 @@ export type Step = {
   meeting?: AwaitedMeeting;
   /** From 2 on in a further call of an amendment, otherwise 0 */
   call?: Integer;
+  /** When the cluster withdraws the proposal, unless somebody moves it */
+  lapses?: Time;
   /** A hidden vote on this amendment failed, so the next is open */
   open_ballots?: boolean;
   /** How often the author can still repeat a vote without a quorum */
@@ -8388,7 +8492,9 @@ export type TodoItem = {
     | 'nominated'
     | 'postponed'
     | 'restored'
-    | 'restorer';
+    | 'restorer'
+    | 'departure'
+    | 'depart';
   /** What to act on: the poll, proposal, meeting or member, or the number of the comment, task or latest notice */
   id: string;
   /** Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID */

@@ -334,6 +334,10 @@ Delegation = TypedDict("Delegation", {"place": str, "member": str, "to": Optiona
     "time": Time})
 DelegationListAnswer = TypedDict("DelegationListAnswer", {"items": list[Delegation],
     "index": Integer, "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
+Departure = TypedDict("Departure", {"id": str, "state": Literal["confirming", "waiting",
+    "objected"], "until": Time, "officer": str, "second": str, "objector": str})
+DepartureListAnswer = TypedDict("DepartureListAnswer", {"items": list[Departure], "index": Integer,
+    "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 BallotInEvent = TypedDict("BallotInEvent", {"type": Literal["ballot.in"], "index": Integer,
     "time": Time, "position": NotRequired[Integer], "poll": str, "member": str, "ballot": Integer,
     "ballots": Integer})
@@ -371,6 +375,9 @@ ConstitutionAdoptedEvent = TypedDict("ConstitutionAdoptedEvent",
 DelegationChangedEvent = TypedDict("DelegationChangedEvent", {"type": Literal["delegation.changed"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "member": str, "to": str,
     "scope": str})
+DepartureChangedEvent = TypedDict("DepartureChangedEvent", {"type": Literal["departure.changed"],
+    "index": Integer, "time": Time, "position": NotRequired[Integer], "member": str,
+    "change": Literal["confirming", "waiting", "objected", "lapsed", "departed"], "until": Time})
 GroupChangedEvent = TypedDict("GroupChangedEvent", {"type": Literal["group.changed"],
     "index": Integer, "time": Time, "position": NotRequired[Integer], "group": str, "member": str,
     "change": Literal["added", "elected", "seated", "removed", "resigned", "ended", "left",
@@ -539,17 +546,17 @@ TrackChangedEvent = TypedDict("TrackChangedEvent", {"type": Literal["track.chang
 Event = Union[BallotInEvent, ArchiveAllowedEvent, ChecksChangedEvent, ClusterChangedEvent,
     ClusterDescribedEvent, ClusterRepairedEvent, ClusterUpgradedEvent, TimeSetEvent,
     CommentAddedEvent, CommentChangedEvent, ConstitutionAdoptedEvent, DelegationChangedEvent,
-    GroupChangedEvent, MeetingCalledEvent, MeetingChangedEvent, MeetingCancelledEvent,
-    MeetingOccurrenceEvent, MeetingAttendanceEvent, MemberAffiliatedEvent, MemberRenamedEvent,
-    MemberChangedEvent, MemberKeyAddedEvent, MemberKeyRemovedEvent, JoiningChangedEvent,
-    MemberDisputedEvent, MemberInvitedEvent, MemberJoinedEvent, MemberSignedInEvent,
-    MemberSpareAddedEvent, MemberSpareRemovedEvent, LeaderChangedEvent, NodeChangedEvent,
-    SeatTakenEvent, TokenChangedEvent, NoticeAddedEvent, AskChangedEvent, LinkChangedEvent,
-    PolicyChangedEvent, DecisionStatedEvent, OptionWithdrawnEvent, PollExtendedEvent,
-    PollClosedEvent, PollOpenedEvent, PollOpeningEvent, PollReadyEvent, PollRevealedEvent,
-    TrusteeStepEvent, ProposalChangedEvent, ProposalEnactedEvent, ProposalReplacedEvent,
-    ProposalTransferredEvent, RecoveryChangedEvent, TaskAddedEvent, TaskChangedEvent,
-    TrusteeAddedEvent, TrusteesChangedEvent, TextRestoredEvent, TextWithheldEvent,
+    DepartureChangedEvent, GroupChangedEvent, MeetingCalledEvent, MeetingChangedEvent,
+    MeetingCancelledEvent, MeetingOccurrenceEvent, MeetingAttendanceEvent, MemberAffiliatedEvent,
+    MemberRenamedEvent, MemberChangedEvent, MemberKeyAddedEvent, MemberKeyRemovedEvent,
+    JoiningChangedEvent, MemberDisputedEvent, MemberInvitedEvent, MemberJoinedEvent,
+    MemberSignedInEvent, MemberSpareAddedEvent, MemberSpareRemovedEvent, LeaderChangedEvent,
+    NodeChangedEvent, SeatTakenEvent, TokenChangedEvent, NoticeAddedEvent, AskChangedEvent,
+    LinkChangedEvent, PolicyChangedEvent, DecisionStatedEvent, OptionWithdrawnEvent,
+    PollExtendedEvent, PollClosedEvent, PollOpenedEvent, PollOpeningEvent, PollReadyEvent,
+    PollRevealedEvent, TrusteeStepEvent, ProposalChangedEvent, ProposalEnactedEvent,
+    ProposalReplacedEvent, ProposalTransferredEvent, RecoveryChangedEvent, TaskAddedEvent,
+    TaskChangedEvent, TrusteeAddedEvent, TrusteesChangedEvent, TextRestoredEvent, TextWithheldEvent,
     ProposalLateEvent, ProposalReportDueEvent, ProposalReviewedEvent, ProposalStepEvent,
     ProposalStuckEvent, TrackChangedEvent]
 EventListAnswer = TypedDict("EventListAnswer", {"index": Integer, "items": list[Event],
@@ -706,6 +713,9 @@ MemberAnswerQuoted = TypedDict("MemberAnswerQuoted", {"id": str, "status": Liter
 MemberRecoverQuoted = TypedDict("MemberRecoverQuoted", {"id": str, "key": Hex, "proof": Hex})
 MemberStopQuoted = TypedDict("MemberStopQuoted", {"by": Hex})
 RecoveryWithdrawQuoted = TypedDict("RecoveryWithdrawQuoted", {"id": str})
+MemberLeaveQuoted = TypedDict("MemberLeaveQuoted", {"reason": NotRequired[str]})
+DepartureObjectQuoted = TypedDict("DepartureObjectQuoted", {"id": str, "reason": NotRequired[str]})
+DepartureRecordQuoted = TypedDict("DepartureRecordQuoted", {"id": str, "reason": str})
 MemberConfirmQuoted = TypedDict("MemberConfirmQuoted", {"id": str, "key": Hex})
 Invitee = TypedDict("Invitee", {"id": str, "name": NotRequired[str],
     "kind": NotRequired[Literal["person", "model", "service"]],
@@ -755,6 +765,9 @@ Act = TypedDict("Act", {"cluster.archive": NotRequired[ClusterArchiveQuoted],
     "member.recover": NotRequired[MemberRecoverQuoted],
     "member.stop": NotRequired[MemberStopQuoted],
     "recovery.withdraw": NotRequired[RecoveryWithdrawQuoted],
+    "member.leave": NotRequired[MemberLeaveQuoted],
+    "departure.object": NotRequired[DepartureObjectQuoted],
+    "departure.record": NotRequired[DepartureRecordQuoted],
     "member.confirm": NotRequired[MemberConfirmQuoted],
     "member.invite": NotRequired[MemberInviteQuoted], "node.invite": NotRequired[NodeInviteQuoted],
     "node.join": NotRequired[NodeJoinQuoted], "node.uninvite": NotRequired[NodeUninviteQuoted],
@@ -1030,7 +1043,7 @@ Step = TypedDict("Step", {"version": Integer, "name": str, "kind": Literal["revi
     "casting": NotRequired[Casting], "conditions": NotRequired[list[Condition]],
     "self_review": NotRequired[bool], "earliest": NotRequired[Time], "waits": NotRequired[bool],
     "meeting": NotRequired[AwaitedMeeting], "call": NotRequired[Integer],
-    "open_ballots": NotRequired[bool], "repeats": NotRequired[Integer],
+    "lapses": NotRequired[Time], "open_ballots": NotRequired[bool], "repeats": NotRequired[Integer],
     "why": NotRequired[Optional[str]], "reason": NotRequired[str], "details": NotRequired[dict[str,
     Union[str, Integer]]]})
 ProposalWords = TypedDict("ProposalWords", {"election": NotRequired[str],
@@ -1101,9 +1114,9 @@ TodoWords = TypedDict("TodoWords", {"what": str, "action": str, "due": str})
 TodoItem = TypedDict("TodoItem", {"kind": Literal["vote", "quorum", "question", "answered",
     "mention", "concern", "task", "reassign", "review", "discuss", "revise", "plan", "report",
     "repeat", "stuck", "apply", "applicant", "notices", "join", "recovery", "recover", "asks",
-    "moved", "cancelled", "meeting", "reconsider", "nominated", "postponed", "restored",
-    "restorer"], "id": str, "on": str, "title": str, "detail": str, "since": Time, "due": Time,
-    "lost_from": NotRequired[Time], "lost_until": NotRequired[Time],
+    "moved", "cancelled", "meeting", "reconsider", "nominated", "postponed", "restored", "restorer",
+    "departure", "depart"], "id": str, "on": str, "title": str, "detail": str, "since": Time,
+    "due": Time, "lost_from": NotRequired[Time], "lost_until": NotRequired[Time],
     "words": NotRequired[TodoWords]})
 TodoAnswer = TypedDict("TodoAnswer", {"items": list[TodoItem], "index": Integer, "more": bool,
     "next": NotRequired[str], "recent": NotRequired[bool]})
@@ -1522,6 +1535,9 @@ DelegationSetBody = TypedDict("DelegationSetBody", {"to": Optional[str], "poll":
     "category": NotRequired[str], "until": NotRequired[int]})
 DelegationEndBody = TypedDict("DelegationEndBody", {"poll": NotRequired[str],
     "category": NotRequired[str]})
+DepartureObjectBody = TypedDict("DepartureObjectBody", {"id": str, "reason": NotRequired[str]})
+DepartureRecordBody = TypedDict("DepartureRecordBody", {"id": str, "reason": str})
+MemberLeaveBody = TypedDict("MemberLeaveBody", {"reason": NotRequired[str]})
 GroupPauseBody = TypedDict("GroupPauseBody", {"group": str})
 GroupReturnBody = TypedDict("GroupReturnBody", {"group": str})
 MeetingAttendBody = TypedDict("MeetingAttendBody", {"id": str, "leave": NotRequired[bool]})
@@ -1724,6 +1740,8 @@ class Get(Protocol):
     @overload
     def __call__(self, route: Literal["delegations"], params: Params = None) -> DelegationListAnswer: ...
     @overload
+    def __call__(self, route: Literal["departures"], params: Params = None) -> DepartureListAnswer: ...
+    @overload
     def __call__(self, route: Literal["log/events"], params: Params = None) -> EventListAnswer: ...
     @overload
     def __call__(self, route: Literal["groups/{group}"], params: Params = None) -> GroupGetAnswer: ...
@@ -1866,6 +1884,8 @@ class List(Protocol):
     @overload
     def __call__(self, route: Literal["delegations"], params: Params = None) -> Iterator[Delegation]: ...
     @overload
+    def __call__(self, route: Literal["departures"], params: Params = None) -> Iterator[Departure]: ...
+    @overload
     def __call__(self, route: Literal["log/events"], params: Params = None) -> Iterator[Event]: ...
     @overload
     def __call__(self, route: Literal["groups/{group}/holders"], params: Params = None) -> Iterator[Holder]: ...
@@ -1979,6 +1999,12 @@ class Sign(Protocol):
     def __call__(self, kind: Literal["delegation.set"], body: DelegationSetBody) -> bytes: ...
     @overload
     def __call__(self, kind: Literal["delegation.end"], body: DelegationEndBody) -> bytes: ...
+    @overload
+    def __call__(self, kind: Literal["departure.object"], body: DepartureObjectBody) -> bytes: ...
+    @overload
+    def __call__(self, kind: Literal["departure.record"], body: DepartureRecordBody) -> bytes: ...
+    @overload
+    def __call__(self, kind: Literal["member.leave"], body: MemberLeaveBody) -> bytes: ...
     @overload
     def __call__(self, kind: Literal["group.add"], body: GroupAddBody) -> bytes: ...
     @overload
@@ -2157,6 +2183,12 @@ class Submit(Protocol):
     def __call__(self, kind: Literal["delegation.set"], body: DelegationSetBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["delegation.end"], body: DelegationEndBody) -> Reply[EmptyResult]: ...
+    @overload
+    def __call__(self, kind: Literal["departure.object"], body: DepartureObjectBody) -> Reply[EmptyResult]: ...
+    @overload
+    def __call__(self, kind: Literal["departure.record"], body: DepartureRecordBody) -> Reply[EmptyResult]: ...
+    @overload
+    def __call__(self, kind: Literal["member.leave"], body: MemberLeaveBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["group.add"], body: GroupAddBody) -> Reply[EmptyResult]: ...
     @overload
