@@ -13,17 +13,29 @@
 
 struct stage stage;
 
-int stage_open(void **state)
+static void open_at(uint32_t version)
 {
-    (void)state;
     stage = (struct stage){
         .initial = json_object(), .additions = json_array(), .straw_polls = json_object()};
     stage.transcript = builder_begin(&stage.scope);
-    machine_audit_open(&stage.machine, NULL, 6);
+    machine_audit_open(&stage.machine, NULL, version);
     machine_ok(&stage.machine, "chair", "member.admit", "{'id':'ada','key':'%s','roles':['chair']}",
                machine_real_key("ada"));
     stage_send("ada", "member.update", "{'id':'chair','status':'retired'}");
+}
+
+int stage_open(void **state)
+{
+    (void)state;
+    open_at(6);
     return 0;
+}
+
+void stage_restart_at(uint32_t version)
+{
+    stage_finish();
+    (void)stage_close(NULL);
+    open_at(version);
 }
 
 int stage_close(void **state)

@@ -30,6 +30,9 @@ extern struct stage stage;
 int stage_open(void **state);
 int stage_close(void **state);
 
+/* Replaces the cluster with a new one of an earlier state machine version. */
+void stage_restart_at(uint32_t version);
+
 /* Ends a scenario: gives all decisions to the auditor. */
 void stage_finish(void);
 

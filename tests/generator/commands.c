@@ -23,24 +23,24 @@ struct weight {
 
 /* Kinds that are sent more or less often than usual. */
 static const struct weight weights[] = {
-    {"ballot.cast", 36},       {"proposal.review", 24},   {"proposal.submit", 12},
-    {"poll.open", 14},         {"comment.add", 10},       {"policy.put", 12},
-    {"track.put", 6},          {"delegation.set", 8},     {"task.add", 6},
-    {"task.update", 8},        {"proposal.revise", 8},    {"poll.cancel", 1},
-    {"poll.close", 2},         {"member.revoke", 1},      {"proposal.withdraw", 2},
-    {"cluster.time", 1},       {"cluster.archive", 1},    {"genesis", 4},
-    {"node.lead", 2},          {"member.rotate-key", 2},  {"cluster.signers", 2},
-    {"constitution.apply", 1}, {"group.add", 1},          {"group.elect", 1},
-    {"group.remove", 1},       {"notice.acknowledge", 1}, {"proposal.reject", 1},
-    {"proposal.repeat", 1},    {"member.join", 8},        {"member.replace-keys", 1},
-    {"member.recover", 12},    {"member.ask", 8},         {"member.answer", 6},
-    {"recovery.withdraw", 6},  {"member.stop", 5},        {"link.open", 5},
-    {"link.close", 3},         {"trustee.add", 1},        {"trustee.join", 2},
-    {"trustee.deal", 2},       {"trustee.confirm", 2},    {"trustee.complain", 2},
-    {"trustee.share", 2},      {"trustee.mix", 2},        {"trustee.part", 2},
-    {"trustee.result", 2},     {"group.pause", 1},        {"group.return", 1},
-    {"member.affiliate", 1},   {"node.invite", 2},        {"node.uninvite", 1},
-    {"node.join", 3},          {"node.announce", 2}};
+    {"ballot.cast", 36},        {"proposal.review", 24},  {"proposal.submit", 12},
+    {"poll.open", 14},          {"comment.add", 10},      {"policy.put", 12},
+    {"track.put", 6},           {"delegation.set", 8},    {"task.add", 6},
+    {"task.update", 8},         {"proposal.revise", 8},   {"poll.cancel", 1},
+    {"poll.close", 2},          {"member.revoke", 1},     {"proposal.withdraw", 2},
+    {"cluster.time", 1},        {"cluster.archive", 1},   {"genesis", 4},
+    {"node.lead", 2},           {"member.rotate-key", 2}, {"cluster.signers", 2},
+    {"constitution.apply", 1},  {"group.add", 1},         {"group.elect", 1},
+    {"group.call-election", 1}, {"group.remove", 1},      {"notice.acknowledge", 1},
+    {"proposal.reject", 1},     {"proposal.repeat", 1},   {"member.join", 8},
+    {"member.replace-keys", 1}, {"member.recover", 12},   {"member.ask", 8},
+    {"member.answer", 6},       {"recovery.withdraw", 6}, {"member.stop", 5},
+    {"link.open", 5},           {"link.close", 3},        {"trustee.add", 1},
+    {"trustee.join", 2},        {"trustee.deal", 2},      {"trustee.confirm", 2},
+    {"trustee.complain", 2},    {"trustee.share", 2},     {"trustee.mix", 2},
+    {"trustee.part", 2},        {"trustee.result", 2},    {"group.pause", 1},
+    {"group.return", 1},        {"member.affiliate", 1},  {"node.invite", 2},
+    {"node.uninvite", 1},       {"node.join", 3},         {"node.announce", 2}};
 
 /* The differences under a constitution. */
 static const struct weight bound_weights[] = {

@@ -229,6 +229,7 @@ bool counts_have_all_kinds(const struct counts *counts)
         /* Only a cluster that has halted accepts this command, and a halt is a fault here. */
         bool needs_halt = strcmp(kind, "cluster.set-aside") == 0;
         bool is_only_effect = strcmp(kind, "group.elect") == 0 ||
+                              strcmp(kind, "group.call-election") == 0 ||
                               strcmp(kind, "member.replace-keys") == 0;
         uint64_t accepted = is_only_effect ? counts->effects[i] : counts->commands[i].accepted;
         complete &= reached(accepted > 0 || needs_halt, kind,

@@ -83,6 +83,8 @@ static const struct entry {
     {"file tracks",
      "election",
      {"{'elects':{'group':'elected','before':7200000},'steps':[" TALK
+      ",'takes':['nominate']}," CHOICE "]}",
+      "{'elects':{'group':'elected','before':7200000,'vacancy':'rest'},'steps':[" TALK
       ",'takes':['nominate']}," CHOICE "]}"}},
     {"file tracks",
      "nominate",
@@ -127,6 +129,9 @@ uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
         uint64_t variant = sim_random_below(&random, VARIANTS);
         while (entry->variants[variant] == NULL) {
             variant = sim_random_below(&random, VARIANTS);
+        }
+        if (same(entry->key, "election") && draft->history->version < STATE_VERSION_6) {
+            variant = 0; /* without `vacancy` */
         }
         if (same(entry->owner, draft->owner)) {
             struct sim_random other = random;
@@ -186,6 +191,13 @@ static void begin_body(struct history *history, const char *id, bool has_effect,
 
 void debates_write_main(struct history *history, const char *id, struct buffer *body)
 {
+    if (history->version >= STATE_VERSION_6 && chance(&history->random, 15)) {
+        begin_body(history, id, false, 1, body);
+        codec_write_text(body, "effects");
+        write_json("[{'group.call-election':{'group':'elected','seats':'all','term':'@'}}]",
+                   chance(&history->random, 50) ? "rest" : "whole", body);
+        return;
+    }
     bool is_ruling = chance(&history->random, 25);
     begin_body(history, id, !is_ruling && chance(&history->random, 50), 1, body);
     put_text(body, "category", is_ruling ? "ruling" : "debate");

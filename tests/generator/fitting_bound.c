@@ -306,7 +306,8 @@ static const char *written_kind(uint64_t number)
     const struct schema_command *commands = schema_commands(&count);
     for (struct sim_random random = {number};;) {
         const char *kind = commands[sim_random_below(&random, count)].rule.name;
-        if (effect_may_be_written(slice_of_text(kind)) && !same(kind, "constitution.apply")) {
+        if (effect_may_be_written(STATE_VERSION_MAX, slice_of_text(kind)) &&
+            !same(kind, "constitution.apply")) {
             return kind;
         }
     }
@@ -508,7 +509,10 @@ static void append_hash_in_force(struct history *history, struct buffer *bytes)
 bool bound_slice(struct draft *draft, const struct schema_field *field, struct buffer *text)
 {
     bool is_bound = draft->history->times.has_constitution;
-    if (same(field->name, "group")) {
+    if (same(field->name, "group") && same(draft->owner, "group.call-election") &&
+        debates_are_held(draft->history)) {
+        buffer_append(text, "elected", strlen("elected"));
+    } else if (same(field->name, "group")) {
         append_named_group(draft, text);
     } else if (draft->place.in_file) {
         return append_in_file(draft, field, text);

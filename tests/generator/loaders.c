@@ -5,6 +5,7 @@
 #include "governance/group/absence.h"
 #include "governance/group/election_plan.h"
 #include "governance/group/eligibility_record.h"
+#include "governance/group/mandate.h"
 #include "governance/group/seats.h"
 #include "governance/hidden/box.h"
 #include "governance/machine.h"
@@ -469,6 +470,13 @@ static enum conclave_code load_election(const struct record *record)
     return election_load(record->transaction, load_be32(record->rest.data), &election);
 }
 
+static enum conclave_code load_mandate(const struct record *record)
+{
+    const struct group group = {.number = load_be32(record->rest.data)};
+    struct mandate mandate;
+    return mandate_load(record->transaction, &group, load_be32(record->rest.data + 4), &mandate);
+}
+
 static enum conclave_code load_election_plan(const struct record *record)
 {
     struct election_plan plan;
@@ -529,6 +537,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_ELIGIBILITY] = load_eligibility,
         [KEY_CAP] = load_cap,
         [KEY_ELECTION] = load_election,
+        [KEY_MANDATE] = load_mandate,
         [KEY_ELECTION_PLAN] = load_election_plan,
         [KEY_LAPSE] = load_lapse,
         [KEY_DEBATE] = load_debate,

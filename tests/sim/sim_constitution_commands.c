@@ -76,6 +76,10 @@ static struct act change_group(struct sim *sim)
     if (choice == 1) {
         return ACT("member.update", "{'id':'%s','add_classes':['%s']}", member, group);
     }
+    if (choice == 3) {
+        return ACT("group.call-election", "{'group':'board','seats':'all','term':'%s'}",
+                   draw(sim, 2) == 0 ? "rest" : "whole");
+    }
     return ACT(choice == 2  ? "group.elect"
                : choice < 9 ? "group.add"
                             : "group.remove",

@@ -155,7 +155,8 @@ static void write_motions(struct draft *draft)
 static void write_offices(struct draft *draft)
 {
     fputs(",'offices':{'managers':['officers','author'],'may':['meetings','membership',"
-          "'recover','group:panel','group:officers','group:council'],'steps':[{'policy':'quick'",
+          "'recover','group:panel','group:officers','group:council','group.call-election'],"
+          "'steps':[{'policy':'quick'",
           draft->out);
     ONE_OF(draft, ",'by':", "['members']", "['panel']", "['council','general']");
     write_vote(draft);
@@ -222,7 +223,8 @@ static void write_debates(struct draft *draft)
     ONE_OF(draft, ",'move':{'effects':[{'proposal.move':{'to':", "'vote'", "'postpone'");
     fputs("}}],'steps':[{'name':'vote','kind':'vote','policy':'counted','open_for':600}]},"
           "'nominate':{'effects':[{'option.add':{'member':'$author'}}],'steps':[]},"
-          "'elect':{'elects':{'group':'board','before':2000},'steps':[{'name':'nominations',"
+          "'elect':{'elects':{'group':'board','before':2000,'vacancy':'rest'},"
+          "'steps':[{'name':'nominations',"
           "'kind':'discussion','at_least':2500,'at_most':2500,'late':'next','takes':['nominate']",
           draft->out);
     write_choice(draft);

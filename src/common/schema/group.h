@@ -15,6 +15,11 @@
     F(all, FLAG, OPTIONAL, 0, 0, "All holders leave") \
     F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice")
 
+#define GROUP_CALL_ELECTION(F) \
+    F(group, TEXT, REQUIRED, 1, LIMIT_LABEL_BYTES, "The group") \
+    F(seats, WORD, REQUIRED, 0, 0, "vacant or all") \
+    F(term, WORD, REQUIRED, 0, 0, "rest or whole")
+
 #define GROUP_PAUSE(F) F(group, TEXT, REQUIRED, 1, LIMIT_LABEL_BYTES, "The group")
 
 #define GROUP_COMMANDS(C) \
@@ -22,6 +27,9 @@
       .summary = "Add members to a group", \
       .details = "A vacant seat is filled only for the rest of its term.", \
       .example = "{'group': 'architects', 'members': ['bob']}") \
+    C(group_call_election, GROUP_CALL_ELECTION, "group.call-election", STATE_VERSION_6, MEMBERS, \
+      .summary = "Call an election", .details = "Possible only as an effect.", \
+      .example = "{'group': 'council', 'seats': 'all', 'term': 'rest'}") \
     C(group_elect, GROUP_ADD, "group.elect", STATE_VERSION_5, MEMBERS, \
       .summary = "Give members a new term in a group", \
       .details = "Possible only as a fixed effect of a track.", \

@@ -136,7 +136,8 @@ static enum conclave_code adopt_track(struct machine_context *context, struct ad
     place_text(&file->place, 2, "categories");
     TRY(track_adopt(context, id, adoption->author, &track));
     return track.elects_group.size > 0
-               ? election_plan_adopt(context, track.elects_group, id, track.elects_before_ms)
+               ? election_plan_adopt(context, track.elects_group, id, track.elects_before_ms,
+                                     track.elects_vacancy)
                : CONCLAVE_OK;
 }
 

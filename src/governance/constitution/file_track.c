@@ -1,11 +1,13 @@
 /* See file_track.h. */
 #include "governance/constitution/file_track.h"
 
+#include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_step.h"
 #include "governance/constitution/file_ways.h"
 #include "governance/effect/effect.h"
+#include "governance/group/election_plan.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/meeting/meeting_adopt.h"
@@ -124,8 +126,9 @@ static enum conclave_code check_may(struct machine_context *context, const struc
     if (slice_is_text(name, "constitution.apply")) {
         return refuse(context, REFUSAL_FILE_MAY_APPLY, .track = track_id(file));
     }
-    return effect_may_be_written(name) ? CONCLAVE_OK
-                                       : refuse(context, REFUSAL_FILE_MAY_UNKNOWN, .value = name);
+    return effect_may_be_written(context->head.state_version, name)
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_FILE_MAY_UNKNOWN, .value = name);
 }
 
 static enum conclave_code check_track(struct machine_context *context, const struct file *file,
@@ -425,19 +428,29 @@ static enum conclave_code read_steps(struct reading *reading, const msgpack_obje
 
 static enum conclave_code read_elects(struct reading *reading)
 {
+    struct elects {
+        struct slice group, vacancy;
+        uint64_t before_ms;
+    } elects = {0};
     static const struct codec_field fields[] = {
-        {"group", CODEC_STRING, true, offsetof(struct track, elects_group), 1, LIMIT_LABEL_BYTES},
-        {"before", CODEC_U64, false, offsetof(struct track, elects_before_ms), 0, LIMIT_TERM_MS},
+        {"group", CODEC_STRING, true, offsetof(struct elects, group), 1, LIMIT_LABEL_BYTES},
+        {"before", CODEC_U64, false, offsetof(struct elects, before_ms), 0, LIMIT_TERM_MS},
+        {"vacancy", CODEC_STRING, false, offsetof(struct elects, vacancy), 1, LIMIT_LABEL_BYTES},
     };
+    struct machine_context *context = reading->context;
     struct track *track = reading->track;
+    size_t known = COUNT_OF(fields) - (context->head.state_version < STATE_VERSION_6 ? 1 : 0);
     enter(reading, "elects");
-    enum conclave_code code = codec_decode_map(reading->map.elects, fields, COUNT_OF(fields), true,
-                                               track, &reading->context->error);
-    if (code == CONCLAVE_OK && file_find(reading->file->groups, track->elects_group) == NULL) {
-        return refuse(reading->context, REFUSAL_FILE_GROUP_UNKNOWN, .group = track->elects_group);
+    TRY(codec_decode_map(reading->map.elects, fields, known, true, &elects, &context->error));
+    if (file_find(reading->file->groups, elects.group) == NULL) {
+        return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = elects.group);
     }
+    track->elects_group = elects.group;
+    track->elects_before_ms = elects.before_ms;
     track->from.count = 0;
-    return code;
+    return elects.vacancy.size > 0
+               ? election_term_parse(context, "vacancy", elects.vacancy, &track->elects_vacancy)
+               : CONCLAVE_OK;
 }
 
 #define FIELD(name_, type_, member_, min_, max_)                                           \

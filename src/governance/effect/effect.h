@@ -28,7 +28,7 @@ enum conclave_code effects_check_fixed(struct machine_context *context,
 bool effects_have_member(const msgpack_object *effects);
 
 /* Returns whether authors can write effects with this kind of command. */
-bool effect_may_be_written(struct slice kind);
+bool effect_may_be_written(uint32_t state_version, struct slice kind);
 
 /* Appends the effects of a revision to `packed`: the track's fixed effects for this author and
  * member, or those that the author has written. `member` is empty and `written` NULL if the command

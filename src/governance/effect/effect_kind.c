@@ -1,6 +1,7 @@
 /* See effect_kind.h. */
 #include "governance/effect/effect_kind.h"
 
+#include "common/base/state_version.h"
 #include "governance/effect/effect.h"
 #include "governance/group/power.h"
 #include "governance/state/query.h"
@@ -18,6 +19,7 @@ static const struct effect_kind KINDS[] = {
     {"constitution.apply", constitution_apply, BY(RULES),
      EFFECT_ONLY_WRITTEN | EFFECT_HEAVY | EFFECT_OWN_NOTICE},
     {"group.add", group_apply_add, BY(GROUP), 0},
+    {"group.call-election", group_apply_call, 0, EFFECT_SINCE_6},
     {"group.elect", group_apply_elect, 0, EFFECT_ONLY_FIXED},
     {"group.remove", group_apply_remove, BY(GROUP), 0},
     {"meeting.call", meeting_apply_call, BY(MEETINGS), 0},
@@ -57,10 +59,16 @@ const struct effect_kind *effect_kind_find(struct slice name)
     return NULL;
 }
 
-bool effect_may_be_written(struct slice name)
+bool effect_kind_exists(uint32_t state_version, const struct effect_kind *kind)
+{
+    return kind != NULL &&
+           ((kind->flags & EFFECT_SINCE_6) == 0 || state_version >= STATE_VERSION_6);
+}
+
+bool effect_may_be_written(uint32_t state_version, struct slice name)
 {
     const struct effect_kind *kind = effect_kind_find(name);
-    return kind != NULL && (kind->flags & EFFECT_ONLY_FIXED) == 0;
+    return effect_kind_exists(state_version, kind) && (kind->flags & EFFECT_ONLY_FIXED) == 0;
 }
 
 bool effect_read(const msgpack_object *map, struct effect *effect)

@@ -11,8 +11,9 @@ enum effect_flag {
     EFFECT_SHOWS_TEXT = 1u << 3, /* queries read a text from the command (query_command) */
     EFFECT_ON_MEMBER = 1u << 4,  /* its field `id` is a member */
     EFFECT_OWN_NOTICE = 1u << 5, /* its handler adds the notice */
+    EFFECT_SINCE_6 = 1u << 6,    /* exists from STATE_VERSION_6 on */
     EFFECT_ATTACHES =
-        1u << 6 /* not a command, so it has no handler (workflow/attached/attached.h) */
+        1u << 7 /* not a command, so it has no handler (workflow/attached/attached.h) */
 };
 
 struct effect_kind {
@@ -30,6 +31,9 @@ struct effect {
 
 /* Returns the kind with this name, or NULL. */
 const struct effect_kind *effect_kind_find(struct slice name);
+
+/* Returns whether a state machine version has this kind, which may be NULL. */
+bool effect_kind_exists(uint32_t state_version, const struct effect_kind *kind);
 
 /* Reads an effect. Returns false unless `map` has one pair, of a text and a map. */
 bool effect_read(const msgpack_object *map, struct effect *effect);

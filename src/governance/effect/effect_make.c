@@ -109,7 +109,7 @@ static enum conclave_code check_effect(struct machine_context *context, const ms
     if (!effect_read(map, effect)) {
         return refuse(context, REFUSAL_EFFECT_FORM, .position = place + 1);
     }
-    if (effect->kind == NULL) {
+    if (!effect_kind_exists(context->head.state_version, effect->kind)) {
         return refuse(context, REFUSAL_EFFECT_KIND, .kind = effect->name);
     }
     if ((effect->kind->flags & (fixed ? EFFECT_ONLY_WRITTEN : EFFECT_ONLY_FIXED)) != 0) {

@@ -99,8 +99,8 @@ static enum conclave_code run_effect(struct machine_context *context, const stru
     const struct enactment *enactment = series->enactment;
     uint32_t count;
     if ((effect->kind->flags & EFFECT_ATTACHES) != 0 ||
-        (!enactment->fixed &&
-         (!effect_may_be_written(effect->name) || !effect_within(effect, enactment->may)))) {
+        (!enactment->fixed && (!effect_may_be_written(context->head.state_version, effect->name) ||
+                               !effect_within(effect, enactment->may)))) {
         return refuse(context, REFUSAL_EFFECT_NOT_ALLOWED, .kind = effect->name,
                       .track = enactment->track);
     }

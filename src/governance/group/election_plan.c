@@ -5,6 +5,7 @@
 
 #include "common/base/mutant.h"
 #include "governance/group/group.h"
+#include "governance/group/mandate.h"
 #include "governance/state/timer.h"
 
 #define PLAN_VERSION 1u
@@ -32,9 +33,17 @@ enum conclave_code election_plan_load(struct kv_transaction *transaction, uint32
     struct slice value;
     key_of_u32(&key, KEY_ELECTION_PLAN, group);
     *plan = (struct election_plan){.timer_ms = SEATS_NEVER};
-    enum conclave_code code = store_get(transaction, &key, &value);
-    code = code == CONCLAVE_OK ? election_plan_unpack(value, PLAN_VERSION, plan) : code;
-    return plan->track[LIMIT_ID_BYTES] == '\0' ? code : CONCLAVE_CORRUPT;
+    TRY(store_get(transaction, &key, &value));
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    election_plan_decode(&decoder, plan);
+    if (!decoder_done(&decoder)) {
+        plan->vacancy = decode_u8(&decoder);
+        plan->called = decode_u8(&decoder);
+        plan->called_index = decode_u64(&decoder);
+    }
+    bool is_valid = version == PLAN_VERSION && plan->track[LIMIT_ID_BYTES] == '\0';
+    return decoder_done(&decoder) && is_valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code election_plan_save(struct machine_context *context, uint32_t group,
@@ -44,7 +53,22 @@ enum conclave_code election_plan_save(struct machine_context *context, uint32_t 
     key_of_u32(&key, KEY_ELECTION_PLAN, group);
     struct buffer *record = record_begin(context, PLAN_VERSION);
     election_plan_encode(record, plan);
+    if (plan->vacancy != ELECTION_TERM_UNSET || plan->called != ELECTION_TERM_UNSET) {
+        encode_u8(record, plan->vacancy);
+        encode_u8(record, plan->called);
+        encode_u64(record, plan->called_index);
+    }
     return store_put(context->transaction, &key, record);
+}
+
+enum conclave_code election_term_parse(struct machine_context *context, const char *field,
+                                       struct slice word, uint8_t *term)
+{
+    *term = slice_is_text(word, "rest") ? ELECTION_TERM_REST : ELECTION_TERM_WHOLE;
+    return *term == ELECTION_TERM_REST || slice_is_text(word, "whole")
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_ELECTION_TERM, .field = slice_of_text(field),
+                        .value = word);
 }
 
 /* --- The next election --- */
@@ -79,7 +103,8 @@ enum conclave_code election_count_seats(struct kv_transaction *transaction,
         return CONCLAVE_OK;
     }
     enum conclave_code code = group_counts_load(transaction, group, &counts);
-    *count = stake->vacant && counts.taken < group->seats ? group->seats - counts.taken : 0;
+    uint32_t kept = counts.taken - stake->caretaker_count;
+    *count = stake->vacant && kept < group->seats ? group->seats - kept : 0;
     return code;
 }
 
@@ -95,9 +120,14 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
         return CONCLAVE_OK;
     }
     TRY(group_size(transaction, group_name(group), now_ms, &size));
-    if (!size.can_vote || plan->refills) {
-        TRY(election_count_seats(transaction, group, seats, &(struct stake){.vacant = true},
-                                 &vacant));
+    uint8_t term = plan->called != ELECTION_TERM_UNSET ? plan->called : plan->vacancy;
+    due->stake = (struct stake){
+        .vacant = true, .rest = term == ELECTION_TERM_REST, .called_index = plan->called_index};
+    if (plan->called_index != 0) {
+        TRY(mandate_find_caretakers(transaction, group, &due->stake));
+    }
+    if (!size.can_vote || plan->refills || plan->vacancy != ELECTION_TERM_UNSET) {
+        TRY(election_count_seats(transaction, group, seats, &due->stake, &vacant));
     }
     uint64_t end_ms = first_end_ms(group, seats);
     if (vacant > 0 || end_ms <= plan->before_ms + earliest_ms(plan)) {
@@ -105,8 +135,9 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
     } else if (end_ms != SEATS_NEVER) {
         due->time_ms = end_ms - plan->before_ms * (MUTANT(election_too_early) ? 2u : 1u);
     }
+    due->stake.vacant = vacant > 0;
     /* A term whose own election would begin while this one runs is at stake, too. */
-    due->stake = (struct stake){.vacant = vacant > 0, .until_ms = now_ms + 2 * plan->before_ms};
+    due->stake.until_ms = now_ms + 2 * plan->before_ms;
     return election_count_seats(transaction, group, seats, &due->stake, &due->seats);
 }
 
@@ -124,6 +155,10 @@ static enum conclave_code move_timer(struct machine_context *context, const stru
     }
     plan->timer_ms = due.time_ms;
     plan->refills = plan->refills && due.stake.vacant;
+    if (!plan->refills) {
+        plan->called = ELECTION_TERM_UNSET;
+        plan->called_index = 0;
+    }
     if (plan->timer_ms != SEATS_NEVER) {
         TRY(timer_set(context, plan->timer_ms, TIMER_ELECTION, group->number));
     }
@@ -143,6 +178,27 @@ enum conclave_code election_plan_update(struct machine_context *context, const s
         TRY(seats_load(context->transaction, group, &loaded));
     }
     return move_timer(context, group, seats == NULL ? &loaded : seats, &plan);
+}
+
+enum conclave_code election_plan_call(struct machine_context *context, const struct group *group,
+                                      bool all, uint8_t term)
+{
+    struct election_plan plan;
+    enum conclave_code code = election_plan_load(context->transaction, group->number, &plan);
+    if (code != CONCLAVE_OK || plan.track[0] == '\0') {
+        return store_failed(code)
+                   ? code
+                   : refuse(context, REFUSAL_ELECTION_NO_TRACK, .group = group_name(group));
+    }
+    /* A call for vacant seats may be easier to pass, so it cannot change one for all seats. */
+    if (all || plan.called_index == 0) {
+        plan.called = term;
+        plan.called_index = all ? context->index : 0;
+    }
+    plan.refills = true;
+    plan.fruitless = 0;
+    TRY(election_plan_save(context, group->number, &plan));
+    return election_plan_update(context, group, NULL);
 }
 
 /* --- Adoption --- */
@@ -169,7 +225,7 @@ enum conclave_code election_plans_reset(struct machine_context *context)
 }
 
 enum conclave_code election_plan_adopt(struct machine_context *context, struct slice name,
-                                       struct slice track, uint64_t before_ms)
+                                       struct slice track, uint64_t before_ms, uint8_t vacancy)
 {
     struct group group;
     struct election_plan plan;
@@ -179,6 +235,7 @@ enum conclave_code election_plan_adopt(struct machine_context *context, struct s
     memcpy(plan.track, track.data, track.size);
     plan.track[track.size] = '\0';
     plan.before_ms = before_ms;
+    plan.vacancy = vacancy;
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) {
         code = election_plan_save(context, group.number, &plan);
     }

@@ -6,6 +6,13 @@
 
 #include "governance/group/seats.h"
 
+/* The term that a winner gets in a seat whose own term still runs. */
+enum election_term {
+    ELECTION_TERM_UNSET,
+    ELECTION_TERM_REST,
+    ELECTION_TERM_WHOLE
+};
+
 struct election_plan {
     char track[LIMIT_ID_BYTES + 1]; /* empty if no track of the file in force elects the group */
     uint64_t before_ms;             /* how long before the end of a term its election begins */
@@ -16,7 +23,15 @@ struct election_plan {
     uint64_t last_ms;   /* when the last election that was not withdrawn began, or 0 */
     uint32_t fruitless; /* elections in a row that have seated nobody, since the last amendment */
     uint64_t timer_ms;  /* when the timer is due, or SEATS_NEVER */
+    /* From STATE_VERSION_6 on. A call sets `refills`, and is served when that ends. */
+    uint8_t vacancy;       /* enum election_term, from the key `vacancy` */
+    uint8_t called;        /* enum election_term of the call that is not served yet */
+    uint64_t called_index; /* the log entry of that call if it is for all seats; otherwise 0 */
 };
+
+/* Reads `rest` or `whole` as an enum election_term, and refuses any other word. */
+enum conclave_code election_term_parse(struct machine_context *context, const char *field,
+                                       struct slice word, uint8_t *term) MUST_USE;
 
 /* Loads the plan of the group with this number. If no track has ever elected the group, sets `plan`
  * to an empty plan and returns NOT_FOUND. */
@@ -47,6 +62,11 @@ enum conclave_code election_plan_due(struct kv_transaction *transaction,
 enum conclave_code election_plan_update(struct machine_context *context, const struct group *group,
                                         const struct seats *seats) MUST_USE;
 
+/* Calls an election for the vacant seats, or for all. It follows one that is running, so no call
+ * can delay or void an election. Refuses a group that no track elects. */
+enum conclave_code election_plan_call(struct machine_context *context, const struct group *group,
+                                      bool all, uint8_t term) MUST_USE;
+
 /* The ids of elections are this prefix, the group, a full stop and a number. */
 #define ELECTION_ID_PREFIX "election."
 
@@ -59,6 +79,7 @@ enum conclave_code election_plans_reset(struct machine_context *context) MUST_US
 
 /* Records that a track of the new file elects the group. */
 enum conclave_code election_plan_adopt(struct machine_context *context, struct slice group,
-                                       struct slice track, uint64_t before_ms) MUST_USE;
+                                       struct slice track, uint64_t before_ms, uint8_t vacancy)
+    MUST_USE;
 
 #endif

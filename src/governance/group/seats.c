@@ -4,6 +4,7 @@
 #include "common/base/mutant.h"
 #include <stdlib.h>
 
+#include "common/base/state_version.h"
 #include "governance/state/timer.h"
 
 #define SEATS_VERSION 1u
@@ -58,6 +59,7 @@ enum conclave_code seats_load(struct kv_transaction *transaction, const struct g
     struct decoder decoder;
     enum conclave_code code = load_head(transaction, group->number, &head, &decoder);
     seats->timer_ms = head.timer_ms;
+    seats->offered = false;
     seats->count = code == CONCLAVE_OK ? head.count : 0;
     for (uint32_t i = 0; i < seats->count; i++) {
         seat_decode(&decoder, &seats->items[i]);
@@ -151,6 +153,7 @@ static enum conclave_code move_timer(struct machine_context *context, const stru
 enum conclave_code seats_save(struct machine_context *context, const struct group *group,
                               struct seats *seats)
 {
+    bool is_awaited = false; /* a successor waits for a seat that is vacant */
     drop_surplus(group, seats);
     struct seats_head head = {
         .timer_ms = SEATS_NEVER, .count = seats->count, .group = group_name(group)};
@@ -158,8 +161,12 @@ enum conclave_code seats_save(struct machine_context *context, const struct grou
         uint64_t due_ms = seat_due_ms(group, &seats->items[i]);
         head.timer_ms = due_ms < head.timer_ms ? due_ms : head.timer_ms;
         head.successors += seats->items[i].successor != 0;
+        is_awaited |= seats->items[i].successor != 0 && seats->items[i].holder == 0;
     }
     TRY(move_timer(context, group, seats, head.timer_ms));
+    if (is_awaited && !seats->offered && context->head.state_version >= STATE_VERSION_6) {
+        TRY(timer_set(context, context->head.time_ms, TIMER_TERM, group->number));
+    }
     struct key key;
     key_of_u32(&key, KEY_SEATS, group->number);
     if (seats->count == 0) {
@@ -193,11 +200,36 @@ struct seat *seats_promised_to(struct seats *seats, uint32_t member)
     return NULL;
 }
 
+static int compare_members(const void *left, const void *right)
+{
+    const uint32_t *a = left;
+    const uint32_t *b = right;
+    return *a < *b ? -1 : *a > *b;
+}
+
+bool stake_has_caretaker(const struct stake *stake, uint32_t member)
+{
+    return bsearch(&member, stake->caretakers, stake->caretaker_count, sizeof member,
+                   compare_members) != NULL;
+}
+
+void stake_drop_caretaker(struct stake *stake, uint32_t member)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < stake->caretaker_count; i++) {
+        if (stake->caretakers[i] != member) {
+            stake->caretakers[kept++] = stake->caretakers[i];
+        }
+    }
+    stake->caretaker_count = kept;
+}
+
 bool seat_at_stake(const struct seat *seat, const struct stake *stake)
 {
     uint64_t until_ms = stake->until_ms + (stake->last_quarter ? seat->term_ms / 4 : 0);
     return seat->successor == 0 &&
-           ((stake->vacant && seat->holder == 0) || seat->until_ms <= until_ms);
+           ((stake->vacant && seat->holder == 0) || seat->until_ms <= until_ms ||
+            stake_has_caretaker(stake, seat->holder));
 }
 
 uint64_t seat_due_ms(const struct group *group, const struct seat *seat)

@@ -19,6 +19,7 @@ struct seat {
 
 struct seats {
     uint64_t timer_ms; /* the time of the timer that is set, or SEATS_NEVER */
+    bool offered; /* not stored: the timer has just offered each vacant seat to its successor */
     uint32_t count;
     struct seat items[LIMIT_SEATS];
 };
@@ -28,7 +29,17 @@ struct stake {
     bool vacant;       /* all vacant seats */
     uint64_t until_ms; /* and all whose term ends by then */
     bool last_quarter; /* and all whose term has at most a quarter left by then */
+    bool rest;         /* a winner who is seated at once gets only the rest of a running term */
+    /* With `vacant`, also the seats of caretakers, who give way to a winner at once. These are the
+     * holders who were appointed after one log entry, or not elected since another (mandate.h). */
+    uint64_t after_index;
+    uint64_t called_index;
+    uint32_t caretaker_count;
+    uint32_t caretakers[LIMIT_SEATS]; /* member numbers, ascending */
 };
+
+bool stake_has_caretaker(const struct stake *stake, uint32_t member);
+void stake_drop_caretaker(struct stake *stake, uint32_t member);
 
 bool seat_at_stake(const struct seat *seat, const struct stake *stake);
 

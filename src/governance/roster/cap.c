@@ -237,9 +237,9 @@ static enum conclave_code count_next(struct holders *holders, const struct membe
     return code;
 }
 
-/* Counts the holders who have the affiliation `own` at a moment. */
-static enum conclave_code count_holders(struct holders *holders, uint32_t own, uint64_t moment,
-                                        uint32_t *count)
+/* Counts the holders who have the affiliation `own` at a moment, except for caretakers. */
+static enum conclave_code count_holders(struct holders *holders, uint32_t own,
+                                        const struct stake *stake, uint64_t moment, uint32_t *count)
 {
     struct kv_transaction *transaction = holders->context->transaction;
     enum conclave_code code = CONCLAVE_OK;
@@ -256,7 +256,7 @@ static enum conclave_code count_holders(struct holders *holders, uint32_t own, u
            (code = group_next_member(transaction, &holders->group, &member)) == CONCLAVE_OK) {
         struct affiliation other;
         code = affiliation_load(transaction, member, moment, &other);
-        *count += other.number == own;
+        *count += other.number == own && (stake == NULL || !stake_has_caretaker(stake, member));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -290,7 +290,7 @@ static enum conclave_code check(struct holders *holders, const struct member *me
     uint32_t next = 0;
     TRY(group_counts_load(context->transaction, group, &counts));
     if (stake == NULL || group->term_ms == 0) {
-        TRY(count_holders(holders, own.number, moment, &present));
+        TRY(count_holders(holders, own.number, stake, moment, &present));
     }
     if (stake != NULL || has_successor(&holders->seats)) {
         TRY(count_next(holders, member, own.number, stake, moment, &next));

@@ -1,5 +1,7 @@
-/* The commands group.add, group.elect and group.remove. */
+/* The commands group.add, group.call-election, group.elect and group.remove. */
 #include "common/schema/group.h"
+#include "governance/group/election_plan.h"
+#include "governance/group/mandate.h"
 #include "governance/group/power.h"
 #include "governance/roster/group_term.h"
 #include "governance/state/body.h"
@@ -13,6 +15,7 @@ struct change {
     const msgpack_object_array *members; /* texts; NULL: all holders */
     bool by_effect;                      /* an aim that is reached already is no mistake */
     bool resigns;
+    uint64_t asked_index; /* see struct enactment */
     change_function *function;
 };
 
@@ -61,7 +64,9 @@ static enum conclave_code remove_named(struct holders *holders, const struct cha
     return CONCLAVE_OK;
 }
 
-/* Removes all holders, and cancels their own next terms. Others who are elected keep theirs. */
+/* Removes all holders, and cancels their own next terms. Others who are elected keep theirs.
+ * A vote spares those whom an election has brought in since it opened. It spares no appointee, or
+ * the holders could pass their seats on to friends. */
 static enum conclave_code remove_all(struct holders *holders, const struct change *change)
 {
     struct kv_transaction *transaction = holders->context->transaction;
@@ -78,9 +83,12 @@ static enum conclave_code remove_all(struct holders *holders, const struct chang
     while (code == CONCLAVE_OK &&
            (code = group_next_member(transaction, &holders->group, &number)) == CONCLAVE_OK) {
         struct member member;
-        code = holders_load(holders, number, &member);
-        if (code == CONCLAVE_OK) {
-            code = holder_remove(holders, &member, "removed", false);
+        struct mandate mandate;
+        TRY(mandate_load(transaction, &holders->group, number, &mandate));
+        if (change->asked_index == 0 || mandate.joined_index <= change->asked_index ||
+            mandate.elected_index == 0) {
+            TRY(holders_load(holders, number, &member));
+            TRY(holder_remove(holders, &member, "removed", false));
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -121,6 +129,7 @@ static enum conclave_code apply(struct machine_context *context, const struct co
 {
     struct group group;
     change->by_effect = command->enactment != NULL;
+    change->asked_index = change->by_effect ? command->enactment->asked_index : 0;
     TRY(group_named(context, change->group, &group));
     if (!change->resigns) {
         TRY(power_require(context, command, POWER_GROUP, change->group));
@@ -147,6 +156,24 @@ enum conclave_code group_apply_elect(struct machine_context *context, const stru
     struct change change = {.group = body.group, .function = elect};
     TRY(read_members(context, body.members, &change));
     return apply(context, command, &change);
+}
+
+enum conclave_code group_apply_call(struct machine_context *context, const struct command *command)
+{
+    if (command->enactment == NULL) {
+        return refuse(context, REFUSAL_ELECTION_CALL_BY_HAND);
+    }
+    struct group_call_election_body body = {0};
+    struct group group;
+    uint8_t term;
+    TRY(body_decode(context, command, &body));
+    bool all = slice_is_text(body.seats, "all");
+    if (!all && !slice_is_text(body.seats, "vacant")) {
+        return refuse(context, REFUSAL_ELECTION_CALL_SEATS, .value = body.seats);
+    }
+    TRY(election_term_parse(context, "term", body.term, &term));
+    TRY(group_named(context, body.group, &group));
+    return election_plan_call(context, &group, all, term);
 }
 
 enum conclave_code group_apply_remove(struct machine_context *context,

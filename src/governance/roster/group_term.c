@@ -1,8 +1,11 @@
 /* See group_term.h. Also has the timer that ends terms. */
 #include "governance/roster/group_term.h"
 
+#include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "governance/group/absence.h"
+#include "governance/group/election_plan.h"
+#include "governance/group/mandate.h"
 #include "governance/member/affiliation.h"
 #include "governance/roster/cap.h"
 #include "governance/roster/eligibility.h"
@@ -39,13 +42,13 @@ static enum conclave_code add_notice(struct holders *holders, const char *comman
 }
 
 /* Takes the seat from its holder, whose term is over. */
-static enum conclave_code end_term(struct holders *holders, struct seat *seat)
+static enum conclave_code end_term(struct holders *holders, uint32_t member)
 {
     struct member holder;
     struct buffer record;
     buffer_init(&record, KV_VALUE_BYTES);
     enum conclave_code code =
-        member_load_copy(holders->context->transaction, seat->holder, &record, &holder);
+        member_load_copy(holders->context->transaction, member, &record, &holder);
     if (code == CONCLAVE_OK) {
         code = holder_leave(holders, &holder, "ended");
     }
@@ -56,27 +59,41 @@ static enum conclave_code end_term(struct holders *holders, struct seat *seat)
     return code;
 }
 
-/* Begins a term of the member in a seat that is vacant or their own. Another seat of theirs becomes
- * vacant. Refuses only before it has changed anything. */
-static enum conclave_code begin_term(struct holders *holders, struct seat *seat,
-                                     const struct member *member, uint64_t from_ms)
+/* Puts the member into a seat that is vacant or their own. Another seat of theirs becomes vacant.
+ * `until_ms` is for the event. Refuses only before it has changed anything. */
+static enum conclave_code occupy(struct holders *holders, struct seat *seat,
+                                 const struct member *member, uint64_t until_ms)
 {
     const struct group *group = &holders->group;
-    uint64_t until_ms = group->term_ms > 0 ? from_ms + group->term_ms : 0;
     TRY(group_has(group, member) ? holder_changed(holders, member->id, "seated", until_ms)
                                  : holder_join(holders, member, "seated", until_ms));
     struct seat *former = seats_held_by(&holders->seats, member->number);
     if (former != NULL) {
         former->holder = 0;
     }
+    seat->holder = member->number;
+    return CONCLAVE_OK;
+}
+
+/* Calls `occupy`, and begins a whole term in the seat. */
+static enum conclave_code begin_term(struct holders *holders, struct seat *seat,
+                                     const struct member *member, uint64_t from_ms)
+{
+    const struct group *group = &holders->group;
+    TRY(occupy(holders, seat, member, group->term_ms > 0 ? from_ms + group->term_ms : 0));
     seat_begin_term(group, seat, member->number, from_ms);
     return CONCLAVE_OK;
 }
 
 /* --- Elections --- */
 
-/* Returns the seat at stake that an election fills first: a vacant one before one with a holder,
- * and then the one with the earliest end. Returns NULL if there is none. */
+/* Ranks a seat for an election: vacant ones come first, and then those of caretakers. */
+static int rank_seat(const struct seat *seat, const struct stake *stake)
+{
+    return seat->holder == 0 ? 0 : stake_has_caretaker(stake, seat->holder) ? 1 : 2;
+}
+
+/* Returns the seat at stake that an election fills first, by rank and then by its end, or NULL. */
 static struct seat *first_at_stake(struct seats *seats, const struct stake *stake)
 {
     struct seat *best = NULL;
@@ -85,16 +102,23 @@ static struct seat *first_at_stake(struct seats *seats, const struct stake *stak
         if (!seat_at_stake(seat, stake)) {
             continue;
         }
-        bool alike = best != NULL && (seat->holder == 0) == (best->holder == 0);
-        if (best == NULL || (alike ? seat->until_ms < best->until_ms : seat->holder == 0)) {
+        int order = best == NULL ? -1 : rank_seat(seat, stake) - rank_seat(best, stake);
+        if (order < 0 || (order == 0 && seat->until_ms < best->until_ms)) {
             best = seat;
         }
     }
     return best;
 }
 
-enum conclave_code holder_take_seat(struct holders *holders, const struct member *member,
-                                    const struct stake *stake)
+static enum conclave_code promise(struct holders *holders, struct seat *seat,
+                                  const struct member *member)
+{
+    seat->successor = member->number;
+    return holder_changed(holders, member->id, "elected", seat->until_ms + holders->group.term_ms);
+}
+
+static enum conclave_code take_with_term(struct holders *holders, const struct member *member,
+                                         const struct stake *stake)
 {
     struct machine_context *context = holders->context;
     const struct group *group = &holders->group;
@@ -107,16 +131,54 @@ enum conclave_code holder_take_seat(struct holders *holders, const struct member
         return refuse(context, REFUSAL_GROUP_NO_OPEN_SEAT, .group = group_name(group));
     }
     ASSERT(seat != NULL);
-    if (seat->holder != 0 && seat->until_ms >= now_ms) {
-        seat->successor = member->number;
-        return holder_changed(holders, member->id, "elected", seat->until_ms + group->term_ms);
+    if (seat->holder != 0 && seat->until_ms >= now_ms &&
+        !stake_has_caretaker(stake, seat->holder)) {
+        return promise(holders, seat, member);
     }
-    if (seat == own) {
+    /* Nobody gets a fresh term by resigning, and standing in the election that this causes. */
+    struct mandate mandate;
+    TRY(mandate_load(context->transaction, group, member->number, &mandate));
+    bool has_quit = !stake->last_quarter && mandate.quit_until_ms > stake->until_ms;
+    bool is_whole = seat->until_ms < now_ms || !(stake->rest || has_quit);
+    if (seat == own && is_whole) {
         TRY(add_notice(holders, "group.elect", member->id));
-    } else if (seat->holder != 0) {
-        TRY(end_term(holders, seat));
+    } else if (seat != own && seat->holder != 0) {
+        TRY(end_term(holders, seat->holder));
     }
-    return begin_term(holders, seat, member, now_ms);
+    if (is_whole) {
+        return begin_term(holders, seat, member, now_ms);
+    }
+    TRY(occupy(holders, seat, member, seat->until_ms));
+    /* If the term is about to end, this election was for the next one too. */
+    return seat->until_ms <= stake->until_ms ? promise(holders, seat, member) : CONCLAVE_OK;
+}
+
+static enum conclave_code take_without_term(struct holders *holders, const struct member *member,
+                                            struct stake *stake)
+{
+    struct group_counts counts;
+    TRY(group_counts_load(holders->context->transaction, &holders->group, &counts));
+    if (counts.taken >= holders->group.seats && !stake_has_caretaker(stake, member->number)) {
+        ASSERT(stake->caretaker_count > 0);
+        TRY(end_term(holders, stake->caretakers[0]));
+        stake_drop_caretaker(stake, stake->caretakers[0]);
+    }
+    return group_has(&holders->group, member) ? CONCLAVE_OK
+                                              : holder_join(holders, member, "seated", 0);
+}
+
+static enum conclave_code note_elected(struct holders *holders, const struct member *member)
+{
+    return mandate_note(holders->context, &holders->group, member->number, MANDATE_ELECTED, 0);
+}
+
+enum conclave_code holder_take_seat(struct holders *holders, const struct member *member,
+                                    struct stake *stake)
+{
+    TRY(holders->group.term_ms > 0 ? take_with_term(holders, member, stake)
+                                   : take_without_term(holders, member, stake));
+    stake_drop_caretaker(stake, member->number);
+    return note_elected(holders, member);
 }
 
 enum conclave_code holder_elect(struct holders *holders, const struct member *member)
@@ -139,7 +201,12 @@ enum conclave_code holder_elect(struct holders *holders, const struct member *me
     }
     TRY(eligibility_check(context, &holders->group, member, ELIGIBILITY_SEAT));
     TRY(cap_check_election(holders, member, &stake, AFFILIATION_NOW, 0));
-    return holder_take_seat(holders, member, &stake);
+    TRY(take_with_term(holders, member, &stake));
+    /* During an election of the cluster, the member is a caretaker like any appointee. */
+    struct election_plan plan;
+    enum conclave_code code =
+        election_plan_load(context->transaction, holders->group.number, &plan);
+    return store_failed(code) || plan.running != 0 ? code : note_elected(holders, member);
 }
 
 /* --- The timer --- */
@@ -163,11 +230,12 @@ static enum conclave_code seat_successor(struct holders *holders, struct seat *s
         code = begin_term(holders, seat, &successor, seat->until_ms);
     }
     if (code != CONCLAVE_OK && !store_failed(code) && seat->holder == successor.number) {
-        return end_term(holders, seat); /* an inactive holder has no room for the label */
+        return end_term(holders, seat->holder); /* an inactive holder has no room for the label */
     }
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : holder_changed(holders, successor.id, "ended", 0);
     }
+    TRY(note_elected(holders, &successor));
     return renews ? add_notice(holders, "group.elect", successor.id) : CONCLAVE_OK;
 }
 
@@ -176,8 +244,42 @@ static enum conclave_code hand_over(struct holders *holders, struct seat *seat)
     if (seat->holder == 0 || seat->holder == seat->successor) {
         return seat_successor(holders, seat, true);
     }
-    TRY(end_term(holders, seat));
+    TRY(end_term(holders, seat->holder));
     return seat->successor != 0 ? seat_successor(holders, seat, false) : CONCLAVE_OK;
+}
+
+/* Gives a vacant seat to its successor for the rest of the term, before the successor's own. */
+static enum conclave_code step_in(struct holders *holders, struct seat *seat)
+{
+    struct member successor;
+    struct group_counts counts;
+    bool has_place;
+    struct kv_transaction *transaction = holders->context->transaction;
+    TRY(holders_load(holders, seat->successor, &successor));
+    TRY(group_has_place(transaction, &holders->group, &successor, &has_place));
+    TRY(group_counts_load(transaction, &holders->group, &counts));
+    if (has_place || counts.taken >= holders->group.seats) {
+        return CONCLAVE_OK;
+    }
+    TRY(occupy(holders, seat, &successor, seat->until_ms));
+    timer_add_load(holders->context, 2);
+    TRY(note_elected(holders, &successor));
+    return add_notice(holders, "group.add", successor.id);
+}
+
+/* Lets at most `left` successors step in. One who is refused waits for the next change. */
+static enum conclave_code offer_vacant_seats(struct holders *holders, uint32_t left)
+{
+    for (uint32_t i = 0; left > 0 && i < holders->seats.count; i++) {
+        struct seat *seat = &holders->seats.items[i];
+        if (seat->holder == 0 && seat->successor != 0) {
+            enum conclave_code code = step_in(holders, seat);
+            TRY(store_failed(code) ? code : CONCLAVE_OK);
+            left -= seat->holder != 0;
+        }
+    }
+    holders->seats.offered = left > 0;
+    return CONCLAVE_OK;
 }
 
 /* Returns the seat that has been due for longest, or NULL if none is due. */
@@ -211,13 +313,17 @@ enum conclave_code group_timer_term(struct machine_context *context, uint32_t nu
     }
     struct holders holders;
     code = holders_begin(&holders, context, group_name(&group));
-    for (uint32_t left = seats_of_timer(&context->head); code == CONCLAVE_OK && left > 0; left--) {
+    uint32_t left = seats_of_timer(&context->head);
+    for (; code == CONCLAVE_OK && left > 0; left--) {
         struct seat *seat = first_due(&holders);
         if (seat == NULL) {
             break;
         }
         timer_add_load(context, 2);
         code = hand_over(&holders, seat);
+    }
+    if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_6) {
+        code = offer_vacant_seats(&holders, left);
     }
     return holders_end(&holders, code);
 }

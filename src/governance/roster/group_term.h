@@ -13,9 +13,10 @@ enum conclave_code holders_add_notice(struct holders *holders, struct notice not
 /* Gives the member a new term by the rules of group.elect. May refuse after it has written. */
 enum conclave_code holder_elect(struct holders *holders, const struct member *member) MUST_USE;
 
-/* Gives an elected member a seat at stake, if possible their own: at once if it is vacant or its
- * term is over, and otherwise at the end of that term. The caller has checked status and cap. */
+/* Gives an elected member a seat at stake, if possible their own: at once if it is vacant, has a
+ * caretaker or is past its term, and otherwise at the end of that term. The caller has checked
+ * status and cap. */
 enum conclave_code holder_take_seat(struct holders *holders, const struct member *member,
-                                    const struct stake *stake) MUST_USE;
+                                    struct stake *stake) MUST_USE;
 
 #endif

@@ -6,6 +6,7 @@
 #include "governance/group/absence.h"
 #include "governance/group/election_plan.h"
 #include "governance/group/group.h"
+#include "governance/group/mandate.h"
 #include "governance/roster/cap.h"
 #include "governance/roster/eligibility.h"
 #include "governance/roster/member_change.h"
@@ -96,6 +97,9 @@ enum conclave_code holder_count(struct machine_context *context, const struct gr
     TRY(group_counts_save(context, group, &counts));
     if (taken == 0) {
         return CONCLAVE_OK;
+    }
+    if (taken > 0) {
+        TRY(mandate_note(context, group, member->number, MANDATE_JOINED, 0));
     }
     TRY(group_bitmap_mark(context, group, member->number, taken > 0));
     TRY(eligibility_follow_holder(context, group, member->number, taken > 0));
@@ -270,6 +274,10 @@ enum conclave_code holder_remove(struct holders *holders, const struct member *m
     }
     bool has_place;
     TRY(group_has_place(holders->context->transaction, &holders->group, member, &has_place));
+    if (has_place && !holders->context->in_effect) {
+        TRY(mandate_note(holders->context, &holders->group, member->number, MANDATE_QUIT,
+                         term_end_ms(holders, member)));
+    }
     if (has_place) {
         return holder_leave(holders, member, change);
     }

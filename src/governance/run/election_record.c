@@ -1,6 +1,7 @@
 /* See election_record.h. */
 #include "governance/run/election_record.h"
 
+#include "common/base/state_version.h"
 #include "governance/state/timer.h"
 
 #define ELECTION_VERSION 1u
@@ -29,6 +30,15 @@ enum conclave_code election_load(struct kv_transaction *transaction, uint32_t pr
     for (uint32_t bits = election->seated | election->skipped; bits != 0; bits &= bits - 1) {
         election->members[__builtin_ctz(bits)] = decode_u32(&decoder);
     }
+    if (!decoder_done(&decoder)) {
+        election->is_called = decode_u8(&decoder) != 0;
+        election->stake.rest = decode_u8(&decoder) != 0;
+        election->stake.after_index = decode_u64(&decoder);
+        election->stake.called_index = decode_u64(&decoder);
+        for (uint32_t bits = election->skipped; bits != 0; bits &= bits - 1) {
+            election->reasons[__builtin_ctz(bits)] = refusal_from_name(decode_slice(&decoder));
+        }
+    }
     bool is_valid = version == ELECTION_VERSION && election->group[LIMIT_LABEL_BYTES] == '\0';
     return decoder_done(&decoder) && is_valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
@@ -42,6 +52,16 @@ enum conclave_code election_save(struct machine_context *context, uint32_t propo
     election_encode(record, election);
     for (uint32_t bits = election->seated | election->skipped; bits != 0; bits &= bits - 1) {
         encode_u32(record, election->members[__builtin_ctz(bits)]);
+    }
+    if (context->head.state_version >= STATE_VERSION_6) {
+        encode_u8(record, election->is_called);
+        encode_u8(record, election->stake.rest);
+        encode_u64(record, election->stake.after_index);
+        encode_u64(record, election->stake.called_index);
+        for (uint32_t bits = election->skipped; bits != 0; bits &= bits - 1) {
+            encode_slice(record,
+                         slice_of_text(refusal_name(election->reasons[__builtin_ctz(bits)])));
+        }
     }
     return store_put(context->transaction, &key, record);
 }

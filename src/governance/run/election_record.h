@@ -11,10 +11,12 @@ struct election {
     uint32_t group_number;
     uint32_t seats; /* 1 to LIMIT_OPTIONS; fixed at the submission, like `stake` */
     struct stake stake;
+    bool is_called; /* by group.call-election */
     /* The enactment sets these fields. `members` has the candidates that it considered, best first.
      * Bit i of `seated` or of `skipped` says what happened to members[i]. */
     uint32_t members[LIMIT_OPTIONS];
     uint32_t seated, skipped;
+    enum refusal_reason reasons[LIMIT_OPTIONS]; /* of the skipped, from STATE_VERSION_6 on */
 };
 
 static inline bool workflow_run_is_election(const struct workflow_run *run)

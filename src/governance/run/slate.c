@@ -2,6 +2,7 @@
 #include "governance/run/slate.h"
 
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 
 #define SLATE_VERSION 1u
 
@@ -46,6 +47,9 @@ enum conclave_code slate_load(struct kv_transaction *transaction, uint32_t propo
         decode_id(&decoder, slate->options[i].proposal);
         decode_id(&decoder, slate->options[i].candidate);
     }
+    if (!decoder_done(&decoder)) {
+        decode_id(&decoder, slate->won_in);
+    }
     return decoder_done(&decoder) && version == SLATE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -59,6 +63,9 @@ enum conclave_code slate_save(struct machine_context *context, uint32_t proposal
     for (uint32_t i = 0; i < slate->count; i++) {
         encode_slice(record, slice_of_text(slate->options[i].proposal));
         encode_slice(record, slice_of_text(slate->options[i].candidate));
+    }
+    if (slate->won_in[0] != '\0') {
+        encode_slice(record, slice_of_text(slate->won_in));
     }
     key_of_u32(&key, KEY_SLATE, proposal);
     return store_put(context->transaction, &key, record);
@@ -98,7 +105,7 @@ uint32_t slate_find(const struct slate *slate, struct slice proposal)
 
 void slate_decide(struct slate *slate, uint32_t winners)
 {
-    ASSERT(winners > 0 && slate->from + winners <= slate->to);
+    ASSERT(slate->from + winners > 0 && slate->from + winners <= slate->to);
     slate->to = slate->seats = (uint8_t)(slate->from + winners);
     slate->from = 0;
     slate->casting = 0;
@@ -208,5 +215,11 @@ enum conclave_code slate_counted(struct machine_context *context, const struct p
     }
     ASSERT(poll->questions[0].option_count == (uint32_t)(slate.to - slate.from));
     apply_count(&slate, &(struct counted){.poll = poll, .result = result});
+    if (slate.casting != 0 && result->leader_count > 0 &&
+        context->head.state_version >= STATE_VERSION_6) {
+        ASSERT(poll->id.size < sizeof slate.won_in);
+        memcpy(slate.won_in, poll->id.data, poll->id.size);
+        slate.won_in[poll->id.size] = '\0';
+    }
     return slate_save(context, proposal.number, &slate);
 }

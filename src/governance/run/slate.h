@@ -36,6 +36,7 @@ struct slate {
     uint8_t decided;    /* 1: the options before `to` have won, whatever later votes say */
     contest_set chosen; /* the options that are accepted if the proposal is enacted */
     struct slate_option options[LIMIT_OPTIONS];
+    char won_in[LIMIT_ID_BYTES + 1]; /* from STATE_VERSION_6 on: the last tied poll with winners */
 };
 
 /* Loads the slate of a proposal. Returns NOT_FOUND if it has none, and then empties `slate`. */

@@ -45,6 +45,7 @@ struct query;
     H("departure.object", departure_apply_object)             \
     H("departure.record", departure_apply_record)             \
     H("group.add", group_apply_add)                           \
+    H("group.call-election", group_apply_call)                \
     H("group.elect", group_apply_elect)                       \
     H("group.pause", group_apply_pause)                       \
     H("group.remove", group_apply_remove)                     \

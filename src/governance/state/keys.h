@@ -147,20 +147,23 @@
  *   GROUP           see group_record.c          groups, counters, holders        group_record.c
  *   SEATS           group u32                   its seats that have a term       seats.c
  *   ABSENCE         group u32, member u32       missed votes, or inactivity      absence.c
- *   ELIGIBILITY     group u32                   who may hold its seats eligibility_record.c
- *   ELIGIBILITY     the same, member u32, u64   the member's time in it eligibility_record.c CAP
- * group u32                   its holders by affiliation       cap.c ELECTION_PLAN   group u32 its
- * track, its next election     election_plan.c ELECTION        proposal u32                its
- * group and seats              election_record.c AFFILIATION     member u32, ~moment u64     a
- * declared affiliation           affiliation.c AFFILIATION_NAME  folded text               its
- * number u32 (none: latest)    affiliation.c POWER           name                        its
- * groups, a track that has it  power.c DAILY           member u32, kind u8         times of
- * commands in a day       daily.c WITHHOLDING     withholding u32             a withholding (none:
- * counts)     withholding.c WITHHELD        SHA-256, member id, 0,      who withheld it by hand
- * withholding.c by hand u8, withholding u32 RESTORED        SHA-256                     withholding
- * that a vote ended    withholding.c NOTICE          notice u32                  a notice (none:
- * latest number)   notice.c NOTICE_READ     member u32                  latest notice read u32
- * notice.c ACCESS_KEY      public key 32               a link, passkey or code access_key.c
+ *   ELIGIBILITY     group u32                   who may hold its seats      eligibility_record.c
+ *   ELIGIBILITY     the same, member u32, u64   the member's time in it     eligibility_record.c
+ *   CAP             group u32                   its holders by affiliation       cap.c
+ *   ELECTION_PLAN   group u32                   its track, its next election     election_plan.c
+ *   MANDATE         group u32, member u32       how the member got the seat      mandate.c
+ *   ELECTION        proposal u32                its group and seats              election_record.c
+ *   AFFILIATION     member u32, ~moment u64     a declared affiliation           affiliation.c
+ *   AFFILIATION_NAME  folded text               its number u32 (none: latest)    affiliation.c
+ *   POWER           name                        its groups, a track that has it  power.c
+ *   DAILY           member u32, kind u8         times of commands in a day       daily.c
+ *   WITHHOLDING     withholding u32             a withholding (none: counts)     withholding.c
+ *   WITHHELD        SHA-256, member id, 0,      who withheld it by hand          withholding.c
+ *                   by hand u8, withholding u32
+ *   RESTORED        SHA-256                     withholding that a vote ended    withholding.c
+ *   NOTICE          notice u32                  a notice (none: latest number)   notice.c
+ *   NOTICE_READ     member u32                  latest notice read u32           notice.c
+ *   ACCESS_KEY      public key 32               a link, passkey or code          access_key.c
  *   SPARE_KEY       member u32, public key 32   empty; a spare key in force      access_key.c
  *   INVITATION      member u32                  the latest link, until the join  invitation.c
  *   JOIN_WAITING    member u32                  empty; it needs member.confirm   invitation.c
@@ -300,6 +303,7 @@ enum key_space {
     KEY_ABSENCE = 0x84,
     KEY_ELECTION = 0x85,
     KEY_ELECTION_PLAN = 0x8e,
+    KEY_MANDATE = 0x8f,
     KEY_AFFILIATION = 0x86,
     KEY_AFFILIATION_NAME = 0x87,
     KEY_POWER = 0x8a,

@@ -161,6 +161,7 @@ struct track {
     struct slice move_to; /* with ATTACHES_MOVE: a step of the main track, postpone or reject */
     struct slice elects_group; /* from the key `elects`: only the cluster submits proposals */
     uint64_t elects_before_ms;
+    uint8_t elects_vacancy;   /* enum election_term */
     uint32_t condition_count; /* with ATTACHES_OPTION: conditions that its options must meet */
     struct slice conditions[LIMIT_TRACK_CONDITIONS];
 

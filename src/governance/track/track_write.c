@@ -1,4 +1,5 @@
 /* Writes tracks, as maps for clients and as records of the state. */
+#include "governance/group/election_plan.h"
 #include "governance/group/group.h"
 #include "governance/state/query.h"
 #include "governance/track/track.h"
@@ -210,6 +211,10 @@ static void write_constitution_pairs(struct buffer *buffer, const struct track *
         struct codec_map map = codec_map_begin(buffer);
         pair_string(buffer, "group", track->elects_group);
         pair_u64(buffer, "before", track->elects_before_ms);
+        if (track->elects_vacancy != ELECTION_TERM_UNSET) {
+            pair_text(buffer, "vacancy",
+                      track->elects_vacancy == ELECTION_TERM_REST ? "rest" : "whole");
+        }
         codec_map_end(map);
     }
     if (track->condition_count > 0) {
@@ -405,7 +410,8 @@ static void encode_constitution_part(struct buffer *buffer, const struct track *
     encode_slice(buffer, track->effects);
     encode_u8(buffer, track->recuse ? 1 : 0);
     encode_u8(buffer, track->amends ? 1 : 0);
-    encode_u8(buffer, track->elects ? 1 : 0);
+    /* These two share a byte, so that a track without `vacancy` has the record of version 5. */
+    encode_u8(buffer, (uint8_t)(track->elects_vacancy << 1 | (track->elects ? 1 : 0)));
     encode_u32(buffer, track->max_open);
     encode_u64(buffer, track->min_weight);
     encode_u8(buffer, (uint8_t)track->attaches);
@@ -427,7 +433,9 @@ static void decode_constitution_part(struct decoder *decoder, struct track *trac
     track->effects = decode_slice(decoder);
     track->recuse = decode_u8(decoder) != 0;
     track->amends = decode_u8(decoder) != 0;
-    track->elects = decode_u8(decoder) != 0;
+    uint8_t elects = decode_u8(decoder);
+    track->elects = (elects & 1u) != 0;
+    track->elects_vacancy = elects >> 1;
     track->max_open = decode_u32(decoder);
     track->min_weight = decode_u64(decoder);
     track->attaches = decode_u8(decoder);

@@ -23,6 +23,20 @@ typedef enum conclave_code effects_function(struct machine_context *context,
                                             const struct enactment *enactment, struct slice author,
                                             struct slice packed);
 
+/* Sets `index` to the log entry that opened the last vote that the proposal has passed. */
+static enum conclave_code find_opening(const struct workflow *workflow, uint64_t *index)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    uint32_t number;
+    TRY(poll_find(transaction, workflow->run.passed, &number));
+    struct poll *poll = poll_new();
+    enum conclave_code code = poll == NULL ? CONCLAVE_NO_MEMORY
+                                           : poll_load_head(transaction, number, poll);
+    *index = code == CONCLAVE_OK ? poll->index : 0;
+    poll_free(poll);
+    return code;
+}
+
 /* Calls effects_check or effects_run, if the track in force still allows the effects. */
 static enum conclave_code within_track(struct workflow *workflow, const struct proposal *proposal,
                                        struct slice effects, struct slice decision,
@@ -38,6 +52,10 @@ static enum conclave_code within_track(struct workflow *workflow, const struct p
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
+    uint64_t asked_index = workflow->run.kind == STEP_ENACT ? revision.index : 0;
+    if (decision.size > 0) {
+        TRY(find_opening(workflow, &asked_index));
+    }
     buffer_init(&copy, KV_VALUE_BYTES);
     code = track_load(context->transaction, id, 0, &copy, &version);
     if (code == CONCLAVE_NOT_FOUND) {
@@ -51,7 +69,8 @@ static enum conclave_code within_track(struct workflow *workflow, const struct p
                                             .decision = decision,
                                             .track = id,
                                             .fixed = version.track.effects.size > 0,
-                                            .may = &version.track.may};
+                                            .may = &version.track.may,
+                                            .asked_index = asked_index};
         code = function(context, &enactment, proposal->author, effects);
     }
     buffer_close(&copy);

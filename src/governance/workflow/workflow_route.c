@@ -5,6 +5,7 @@
  * that follows another one waits in the queue. */
 #include "common/base/mutant.h"
 #include "governance/track/ways.h"
+#include "governance/workflow/election/election.h"
 #include "governance/workflow/workflow_step.h"
 
 uint32_t workflow_target(const struct workflow *workflow, enum route_end end)
@@ -103,6 +104,13 @@ static enum conclave_code attempt(struct workflow *workflow, uint32_t to,
         refusal_pack(&run->why, REFUSAL_ATTEMPTS_USED,
                      &(struct refusal_details){.step = step->name, .limit = step->attempts});
         return stop_at(workflow, ROUTE_REJECT, &departure);
+    }
+    bool goes_on = false;
+    if (step->takes.count > 0) {
+        TRY(election_keep_winners(workflow, &goes_on));
+    }
+    if (goes_on) {
+        return CONCLAVE_OK;
     }
     run->begun[to]++;
     run->attempts = (uint8_t)step->attempts;

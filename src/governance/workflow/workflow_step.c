@@ -10,6 +10,7 @@
 #include "governance/workflow/attached/attached.h"
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/attached/slate_vote.h"
+#include "governance/workflow/election/election.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/step_counts.h"
 #include "governance/workflow/workflow.h"
@@ -299,6 +300,11 @@ enum conclave_code workflow_halt(struct workflow *workflow, enum workflow_run_st
     struct departure ending = departure != NULL ? *departure : (struct departure){0};
     struct proposal proposal;
     ASSERT(state > RUN_ACTIVE && state <= RUN_POSTPONED);
+    bool goes_on;
+    TRY(election_keep_winners(workflow, &goes_on));
+    if (goes_on) {
+        return CONCLAVE_OK;
+    }
     ending.end = halts[state].end;
     TRY(workflow_proposal(workflow, &proposal));
     if (proposal.stage != halts[state].stage) {

@@ -37,6 +37,7 @@ struct workflow {
     struct proposal proposal; /* only after workflow_copy_proposal */
     struct workflow_vote vote;
     bool poll_closes; /* the poll of the present step is closing, so no other can open yet */
+    char won_in[LIMIT_ID_BYTES + 1]; /* holds run.passed after election_keep_winners */
 };
 
 /* Loads the workflow run of a proposal. Returns NOT_FOUND if it has none. The caller must call

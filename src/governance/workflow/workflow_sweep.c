@@ -5,6 +5,7 @@
  * The rules do not depend on its speed: whatever would move a proposal that the sweep has not
  * reached calls workflow_follow_constitution or workflow_wait_is_void first. A vote with options
  * waits until the sweep is over. */
+#include "common/base/state_version.h"
 #include "governance/effect/effect_store.h"
 #include "governance/run/lapse.h"
 #include "governance/run/review_sweep.h"
@@ -200,7 +201,10 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
     }
     bool is_fixed = false; /* an option on a slate counts as being under vote */
     TRY(option_is_fixed(workflow->context->transaction, &workflow->run, &is_fixed));
-    if (is_fixed) {
+    bool has_winners = workflow_run_is_election(&workflow->run) &&
+                       workflow->run.kind == STEP_ENACT &&
+                       workflow->context->head.state_version >= STATE_VERSION_6;
+    if (is_fixed || has_winners) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = workflow_copy_proposal(workflow);

@@ -27,6 +27,7 @@ static const struct {
     {"departure.object", AUDIT_SENDERS_MEMBERS},
     {"departure.record", AUDIT_SENDERS_MEMBERS},
     {"group.add", AUDIT_SENDERS_MEMBERS},
+    {"group.call-election", AUDIT_SENDERS_MEMBERS},
     {"group.elect", AUDIT_SENDERS_MEMBERS},
     {"group.pause", AUDIT_SENDERS_MEMBERS},
     {"group.remove", AUDIT_SENDERS_KEY_HOLDERS},

@@ -305,7 +305,7 @@ enum conclave_code audit_links_enact(struct audit_links *links, const char *prop
                                      struct audit_matter **matter)
 {
     struct audit_matter *enacted = *matter;
-    ASSERT(links != NULL && (enacted == NULL || enacted->passed));
+    ASSERT(links != NULL && (enacted == NULL || enacted->decided));
     if (enacted == NULL) {
         enacted = *matter = paged_allocate(links->heap, 1, sizeof *enacted);
         if (enacted == NULL) {

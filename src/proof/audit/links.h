@@ -52,6 +52,7 @@ struct audit_matter {
     const struct audit_matter **upheld_by;
     uint32_t upheld_count;
     struct audit_work work;
+    uint64_t opened_index; /* for the vote of a constitution's track: its first log entry */
     /* For an option, the record of its question. For a question, this record itself. */
     struct audit_matter *question;
     uint32_t option;                  /* for an option: its index in the question */

@@ -158,6 +158,7 @@ struct audit_authorship {
     struct audit_attachment attachment;
     struct audit_debate debate;
     struct audit_election election;
+    uint64_t revised_index;    /* the log entry of its newest revision under a constitution */
     struct audit_slate *slate; /* owned (constitution/slate.h), or NULL */
     uint64_t concerns;         /* number of open concerns about the proposal */
     size_t last_concern;    /* the number of the latest comment that is a concern about it, or 0 */

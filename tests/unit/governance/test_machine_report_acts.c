@@ -309,6 +309,7 @@ static const struct row {
 /* Chairs and powers have no special right to these commands. `group.elect` is only an effect. */
 static const char ordinary[] =
     " ballot.cast comment.acknowledge comment.add comment.edit delegation.end delegation.set"
+    " group.call-election"
     " group.elect member.add-key member.rotate-key notice.acknowledge proposal.review"
     " member.ask member.dispute member.join member.rename member.sign-in proposal.submit"
     " group.pause group.return meeting.attend member.affiliate node.announce node.join"

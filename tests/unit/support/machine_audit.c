@@ -36,13 +36,18 @@ void machine_audit_open(struct machine_fixture *fixture, const char *directory, 
 
 void machine_audit_open_endorsing(struct machine_fixture *fixture)
 {
+    machine_audit_open_endorsing_at(fixture, STATE_VERSION_MAX);
+}
+
+void machine_audit_open_endorsing_at(struct machine_fixture *fixture, unsigned rules)
+{
     machine_audit_open_empty(fixture, NULL);
     machine_sign_with(fixture, "chair", "chair");
     fixture->later_batches = true;
     machine_ok(fixture, "chair", "genesis",
                "{'name':'test','nodes':[[1,'127.0.0.1:7101','127.0.0.1:7001','%s']],'chair':{'id':"
                "'chair','key':'%s'},'created':1000000,'rules':%u}",
-               machine_real_key("node"), machine_real_key("chair"), STATE_VERSION_MAX);
+               machine_real_key("node"), machine_real_key("chair"), rules);
 }
 
 static void add_warrant(struct machine_fixture *fixture, const char *author, const char *part,

@@ -20,6 +20,7 @@ void machine_audit_admit(struct machine_fixture *fixture, const char *id);
  * endorse warrants. The second function adds one to the next batch, which sets this part of it
  * aside. */
 void machine_audit_open_endorsing(struct machine_fixture *fixture);
+void machine_audit_open_endorsing_at(struct machine_fixture *fixture, unsigned rules);
 void machine_audit_set_aside(struct machine_fixture *fixture, const char *author, const char *part);
 
 /* Like machine_audit_set_aside, and adds the warrant's command too, as a leader does. */

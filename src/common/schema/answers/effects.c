@@ -26,6 +26,7 @@ const struct shape shapes_of_effects[] = {
         COMMAND("cluster.archive"), COMMAND("cluster.set"),
         COMMAND("comment.hide"), COMMAND("comment.unhide"),
         COMMAND("group.add"), COMMAND("group.elect"), COMMAND("group.remove"),
+        COMMAND("group.call-election"),
         COMMAND("meeting.call"), COMMAND("meeting.cancel"), COMMAND("meeting.set-occurrence"),
         COMMAND("meeting.update"),
         COMMAND("member.admit"), COMMAND("member.remove-key"), COMMAND("member.revoke"),

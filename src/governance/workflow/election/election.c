@@ -3,9 +3,11 @@
 
 #include <stdio.h>
 
+#include "common/base/state_version.h"
 #include "common/codec/utf8.h"
 #include "governance/group/election_plan.h"
 #include "governance/notice/notice.h"
+#include "governance/run/slate.h"
 #include "governance/state/timer.h"
 #include "governance/workflow/placement.h"
 #include "governance/workflow/revision.h"
@@ -85,7 +87,9 @@ static enum conclave_code begin(struct machine_context *context, const struct gr
     }
     struct election election = {.group_number = group->number,
                                 .seats = due->seats < LIMIT_OPTIONS ? due->seats : LIMIT_OPTIONS,
-                                .stake = due->stake};
+                                .stake = due->stake,
+                                .is_called = plan->called != ELECTION_TERM_UNSET};
+    election.stake.after_index = context->index - 1;
     memcpy(election.group, group->name, strlen(group->name));
     plan->running = context->head.proposals + 1;
     plan->refills = due->stake.vacant;
@@ -115,6 +119,48 @@ static enum conclave_code begin_if_due(struct machine_context *context, const st
 
 /* --- Ending an election --- */
 
+/* Returns the step that would follow if the vote on the tie passed. */
+static uint32_t step_after_tie(const struct workflow *workflow)
+{
+    const struct track *track = &workflow->version.track;
+    uint32_t step = workflow->run.step;
+    for (uint32_t hops = 0; hops < LIMIT_STEPS && step < track->step_count; hops++) {
+        if (track->steps[step].kind == STEP_VOTE) {
+            return workflow_onward(workflow, step);
+        }
+        step = workflow_onward(workflow, step);
+    }
+    return track->step_count;
+}
+
+enum conclave_code election_keep_winners(struct workflow *workflow, bool *goes_on)
+{
+    struct machine_context *context = workflow->context;
+    struct workflow_run *run = &workflow->run;
+    struct slate slate;
+    *goes_on = false;
+    if (!workflow_run_is_election(run) || context->head.state_version < STATE_VERSION_6) {
+        return CONCLAVE_OK;
+    }
+    uint32_t to = step_after_tie(workflow);
+    enum conclave_code code = slate_load(context->transaction, run->number, &slate);
+    if (code != CONCLAVE_OK || slate.from == 0 || to >= workflow->version.track.step_count) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    *goes_on = true;
+    slate.ranked = slate.from; /* the tie leaves open who the substitutes would be */
+    slate_decide(&slate, 0);
+    TRY(slate_save(context, run->number, &slate));
+    memcpy(workflow->won_in, slate.won_in, sizeof workflow->won_in);
+    run->passed = slice_of_text(workflow->won_in);
+    if (workflow->poll_closes) {
+        TRY(proposal_put_stage(context, run->id, PROPOSAL_SUBMITTED));
+    }
+    workflow->poll_closes = true; /* so that a further vote waits in the queue */
+    return workflow_enter(workflow, to,
+                          &(struct departure){.end = END_ROUTED, .cause = ROUTE_TIED + 1});
+}
+
 /* Rejects the running election if it has stalled. Once the election is over, records its end in the
  * plan, so that the next election can be scheduled. */
 static enum conclave_code supervise(struct workflow *workflow, struct election_plan *plan)
@@ -126,7 +172,11 @@ static enum conclave_code supervise(struct workflow *workflow, struct election_p
     TRY(election_load(context->transaction, plan->running, &election));
     bool is_undecided = !proposal_stage_decided(proposal.stage) &&
                         proposal.stage != PROPOSAL_WITHDRAWN;
-    if (is_undecided && !election_is_stalled(&workflow->run)) {
+    bool goes_on = is_undecided && !election_is_stalled(&workflow->run);
+    if (is_undecided && !goes_on) {
+        TRY(election_keep_winners(workflow, &goes_on));
+    }
+    if (goes_on) {
         return CONCLAVE_OK;
     }
     plan->running = 0;

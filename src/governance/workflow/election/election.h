@@ -11,6 +11,8 @@
 
 #include "governance/run/election_record.h"
 
+struct workflow;
+
 /* Refuses an id of the form that elections have, so that no member can imitate an election. */
 enum conclave_code election_check_id(struct machine_context *context, struct slice id) MUST_USE;
 
@@ -19,8 +21,12 @@ enum conclave_code election_check_id(struct machine_context *context, struct sli
 enum conclave_code election_check_candidate(struct machine_context *context, uint32_t proposal,
                                             const struct member *member) MUST_USE;
 
-/* Seats the winners of an election that is being enacted. Refuses only if the file no longer lets
- * its track elect the group, and then writes nothing. */
+/* Call this before a proposal loses its slate. If it is an election with clear winners beside an
+ * unresolved tie, they go on as if their vote had passed, and `goes_on` is set. */
+enum conclave_code election_keep_winners(struct workflow *workflow, bool *goes_on) MUST_USE;
+
+/* Seats the winners of an election that is being enacted. Refuses only if its group is gone or,
+ * before STATE_VERSION_6, no longer elected by its track. A refusal writes nothing. */
 enum conclave_code election_enact(struct machine_context *context, const struct workflow_run *run)
     MUST_USE;
 

@@ -1,8 +1,10 @@
 /* Checks the candidates of an election, and seats its winners. See election.h. */
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "governance/group/absence.h"
 #include "governance/group/election_plan.h"
+#include "governance/group/mandate.h"
 #include "governance/member/affiliation.h"
 #include "governance/roster/cap.h"
 #include "governance/roster/group_term.h"
@@ -29,6 +31,7 @@ static enum conclave_code check_member(struct holders *holders, const struct ele
     TRY(group_has_place(context->transaction, &holders->group, member, &has_place));
     bool ends = holders->group.term_ms > 0 && own != NULL &&
                 own->until_ms <= election->stake.until_ms;
+    ends = ends || stake_has_caretaker(&election->stake, member->number);
     if ((has_place && !ends) || seats_promised_to(&holders->seats, member->number) != NULL) {
         return refuse(context, REFUSAL_ELECTION_HAS_SEAT, .member = member->id,
                       .group = group_name(&holders->group));
@@ -46,6 +49,9 @@ enum conclave_code election_check_candidate(struct machine_context *context, uin
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     code = holders_begin(&holders, context, slice_of_text(election.group));
+    if (code == CONCLAVE_OK) {
+        code = mandate_find_caretakers(context->transaction, &holders.group, &election.stake);
+    }
     code = code == CONCLAVE_OK ? check_member(&holders, &election, member) : code;
     buffer_close(&holders.record);
     return code;
@@ -103,10 +109,15 @@ static enum conclave_code choose(struct seating *seating, uint32_t seats)
     struct holders *holders = &seating->holders;
     uint32_t winners[LIMIT_OPTIONS];
     uint32_t count = 0;
-    for (uint32_t i = 0; i < seating->slate.ranked && count < seats; i++) {
+    /* Winners are skipped too if their seats have been abolished or promised meanwhile. */
+    uint32_t won = holders->context->head.state_version >= STATE_VERSION_6 ? seating->slate.to : 0;
+    for (uint32_t i = 0; i < seating->slate.ranked && (count < seats || i < won); i++) {
         struct member member;
         TRY(holders_find(holders, slice_of_text(seating->slate.options[i].candidate), &member));
-        enum conclave_code code = check_winner(seating, &member, winners, count);
+        enum conclave_code code = count < seats
+                                      ? check_winner(seating, &member, winners, count)
+                                      : refuse(holders->context, REFUSAL_GROUP_NO_OPEN_SEAT,
+                                               .group = group_name(&holders->group));
         if (store_failed(code)) {
             return code;
         }
@@ -114,6 +125,8 @@ static enum conclave_code choose(struct seating *seating, uint32_t seats)
         *(code == CONCLAVE_OK ? &election->seated : &election->skipped) |= 1u << i;
         if (code == CONCLAVE_OK) {
             winners[count++] = member.number;
+        } else {
+            election->reasons[i] = holders->context->error.refusal.reason;
         }
     }
     return CONCLAVE_OK;
@@ -133,14 +146,13 @@ static enum conclave_code seat_chosen(struct seating *seating)
             }
             code = holders_load(holders, seating->election.members[i], &member);
             if (code != CONCLAVE_OK ||
-                (pass == 0 && seats_held_by(&holders->seats, member.number) == NULL)) {
+                (pass == 0 && seats_held_by(&holders->seats, member.number) == NULL &&
+                 !stake_has_caretaker(&seating->election.stake, member.number))) {
                 continue;
             }
             left &= ~(1u << i);
             timer_add_load(holders->context, 2);
-            code = holders->group.term_ms > 0
-                       ? holder_take_seat(holders, &member, &seating->election.stake)
-                       : holder_join(holders, &member, "seated", 0);
+            code = holder_take_seat(holders, &member, &seating->election.stake);
         }
     }
     return code;
@@ -165,6 +177,8 @@ static enum conclave_code seat_winners(struct seating *seating)
 {
     struct holders *holders = &seating->holders;
     uint32_t seats = 0;
+    TRY(mandate_find_caretakers(holders->context->transaction, &holders->group,
+                                &seating->election.stake));
     TRY(election_count_seats(holders->context->transaction, &holders->group, &holders->seats,
                              &seating->election.stake, &seats));
     if (seating->slate.decided) {
@@ -188,7 +202,8 @@ static enum conclave_code enact(struct machine_context *context, void *argument)
     if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
         return code;
     }
-    if (code == CONCLAVE_NOT_FOUND || !slice_is_text(run->track, plan.track)) {
+    if (code == CONCLAVE_NOT_FOUND ||
+        (context->head.state_version < STATE_VERSION_6 && !slice_is_text(run->track, plan.track))) {
         return refuse(context, REFUSAL_ELECTION_OUTDATED, .track = run->track);
     }
     code = holders_begin(&seating.holders, context, slice_of_text(seating.election.group));
@@ -239,8 +254,22 @@ enum conclave_code election_write(struct kv_transaction *transaction, uint32_t p
     pair_text(buffer, "group", election.group);
     pair_u64(buffer, "seats", election.seats);
     pair_bool(buffer, "vacant", election.stake.vacant);
+    if (election.is_called) {
+        pair_text(buffer, "called", election.stake.called_index != 0 ? "all" : "vacant");
+    }
+    if (election.stake.rest) {
+        pair_bool(buffer, "rest", true);
+    }
     TRY(write_members(transaction, buffer, "seated", election.members, election.seated));
     TRY(write_members(transaction, buffer, "skipped", election.members, election.skipped));
+    uint32_t bits = election.skipped;
+    if (bits != 0 && election.reasons[__builtin_ctz(bits)] != REFUSAL_NONE) {
+        codec_write_text(buffer, "reasons");
+        codec_write_array(buffer, (uint32_t)__builtin_popcount(bits));
+        for (; bits != 0; bits &= bits - 1) {
+            codec_write_text(buffer, refusal_name(election.reasons[__builtin_ctz(bits)]));
+        }
+    }
     codec_map_end(map);
     return CONCLAVE_OK;
 }

@@ -71,13 +71,15 @@ bool audit_cap_allows(struct audit *audit, struct audit_group *group,
     }
     audit_group_tidy(&audit->constitution.groups, group);
     for (size_t i = 0; (stake == NULL || group->term_ms == 0) && i < group->joined_count; i++) {
-        present += audit_affiliation_at(audit->people.all[group->joined[i]], moment) == own;
+        const struct audit_person *holder = audit->people.all[group->joined[i]];
+        present += audit_affiliation_at(holder, moment) == own &&
+                   !audit_is_caretaker(group, holder, stake);
     }
     for (size_t i = 0; i < group->seat_count; i++) {
         const struct audit_seat *seat = &group->seats[i];
         const struct audit_person *other = seat->successor != NULL ? seat->successor : seat->holder;
         next += other != NULL && other != person && audit_affiliation_at(other, moment) == own &&
-                (stake == NULL || !audit_seat_at_stake(seat, stake));
+                (stake == NULL || !audit_seat_at_stake(group, seat, stake));
     }
     return !exceeds(group, present, group->taken + 1) && !exceeds(group, next, group->taken + 1);
 }

@@ -76,6 +76,7 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
                            SHOWN(command->envelope->kind), proposal->id);
     }
     if (is(command, "proposal.submit") || is(command, "proposal.revise")) {
+        proposal->revised_index = audit->summary.last_index;
         TRY(audit_replaced_apply(&audit->links, command->envelope));
         return audit_place_revision(command, proposal);
     }

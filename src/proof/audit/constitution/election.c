@@ -28,6 +28,13 @@ bool audit_election_fits(const struct audit *audit, const struct audit_authorshi
                          election->election.group->name);
 }
 
+bool audit_election_can_seat(const struct audit *audit, const struct audit_authorship *election)
+{
+    return audit->links.rules >= AUDIT_RULES_LIFE
+               ? election->election.group->in_force
+               : audit_election_fits(audit, election, election->run.track);
+}
+
 bool audit_election_is_stalled(const struct audit *audit, const struct audit_authorship *election)
 {
     const struct audit_workflow_run *run = &election->run;
@@ -39,53 +46,87 @@ bool audit_election_is_stalled(const struct audit *audit, const struct audit_aut
 /* --- When an election is due --- */
 
 /* Counts the seats at stake, without those that an amendment has abolished. */
-static uint64_t count_seats(const struct audit_group *group, const struct audit_stake *stake)
+static uint64_t count_seats(const struct audit *audit, struct audit_group *group,
+                            const struct audit_stake *stake)
 {
     uint64_t kept = group->term_ms > 0 ? 0 : stake->vacant ? group->taken : group->seat_limit;
     for (size_t i = 0; group->term_ms > 0 && i < group->seat_count; i++) {
-        kept += !audit_seat_at_stake(&group->seats[i], stake);
+        kept += !audit_seat_at_stake(group, &group->seats[i], stake);
+    }
+    audit_group_tidy(&audit->constitution.groups, group);
+    for (size_t i = 0; group->term_ms == 0 && i < group->joined_count; i++) {
+        kept -= audit_is_caretaker(group, audit->people.all[group->joined[i]], stake);
     }
     return kept < group->seat_limit ? group->seat_limit - kept : 0;
 }
 
-static bool has_vacancy(const struct audit_group *group)
+/* Returns true if a seat is vacant, or has had no election since the entry `called`. */
+static bool has_vacancy(const struct audit *audit, struct audit_group *group, uint64_t called)
 {
-    return count_seats(group, &(struct audit_stake){.vacant = true}) > 0;
+    return count_seats(audit, group, &(struct audit_stake){.vacant = true, .called = called}) > 0;
 }
 
-static bool can_vote(const struct audit *audit, const struct audit_group *group)
+static const msgpack_object *vacancy_of(const msgpack_object *track)
 {
-    return audit_groups_can_vote(&audit->constitution.groups, slice_of_text(group->name),
-                                 audit->times.now_ms);
+    return value_get(value_get(track, "elects"), "vacancy");
+}
+
+static bool must_refill(const struct audit *audit, struct audit_group *group,
+                        const msgpack_object *track)
+{
+    const struct audit_constitution *constitution = &audit->constitution;
+    bool can_vote = audit_groups_can_vote(&constitution->groups, slice_of_text(group->name),
+                                          audit->times.now_ms);
+    return group->calls[0].owed == constitution->file ||
+           group->calls[1].owed == constitution->file ||
+           ((!can_vote || vacancy_of(track) != NULL) && has_vacancy(audit, group, 0));
+}
+
+void audit_election_settle(struct audit *audit, struct audit_group *group)
+{
+    audit_seats_settle(&audit->constitution.groups, group);
+    for (size_t all = 0; all < 2; all++) {
+        struct audit_call *call = &group->calls[all];
+        if (call->owed != NULL && !has_vacancy(audit, group, all != 0 ? call->index : 0)) {
+            call->owed = NULL;
+        }
+    }
 }
 
 /* Returns true if a term that needs a successor ends less than `before` after this time. */
-static bool term_ends(const struct audit_group *group, const msgpack_object *track,
-                      uint64_t time_ms)
+static bool term_ends(const struct audit *audit, struct audit_group *group,
+                      const msgpack_object *track, uint64_t time_ms)
 {
     const struct audit_stake stake = {.until_ms = time_ms + before_ms(track) - 1};
-    return count_seats(group, &stake) > 0;
+    return count_seats(audit, group, &stake) > 0;
 }
 
 /* Returns why the election should not have begun, or NULL. `vacant` is set if the election is for
  * all vacant seats. */
-static const char *object_to_start(const struct audit *audit, const struct audit_group *group,
-                                   const msgpack_object *track, bool vacant)
+static const char *object_to_start(const struct audit *audit, struct audit_group *group,
+                                   const msgpack_object *track, bool vacant,
+                                   const struct audit_call *call)
 {
     const struct audit_authorship *last = group->election;
     const uint64_t now_ms = audit->times.now_ms;
-    bool must_refill = !can_vote(audit, group) && has_vacancy(group);
-    bool may_refill = last != NULL && last->election.stake.vacant && has_vacancy(group);
+    bool must = must_refill(audit, group, track);
+    bool may = call != NULL ||
+               (last != NULL && last->election.stake.vacant && has_vacancy(audit, group, 0));
+    if (call != NULL && (call->index == 0 || (last != NULL && last->election.call != call &&
+                                              call->index < last->election.stake.began))) {
+        return "nobody had called it";
+    }
     if (last != NULL && audit_is_undecided(&audit->rights, last)) {
         return "the last one was not over";
     }
     if (last != NULL && !last->withdrawn && now_ms <= last->election.since_ms + PAUSE_MIN_MS) {
         return "the last one had begun within a day";
     }
-    if (vacant ? !must_refill && !may_refill : must_refill) {
+    if ((vacant ? !must && !may : must) ||
+        (group->calls[1].owed == audit->constitution.file && call != &group->calls[1])) {
         return "it is for other seats than it should be";
     }
-    return vacant || term_ends(group, track, now_ms) ? NULL : "no term was about to end";
+    return vacant || term_ends(audit, group, track, now_ms) ? NULL : "no term was about to end";
 }
 
 static const msgpack_object *track_of(const struct audit_file *file,
@@ -100,6 +141,21 @@ static const msgpack_object *track_of(const struct audit_file *file,
     return NULL;
 }
 
+enum conclave_code audit_election_call(struct audit *audit, struct audit_group *group,
+                                       const msgpack_object *body)
+{
+    const struct audit_file *file = audit->constitution.file;
+    group->calls[value_is(value_get(body, "seats"), "all")] =
+        (struct audit_call){.index = audit->summary.last_index,
+                            .rest = value_is(value_get(body, "term"), "rest"),
+                            .owed = file};
+    return track_of(file, group) != NULL
+               ? CONCLAVE_OK
+               : audit_break(audit, AUDIT_INVARIANT_SEATS,
+                             "an election of \"%s\" was called, which no track elects",
+                             group->name);
+}
+
 /* `shown` is the field `election` of the answer to proposal.get. */
 static enum conclave_code begin(struct audit *audit, const char *id, const msgpack_object *shown,
                                 struct audit_authorship **made)
@@ -107,11 +163,18 @@ static enum conclave_code begin(struct audit *audit, const char *id, const msgpa
     struct audit_group *group =
         audit_groups_find(&audit->constitution.groups, value_bytes(value_get(shown, "group")));
     const msgpack_object *track = track_of(audit->constitution.file, group);
-    const struct audit_stake stake = {.vacant = value_true(value_get(shown, "vacant")),
-                                      .until_ms = audit->times.now_ms + 2 * before_ms(track)};
-    const char *objection = track == NULL ? "no track elects its group"
-                                          : object_to_start(audit, group, track, stake.vacant);
-    uint64_t seats = objection == NULL ? count_seats(group, &stake) : 0;
+    bool all = value_is(value_get(shown, "called"), "all");
+    const struct audit_call *call =
+        track != NULL && value_get(shown, "called") != NULL ? &group->calls[all] : NULL;
+    struct audit_stake stake = {.vacant = value_true(value_get(shown, "vacant")),
+                                .rest = call != NULL ? call->rest
+                                                     : value_is(vacancy_of(track), "rest"),
+                                .called = call != NULL && all ? call->index : 0,
+                                .until_ms = audit->times.now_ms + 2 * before_ms(track)};
+    const char *objection = track == NULL
+                                ? "no track elects its group"
+                                : object_to_start(audit, group, track, stake.vacant, call);
+    uint64_t seats = objection == NULL ? count_seats(audit, group, &stake) : 0;
     seats = seats < LIMIT_OPTIONS ? seats : LIMIT_OPTIONS;
     if (objection != NULL || seats != value_u64(value_get(shown, "seats"), 0)) {
         return audit_break(audit, AUDIT_INVARIANT_SEATS,
@@ -119,8 +182,11 @@ static enum conclave_code begin(struct audit *audit, const char *id, const msgpa
                            objection != NULL ? objection : "it has another number of seats");
     }
     TRY(audit_authorship_add_own(&audit->rights, slice_of_text(id), made));
+    stake.began = audit->summary.last_index;
+    group->calls[0].owed = group->calls[1].owed = NULL;
     (*made)->election = (struct audit_election){.group = group,
                                                 .stake = stake,
+                                                .call = call,
                                                 .seats = (uint32_t)seats,
                                                 .since_ms = audit->times.now_ms,
                                                 .file_version = audit->constitution.file->version};
@@ -174,7 +240,7 @@ enum conclave_code audit_elections_check_timers(struct audit *audit)
     }
     for (uint32_t i = 0; i < value_pairs(tracks); i++) {
         const msgpack_object *track = value_at(tracks, i);
-        const struct audit_group *group = audit_groups_find(&constitution->groups, group_of(track));
+        struct audit_group *group = audit_groups_find(&constitution->groups, group_of(track));
         const struct audit_authorship *last = group == NULL ? NULL : group->election;
         bool is_missed;
         if (last != NULL && audit_is_undecided(&audit->rights, last)) {
@@ -184,8 +250,7 @@ enum conclave_code audit_elections_check_timers(struct audit *audit)
             is_missed =
                 group != NULL &&
                 (last == NULL || timer_ms > pause_end_ms(&last->election, constitution->file)) &&
-                (term_ends(group, track, until_ms) ||
-                 (!can_vote(audit, group) && has_vacancy(group)));
+                (term_ends(audit, group, track, until_ms) || must_refill(audit, group, track));
         }
         if (is_missed) {
             return audit_break(audit, AUDIT_INVARIANT_PROGRESS,
@@ -222,6 +287,7 @@ static bool can_be_seated(struct audit *audit, const struct audit_election *elec
     if (!audit_groups_take(person) || audit_seat_promised(group, person) != NULL ||
         !has_room(audit, group, person) ||
         (audit_group_has_place(group, person) &&
+         !audit_is_caretaker(group, person, &election->stake) &&
          (own == NULL || own->until_ms > election->stake.until_ms))) {
         return false;
     }
@@ -239,7 +305,7 @@ static void choose(struct audit *audit, struct audit_authorship *proposal, struc
     if (slate == NULL || !slate->is_decided) {
         return;
     }
-    uint64_t seats = count_seats(election->group, &election->stake);
+    uint64_t seats = count_seats(audit, election->group, &election->stake);
     slate->chosen = 0;
     for (uint32_t i = 0;
          i < slate->passed && winners->count < slate->running && winners->count < seats; i++) {
@@ -258,22 +324,19 @@ static enum conclave_code seat(struct audit *audit, const struct audit_election 
 {
     struct audit_group *group = election->group;
     bool was_holder[LIMIT_OPTIONS];
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < winners->count; i++) {
-        was_holder[i] = audit_group_has_place(group, winners->all[i]);
-        if (was_holder[i]) {
-            code = audit_terms_seat(audit, group, winners->all[i], &election->stake);
+    for (int pass = 0; pass < 2; pass++) {
+        for (uint32_t i = 0; i < winners->count; i++) {
+            if (pass == 0) {
+                was_holder[i] = audit_group_has_place(group, winners->all[i]);
+            }
+            if (was_holder[i] == (pass == 0)) {
+                TRY(audit_terms_seat(audit, group, winners->all[i], &election->stake));
+                TRY(audit_mandate_note(audit, group, winners->all[i], AUDIT_IS_ELECTED));
+            }
         }
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < winners->count; i++) {
-        if (!was_holder[i]) {
-            code = group->term_ms > 0
-                       ? audit_terms_seat(audit, group, winners->all[i], &election->stake)
-                       : audit_holder_join(audit, group, winners->all[i]);
-        }
-    }
-    audit_seats_settle(&audit->constitution.groups, group);
-    return code;
+    audit_election_settle(audit, group);
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code compare(struct audit *audit, const struct audit_authorship *election,
@@ -297,7 +360,7 @@ static enum conclave_code compare(struct audit *audit, const struct audit_author
 enum conclave_code audit_election_enact(struct audit *audit, struct audit_authorship *election)
 {
     struct winners winners = {.count = 0};
-    if (!audit_election_fits(audit, election, election->run.track)) {
+    if (!audit_election_can_seat(audit, election)) {
         return audit_break(audit, AUDIT_INVARIANT_EFFECTS,
                            "the track of \"%s\" no longer elected its group", election->id);
     }

@@ -17,6 +17,7 @@ struct audit_election {
     struct audit_group *group;
     struct audit_stake stake;
     uint32_t seats;
+    const struct audit_call *call; /* that it serves, or NULL */
     uint64_t since_ms;
     uint32_t file_version; /* of the file that was in force when the election began */
 };
@@ -37,6 +38,26 @@ bool audit_election_is_stalled(const struct audit *audit, const struct audit_aut
 /* Seats the winners of an election that is enacted, and compares them with the replayed state. */
 enum conclave_code audit_election_enact(struct audit *audit, struct audit_authorship *election)
     MUST_USE;
+
+/* Records the effect group.call-election. */
+enum conclave_code audit_election_call(struct audit *audit, struct audit_group *group,
+                                       const msgpack_object *body) MUST_USE;
+
+/* Calls audit_seats_settle, and notes the calls for which no seat is left. */
+void audit_election_settle(struct audit *audit, struct audit_group *group);
+
+/* Returns true if the file in force lets the election seat its winners. */
+bool audit_election_can_seat(const struct audit *audit, const struct audit_authorship *election);
+
+/* Records that a member has joined the group, was elected to it, or quits it (terms.c). */
+enum audit_mandate_news {
+    AUDIT_JOINS,
+    AUDIT_IS_ELECTED,
+    AUDIT_QUITS
+};
+enum conclave_code audit_mandate_note(struct audit *audit, struct audit_group *group,
+                                      const struct audit_person *person,
+                                      enum audit_mandate_news news) MUST_USE;
 
 /* Checks that timers will begin the next election of each group, and end each stalled election. */
 enum conclave_code audit_elections_check_timers(struct audit *audit) MUST_USE;

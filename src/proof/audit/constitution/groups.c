@@ -16,6 +16,7 @@ void audit_groups_close(struct audit_groups *groups)
         paged_free(groups->heap, group->seats);
         paged_free(groups->heap, group->absences);
         paged_free(groups->heap, group->tenures);
+        paged_free(groups->heap, group->mandates);
         paged_free(groups->heap, group);
     }
 }
@@ -59,12 +60,16 @@ static enum conclave_code copy_group(struct audit_groups *groups, const struct a
     made->seats = paged_allocate(groups->heap, made->seat_capacity, sizeof *made->seats);
     made->absences = paged_allocate(groups->heap, group->absence_count + 1, sizeof *made->absences);
     made->tenures = paged_allocate(groups->heap, group->tenure_count + 1, sizeof *made->tenures);
-    if (made->joined == NULL || made->seats == NULL || made->absences == NULL ||
-        made->tenures == NULL) {
+    made->mandates = paged_allocate(groups->heap, group->mandate_count + 1, sizeof *made->mandates);
+    if (made->joined == NULL || made->mandates == NULL || made->seats == NULL ||
+        made->absences == NULL || made->tenures == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     for (size_t i = 0; i < group->tenure_count; i++) {
         made->tenures[i] = group->tenures[i];
+    }
+    for (size_t i = 0; i < group->mandate_count; i++) {
+        made->mandates[i] = group->mandates[i];
     }
     for (size_t i = 0; i < group->absence_count; i++) {
         made->absences[i] = group->absences[i];
@@ -397,11 +402,36 @@ struct audit_seat *audit_seat_promised(const struct audit_group *group,
     return NULL;
 }
 
-bool audit_seat_at_stake(const struct audit_seat *seat, const struct audit_stake *stake)
+struct audit_mandate audit_mandate_of(const struct audit_group *group,
+                                      const struct audit_person *person)
+{
+    for (size_t i = 0; i < group->mandate_count; i++) {
+        if (group->mandates[i].member == person->number) {
+            return group->mandates[i];
+        }
+    }
+    return (struct audit_mandate){.member = person->number};
+}
+
+bool audit_is_caretaker(const struct audit_group *group, const struct audit_person *person,
+                        const struct audit_stake *stake)
+{
+    if (stake == NULL || !stake->vacant || (stake->began == 0 && stake->called == 0) ||
+        person == NULL || !audit_group_has_place(group, person)) {
+        return false;
+    }
+    const struct audit_mandate mandate = audit_mandate_of(group, person);
+    return stake->called != 0 ? mandate.elected < stake->called
+                              : mandate.elected == 0 && mandate.joined >= stake->began;
+}
+
+bool audit_seat_at_stake(const struct audit_group *group, const struct audit_seat *seat,
+                         const struct audit_stake *stake)
 {
     bool ends = seat->until_ms <= stake->until_ms ||
                 (stake->last_quarter && seat->until_ms <= stake->until_ms + seat->length_ms / 4);
-    return seat->successor == NULL && (ends || (stake->vacant && seat->holder == NULL));
+    return seat->successor == NULL && (ends || (stake->vacant && seat->holder == NULL) ||
+                                       audit_is_caretaker(group, seat->holder, stake));
 }
 
 uint64_t audit_seat_due_ms(const struct audit_group *group, const struct audit_seat *seat)

@@ -22,6 +22,23 @@ struct audit_stake {
     bool vacant;       /* all vacant seats */
     uint64_t until_ms; /* all seats whose term ends by this time */
     bool last_quarter; /* also seats that are in the last quarter of their term by then */
+    bool rest;         /* a winner who does not have to wait only finishes the running term */
+    /* The log entries in which the election began, and in which all seats were called; or 0. */
+    uint64_t began, called;
+};
+
+/* When a member last joined a group with `seats`, and was elected since. Both are log entries. */
+struct audit_mandate {
+    uint32_t member;
+    uint64_t joined, elected;
+    uint64_t quit_ms; /* the latest end of a term that the member left without a vote */
+};
+
+/* The latest group.call-election of one kind. */
+struct audit_call {
+    uint64_t index; /* 0: none */
+    bool rest;
+    const struct audit_file *owed; /* its file, while an election must still begin for it */
 };
 
 /* A holder who is inactive, or has missed the latest votes. */
@@ -56,7 +73,10 @@ struct audit_group {
     /* The file under which a missed vote has just made a holder due to become inactive, or NULL. */
     const struct audit_file *absences_due;
     const struct audit_authorship *election; /* the latest, or NULL */
-    uint64_t taken, active;                  /* number of its holders, and of those who count */
+    struct audit_call calls[2];              /* for the vacant seats, and for all */
+    struct audit_mandate *mandates;          /* owned; from version 6 on */
+    size_t mandate_count;
+    uint64_t taken, active; /* number of its holders, and of those who count */
     /* Owned; the member numbers of all who have joined since audit_group_tidy. */
     uint32_t *joined;
     size_t joined_count, joined_capacity;
@@ -148,7 +168,16 @@ struct audit_seat *audit_seat_held(const struct audit_group *group,
 struct audit_seat *audit_seat_promised(const struct audit_group *group,
                                        const struct audit_person *person);
 
-bool audit_seat_at_stake(const struct audit_seat *seat, const struct audit_stake *stake);
+/* Returns the member's mandate, which is all zeros if there is none. */
+struct audit_mandate audit_mandate_of(const struct audit_group *group,
+                                      const struct audit_person *person);
+
+/* Returns true if the person is a holder who must give way to a winner at once. */
+bool audit_is_caretaker(const struct audit_group *group, const struct audit_person *person,
+                        const struct audit_stake *stake);
+
+bool audit_seat_at_stake(const struct audit_group *group, const struct audit_seat *seat,
+                         const struct audit_stake *stake);
 
 /* Returns the time after which the seat must change hands, or DEADLINE_NEVER. */
 uint64_t audit_seat_due_ms(const struct audit_group *group, const struct audit_seat *seat);

@@ -22,6 +22,7 @@ enum conclave_code audit_holder_join(struct audit *audit, struct audit_group *gr
     }
     audit_touch(audit, person);
     TRY(audit_tenure_note(audit, group, person, true));
+    TRY(audit_mandate_note(audit, group, person, AUDIT_JOINS));
     TRY(audit_group_join(&audit->constitution.groups, group, person));
     return audit_cap_follow(audit, group);
 }
@@ -66,8 +67,11 @@ static enum conclave_code add_within_cap(struct audit *audit, struct audit_group
 
 /* Takes the group, its seat and the next term from a member. */
 static enum conclave_code remove_holder(struct audit *audit, struct audit_group *group,
-                                        struct audit_person *person)
+                                        struct audit_person *person, bool quits)
 {
+    if (quits) {
+        TRY(audit_mandate_note(audit, group, person, AUDIT_QUITS));
+    }
     struct audit_seat *held = audit_seat_held(group, person);
     struct audit_seat *promised = audit_seat_promised(group, person);
     if (held != NULL) {
@@ -244,31 +248,44 @@ enum conclave_code audit_holders_adopt(struct audit *audit, const struct audit_f
 
 /* --- group.* --- */
 
-static enum conclave_code remove_all(struct audit *audit, struct audit_group *group)
+/* Removes all holders, except those whom an election has brought in since `enacted` was asked. */
+static enum conclave_code remove_all(struct audit *audit, struct audit_group *group,
+                                     const struct audit_authorship *enacted)
 {
-    enum conclave_code code = CONCLAVE_OK;
+    const struct audit_authorship *voted =
+        enacted != NULL && enacted->attachment.main != NULL ? enacted->attachment.main : enacted;
+    uint64_t asked = voted == NULL || voted->run.step.kind != AUDIT_STEP_ENACT ? UINT64_MAX
+                     : voted->run.passed != NULL ? voted->run.passed->opened_index
+                                                 : voted->revised_index;
     audit_group_tidy(&audit->constitution.groups, group);
-    while (code == CONCLAVE_OK && group->joined_count > 0) {
-        code = remove_holder(audit, group, audit->people.all[group->joined[0]]);
-        audit_group_tidy(&audit->constitution.groups, group);
+    for (size_t spared = 0; spared < group->joined_count;) {
+        struct audit_person *holder = audit->people.all[group->joined[spared]];
+        const struct audit_mandate mandate = audit_mandate_of(group, holder);
+        if (mandate.elected != 0 && mandate.joined > asked) {
+            spared++;
+        } else {
+            TRY(remove_holder(audit, group, holder, enacted == NULL));
+            audit_group_tidy(&audit->constitution.groups, group);
+        }
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code change_holders(struct audit *audit, struct audit_group *group,
-                                         const struct envelope *envelope)
+                                         const struct audit_case *command)
 {
+    const struct envelope *envelope = command->envelope;
     const msgpack_object *members = value_get(envelope->body, "members");
     bool removes = slice_is_text(envelope->kind, "group.remove");
     bool elects = slice_is_text(envelope->kind, "group.elect") && group->term_ms > 0;
     if (removes && value_true(value_get(envelope->body, "all"))) {
-        TRY(remove_all(audit, group));
+        TRY(remove_all(audit, group, command->enacted));
     }
     for (uint32_t i = 0; i < value_count(members); i++) {
         struct audit_person *person;
         TRY(find_person(audit, value_name(members, i), &person));
         if (removes) {
-            TRY(remove_holder(audit, group, person));
+            TRY(remove_holder(audit, group, person, command->enacted == NULL));
         } else if (!elects) {
             TRY(add_within_cap(audit, group, person));
         }
@@ -290,8 +307,10 @@ static enum conclave_code apply_to_group(struct audit_case *command)
         slice_is_text(envelope->kind, "group.return")) {
         return audit_absences_apply(command, group);
     }
-    enum conclave_code code = change_holders(audit, group, envelope);
-    audit_seats_settle(&audit->constitution.groups, group);
+    enum conclave_code code = slice_is_text(envelope->kind, "group.call-election")
+                                  ? audit_election_call(audit, group, envelope->body)
+                                  : change_holders(audit, group, command);
+    audit_election_settle(audit, group);
     return code;
 }
 
@@ -338,7 +357,7 @@ static enum conclave_code join_named(struct audit *audit, struct audit_person *p
             struct audit_group *group = audit_groups_find(groups, value_name(names, i));
             if (group != NULL) {
                 TRY(add_within_cap(audit, group, person));
-                audit_seats_settle(groups, group);
+                audit_election_settle(audit, group);
             }
         }
     }
@@ -347,7 +366,7 @@ static enum conclave_code join_named(struct audit *audit, struct audit_person *p
 
 /* Follows a change of the member's status, and of the groups that the body names. */
 static enum conclave_code update_groups(struct audit *audit, struct audit_person *person,
-                                        bool was_active, bool was_taken,
+                                        bool was_active, bool was_taken, bool by_hand,
                                         const struct envelope *envelope)
 {
     const msgpack_object *body = envelope->body;
@@ -371,9 +390,9 @@ static enum conclave_code update_groups(struct audit *audit, struct audit_person
             continue;
         }
         if (!joins && (leaves || !slice_is_text(envelope->kind, "member.admit"))) {
-            code = remove_holder(audit, group, person);
+            code = remove_holder(audit, group, person, by_hand && !leaves);
         }
-        audit_seats_settle(groups, group);
+        audit_election_settle(audit, group);
     }
     return code != CONCLAVE_OK || leaves ? code : join_named(audit, person, body);
 }
@@ -420,5 +439,5 @@ enum conclave_code audit_holders_apply(struct audit_case *command)
     if (!person->active) {
         person->departure.first = person->departure.second = NULL;
     }
-    return update_groups(audit, person, was_active, was_taken, envelope);
+    return update_groups(audit, person, was_active, was_taken, !by_effect, envelope);
 }

@@ -220,6 +220,10 @@ static void check_group(struct use *use)
            is(use, "group.elect") &&
                !(is_effect(use) && audit_file_fixes_effects(use->command->track)),
            "only a fixed effect begins a term");
+    forbid(use,
+           is(use, "group.call-election") &&
+               !(is_effect(use) && audit_track_allows(use->command, "rules", NO_GROUP)),
+           "only a track that names this effect calls an election");
     for (uint32_t i = 0; is(use, "group.add") && i < value_count(members); i++) {
         check_joined(use, audit_people_find(&use->audit->people, value_name(members, i)), group);
     }

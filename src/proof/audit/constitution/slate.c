@@ -245,6 +245,20 @@ static void decide(struct audit_slate *slate, uint32_t more)
     slate->chosen = (uint32_t)((UINT64_C(1) << slate->running) - 1);
 }
 
+bool audit_slate_has_winners(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    return audit->links.rules >= AUDIT_RULES_LIFE && proposal->slate != NULL &&
+           proposal->slate->won > 0;
+}
+
+void audit_slate_drop_tie(struct audit_authorship *election)
+{
+    election->slate->passed = election->slate->won;
+    decide(election->slate, 0);
+    election->run.passed = election->slate->won_in;
+    election->run.voted = false;
+}
+
 bool audit_slate_is_skipped(const struct audit *audit, struct audit_authorship *proposal)
 {
     const struct audit_slate slate = slate_of(audit, proposal, true);

@@ -16,14 +16,15 @@ struct audit_case;
 struct audit_slate {
     struct audit_authorship *options[LIMIT_OPTIONS];
     uint32_t count;
-    uint64_t moment;  /* audit_people.declarations when the slate was made */
-    uint32_t passed;  /* how many options, from the first, have not failed in a vote */
-    uint32_t won;     /* how many of those have a seat, and are not on the next ballot */
-    uint32_t running; /* how many options after the winners are on the next ballot */
-    uint32_t seats;   /* of the next ballot */
-    bool is_casting;  /* the next ballot breaks a tie */
-    bool is_decided;  /* the first `running` options have won, and `won` is 0 */
-    uint32_t chosen;  /* bit i: options[i] is accepted when the proposal is enacted */
+    uint64_t moment;             /* audit_people.declarations when the slate was made */
+    uint32_t passed;             /* how many options, from the first, have not failed in a vote */
+    uint32_t won;                /* how many of those have a seat, and are not on the next ballot */
+    uint32_t running;            /* how many options after the winners are on the next ballot */
+    uint32_t seats;              /* of the next ballot */
+    bool is_casting;             /* the next ballot breaks a tie */
+    bool is_decided;             /* the first `running` options have won, and `won` is 0 */
+    uint32_t chosen;             /* bit i: options[i] is accepted when the proposal is enacted */
+    struct audit_matter *won_in; /* from version 6 on: the last tied vote that had winners */
 };
 
 /* --- options.c --- */
@@ -46,6 +47,12 @@ enum conclave_code audit_option_review(struct audit_case *command,
 enum conclave_code audit_option_revoke(struct audit *audit, uint32_t member) MUST_USE;
 
 /* --- slate.c --- */
+
+/* Returns true if an election has winners beside an open tie, and may no longer drop them. */
+bool audit_slate_has_winners(const struct audit *audit, const struct audit_authorship *proposal);
+
+/* Decides such an election for these winners alone. */
+void audit_slate_drop_tie(struct audit_authorship *election);
 
 /* Returns true if the option is on the slate, which may be NULL. */
 bool audit_slate_has(const struct audit_slate *slate, const struct audit_authorship *option);

@@ -137,6 +137,7 @@ enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authors
                                        bool starts)
 {
     struct audit_workflow_run *run = &proposal->run;
+    proposal->revised_index = audit->summary.last_index;
     struct audit_track_steps track;
     TRY(read_track(audit, proposal, &track));
     if (starts || audit_run_first_to_repeat(run, &track) != run->place) {
@@ -173,8 +174,27 @@ static enum conclave_code go_to(struct change *change, uint32_t place)
     return code;
 }
 
+/* Returns the step to which the clear winners of an election go if its tie stays open. This is the
+ * step after the next vote. Returns AUDIT_TO_NOWHERE if there are no such winners. */
+static uint32_t way_of_winners(const struct change *change)
+{
+    uint32_t place = audit_slate_has_winners(change->audit, change->proposal) ? change->run->place
+                                                                              : AUDIT_TO_NOWHERE;
+    bool was_vote = false;
+    for (uint32_t i = 0; i < LIMIT_STEPS && place < change->track.count && !was_vote; i++) {
+        was_vote = change->track.all[place].kind == AUDIT_STEP_VOTE;
+        place = audit_route_onward(&change->track, place);
+    }
+    return was_vote && place < change->track.count ? place : AUDIT_TO_NOWHERE;
+}
+
 static enum conclave_code stop(struct change *change, enum audit_workflow_run_state state)
 {
+    uint32_t onward = way_of_winners(change);
+    if (onward != AUDIT_TO_NOWHERE) {
+        audit_slate_drop_tie(change->proposal);
+        return go_to(change, onward);
+    }
     if (change->event->name[0] != '\0') {
         return unfounded(change, "ended the track, and was followed by another one");
     }
@@ -195,21 +215,30 @@ static bool ends_as(const struct change *change, const char *end)
     return strcmp(change->event->word, end) == 0;
 }
 
+/* Returns true if the event says that an election goes on without resolving its tie. */
+static bool leaves_tie(const struct change *change)
+{
+    return ends_as(change, "tied") && way_of_winners(change) != AUDIT_TO_NOWHERE;
+}
+
 /* Ends the track in this state. The event must name the end with `word`. */
 static enum conclave_code stop_as(struct change *change, const char *word,
                                   enum audit_workflow_run_state state)
 {
-    return ends_as(change, word)
+    return ends_as(change, word) || leaves_tie(change)
                ? stop(change, state)
                : audit_break(change->audit, AUDIT_INVARIANT_STEPS,
                              "step \"%s\" of proposal \"%s\" should have ended as \"%s\"",
                              change->run->step.name, change->proposal->id, word);
 }
 
+/* Returns true if the step has no attempt left, or would drop the winners of an election. */
 static bool is_exhausted(const struct change *change, uint32_t place)
 {
     return change->run->file != NULL && place < change->track.count &&
-           change->run->begun[place] >= audit_route_attempts(&change->track.all[place]);
+           (change->run->begun[place] >= audit_route_attempts(&change->track.all[place]) ||
+            (value_names(value_get(change->track.all[place].map, "takes")) > 0 &&
+             way_of_winners(change) != AUDIT_TO_NOWHERE));
 }
 
 /* Begins a step, and uses up one of its attempts. If none is left, the proposal must be
@@ -303,7 +332,10 @@ static bool is_exposed(const struct change *change)
 {
     const struct audit_matter *latest =
         audit_links_latest(&change->audit->links, slice_of_text(change->proposal->id));
-    return change->run->file != change->audit->constitution.file &&
+    bool has_won = change->proposal->election.group != NULL &&
+                   change->run->step.kind == AUDIT_STEP_ENACT &&
+                   change->audit->links.rules >= AUDIT_RULES_LIFE;
+    return change->run->file != change->audit->constitution.file && !has_won &&
            audit_is_undecided(&change->audit->rights, change->proposal) && !change->run->voted &&
            (latest == NULL || latest->decided) && !audit_option_is_fixed(change->proposal);
 }
@@ -461,7 +493,8 @@ static enum conclave_code end_by_itself(struct change *change)
     }
     uint32_t onward =
         audit_run_skip_kept(run, &change->track, audit_route(&change->track, run->place, "done"));
-    return ends_as(change, word_for(onward, "done")) || is_exhausted(change, onward)
+    return ends_as(change, word_for(onward, "done")) || leaves_tie(change) ||
+                   is_exhausted(change, onward)
                ? finish(change)
                : unfounded(change, "ended without a reason");
 }
@@ -471,15 +504,16 @@ static enum conclave_code end_by_itself(struct change *change)
 static enum audit_workflow_run_state end_of_election(const struct change *change)
 {
     const struct audit_workflow_run *run = change->run;
-    if (ends_as(change, "rejected") && change->turn == AUDIT_TURN_NONE &&
+    bool gives_up = leaves_tie(change) && change->turn == AUDIT_TURN_NONE;
+    if ((ends_as(change, "rejected") || gives_up) && change->turn == AUDIT_TURN_NONE &&
         audit_election_is_stalled(change->audit, change->proposal)) {
         return AUDIT_RUN_REJECTED;
     }
-    if (ends_as(change, "withdrawn") && is_exposed(change)) {
+    if ((ends_as(change, "withdrawn") || gives_up) && is_exposed(change)) {
         return AUDIT_RUN_OVER;
     }
     return ends_as(change, "returned") && run->step.kind == AUDIT_STEP_ENACT &&
-                   !audit_election_fits(change->audit, change->proposal, run->track)
+                   !audit_election_can_seat(change->audit, change->proposal)
                ? AUDIT_RUN_RETURNED
                : AUDIT_RUN_NONE;
 }

@@ -8,13 +8,48 @@ static enum conclave_code expect_notice(struct audit *audit)
     return audit_expect_notice(audit, (struct audit_notice){.kind = "term"});
 }
 
-static enum conclave_code end_term(struct audit *audit, struct audit_group *group,
-                                   struct audit_seat *seat)
+enum conclave_code audit_mandate_note(struct audit *audit, struct audit_group *group,
+                                      const struct audit_person *person,
+                                      enum audit_mandate_news news)
 {
-    audit_touch(audit, seat->holder);
-    TRY(audit_tenure_note(audit, group, seat->holder, false));
-    audit_group_leave(group, seat->holder);
-    seat->holder = NULL;
+    struct audit_mandate mandate = audit_mandate_of(group, person);
+    const struct audit_seat *seat = audit_seat_held(group, person);
+    size_t place = 0;
+    if (audit->links.rules < AUDIT_RULES_LIFE || group->seat_limit == 0 ||
+        (news == AUDIT_JOINS && audit_group_has_place(group, person))) {
+        return CONCLAVE_OK;
+    }
+    mandate.joined = news == AUDIT_JOINS ? audit->summary.last_index : mandate.joined;
+    mandate.elected = news == AUDIT_IS_ELECTED ? audit->summary.last_index : 0;
+    if (news == AUDIT_QUITS && seat != NULL && seat->until_ms > mandate.quit_ms) {
+        mandate.quit_ms = seat->until_ms;
+    }
+    while (place < group->mandate_count && group->mandates[place].member != person->number) {
+        place++;
+    }
+    if (place == group->mandate_count) {
+        void *more = paged_resize(audit->constitution.groups.heap, group->mandates,
+                                  (place + 1) * sizeof mandate);
+        if (more == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        group->mandates = more;
+        group->mandate_count++;
+    }
+    group->mandates[place] = mandate;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code end_term(struct audit *audit, struct audit_group *group,
+                                   struct audit_person *holder)
+{
+    struct audit_seat *seat = audit_seat_held(group, holder);
+    audit_touch(audit, holder);
+    TRY(audit_tenure_note(audit, group, holder, false));
+    audit_group_leave(group, holder);
+    if (seat != NULL) {
+        seat->holder = NULL;
+    }
     TRY(expect_notice(audit));
     return audit_cap_follow(audit, group);
 }
@@ -38,6 +73,7 @@ static enum conclave_code begin_term(struct audit *audit, struct audit_group *gr
         return CONCLAVE_OK;
     }
     TRY(audit_tenure_note(audit, group, person, true));
+    TRY(audit_mandate_note(audit, group, person, AUDIT_JOINS));
     TRY(succeeds ? audit_group_join(&audit->constitution.groups, group, person)
                  : audit_holder_join(audit, group, person));
     return audit_cap_follow(audit, group);
@@ -46,14 +82,17 @@ static enum conclave_code begin_term(struct audit *audit, struct audit_group *gr
 /* --- Elections --- */
 
 /* Returns the seat at stake that an election gives to the member, or NULL. The member's own seat
- * comes first, then a vacant one, and among equals the seat whose term ends first. */
+ * comes first, then a vacant one, then a caretaker's, and among equals the seat whose term ends
+ * first. */
 static struct audit_seat *choose_seat(const struct audit_group *group,
                                       const struct audit_person *person,
                                       const struct audit_stake *stake)
 {
     struct audit_seat *own = audit_seat_held(group, person);
     struct audit_seat *best = NULL;
-    if (own != NULL && !audit_seat_at_stake(&(struct audit_seat){.holder = own->holder,
+    int best_ease = -1;
+    if (own != NULL && !audit_seat_at_stake(group,
+                                            &(struct audit_seat){.holder = own->holder,
                                                                  .until_ms = own->until_ms,
                                                                  .length_ms = own->length_ms},
                                             stake)) {
@@ -64,19 +103,40 @@ static struct audit_seat *choose_seat(const struct audit_group *group,
     }
     for (size_t i = 0; i < group->seat_count; i++) {
         struct audit_seat *seat = &group->seats[i];
-        bool vacant = seat->holder == NULL;
-        if (audit_seat_at_stake(seat, stake) &&
+        int ease = seat->holder == NULL ? 2 : audit_is_caretaker(group, seat->holder, stake);
+        if (audit_seat_at_stake(group, seat, stake) &&
             (best == NULL ||
-             (vacant == (best->holder == NULL) ? seat->until_ms < best->until_ms : vacant))) {
+             (ease == best_ease ? seat->until_ms < best->until_ms : ease > best_ease))) {
+            best_ease = ease;
             best = seat;
         }
     }
     return best;
 }
 
+/* Seats a winner in a group without terms. If that is full, its first caretaker leaves. */
+static enum conclave_code seat_for_good(struct audit *audit, struct audit_group *group,
+                                        struct audit_person *person,
+                                        const struct audit_stake *stake)
+{
+    bool is_full = !audit_group_has_place(group, person) && group->taken >= group->seat_limit;
+    audit_group_tidy(&audit->constitution.groups, group);
+    for (size_t i = 0; is_full && i < group->joined_count; i++) {
+        if (audit_is_caretaker(group, audit->people.all[group->joined[i]], stake)) {
+            TRY(end_term(audit, group, audit->people.all[group->joined[i]]));
+            break;
+        }
+    }
+    return begin_term(audit, group, &(struct audit_seat){0}, person, 0, is_full);
+}
+
 enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *group,
                                     struct audit_person *person, const struct audit_stake *stake)
 {
+    if (group->term_ms == 0) {
+        return audit_group_has(group, person) ? CONCLAVE_OK
+                                              : seat_for_good(audit, group, person, stake);
+    }
     uint64_t now_ms = audit->times.now_ms;
     struct audit_seat *seat = choose_seat(group, person, stake);
     if (seat == NULL || !audit_groups_take(person)) {
@@ -85,17 +145,26 @@ enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *gro
                            "this member",
                            person->id, group->name);
     }
-    if (seat->holder != NULL && seat->until_ms >= now_ms) {
+    if (seat->holder != NULL && seat->until_ms >= now_ms &&
+        !audit_is_caretaker(group, seat->holder, stake)) {
         seat->successor = person;
         return CONCLAVE_OK;
     }
+    const struct audit_seat rest = {.holder = person,
+                                    .successor = seat->until_ms <= stake->until_ms ? person : NULL,
+                                    .until_ms = seat->until_ms,
+                                    .length_ms = seat->length_ms};
+    bool has_quit = stake->began != 0 && audit_mandate_of(group, person).quit_ms > stake->until_ms;
+    bool finishes = seat->until_ms >= now_ms && (stake->rest || has_quit);
     bool succeeds = seat->holder != NULL && seat->holder != person;
     if (succeeds) {
-        TRY(end_term(audit, group, seat));
-    } else if (seat->holder == person) {
+        TRY(end_term(audit, group, seat->holder));
+    } else if (seat->holder == person && !finishes) {
         TRY(expect_notice(audit));
     }
-    return begin_term(audit, group, seat, person, now_ms, succeeds);
+    TRY(begin_term(audit, group, seat, person, now_ms, succeeds));
+    *seat = finishes ? rest : *seat;
+    return CONCLAVE_OK;
 }
 
 static enum conclave_code elect(struct audit *audit, struct audit_group *group,
@@ -108,7 +177,10 @@ static enum conclave_code elect(struct audit *audit, struct audit_group *group,
     }
     TRY(audit_eligibility_check(audit, group, person));
     TRY(audit_cap_check(audit, group, person, &stake));
-    return audit_terms_seat(audit, group, person, &stake);
+    TRY(audit_terms_seat(audit, group, person, &stake));
+    return group->election != NULL && audit_is_undecided(&audit->rights, group->election)
+               ? CONCLAVE_OK
+               : audit_mandate_note(audit, group, person, AUDIT_IS_ELECTED);
 }
 
 enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *group,
@@ -157,7 +229,13 @@ static enum conclave_code hand_over(struct audit *audit, struct audit_group *gro
         (held != promised || !audit_group_has(group, person))) {
         held->successor = held == promised ? NULL : held->successor;
         held->announced = held->successor != NULL;
-        return end_term(audit, group, held);
+        return end_term(audit, group, person);
+    }
+    if (strcmp(event->word, "seated") == 0 && promised != NULL && promised->holder == NULL &&
+        held == NULL && !is_due(audit, group, promised) && audit->links.rules >= AUDIT_RULES_LIFE) {
+        promised->holder = person; /* the successor steps in early */
+        TRY(audit_holder_join(audit, group, person));
+        return expect_notice(audit);
     }
     *caused = (ends || strcmp(event->word, "seated") == 0) && is_due(audit, group, promised) &&
               (promised->holder == NULL || promised->holder == person);
@@ -186,6 +264,11 @@ enum conclave_code audit_terms_follow(struct audit *audit, const struct audit_ev
                            "term was over",
                            event->member, event->subject, event->word);
     }
-    audit_seats_settle(groups, group);
+    if (code == CONCLAVE_OK && strcmp(event->word, "seated") == 0) {
+        code = audit_mandate_note(audit, group,
+                                  audit_people_find(&audit->people, slice_of_text(event->member)),
+                                  AUDIT_IS_ELECTED);
+    }
+    audit_election_settle(audit, group);
     return code;
 }

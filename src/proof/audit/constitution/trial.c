@@ -50,6 +50,7 @@ static enum conclave_code try_group(struct audit_case *effect, uint64_t *members
 {
     struct slice name = value_bytes(field(effect, "group"));
     if (!can_change(effect, name, !is(effect, "group.remove")) ||
+        (is(effect, "group.call-election") && !audit_track_allows(effect, "rules", name)) ||
         (is(effect, "group.elect") && !audit_file_fixes_effects(effect->track))) {
         return MAY_FAIL;
     }

@@ -199,6 +199,8 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
     TRY(audit_record_shown(audit, shown, &electorate));
     run->poll = audit_polls_find(&audit->polls, id);
     run->poll->proposal = proposal;
+    audit_links_find(&audit->links, id, slice_of_text(run->poll->questions[0].id))->opened_index =
+        audit->summary.last_index;
     run->poll->extend_ms = value_u64(value_get(run->step.map, "extend"), 0);
     run->stuck = false;
     audit_touch_proposal(audit, proposal);
@@ -297,6 +299,10 @@ void audit_votes_settle(struct audit *audit, const struct audit_poll *poll)
     proposal->run.poll = NULL;
     audit_touch_proposal(audit, proposal);
     audit_slate_count(proposal, poll);
+    if (audit_slate_has_winners(audit, proposal) &&
+        strcmp(poll->questions[0].outcome, "tied") == 0 && poll->questions[0].ranking.seated > 0) {
+        proposal->slate->won_in = matter;
+    }
     if (matter->passed) {
         proposal->run.passed = matter;
         proposal->run.voted = true;

@@ -31,6 +31,7 @@
 static struct machine_fixture fixture;
 static const char *const members[MEMBERS] = {"chair", "ann", "bob", "cy",
                                              "dee",   "eve", "fay", "gus"};
+static bool is_upgraded;      /* from version 5 to 6 */
 static unsigned proposals;    /* numbers used so far */
 static unsigned group_number; /* the elected group is `g<N>`, and some amendments replace it */
 
@@ -58,16 +59,18 @@ static json_t *random_election(void)
     const char *check = PICK("", "", "{'name':'check','kind':'review','by':['root'],'approvals':1,"
                                      "'within':" DAYS_2 ",'late':'next'},");
     const char *routes = PICK("", "'tied':'lot'", "'tied':'lot','unopposed':'enact'",
+                              "'tied':'vote','failed':'names'", "'tied':'reject'",
                               "'failed':'postpone'", "'failed':'author','no_quorum':'vote'");
     const char *after = PICK("0", "0", DAYS_2);
+    const char *vacancy = is_upgraded ? PICK("", ",'vacancy':'rest'", ",'vacancy':'whole'") : "";
     return machine_json(
-        "{'elects':{'group':'g%u','before':%s},'steps':[%s"
+        "{'elects':{'group':'g%u','before':%s%s},'steps':[%s"
         "{'name':'names','kind':'discussion','at_least':" DAYS_2 ",'at_most':" DAYS_2 ","
         " 'late':'next','takes':['nominate']},"
         "{'name':'vote','kind':'vote','by':['core'],'policy':'count','open_for':" DAYS_2 ","
         " 'routes':{'passed':'enact'%s%s}},%s"
         "{'name':'enact','kind':'enact','after':%s}]}",
-        group_number, before, check, routes[0] == '\0' ? "" : ",", routes,
+        group_number, before, vacancy, check, routes[0] == '\0' ? "" : ",", routes,
         strstr(routes, "lot") == NULL ? ""
             : "{'name':'lot','kind':'vote','by':['root'],'policy':'count','open_for':" DAYS_2 "},",
         after);
@@ -94,6 +97,14 @@ static json_t *random_file(bool has_election)
         "'steps':[" CONSTITUTION_VOTE "]}}}",
         group_number, seats, term, cap, absence, core, group_number, rule, group_number,
         group_number, group_number);
+    if (is_upgraded) {
+        json_object_set_new(
+            json_object_get(file, "tracks"), "move",
+            machine_json("{'categories':['m'],'may':['group.call-election','group.remove'],"
+                         "'steps':[{'name':'ok','kind':'review','by':['root'],'approvals':1,"
+                         "'within':" DAYS_2 "},{'name':'enact','kind':'enact','after':%s}]}",
+                         PICK("0", DAYS_2)));
+    }
     if (has_election) {
         json_t *tracks = json_object_get(file, "tracks");
         json_object_set_new(tracks, "election", random_election());
@@ -181,6 +192,26 @@ static void propose(void)
                          format, hole == NULL ? "" : member, hole == NULL ? "" : hole + 2);
 }
 
+/* Lets the chair alone decide on a call or a dissolution, which takes effect at once or later. */
+static void move_against_group(void)
+{
+    const char *seats = PICK("all", "vacant");
+    const char *term = PICK("rest", "whole");
+    char effect[128];
+    if (random_one_in(4)) {
+        (void)snprintf(effect, sizeof effect, "'group.remove':{'all':true");
+    } else {
+        (void)snprintf(effect, sizeof effect, "'group.call-election':{'seats':'%s','term':'%s'",
+                       seats, term);
+    }
+    (void)machine_submit(
+        &fixture, anybody_but_chair(), "proposal.submit",
+        "{'id':'p%u','title':'T','body':'B','category':'m','effects':[{%s,'group':'g%u'}}]}",
+        ++proposals, effect, group_number);
+    (void)machine_submit(&fixture, "chair", "proposal.review", "{'id':'p%u','verdict':'approve'}",
+                         proposals);
+}
+
 static void change_holders(void)
 {
     char group[16] = "core";
@@ -244,6 +275,9 @@ static void act(void)
         break;
     case 7:
         propose();
+        if (is_upgraded && random_one_in(3)) {
+            move_against_group();
+        }
         break;
     case 8:
         upset();
@@ -301,7 +335,8 @@ static void the_auditor_accepts_random_histories(void **state)
         struct audit_summary summary;
         random_seed(seed);
         proposals = group_number = 0;
-        machine_audit_open_endorsing(&fixture);
+        is_upgraded = false;
+        machine_audit_open_endorsing_at(&fixture, 5);
         for (unsigned i = 1; i < MEMBERS; i++) {
             machine_sign_with(&fixture, members[i], members[i]);
             machine_ok(&fixture, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
@@ -309,6 +344,10 @@ static void the_auditor_accepts_random_histories(void **state)
         }
         constitution_put(&fixture, "chair", random_file(true));
         for (unsigned i = 0; i < ACTS; i++) {
+            if (i == seed % 4 * ACTS / 3) { /* every fourth history stays at version 5 */
+                machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules':6}");
+                is_upgraded = true;
+            }
             act();
         }
         fill_the_seats();

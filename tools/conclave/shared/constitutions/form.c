@@ -51,7 +51,8 @@ static const struct form track = MAP("",
     KEY("title", TEXT), KEY("for", TEXT), TEXTS("categories"), TEXTS("from"), TEXTS("managers"),
     TEXTS("may"), NESTED("effects", LIST, &effect), KEY("admits", FLAG), KEY("recuse", FLAG),
     TEXTS("repeal"), KEY("max_open", NUMBER), NESTED("steps", LIST, &step),
-    MAP("elects", KEY("group", TEXT), KEY("before", DURATION)), KEY("min_weight", NUMBER),
+    MAP("elects", KEY("group", TEXT), KEY("before", DURATION), KEY("vacancy", TEXT)),
+    KEY("min_weight", NUMBER),
     TEXTS("conditions"));
 
 static const struct form meeting = MAP("",
