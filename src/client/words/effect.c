@@ -13,7 +13,7 @@
 #include "common/base/memory.h"
 #include "common/json/convert.h"
 
-#define HEADLINE_FIELDS 2u
+#define HEADLINE_FIELDS 3u
 #define KEY_BYTES       32u
 #define APPLY           "constitution.apply"
 #define DIGEST_DIGITS   64u /* of a SHA-256 in hexadecimal */
@@ -40,6 +40,7 @@ static const struct headline {
     {"departure.object", "effect.object_departure", {"id"}},
     {"departure.record", "effect.record_departure", {"id"}},
     {"group.add", "effect.add", {"members", "group"}},
+    {"group.call-election", "effect.call_election", {"group", "seats", "term"}},
     {"group.elect", "effect.elect", {"members", "group"}},
     {"group.remove", "effect.remove_all", {"all", "group"}},
     {"group.remove", "effect.remove", {"members", "group"}},
@@ -350,6 +351,10 @@ static const char *invitees_words(struct answer texts, struct answer people)
 static const char *headline_value(struct answer texts, const char *kind, const char *key,
                                   struct answer value)
 {
+    if (strcmp(kind, "group.call-election") == 0 && strcmp(key, "group") != 0) {
+        const char *id = words_id(value.scope, "effect.called.", answer_text(value, ""));
+        return id != NULL ? words_say(value.scope, id) : value_words(texts, key, value);
+    }
     if (strcmp(kind, "member.invite") == 0 && json_is_array(value.json)) {
         return invitees_words(texts, value);
     }

@@ -35,14 +35,40 @@ static const char *about_members(struct answer election, const char *list, const
                                         : words_say(scope, id, "members", words_and_all(names));
 }
 
+const char *words_skipped(struct answer election)
+{
+    struct scope *scope = election.scope;
+    struct builder text = builder_begin(scope);
+    if (!answer_has(election, "reasons")) {
+        return about_members(election, "skipped", "election.skipped");
+    }
+    for (size_t i = 0; i < answer_count(election, "skipped"); i++) {
+        const char *member = answer_text(election, scope_format(scope, "skipped.%zu", i));
+        const char *id = words_id(scope, "election.skipped.",
+                                  answer_text(election, scope_format(scope, "reasons.%zu", i)));
+        builder_add_item(&text, "; ",
+                         words_say(scope, id != NULL ? id : "election.skipped", "members",
+                                   words_name(scope, WORDS_MEMBER, member)));
+    }
+    return text.text;
+}
+
 const char *words_seated_instead(struct answer tally)
 {
     struct answer election = answer_at(tally, "election");
-    return answer_count(election, "skipped") == 0 || !answer_is(tally, "verdict.outcome", "passed")
-               ? ""
-               : scope_join(tally.scope, "; ",
-                            about_members(election, "skipped", "election.skipped"),
-                            about_members(election, "seated", "election.seated"));
+    bool differs = answer_is(tally, "verdict.outcome", "passed")
+                       ? answer_count(election, "skipped") > 0
+                       : answer_is(tally, "verdict.outcome", "tied") &&
+                             answer_count(tally, "result.sure") > 0;
+    return differs ? scope_join(tally.scope, "; ", words_skipped(election),
+                                about_members(election, "seated", "election.seated"))
+                   : "";
+}
+
+struct answer words_chosen(struct answer tally)
+{
+    return answer_at(tally,
+                     words_seated_instead(tally)[0] != '\0' ? "election.seated" : "result.winners");
 }
 
 const char *words_election(struct answer proposal)
@@ -53,13 +79,17 @@ const char *words_election(struct answer proposal)
         return "";
     }
     const char *about =
-        words_say(scope, "election.about", "seats",
-                  words_count(scope, "holders.seats", answer_u64(election, "seats")), "group",
-                  words_name(scope, WORDS_GROUP, answer_text(election, "group")));
+        words_say(scope, answer_has(election, "called") ? "election.called" : "election.about",
+                  "seats", words_count(scope, "holders.seats", answer_u64(election, "seats")),
+                  "group", words_name(scope, WORDS_GROUP, answer_text(election, "group")));
     bool has_empty_seats = answer_is(proposal, "stage", "rejected") ||
                            (answer_is(proposal, "stage", "accepted") &&
                             answer_count(election, "seated") < answer_u64(election, "seats"));
-    return words_sentences(scope, about, about_members(election, "seated", "election.seated"),
-                           about_members(election, "skipped", "election.skipped"),
+    return words_sentences(scope, about,
+                           answer_has(election, "rest") && answer_has(election, "vacant")
+                               ? words_say(scope, "election.rest")
+                               : "",
+                           about_members(election, "seated", "election.seated"),
+                           words_skipped(election),
                            has_empty_seats ? words_say(scope, "election.repeated") : "");
 }

@@ -12,8 +12,14 @@ const char *words_next_election(struct answer group);
  * any other proposal. */
 const char *words_election(struct answer proposal);
 
+/* Says who could not take a seat, and why. `election` is that field of a proposal or a tally. */
+const char *words_skipped(struct answer election);
+
 /* Names the winners of a vote who could not take a seat, and the members who were seated. Returns
- * "" if all winners were seated. */
+ * "" if the count itself says who was seated. */
 const char *words_seated_instead(struct answer tally);
+
+/* Returns the ids of the winners, or of those whom an election has seated instead. */
+struct answer words_chosen(struct answer tally);
 
 #endif

@@ -24,7 +24,9 @@ static const char *ended_term(struct answer notice)
     answer_foreach (member, body, "members") {
         words_add(members, words_name(notice.scope, WORDS_MEMBER, answer_text(member, "")));
     }
-    return words_say(notice.scope, "notices.term", "members", words_and_all(members), "group",
+    bool steps_in = answer_field(answer_at(notice, "effect"), "group.add").json != NULL;
+    return words_say(notice.scope, steps_in ? "notices.steps_in" : "notices.term", "members",
+                     words_and_all(members), "group",
                      words_name(notice.scope, WORDS_GROUP, answer_text(body, "group")));
 }
 

@@ -1,6 +1,7 @@
 /* Describes the stages of an stv count. See result.h. */
 #include "client/answer/phrase.h"
 #include "client/words/count.h"
+#include "client/words/election.h"
 #include "client/words/result.h"
 
 #define GAINS_MAX   10u /* if more options gain votes, at most GAINS_NAMED of them are named */
@@ -154,6 +155,12 @@ const char *words_stage(struct words_question question, size_t index)
         .quota = answer_u64(question.tally, "result.quota") * PHRASE_VOTE_UNITS};
     const char *text = transfer(&stage);
     const char *elected = election(&stage);
+    answer_foreach (id, stage.now, "elected") {
+        if (answer_contains(stage.question.tally, "election.skipped", answer_text(id, ""))) {
+            elected = words_note(scope, election(&stage),
+                                 words_skipped(answer_at(stage.question.tally, "election")));
+        }
+    }
     if (text == NULL) {
         return words_say(scope, elected[0] == '\0' ? "stv.first" : "stv.first_elected", "elected",
                          elected);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "client/words/count.h"
+#include "client/words/election.h"
 #include "client/words/name.h"
 #include "client/words/result_parts.h"
 
@@ -25,6 +26,9 @@ const char *words_open_tie(struct words_question question)
                                    "sure", words_options(question, sure));
     if (!question.is_final) {
         return words_say(tie.scope, "tie.open", "text", text);
+    }
+    if (words_seated_instead(question.tally)[0] != '\0') {
+        return scope_join(tie.scope, "; ", text, words_seated_instead(question.tally));
     }
     struct answer after = answer_at(question.tally, "after_tie");
     const char *id = words_id(tie.scope, "tie.next.", answer_text(after, "next"));

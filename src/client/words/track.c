@@ -36,6 +36,8 @@ static void add_election(struct answer list, struct answer track)
     add_sentence(list, words_say(track.scope, "track.elects", "group",
                                  words_label(answer_text(track, "elects.group"))));
     add_sentence(list, words_with_length(track, "elects.before", "track.elects_before"));
+    add_sentence(list, words_lookup(track.scope, "track.vacancy.",
+                                    answer_text(track, "elects.vacancy"), ""));
 }
 
 static void add_weight(struct answer list, struct answer track)

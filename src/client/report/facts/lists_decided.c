@@ -67,9 +67,7 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
                       param_flag("imported", facts_is_imported(poll)),
                       param_if(tie[0] != '\0', param_text("tie", tie))));
     if (result_has_options(tally)) {
-        const char *winners = words_seated_instead(tally)[0] != '\0' ? "election.seated"
-                                                                     : "result.winners";
-        compose_set(item, PARAMS(compose_value("winners", answer_at(tally, winners)),
+        compose_set(item, PARAMS(compose_value("winners", words_chosen(tally)),
                                  compose_value("stages", words_stages(question_of(tally)))));
     }
     if (answer_has(decision, "constitution")) {

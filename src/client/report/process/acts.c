@@ -334,6 +334,7 @@ static const struct kind {
     {.prefix = "genesis", "rules", describe_genesis},
     {.prefix = "departure.", "members"},
     {.prefix = "group.add", "members", NULL, {"add", "members", ""}},
+    {.prefix = "group.call-election", "members"},
     {.prefix = "group.elect", "members", NULL, {"elect", "members", ""}},
     {.prefix = "group.remove", "members", describe_resignation, {"remove", "members", ""}},
     {.prefix = "link.", "members"},

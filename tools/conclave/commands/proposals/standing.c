@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/words/election.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
 #include "shared/counts/count.h"
@@ -80,7 +81,7 @@ const char *standing_of_decision(struct answer decision)
     size_t upheld = answer_count(upheld_by, "");
     const char *tie = words_tie_note(answer_at(decision, "tally"));
     builder_add(&text, words_outcome(decision.scope, answer_text(decision, "outcome")));
-    add_winners(&text, answer_at(decision, "tally.result.winners"));
+    add_winners(&text, words_chosen(answer_at(decision, "tally")));
     if (tie[0] != '\0') {
         builder_format(&text, " (%s)", tie);
     }

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "client/words/count.h"
+#include "client/words/election.h"
 #include "client/words/figures.h"
 #include "client/words/hidden.h"
 #include "client/words/result.h"
@@ -51,11 +52,11 @@ void decision_document_add_options(cmark_node *document, struct answer tally)
 
 void decision_document_add_winners(cmark_node *line, struct answer tally)
 {
-    size_t count = answer_count(tally, "result.winners");
+    size_t count = answer_count(words_chosen(tally), "");
     block_text(line, count == 0   ? "No option was chosen"
                      : count == 1 ? "Chosen option: "
                                   : "Chosen options: ");
-    block_text(line, answer_format(tally, "{result.winners:quoted}"));
+    block_text(line, answer_format(words_chosen(tally), "{:quoted}"));
     block_text(line, ", because ");
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/answer/pager.h"
+#include "client/words/election.h"
 #include "common/base/sha256.h"
 #include "common/base/state_version.h"
 
@@ -179,7 +180,7 @@ static void judge_decision(struct finder *finder, struct answer decision)
     bool in_force;
     force->outcome = answer_text(decision, "outcome");
     force->proposal = answer_text(decision, "tally.proposal");
-    force->winners = answer_at(decision, "tally.result.winners");
+    force->winners = words_chosen(answer_at(decision, "tally"));
     finder->code = force_of_decision(finder->source, decision, &in_force);
     if (in_force) {
         compare_decision(finder, decision);

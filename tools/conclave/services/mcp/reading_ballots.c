@@ -137,6 +137,7 @@ static json_t *show_decision(struct agent *agent, struct answer decision, uint64
     reading_add_kind(shown, decision);
     quote_words(shown, tally, "proposal");
     quote_words(shown, answer_at(tally, "result"), "winners");
+    quote_words(shown, answer_at(tally, "election"), "seated skipped");
     (void)json_object_set_new(shown, "because", json_string(answer_text(decision, "text")));
     (void)json_object_set_new(shown, "why",
                               json_string(words_reason(words_for_agent(tally, true))));
