@@ -1,0 +1,189 @@
+# The bylaws of an association that decides at meetings, under Robert's Rules of Order.
+# Left out: the order of speakers, most of the precedence among motions, amending an amendment, and
+# a limit on the proxies that one member holds.
+# For secret elections, add `hidden: secret` to the policy `election`. The cluster then needs
+# trustees: see docs/guides/HIDDEN_VOTES.md.
+#
+# Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
+# See what the file would do before you adopt it:  conclave constitution plan FILE
+
+title: Bylaws of the association # EDIT
+reads: members # `public` would let anybody read the cluster
+default_category: motion # for proposals that name no category
+
+groups:
+  # `holdover` lets an officer stay for up to 90 days after the term, until a successor is elected.
+  # If you leave an office empty, its election begins right after the adoption.
+  president: {seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
+  secretary: {seats: 1, term: 365d, holdover: 90d, initial: []} # EDIT
+  committee: {initial: []} # reviews the motions that are referred to it; needs two members
+
+# A power lets an officer act alone. Nobody has the power `membership`, because an officer who can
+# admit members could invent voters.
+powers:
+  register: [secretary] # let newcomers in as applicants, who have no vote
+  nodes: [secretary] # run the servers
+  meetings: [president] # call meetings besides those at the end of this file
+  moderate: [president] # hide comments
+  group:committee: [president] # appoint and dismiss its members
+
+# A policy says how a vote is counted. The first two policies are for meetings, at which a fifth of
+# the voters (`roll`) must be `present`. A member is present after voting or pressing "I am here".
+# The other policies are for votes between meetings ("by mail"), in which a fifth of the voters must
+# cast a ballot. Abstentions count only for the quorum.
+policies:
+  majority:
+    method: yesno
+    conditions: ["present >= 1/5 of roll else no_quorum", "yes > no"]
+  two-thirds:
+    method: yesno
+    conditions: ["present >= 1/5 of roll else no_quorum", "yes >= 2/3 of yes + no"]
+  majority-by-mail: {method: yesno, pass: [1, 2, ">"], quorum: [1, 5, heads]}
+  two-thirds-by-mail: {method: yesno, pass: [2, 3, ">="], quorum: [1, 5, heads]}
+  # Each voter chooses one candidate, and the winner needs more than half of the ballots.
+  election: {method: approval, most: 1, pass: [1, 2, ">"], quorum: [1, 5, heads]}
+
+# A track lists the steps of a proposal. In most tracks, another member must first second the
+# proposal. That step is a review which needs one approval and ignores objections. A step with
+# `meeting` waits for the next meeting that was announced at least 10 days ahead.
+tracks:
+  # A motion is seconded, debated at a meeting, and put to the vote. During the debate, members can
+  # make the four kinds of subsidiary motions that `takes` lists. These are voted on first, one at a
+  # time. The debate ends after two hours at the latest.
+  motion:
+    categories: [motion, suspend-rules] # suspending the rules needs two thirds
+    repeal: [rescind] # only that track can undo an adopted motion
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
+         late: reject, keep_reviews: true} # an amended motion need not be seconded again
+      - {name: debate, kind: discussion, at_least: 20m, at_most: 2h, late: next,
+         meeting: {notice: 10d}, takes: [amend-motion, postpone, refer, close-debate]}
+      - {name: vote, kind: vote, by: [members], open_for: 5m, policy: majority,
+         policies: {suspend-rules: two-thirds}, meeting: {notice: 10d}, routes: {passed: enact},
+         delegation: {}} # EDIT: proxies count only in votes that have this key
+      # The vote's `routes` skip this step, so only a motion to `refer` leads here. The motion
+      # returns to the debate when two members of the committee approve it, or after 90 days.
+      - {name: committee, kind: review, by: [committee], approvals: 2, objections: ignore,
+         within: 90d, routes: {done: debate, late: debate}}
+      - {name: enact, kind: enact}
+
+  # The next four tracks are for subsidiary motions, which concern the motion under debate:
+  #   conclave proposal amend MOTION
+  #   conclave proposal motion MOTION postpone
+  amend-motion: # if the amendment passes, its text replaces the text of the motion
+    title: Amend the motion
+    effects: [{proposal.amend: {}}]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
+         meeting: {notice: 10d}, delegation: {}}
+
+  postpone: # sets the motion aside until its author starts it again
+    title: Postpone the motion
+    effects: [{proposal.move: {to: postpone}}]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
+         meeting: {notice: 10d}, delegation: {}}
+
+  refer: # sends the motion to its step `committee`
+    title: Refer it to the committee
+    effects: [{proposal.move: {to: committee}}]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
+         meeting: {notice: 10d}, delegation: {}}
+
+  close-debate: # needs two thirds, because it silences the minority
+    title: Close the debate
+    effects: [{proposal.move: {to: vote}}]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 1d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 5m,
+         meeting: {notice: 10d}, delegation: {}}
+
+  rescind: # undoes an adopted motion, which its author names with `--replaces`
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 5m,
+         meeting: {notice: 10d}, delegation: {}}
+
+  appeal: # overrules the president. `may` lets the proposal use these two powers
+    may: [moderate, "group:committee"]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 5m,
+         meeting: {notice: 10d}, delegation: {}}
+
+  # A petition for a meeting. When ten members approve, the meeting is called without a vote. The
+  # author can be one of the ten. No officer can move or cancel such a meeting.
+  special-meeting:
+    may: [meeting.call]
+    steps:
+      - {name: petition, kind: review, by: [members], approvals: 10, # EDIT
+         objections: ignore, self_review: true, within: 30d, late: reject}
+
+  # The votes of the tracks below are "by mail", so they need no meeting.
+
+  join: # an applicant applies, and becomes a member if the vote passes
+    from: [applicants]
+    effects: [{member.update: {id: $author, status: active}}]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: majority-by-mail, open_for: 7d}
+
+  # The cluster begins an election by itself, six weeks before the term ends or when the office is
+  # vacant. If no candidate has a majority, `routes` repeats the vote. After three failed votes, a
+  # new election begins.
+  elect-president:
+    elects: {group: president, before: 42d}
+    steps:
+      - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
+         takes: [nominate]}
+      - {name: vote, kind: vote, by: [members], policy: election, open_for: 7d,
+         routes: {failed: vote}}
+
+  elect-secretary:
+    elects: {group: secretary, before: 42d}
+    steps:
+      - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
+         takes: [nominate]}
+      - {name: vote, kind: vote, by: [members], policy: election, open_for: 7d,
+         routes: {failed: vote}}
+
+  # Puts a member on the ballot at once:
+  #   conclave proposal nominate election.president.1 bob
+  nominate:
+    effects: [{option.add: {member: $member}}]
+    steps: []
+
+  remove-officer: # the member whom the author names with `--member` loses either office
+    effects:
+      - group.remove: {group: president, members: [$member]}
+      - group.remove: {group: secretary, members: [$member]}
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 7d}
+
+  amend: # changes these bylaws. It needs no meeting, so no officer can block it
+    may: [rules]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
+         late: reject}
+      - {name: notice, kind: discussion, at_least: 30d, at_most: 30d, late: next}
+      - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 14d}
+
+# EDIT: only an amendment can move or cancel these meetings. `at` is the start of any occurrence.
+# Z means UTC. For a local time, write `at: 2027-01-12 18:00, zone: Europe/Berlin`.
+meetings:
+  regular: {title: Regular meeting, at: 2027-01-12 18:00Z, for: 3h, repeat: monthly}
+  annual: {title: Annual meeting, at: 2027-03-20 14:00Z, for: 4h, repeat: yearly}

@@ -1,0 +1,85 @@
+# The rules of a club with an elected board. The board invites applicants and runs daily affairs.
+# All members vote on proposals. They also vote on new members, because a board that admits members
+# could invent a majority.
+#
+# Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
+# See what the file would do before you adopt it:  conclave constitution plan FILE
+
+title: Rules of the club # EDIT
+reads: members
+default_category: proposal
+
+groups:
+  # If `initial` names fewer than two members, an election begins right after the adoption.
+  board: {title: Board, seats: 3, term: 730d, holdover: 90d, initial: []} # EDIT
+
+powers:
+  register: [board] # invite applicants, who have no vote
+  recover: [board] # confirm a new key for a member who has lost access
+  polls: [board]
+  meetings: [board]
+  moderate: [board]
+  nodes: [board]
+
+recovery: {officers: 2, wait: 7d} # two board members confirm, and the key works a week later
+
+policies:
+  majority: {title: Majority, method: yesno, pass: [1, 2, ">"], quorum: [1, 4, heads]}
+  two-thirds: {title: Two thirds, method: yesno, pass: [2, 3, ">="], quorum: [1, 4, heads]}
+  # Voters tick any number of candidates. A winner must be ticked on more than half of the ballots.
+  election: {title: Election, method: approval, pass: [1, 2, ">"], quorum: [1, 4, heads]}
+  choice: {title: Choice, method: approval, pass: [0, 1, ">="]} # for straw polls
+  ranking: {title: Ranking, method: stv, tie: listed} # for straw polls
+
+tracks:
+  proposal:
+    title: Proposal
+    categories: [proposal]
+    managers: [author] # authors can stop their own proposal, also during its vote
+    steps:
+      - {name: discussion, kind: discussion, at_least: 3d, at_most: 7d, late: next}
+      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}
+
+  admit:
+    title: Admit an applicant
+    admits: true
+    steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
+
+  # The cluster begins an election six weeks before the terms end, or when two seats are vacant.
+  # After a tie, the members vote again on the tied candidates.
+  election:
+    title: Election
+    elects: {group: board, before: 42d}
+    steps:
+      - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
+         takes: [nominate]}
+      - {name: vote, kind: vote, by: [members], policy: election, open_for: 7d,
+         routes: {tied: vote}}
+
+  nominate: # puts a member on the ballot of an election
+    title: Nominate a candidate
+    effects: [{option.add: {member: $member}}]
+    steps: []
+
+  vacancy: # fills a single vacant seat for the rest of its term
+    title: Fill a vacant seat
+    effects: [{group.add: {group: board, members: [$member]}}]
+    steps: [{name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}]
+
+  recall:
+    title: Recall from the board
+    effects: [{group.remove: {group: board, members: [$member]}}]
+    steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
+
+  membership: # the members suspend or expel somebody, or overrule a recovery
+    title: Change a membership
+    may: [membership, recover, member.revoke]
+    steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
+
+  amend:
+    title: Change the rules
+    may: [rules]
+    steps:
+      - {name: discussion, kind: discussion, at_least: 14d, at_most: 14d, late: next}
+      - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}

@@ -1,0 +1,81 @@
+# A committee of seven with staggered terms, after the charter of the Kubernetes Steering Committee.
+# Left out: the limit on consecutive terms, and giving a vacant seat to the runner-up.
+# For private ballots, add `hidden: secret` to the policy `condorcet`. The cluster then needs
+# trustees.
+#
+# Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
+# See what the file would do before you adopt it:  conclave constitution plan FILE
+
+title: Charter of the steering committee # EDIT
+
+groups:
+  # EDIT: stagger the terms, as in `initial: [{id: ada, until: 2028-10-01}, ...]`
+  # At most two of the seven have the same employer, which members declare as their affiliation.
+  steering: {seats: 7, term: 730d, cap: 1/3, initial: []}
+  election-officers: {initial: []} # EDIT
+  voters: {initial: []} # the election officers renew this list each year
+  operators: {initial: []} # EDIT: they run the servers
+
+powers:
+  register: [election-officers]
+  group:voters: [election-officers]
+  meetings: [steering]
+  moderate: [steering]
+  nodes: [operators]
+
+policies: # `seats` counts vacant ones too, so a majority is always four
+  majority: {method: yesno, conditions: ["yes > 1/2 of seats"]}
+  in-meeting: {method: yesno, conditions: ["present >= 5 else no_quorum", "yes > 1/2 of present"]}
+  three-quarters: {method: yesno, conditions: ["yes >= 3/4 of seats"]}
+  six-of-seven: {method: yesno, conditions: ["yes >= 6"]}
+  officers: {method: yesno, base: eligible, pass: [1, 2, ">"]} # of all election officers
+  condorcet: {method: ranked, unranked: skip, none: false} # omitting a candidate is neutral
+
+tracks:
+  decision:
+    from: [steering]
+    categories: [decision]
+    may: ["group:election-officers", "group:operators"]
+    steps: [{name: vote, kind: vote, by: [steering], policy: majority, open_for: 7d}]
+
+  meeting-decision: # waits for the next meeting of the group `steering`
+    from: [steering]
+    categories: [meeting]
+    steps:
+      - {name: vote, kind: vote, by: [steering], policy: in-meeting, open_for: 10m,
+         meeting: {notice: 2d}}
+
+  new-contributor:
+    from: [election-officers]
+    effects: [{member.update: {id: $member, status: active}}]
+    steps: [{name: vote, kind: vote, by: [election-officers], policy: officers, open_for: 1d}]
+
+  election: # begins by itself eight weeks before terms end, and seats its winners
+    elects: {group: steering, before: 56d}
+    steps:
+      - {name: nominations, kind: discussion, at_least: 21d, at_most: 21d, late: next,
+         takes: [nominate]}
+      - {name: vote, kind: vote, by: [voters], policy: condorcet, open_for: 21d}
+
+  nominate: # a candidate stands with the endorsements of voters from three employers
+    effects: [{option.add: {member: $member}}]
+    steps:
+      - {name: endorsement, kind: review, by: [voters], objections: ignore, within: 21d,
+         conditions: ["approve >= 3 by affiliation"], late: reject}
+
+  no-confidence:
+    from: [steering]
+    effects: [{group.remove: {group: steering, members: [$member]}}]
+    steps:
+      - {name: second, kind: review, by: [steering], approvals: 1, objections: ignore, within: 7d,
+         late: reject}
+      - {name: vote, kind: vote, by: [steering], policy: six-of-seven, open_for: 7d}
+
+  amend: # four weeks of silence adopt a change. `routes` sends it to a vote if somebody objects
+    from: [steering]
+    may: [rules]
+    steps:
+      - {name: silence, kind: review, by: [steering], approvals: 0, at_least: 28d,
+         routes: {done: enact, objected: vote, late: vote}}
+      - {name: vote, kind: vote, by: [steering], policy: three-quarters, open_for: 14d}

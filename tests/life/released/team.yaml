@@ -1,0 +1,135 @@
+# The constitution of a team with a leader, a reviewer and technical experts.
+#
+# 1. Admit your members first. After the adoption, each newcomer needs a vote.
+# 2. Change the places that are marked with EDIT, and whatever else does not suit you.
+# 3. See what the file would do:  conclave constitution plan FILE
+# 4. Adopt it, as a chair:        conclave constitution apply FILE
+#
+# The adopted file binds everybody, and chairs lose their special rights. It can be changed only on
+# the track `amend` below, with the consent of all members:  conclave constitution propose FILE
+
+title: Core infrastructure and governance team # EDIT
+reads: public # EDIT: `public` lets anybody read the cluster, and `members` only members
+
+# A group is a named set of members, its holders. `seats` limits their number. `initial` lists the
+# ids of the first holders, as in `initial: [ada, bob]`. Members who already have a class or role
+# with the group's name become holders too.
+groups:
+  leader: {seats: 1, initial: []} # EDIT: one member
+  reviewer: {seats: 1, initial: []} # EDIT: one member
+  expert:technical: {initial: []} # EDIT: three or more, so that two can review a third
+  architects: {} # the leader appoints the holders of this group and of the next four
+  collaboration-engineers: {}
+  governance-specialists: {}
+  integration-engineers: {}
+  process-optimizers: {}
+
+# A power lets each holder of the listed groups act alone. Other actions need a vote. Here these
+# include `rules` (replacing this file) and `membership` (admitting and suspending members).
+powers:
+  register: [leader, reviewer] # register applicants, who have no vote
+  polls: [members] # open straw polls, which bind nobody
+  meetings: [leader] # call meetings besides those at the end of this file
+  moderate: [leader, reviewer] # hide comments, and change the tasks of others
+  nodes: [leader, reviewer] # run the servers, and restore backups
+  group:architects: [leader] # add members to this group, and remove them
+  group:collaboration-engineers: [leader]
+  group:governance-specialists: [leader]
+  group:integration-engineers: [leader]
+  group:process-optimizers: [leader]
+
+# A policy says how a vote is counted. `pass: [1, 2, ">"]` needs more than 1/2 of the yes and no
+# votes. `quorum: [1, 2, heads]` needs a ballot from at least 1/2 of the voters. `rationale` makes
+# each voter give a reason.
+policies:
+  majority:
+    {method: yesno, pass: [1, 2, ">"], quorum: [1, 2, heads], rationale: {mode: required}}
+  four-fifths:
+    {method: yesno, pass: [4, 5, ">="], quorum: [1, 2, heads], rationale: {mode: required}}
+  unanimous: # `base: eligible` counts abstentions and absent members against the proposal
+    {method: yesno, base: eligible, pass: [1, 1, ">="], rationale: {mode: required}}
+  expert-review: # a majority, and two experts who approve while none objects
+    method: yesno
+    pass: [1, 2, ">"]
+    quorum: [1, 2, heads]
+    experts: {domain: technical, approvals: 2, objections: 0}
+    rationale: {mode: required}
+
+# A track lists the steps of a proposal. A step is a `review` by some members, a `discussion`, a
+# `vote`, or `work` on tasks. A proposal takes the track of its category, or the track that allows
+# its effects. Effects are commands that the cluster runs if the proposal passes.
+# `managers` can reject the track's proposals. `late` says what happens at a step's deadline:
+# `escalate` notifies the managers, and `next` begins the next step.
+# docs/reference/CONSTITUTION.md describes all keys.
+tracks:
+  charter: # ordinary proposals
+    categories: [routine, architecture, breaking, security, technical] # the author picks one
+    managers: [leader, reviewer]
+    steps: # the reviewers must object to a wrong category, because the cluster cannot judge a text
+      - {name: initial-review, kind: review, by: [leader, reviewer], approvals: 1, within: 3d,
+         late: escalate}
+      - {name: technical-review, kind: review, by: ["expert:technical"], approvals: 2, within: 5d,
+         late: escalate}
+      - {name: discussion, kind: discussion, at_least: 3d, at_most: 14d, late: next}
+      - name: vote
+        kind: vote
+        by: [members]
+        open_for: 7d
+        policy: majority
+        policies: # these categories have a stricter policy
+          architecture: four-fifths
+          breaking: unanimous
+          security: unanimous
+          technical: expert-review
+      - {name: planning, kind: work, within: 14d, late: escalate}
+      - {name: execution, kind: work, within: 90d, report_every: 7d, late: escalate}
+
+  # An officer registers a newcomer as an applicant, who then applies on this track. If the vote
+  # passes, the cluster runs the `effects`, in which `$author` stands for the applicant.
+  join:
+    from: [applicants]
+    managers: [leader, reviewer] # they give the applicant tasks in the work steps
+    effects: [{member.update: {id: $author, status: active}}]
+    steps:
+      - {name: read-proposals, kind: work, within: 7d, late: escalate}
+      - {name: architecture, kind: review, by: ["expert:technical"], approvals: 1, within: 7d}
+      - {name: experience, kind: review, by: [members], approvals: 1, within: 7d}
+      - {name: interview, kind: review, by: [leader, reviewer], approvals: 1, within: 14d}
+      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}
+      - {name: onboarding, kind: work, within: 14d, late: next}
+
+  offices: # appoints and recalls the officers. `may` lists the powers that the effects can use
+    may: ["group:leader", "group:reviewer"]
+    steps: [{name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}]
+
+  experts: # appoints experts by vote, because they must be independent of the leader
+    may: ["group:expert:technical"]
+    steps: [{name: vote, kind: vote, by: [members], policy: four-fifths, open_for: 7d}]
+
+  # Expels the member whom the author names with `--member`. This also closes the account of a
+  # member who has lost all keys. The vote must be unanimous, because a majority could otherwise
+  # bypass the policy `unanimous` by expelling its opponents.
+  remove-member:
+    effects: [{member.revoke: {id: $member}}]
+    recuse: true # the member concerned does not vote
+    steps: [{name: vote, kind: vote, by: [members], policy: unanimous, open_for: 7d}]
+
+  amend: # replaces this file. It needs the strictest policy, because it can change all others
+    may: [rules]
+    steps:
+      - {name: discussion, kind: discussion, at_least: 7d, at_most: 14d, late: next}
+      - {name: vote, kind: vote, by: [members], policy: unanimous, open_for: 14d}
+
+# If an amendment fails only because members did not vote, its author can repeat the vote. This
+# second call is open for the time below, and counts only half of the absent members against it.
+second_call: 30d
+
+# EDIT: only an amendment can move or cancel these meetings, so remove those that you do not need.
+# `at` is the start of any occurrence, even a past one. Z means UTC. For a local time, write
+# `at: 2027-01-04 10:00, zone: Europe/Berlin`.
+meetings:
+  monday: {title: Architecture and planning, at: 2027-01-04 10:00Z, for: 2h, repeat: weekly}
+  wednesday: {title: Integration and blockers, at: 2027-01-06 10:00Z, for: 90m, repeat: weekly}
+  friday: {title: Governance process, at: 2027-01-08 10:00Z, for: 1h, repeat: weekly}
+  audit: {title: Retrospective and audit, at: 2027-01-28 14:00Z, for: 2h, repeat: monthly}
+  roadmap: {title: Strategy and roadmap, at: 2027-01-15 14:00Z, for: 3h, repeat: quarterly}

@@ -1,0 +1,47 @@
+/* Finds the members' way through the file: which track serves a wish, and who has a power. Only the
+ * players use this knowledge. No verdict depends on it. */
+#ifndef TESTS_LIFE_WAYS_H
+#define TESTS_LIFE_WAYS_H
+
+#include "life/world.h"
+
+#define WAYS_MAX 32u
+
+struct way {
+    const char *track;
+    const char *category; /* or NULL */
+    bool is_amending;
+    bool is_detour; /* see struct matter */
+};
+
+/* The amending track comes last. */
+struct ways {
+    struct way items[WAYS_MAX];
+    unsigned count;
+};
+
+/* Amendments change only titles, so one file serves a whole history. */
+void ways_use_file(struct answer file);
+
+struct ways ways_find(struct wish wish);
+
+/* Draws one of the ways that are no detour. Returns false if there is none. */
+bool ways_draw(struct wish wish, struct way *way);
+const char *ways_draw_track(void);
+
+/* Lets one of `authors`, or the applicant, submit a proposal. Returns NULL if it was refused. */
+struct matter *ways_submit(struct wish wish, struct way way, member_set authors);
+
+/* Returns the holders of a power, including suspended ones. */
+member_set ways_officers(const char *power);
+
+/* Returns the group that elects this one, or GROUPS_MAX if there is none, or all members do. */
+unsigned ways_electors(unsigned group);
+
+/* Returns how often a track names one of the member's groups. */
+unsigned ways_influence(const char *track, unsigned member);
+
+/* Returns the name of the step after that with this number, which counts from 1. */
+const char *ways_step_after(const char *track, uint64_t number);
+
+#endif
