@@ -44,7 +44,7 @@ const problems = [
   ['polls?fields=id,title,id', 400, 'bad_request'], ['polls/lunch?fields=id', 400, 'bad_request'], ['log/events?from=1&fields=type', 400, 'bad_request'], ['reports?brief=true&format=html', 400, 'bad_request'],
   ['reports?format=pdf', 400, 'bad_request'], ['reports?period=sometimes', 400, 'bad_request'], ['calendar?who=ada', 400, 'bad_request'], ['insights', 400, 'bad_request'], ['insights?poll=none', 404, 'unknown_poll'], ['calendar?format=pdf', 400, 'bad_request'],
   ['minutes', 400, 'bad_request'], ['minutes?meeting=weekly&format=pdf', 400, 'bad_request'], ['minutes?meeting=none', 404, 'not_found'], ['meetings/weekly/sitting?at=1', 404, 'not_found'],
-  ['constitution', 404, 'not_found'], ['packed?of=members', 400, 'bad_request'], ['log/original?from=1', 401, 'proof_needed'],
+  ['constitution', 404, 'not_found'], ['dangers', 404, 'not_found'], ['packed?of=members', 400, 'bad_request'], ['log/original?from=1', 401, 'proof_needed'],
   ['plan', 400, 'bad_request'], ['plan?proposal=H-001&revision=x', 400, 'bad_request'], ['plan?proposal=none', 404, 'unknown_proposal'],
   ['calendar?member=nobody&format=json', 404, 'unknown_member'], ['polls/lunch/key', 404, 'not_found'],
   ['reports?period=2026-12-15..2026-12-01', 400, 'bad_request'], ['polls/lunch/tally/more', 404, 'not_found'],

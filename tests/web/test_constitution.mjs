@@ -321,6 +321,7 @@ async function askOverHttp({ site, get }) {
   }
   // The file omits defaults, which the cluster's own answer has.
   assert.deepEqual((await get('constitution?words=true')).words.policies.ranked, (await get('policies/ranked?words=true')).words);
+  check.answer('dangers', await get('dangers'));
   check.answer('plan', await get('plan?proposal=order'));
 
   const preview = (query, body) => fetch(`${site}/api/v1/preview?${query}`, { method: 'POST', body });

@@ -119,5 +119,15 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
     before.groups.kassenprufer = { title: 'Kassenprüfer' };
     assert.deepEqual([title, effects[0]['constitution.apply'].file], ['Half must vote', before]);
   });
+
+  await t.test('the rules in force are judged with the members of today', async () => {
+    await team.submit('ada', 'group.resign', { group: 'board' });
+    await ben.goto(`${site}/rules`);
+    await sees(ben, 'Where our rules can fail us');
+    await sees(ben, 'cannot vote until its election has ended');
+    await press(ben, 'What we can do if members drop out');
+    await sees(ben, 'To change the rules: 21 days');
+    assert.deepEqual(await inspect(ben), []);
+  });
   assert.deepEqual([chair.faults, ben.faults], [[], []]);
 });

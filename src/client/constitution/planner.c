@@ -140,6 +140,18 @@ struct answer planner_dangers(struct answer plan)
     return dangers_beyond(plan, answer_borrow(plan.scope, NULL));
 }
 
+struct answer planner_judge(struct source *source, struct answer file)
+{
+    struct answer plan = planner_make(source, file, file, "");
+    if (plan.json == NULL) {
+        return plan;
+    }
+    return answer_own(plan.scope,
+                      json_pack("{s:O, s:O, s:O}", "dangers", planner_dangers(plan).json,
+                                "warnings", answer_at(plan, "warnings").json, "times",
+                                answer_at(plan, "times").json));
+}
+
 struct answer planner_new_dangers(struct source *source, struct answer before, struct answer plan)
 {
     struct answer old = planner_make(source, before, before, "");
@@ -179,7 +191,7 @@ static const char *warning_line(struct answer text)
 
 static const char *track_line(struct answer row)
 {
-    return answer_has(row, "pass")
+    return answer_has(row, "block")
                ? words_say(row.scope, "plan.line.track", "track", answer_text(row, "words.track"),
                            "voters", answer_text(row, "words.voters"), "pass",
                            answer_text(row, "words.pass"), "block", answer_text(row, "words.block"))
@@ -233,6 +245,7 @@ struct answer planner_summary(struct answer plan)
     words_add(lines, answer_text(plan, "summary"));
     add_lines(lines, answer_at(plan, "alone"), plain_line);
     add_lines(lines, answer_at(plan, "tracks"), track_line);
+    add_lines(lines, answer_at(plan, "times"), plain_line);
     add_lines(lines, answer_at(plan, "detours"), plain_line);
     add_lines(lines, answer_at(plan, "warnings"), warning_line);
     return lines;

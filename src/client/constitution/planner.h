@@ -43,6 +43,10 @@ struct answer planner_make(struct source *source, struct answer before, struct a
  * after a failure. */
 struct answer planner_lines(struct source *source, struct answer body) MUST_USE;
 
+/* Judges the file in force. Returns {dangers, warnings, times}, each a list of texts. The answer is
+ * missing after a failure. */
+struct answer planner_judge(struct source *source, struct answer file) MUST_USE;
+
 /* Returns a text for each danger of a plan, which also says what to amend. */
 struct answer planner_dangers(struct answer plan);
 

@@ -72,6 +72,10 @@ const struct shape shapes_of_gateway[] = {
 
     GATEWAY("plan", "",
         F("lines", LIST(TEXT), "Each change, then who could do what. Empty if it amends nothing")),
+    GATEWAY("dangers", "Of the constitution in force, with the members of today.",
+        F("dangers", LIST(TEXT), "What can happen, and what to amend"),
+        F("warnings", LIST(TEXT), ""),
+        F("times", LIST(TEXT), "How soon members can fill a seat, recover, remove and amend")),
     GATEWAY("preview", "",
         F("effects", LIST(TEXT), "A line for each effect, or for each change of the constitution"),
         MAY("refusal", OBJECT(
@@ -79,6 +83,7 @@ const struct shape shapes_of_gateway[] = {
             F("code", TEXT, ""),
             F("reason", TEXT, ""),
             F("message", TEXT, "")), "As in `constitution.check`"),
+        MAY("dangers", LIST(TEXT), "Of a constitution"),
         MAY("warnings", LIST(TEXT), "Of a constitution"),
         MAY("plan", LIST(TEXT), "Of a constitution: its changes, and who could do what"),
         WORDS("constitution_words")),

@@ -13,7 +13,7 @@ const IDLE_PROBE_MS = 600;
 /** Firefox tries the next address after 5 s, and begins that wait anew if the probe is aborted. */
 const NEW_PROBE_MS = 7000;
 /** These take long to make, so a copy would be costly. */
-const DOCUMENTS = /^(reports|minutes|insights|calendar|plan)\b/;
+const DOCUMENTS = /^(reports|minutes|insights|calendar|plan|dangers)\b/;
 
 export type Send = (path: string, options: RequestInit) => Promise<Response>;
 

@@ -15,7 +15,7 @@ import {
 } from '../lib/rules.ts';
 import { Icon } from '../parts/icon.tsx';
 import { Heading, Loaded, Status } from '../parts/parts.tsx';
-import { Hurdle, Versions } from '../parts/rules/aside.tsx';
+import { Dangers, Hurdle, Versions } from '../parts/rules/aside.tsx';
 import { DraftBar } from '../parts/rules/draft_bar.tsx';
 import { ReviewAmendment, ReviewLoose } from '../parts/rules/review.tsx';
 import { Sheet, type SheetWords } from '../parts/rules/sheet.tsx';
@@ -124,6 +124,7 @@ function Bound({
           status={outdated}
           aside={
             <>
+              {!outdated && <Dangers />}
               <Hurdle rules={inForce.file} />
               <Versions shown={version} latest={latest} />
             </>

@@ -180,6 +180,17 @@ static void make_plan(struct api_job *job, struct conclave_client *client)
     job_answer_json(job, answer_own(&job->scope, json_pack("{s:O}", "lines", lines.json)));
 }
 
+/* --- dangers --- */
+
+static void make_dangers(struct api_job *job, struct conclave_client *client)
+{
+    struct source *source = job_source(job, client);
+    struct answer in_force = source_ask(source, "constitution.get");
+    if (in_force.json != NULL) {
+        job_answer_json(job, planner_judge(source, answer_at(in_force, "file")));
+    }
+}
+
 /* --- packed?of=policies --- */
 
 /* Passes a node's answer on as MessagePack. In JSON, numbers and texts look alike, so a program
@@ -285,6 +296,7 @@ static const struct document documents[] = {
      false,
      make_minutes},
     {"plan", {"proposal", "revision"}, {"", "0"}, UPSTREAM_REPORTS, false, make_plan},
+    {"dangers", {NULL}, {NULL}, UPSTREAM_REPORTS, false, make_dangers},
     {"packed", {"of", "version"}, {"", "0"}, UPSTREAM_QUERIES, false, make_packed},
     {"calendar", {"member", "format"}, {"", "ics"}, UPSTREAM_REPORTS, false, make_calendar},
     {"logo", {NULL}, {NULL}, UPSTREAM_QUERIES, false, make_logo},

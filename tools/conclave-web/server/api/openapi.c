@@ -62,6 +62,7 @@ const struct openapi_route openapi_own_routes[] = {
      .parameters = {{"proposal", "The proposal", true},
                     {"revision", "By default the newest", false}},
      .shape = "plan"},
+    {.path = "dangers", .summary = "Judge the constitution in force", .shape = "dangers"},
     {.path = "packed",
      .summary = "Get the rules as MessagePack, to edit and sign them",
      .details = "The node's answer to `constitution.get`, `policy.list` or `track.list`. In JSON, "

@@ -72,6 +72,7 @@ static void add_constitution_arguments(json_t *properties, json_t *required)
 {
     (void)required;
     add_argument(properties, "file", "boolean", "Show the whole file, to amend it");
+    add_argument(properties, "dangers", "boolean", "Judge it");
 }
 
 static void add_group_arguments(json_t *properties, json_t *required)

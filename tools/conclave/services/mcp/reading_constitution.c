@@ -5,6 +5,7 @@
 #include "services/mcp/quote.h"
 #include "services/mcp/reading.h"
 #include "client/answer/fields.h"
+#include "client/constitution/planner.h"
 #include "client/words/effect.h"
 #include "client/words/election.h"
 #include "client/words/group.h"
@@ -75,6 +76,15 @@ void reading_constitution_get(struct agent *agent, const struct agent_tool *tool
     }
     result->value = json_object();
     quote_numbers(result->value, constitution, "version");
+    if (convert_bool(call->arguments, "dangers")) {
+        struct answer judged =
+            planner_judge(agent_source(agent, result), answer_at(constitution, "file"));
+        answer_foreach_field (key, lines, judged, "") {
+            (void)json_object_set_new(
+                result->value, key,
+                quote_text(lines.scope, words_list_join(lines, "\n"), QUOTE_SOMEBODY));
+        }
+    }
     if (!convert_bool(call->arguments, "file")) {
         show_overview(agent, constitution, result->value);
         return;

@@ -1,6 +1,6 @@
 // What stands beside the rules: what it takes to change them, and their history.
 import type * as Api from 'conclave-client/answers.ts';
-import { useLoaded } from '../../lib/answer.ts';
+import { useAnswer, useLoaded } from '../../lib/answer.ts';
 import { locale, t, tx } from '../../lib/language.tsx';
 import { useCount } from '../../lib/members.ts';
 import { list } from '../../lib/pages.ts';
@@ -10,7 +10,7 @@ import { pageOf } from '../../lib/todo.ts';
 import { Fact, Facts, Loaded, Section } from '../parts.tsx';
 import { Name } from '../person.tsx';
 import { Seats } from '../seats.tsx';
-import { amendingTrack } from './review.tsx';
+import { amendingTrack, Lines } from './review.tsx';
 
 /** Returns the least number that is this share of `whole`. */
 const leastOf = ([numerator, denominator, comparison]: Share, whole: number) =>
@@ -47,6 +47,25 @@ export function Hurdle({ rules }: { rules: Rules }) {
       </p>
     </section>
   );
+}
+
+/** Says where the rules in force can fail, and how soon members can put things right. */
+export function Dangers() {
+  const judged = useAnswer('dangers', {}, ({ type }) => type === 'constitution.adopted');
+  const show = ({ dangers, warnings, times }: Api.Dangers) => (
+    <div class="card flat stack">
+      {dangers.length + warnings.length > 0 && (
+        <Section title={t('Where our rules can fail us')}>
+          <Lines lines={[...dangers, ...warnings]} />
+        </Section>
+      )}
+      <details>
+        <summary>{t('What we can do if members drop out')}</summary>
+        <Lines lines={times} />
+      </details>
+    </div>
+  );
+  return <Loaded from={judged}>{show}</Loaded>;
 }
 
 function Adopted({ by, decision, proposal, time }: Api.Constitution) {

@@ -19,7 +19,7 @@ type Draft = { rules: Rules; inForce?: InForce; done: () => void };
 
 const send = async (kind: string, body: object) => submitSigned(await sign(kind, body));
 
-const Lines = ({ lines }: { lines: string[] }) => (
+export const Lines = ({ lines }: { lines: string[] }) => (
   <ul class="list bare">
     {lines.map((line) => (
       <li>{line}</li>
@@ -36,7 +36,7 @@ function Planned({
   const { id } = useReader();
   const start = useAnswer('', {}).value;
   const checked = useLoaded(`plan of ${packedText(rules)}`, () => checkRules(id, rules));
-  const show = ({ refusal, effects, warnings = [], plan = [] }: Api.Preview) => {
+  const show = ({ refusal, effects, dangers = [], warnings = [], plan = [] }: Api.Preview) => {
     if (refusal || (rules.reads === 'members' && start?.gateway_key === false))
       return (
         <p class="note bad" role="alert">
@@ -50,14 +50,14 @@ function Planned({
     const analysis = <Lines lines={plan.slice(effects.length)} />;
     return (
       <>
+        {dangers.length + warnings.length > 0 && (
+          <Section title={t('Look at this first')}>
+            <Lines lines={[...dangers, ...warnings]} />
+          </Section>
+        )}
         {inForce && (
           <Section title={t('What changes')}>
             <Lines lines={effects} />
-          </Section>
-        )}
-        {warnings.length > 0 && (
-          <Section title={t('Look at this first')}>
-            <Lines lines={warnings} />
           </Section>
         )}
         <details>
