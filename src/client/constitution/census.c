@@ -103,6 +103,7 @@ void census_add(struct census *census, struct answer member)
     {
         census_put(record.groups, (uint32_t)json_integer_value(number) - 1);
     }
+    census->invitee_count += record.is_invitee;
     buffer_append(census->records, &record, sizeof record);
 }
 
@@ -262,7 +263,8 @@ void census_remove(const struct census *census, uint64_t *set, const uint64_t *o
 
 void census_remove_invitees(const struct census *census, uint64_t *set)
 {
-    for (uint32_t rank = 0; set != NULL && rank < census->count; rank++) {
+    for (uint32_t rank = 0; set != NULL && census->invitee_count > 0 && rank < census->count;
+         rank++) {
         if (census->members[rank].is_invitee) {
             set[rank / CENSUS_WORD_BITS] &= ~(UINT64_C(1) << rank % CENSUS_WORD_BITS);
         }

@@ -5,7 +5,8 @@
  *
  *   pass       the fewest who get it enacted while all others vote no, and veto, object and reject
  *              where they may. They include the author, unless that is an applicant. They review
- *              before the others do, because a review ends with its last approval.
+ *              before the others do, because a review ends with its last approval. Invitees
+ *              who have not joined oppose nothing.
  *   unopposed  the same if all others do nothing
  *   least      a lower bound whatever the others do, such as filling the quorum with abstentions
  *   block      the fewest, without the author, who stop a proposal that all others support. They

@@ -52,10 +52,11 @@ static void check_route(const struct findings *findings, const struct route *rou
     if (!answer_contains(track, "may", "rules") && routes_changes(track, "members") == 0) {
         return;
     }
+    uint32_t members = census->count - census->invitee_count;
     /* If abstentions count against a proposal, `least` may be out of reach. */
     uint64_t fewest = figures->counts_abstentions ? figures->unopposed : figures->least;
-    note(findings, (uint64_t)figures->pass * FEW_OF_MEMBERS < census->count, "few-decide",
-         with_share(census->scope, route->label, figures->pass, census->count));
+    note(findings, (uint64_t)figures->pass * FEW_OF_MEMBERS < members, "few-decide",
+         with_share(census->scope, route->label, figures->pass, members));
     note(findings,
          fewest * FEW_OF_VOTERS < figures->voters ||
              (fewest == 1 && figures->voters >= ALONE_AMONG),

@@ -90,6 +90,7 @@ static uint64_t *find_managers(const struct census *census, struct answer track)
         }
     }
     census_remove(census, managers, named);
+    census_remove_invitees(census, managers);
     return routes_can_name(track) ? NULL : managers;
 }
 
@@ -231,6 +232,12 @@ void gates_init(struct gates *gates, const struct census *census,
         }
         gates->heaviest[set] = first < end ? census->members[first].weight : 1;
         gates->lightest[set] = first < end ? census->members[end - 1].weight : 1;
+        for (uint32_t rank = first; rank < end && census->invitee_count > 0; rank++) {
+            if (census->members[rank].is_invitee && census_has(gates->sets[set], rank)) {
+                gates->invitees[set][0]++;
+                gates->invitees[set][1] += census->members[rank].weight;
+            }
+        }
     }
 }
 
@@ -257,6 +264,26 @@ static uint32_t barred_in(const struct listing *listing, uint32_t set)
 static uint32_t heads_of(const struct listing *listing, uint32_t set)
 {
     return listing->gates->total.heads[set] - barred_in(listing, set);
+}
+
+/* Returns the part of a set's `total` heads or weight that can take sides. */
+static uint64_t joined_of(const struct listing *listing, uint32_t set, uint64_t total, bool weighs)
+{
+    uint64_t idle = listing->mode == GATES_OPPOSED ? listing->gates->invitees[set][weighs] : 0;
+    return greatest(total, idle) - idle;
+}
+
+static uint32_t opponents_in(const struct listing *listing, uint32_t set)
+{
+    return (uint32_t)joined_of(listing, set, heads_of(listing, set), false);
+}
+
+/* Returns whether further calls count. They discount the absent and the vacant seats, and waive a
+ * condition if all are in favour. */
+static bool has_calls(const struct listing *listing)
+{
+    return listing->mode >= GATES_OPPOSED && listing->own->policy.json != NULL &&
+           answer_contains(listing->gates->track, "may", "rules");
 }
 
 /* Adds a gate, unless it demands nothing, or missing it leads to the wanted end. */
@@ -316,6 +343,7 @@ static void need_weight(const struct listing *listing, struct gate_miss miss, ui
 /* A vote or review in which `support` of `total` are in favour, and the rest answer `others`. */
 struct outcome {
     uint64_t support, total;
+    uint64_t idle; /* of `total`: they answer only if they are in favour */
     uint64_t roll; /* of the whole step, for a measure without a group */
     uint64_t seats;
     enum condition_measure others; /* no, abstain, veto, object or missing */
@@ -326,7 +354,8 @@ static uint64_t measure(const void *context, const struct condition_term *term,
                         enum condition_unit unit)
 {
     const struct outcome *outcome = context;
-    const uint64_t others = outcome->total - outcome->support;
+    const uint64_t others = greatest(outcome->total - outcome->idle, outcome->support) -
+                            outcome->support;
     const uint64_t against =
         outcome->others == MEASURE_NO || outcome->others == MEASURE_VETO ? others : 0;
     const uint64_t roll = term->group.size > 0 ? outcome->total : outcome->roll;
@@ -342,7 +371,7 @@ static uint64_t measure(const void *context, const struct condition_term *term,
     case MEASURE_MAX_SCORE:
         return (outcome->support + against) * outcome->score_max;
     case MEASURE_PRESENT:
-        return outcome->others == MEASURE_MISSING ? outcome->support : outcome->total;
+        return outcome->others == MEASURE_MISSING ? outcome->support : outcome->support + others;
     case MEASURE_ROLL:
         return roll;
     case MEASURE_SEATS:
@@ -380,18 +409,22 @@ static void need_condition(const struct listing *listing, const struct gates_con
                               .roll = weighs ? weight_of(listing, whole) : heads_of(listing, whole),
                               .score_min = answer_u64(listing->own->policy, "min"),
                               .score_max = answer_u64(listing->own->policy, "max")};
-    /* Further calls discount vacant seats, and waive a condition if all are in favour. */
-    bool has_calls = listing->mode >= GATES_OPPOSED && listing->own->policy.json != NULL &&
-                     answer_contains(listing->gates->track, "may", "rules");
-    outcome.seats = has_calls ? 0 : condition->seats;
+    outcome.idle = outcome.total - joined_of(listing, condition->set, outcome.total, weighs);
+    if (has_calls(listing)) {
+        outcome.roll = joined_of(listing, whole, outcome.roll, weighs);
+        outcome.total -= outcome.idle;
+        outcome.idle = 0;
+    } else {
+        outcome.seats = condition->seats;
+    }
     uint64_t needed = 0;
     for (size_t i = 0; i < count; i++) {
         outcome.others = others[i];
         uint64_t support = support_to_meet(parsed, outcome);
         needed = i == 0 || (support < needed) == (listing->mode == GATES_HELPED) ? support : needed;
     }
-    if (has_calls && needed > outcome.total) {
-        need_heads(listing, outvoted, whole, heads_of(listing, whole));
+    if (has_calls(listing) && needed > outcome.total) {
+        need_heads(listing, outvoted, whole, opponents_in(listing, whole));
         return;
     }
     (weighs ? need_weight : need_heads)(listing, miss, condition->set, needed);
@@ -410,8 +443,8 @@ static uint64_t share_of(struct answer share, uint64_t total)
 }
 
 /* Returns the least weight in favour that meets `pass`, or more than `total` if none does. The rest
- * of `total` votes against if `is_opposed`, and otherwise stays away. */
-static uint64_t support_needed(struct answer policy, uint64_t total, bool is_opposed)
+ * of `turnout` votes against, and the others stay away. */
+static uint64_t support_needed(struct answer policy, uint64_t total, uint64_t turnout)
 {
     bool is_score = answer_is(policy, "method", "score");
     bool is_eligible = answer_is(policy, "base", "eligible");
@@ -422,11 +455,10 @@ static uint64_t support_needed(struct answer policy, uint64_t total, bool is_opp
                       !json_is_false(answer_at(policy, "none").json);
     uint64_t numerator = is_default ? 1 : answer_u64(policy, "pass.0");
     uint64_t denominator = is_default ? 2 : answer_u64(policy, "pass.1");
-    uint64_t low = is_opposed && bottom > 0 && total > 0 ? 0
-                                                         : 1; /* the lowest score may be enough */
+    uint64_t low = bottom > 0 && turnout > 0 ? 0 : 1; /* the lowest score may be enough */
     for (uint64_t high = total + 1; low < high && denominator > 0;) {
         uint64_t yes = low + (high - low) / 2;
-        uint64_t no = is_opposed ? total - yes : 0;
+        uint64_t no = greatest(turnout, yes) - yes;
         unsigned __int128 have = (unsigned __int128)(yes * top + no * bottom) * denominator;
         unsigned __int128 need = (unsigned __int128)(is_eligible ? total : yes + no) * top *
                                  numerator;
@@ -470,7 +502,7 @@ bool gates_minority_wins(const struct gates *gates, size_t index)
     /* A least number of yes is weakest on a large roll, and a greatest number of no on a small one.
      */
     for (uint64_t roll = most; roll >= 3; roll = roll / 2 + 1) {
-        uint64_t needed = support_needed(own->policy, roll, true);
+        uint64_t needed = support_needed(own->policy, roll, roll);
         outcome.total = outcome.roll = roll;
         for (uint32_t i = 0; i < own->condition_count; i++) {
             needed = greatest(needed, support_to_meet(&own->conditions[i].parsed, outcome));
@@ -494,7 +526,8 @@ static void need_vetoers(const struct listing *listing, struct gate_miss miss, c
     uint32_t vetoers = heads_of(listing, listing->own->veto_set);
     uint64_t vetoes = share_of(answer_at(listing->own->policy, path), vetoers);
     need_heads(listing, miss, listing->own->veto_set,
-               vetoes == 0 ? 0 : surplus(vetoers + 1, vetoes));
+               vetoes == 0 ? 0
+                           : surplus(opponents_in(listing, listing->own->veto_set) + 1, vetoes));
 }
 
 static void need_vote_conditions(const struct listing *listing)
@@ -527,6 +560,7 @@ static void list_vote(const struct listing *listing)
     bool may_tie = strcmp(listing->end, "tied") == 0;
     uint32_t voters = heads_of(listing, own->set);
     uint64_t weight = weight_of(listing, own->set);
+    uint64_t turnout = joined_of(listing, own->set, weight, true);
     if (answer_has(listing->gates->track, "recuse") && voters < 2) {
         need_heads(listing, no_quorum, own->set, NOBODY_CAN);
     }
@@ -543,15 +577,17 @@ static void list_vote(const struct listing *listing)
     }
     need_vote_conditions(listing);
     bool needs_none = listing->mode != GATES_UNOPPOSED && listing->mode != GATES_BLOCKED &&
-                      support_needed(policy, weight, true) == 0;
+                      support_needed(policy, weight, weight) == 0;
     need_weight(listing, outvoted, own->set,
-                needs_none ? 0
-                           : greatest(1, support_needed(policy, weight, is_opposed && !may_tie)));
+                needs_none
+                    ? 0
+                    : greatest(1, support_needed(policy, has_calls(listing) ? turnout : weight,
+                                                 is_opposed && !may_tie ? turnout : 0)));
     if (is_opposed && gates_has_rivals(policy)) {
         /* The option must beat a rival that all others support, or else tie with it. */
-        need_weight(listing, outvoted, own->set, may_tie ? (weight + 1) / 2 : weight / 2 + 1);
+        need_weight(listing, outvoted, own->set, may_tie ? (turnout + 1) / 2 : turnout / 2 + 1);
     }
-    uint32_t objectors = is_opposed ? heads_of(listing, own->expert_set) : 0;
+    uint32_t objectors = is_opposed ? opponents_in(listing, own->expert_set) : 0;
     need_heads(listing, no_experts, own->expert_set, answer_u64(policy, "experts.approvals"));
     need_heads(listing, no_experts, own->expert_set,
                surplus(objectors, answer_u64(policy, "experts.objections")));
@@ -576,7 +612,8 @@ static void list_boycott(const struct listing *listing)
                                         !condition_counts(&condition->parsed, MEASURE_YES);
         }
     }
-    need_heads(listing, outvoted, own->set, outcome.total + 1 - least(quorum, outcome.total + 1));
+    need_heads(listing, outvoted, own->set,
+               quorum == 0 ? NOBODY_CAN : surplus(opponents_in(listing, own->set) + 1, quorum));
 }
 
 /* --- Reviews and discussions --- */
@@ -626,8 +663,9 @@ static void need_to_outlast(const struct listing *listing)
         return;
     }
     if (own->condition_count == 0) {
-        need_heads(listing, objected, own->set,
-                   surplus(heads_of(listing, own->set), answer_u64(listing->step, "objections")));
+        need_heads(
+            listing, objected, own->set,
+            surplus(opponents_in(listing, own->set), answer_u64(listing->step, "objections")));
     }
     for (uint32_t i = 0; i < own->condition_count; i++) {
         if (condition_counts(&own->conditions[i].parsed, MEASURE_OBJECT)) {
@@ -672,7 +710,7 @@ static void list_discussion(const struct listing *listing, size_t index)
         !answer_contains(gates->track, "managers", "author") &&
         (listing->mode == GATES_BLOCKED ||
          (listing->mode == GATES_OPPOSED && answer_u64(listing->step, "at_least") > 0))) {
-        need_heads(listing, held_up, listing->own->set, heads_of(listing, listing->own->set));
+        need_heads(listing, held_up, listing->own->set, opponents_in(listing, listing->own->set));
     }
 }
 

@@ -70,6 +70,7 @@ struct gates {
     struct gates_step steps[LIMIT_STEPS + 1];
     const uint64_t *sets[COVER_SETS];
     uint64_t lightest[COVER_SETS], heaviest[COVER_SETS]; /* a member's weight, in each set */
+    uint64_t invitees[COVER_SETS][2]; /* who have not joined: their heads, and their weight */
     uint32_t set_count;
     bool is_exact; /* otherwise some gates are only estimates */
 

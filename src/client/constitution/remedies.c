@@ -7,6 +7,7 @@
 #include "client/words/time.h"
 
 #define OPENING_MS   (7ull * 24u * 3600u * 1000u) /* of a hidden vote without `open_within` */
+#define PAUSE_MS     (24ull * 3600u * 1000u)      /* between two elections, after an amendment */
 #define TIME_UNKNOWN UINT64_MAX
 
 static const char *const kind_names[] = {[REMEDY_ELECT] = "elect",
@@ -66,6 +67,18 @@ static unsigned calls_needed(const struct census *census, const struct route *am
         calls++;
     }
     return calls;
+}
+
+/* Returns the time in which an amendment helps, however many are silent. It can only clear the way
+ * for a group's election, and another one may still be running then. */
+static uint64_t longest_time(const struct planning *planning, const char *group, uint64_t amend_ms)
+{
+    const struct route *election = group[0] == '\0' ? NULL : routes_election(planning, group);
+    if (election == NULL) {
+        return amend_ms;
+    }
+    uint64_t time_ms = full_time(planning, election, 0);
+    return time_ms == TIME_UNKNOWN ? TIME_UNKNOWN : amend_ms + 2 * time_ms + PAUSE_MS;
 }
 
 /* --- Ways --- */
@@ -166,12 +179,13 @@ static const char *add_row(const struct planning *planning, struct answer rows,
     struct remedy way = remedies_find(planning, kind, group);
     way = way.needs == COVER_NONE ? remedies_find(planning, REMEDY_AMEND, "") : way;
     (void)json_array_append_new(
-        rows.json, json_pack("{s:s, s:s?, s:s?, s:s?, s:s?, s:s?, s:s?}", "what", kind_names[kind],
-                             "group", kind == REMEDY_ELECT ? group : NULL, "track",
-                             way.route == NULL ? NULL : way.route->name, "power", way.power,
-                             "needs", number_or_null(scope, way.needs, COVER_NONE), "time_ms",
-                             number_or_null(scope, way.time_ms, TIME_UNKNOWN), "longest_ms",
-                             number_or_null(scope, longest_ms, TIME_UNKNOWN)));
+        rows.json,
+        json_pack("{s:s, s:s?, s:s?, s:s?, s:s?, s:s?, s:s?}", "what", kind_names[kind], "group",
+                  kind == REMEDY_ELECT ? group : NULL, "track",
+                  way.route == NULL ? NULL : way.route->name, "power", way.power, "needs",
+                  number_or_null(scope, way.needs, COVER_NONE), "time_ms",
+                  number_or_null(scope, way.time_ms, TIME_UNKNOWN), "longest_ms",
+                  number_or_null(scope, longest_time(planning, group, longest_ms), TIME_UNKNOWN)));
     return way_text(scope, way);
 }
 

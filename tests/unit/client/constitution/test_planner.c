@@ -473,6 +473,7 @@ static void invitees_who_block_a_quorum_are_a_danger(void **state)
     const char *file = ONE_VOTE("'method':'yesno','pass':[1,2,'>'],'quorum':[1,3,'heads']", "");
     node.invitees = 6;
     assert_false(says(planner_dangers(first_plan(file)), "", "Invitees"));
+    expect_passing(file, "2 3 1"); /* invitees cannot vote no */
     node.invitees = 7;
     assert_says(planner_dangers(first_plan(file)), "", "the others are too few to decide on: t.");
 }
