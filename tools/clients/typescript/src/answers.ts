@@ -80,6 +80,7 @@ export interface Paths {
   'insights': Insight;
   'minutes': Minutes;
   'plan': Plan;
+  'dangers': Dangers;
   'calendar': Calendar;
   'health': Health;
   'troubles': Troubles;
@@ -721,6 +722,8 @@ export interface Queries {
     /** By default the newest */
     revision?: string;
   };
+  'dangers': {
+  };
   'calendar': {
     /** Only the deadlines of this member */
     member?: string;
@@ -1324,6 +1327,14 @@ export type GroupGetAnswer = {
   over_cap: boolean;
   pause: boolean;
   inactive_after: Integer | null;
+  requires?: Array<string>;
+  /** Also the groups that exclude this one */
+  excludes?: Array<string>;
+  max_terms?: Integer | null;
+  /** In milliseconds */
+  member_for?: Integer | null;
+  /** Nobody stood, so only `excludes` applies to candidates */
+  waived?: boolean;
   /** If a track `elects` the group */
   election: {
     track: string;
@@ -2788,6 +2799,15 @@ export type Plan = {
   lines: Array<string>;
 };
 
+/** Of the constitution in force, with the members of today. */
+export type Dangers = {
+  /** What can happen, and what to amend */
+  dangers: Array<string>;
+  warnings: Array<string>;
+  /** How soon members can fill a seat, recover, remove and amend */
+  times: Array<string>;
+};
+
 /** Milliseconds since 1970, as decimal digits */
 export type Time = string;
 
@@ -3253,6 +3273,14 @@ export type FileGroupInput = {
   pause?: boolean;
   /** The missed votes in a row that make a holder inactive */
   inactive_after?: number;
+  /** Groups that a new holder needs */
+  requires?: Array<string>;
+  /** Groups that nobody combines with this one */
+  excludes?: Array<string>;
+  /** In a row. Needs `term` */
+  max_terms?: number;
+  /** How long a new holder must have been a member */
+  member_for?: number;
   /** The holders of a new group */
   initial?: Array<string | {
     id: string;
@@ -4841,6 +4869,14 @@ export type FileGroup = {
   pause?: boolean;
   /** The missed votes in a row that make a holder inactive */
   inactive_after?: Integer;
+  /** Groups that a new holder needs */
+  requires?: Array<string>;
+  /** Groups that nobody combines with this one */
+  excludes?: Array<string>;
+  /** In a row. Needs `term` */
+  max_terms?: Integer;
+  /** How long a new holder must have been a member */
+  member_for?: Integer;
   /** The holders of a new group */
   initial?: Array<string | {
     id: string;
@@ -6732,6 +6768,14 @@ export type Group = {
   over_cap: boolean;
   pause: boolean;
   inactive_after: Integer | null;
+  requires?: Array<string>;
+  /** Also the groups that exclude this one */
+  excludes?: Array<string>;
+  max_terms?: Integer | null;
+  /** In milliseconds */
+  member_for?: Integer | null;
+  /** Nobody stood, so only `excludes` applies to candidates */
+  waived?: boolean;
   /** If a track `elects` the group */
   election: {
     track: string;
@@ -8982,6 +9026,8 @@ export type Preview = {
     reason: string;
     message: string;
   };
+  /** Of a constitution */
+  dangers?: Array<string>;
   /** Of a constitution */
   warnings?: Array<string>;
   /** Of a constitution: its changes, and who could do what */

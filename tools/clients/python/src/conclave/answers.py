@@ -160,7 +160,9 @@ FileGroup_Initial = TypedDict("FileGroup_Initial", {"id": str, "until": NotRequi
 FileGroup = TypedDict("FileGroup", {"title": NotRequired[str], "seats": NotRequired[Integer],
     "term": NotRequired[Integer], "holdover": NotRequired[Integer],
     "cap": NotRequired[Union[Integer, str]], "pause": NotRequired[bool],
-    "inactive_after": NotRequired[Integer], "initial": NotRequired[list[Union[str,
+    "inactive_after": NotRequired[Integer], "requires": NotRequired[list[str]],
+    "excludes": NotRequired[list[str]], "max_terms": NotRequired[Integer],
+    "member_for": NotRequired[Integer], "initial": NotRequired[list[Union[str,
     FileGroup_Initial]]]})
 Method = Literal["yesno", "score", "approval", "ranked", "stv"]
 PolicyMapQuoted_Veto = TypedDict("PolicyMapQuoted_Veto", {"class": str,
@@ -570,8 +572,11 @@ GroupGetAnswer = TypedDict("GroupGetAnswer", {"index": Integer, "id": str, "titl
     "holders": Integer, "seats": Optional[Integer], "term": Optional[Integer],
     "holdover": Optional[Integer], "cap": Optional[Union[Integer, str]],
     "most_alike": Optional[Integer], "over_cap": bool, "pause": bool,
-    "inactive_after": Optional[Integer], "election": Optional[GroupGetAnswer_Election],
-    "can_vote": bool, "powers": list[str], "words": NotRequired[GroupWords]})
+    "inactive_after": Optional[Integer], "requires": NotRequired[list[str]],
+    "excludes": NotRequired[list[str]], "max_terms": NotRequired[Optional[Integer]],
+    "member_for": NotRequired[Optional[Integer]], "waived": NotRequired[bool],
+    "election": Optional[GroupGetAnswer_Election], "can_vote": bool, "powers": list[str],
+    "words": NotRequired[GroupWords]})
 Holder = TypedDict("Holder", {"id": str, "name": str, "weight": Integer, "active": bool,
     "inactive_since": Optional[Time], "missed": Integer, "affiliation": Optional[str],
     "until": Optional[Time], "successor": Optional[str]})
@@ -580,8 +585,11 @@ GroupHoldersAnswer = TypedDict("GroupHoldersAnswer", {"items": list[Holder], "in
 Group = TypedDict("Group", {"id": str, "title": str, "holders": Integer, "seats": Optional[Integer],
     "term": Optional[Integer], "holdover": Optional[Integer], "cap": Optional[Union[Integer, str]],
     "most_alike": Optional[Integer], "over_cap": bool, "pause": bool,
-    "inactive_after": Optional[Integer], "election": Optional[GroupGetAnswer_Election],
-    "can_vote": bool, "powers": list[str], "words": NotRequired[GroupWords]})
+    "inactive_after": Optional[Integer], "requires": NotRequired[list[str]],
+    "excludes": NotRequired[list[str]], "max_terms": NotRequired[Optional[Integer]],
+    "member_for": NotRequired[Optional[Integer]], "waived": NotRequired[bool],
+    "election": Optional[GroupGetAnswer_Election], "can_vote": bool, "powers": list[str],
+    "words": NotRequired[GroupWords]})
 GroupListAnswer = TypedDict("GroupListAnswer", {"items": list[Group], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Zone = TypedDict("Zone", {"name": str, "offset": Integer, "changes": list[tuple[Time, Integer]]})
@@ -1316,6 +1324,7 @@ MinutesSection = TypedDict("MinutesSection", {"id": Literal["attendance", "agend
 Minutes = TypedDict("Minutes", {"meeting": str, "at": int, "final": bool, "language": str,
     "kind": str, "title": str, "facts": list[str], "sections": list[MinutesSection], "foot": str})
 Plan = TypedDict("Plan", {"lines": list[str]})
+Dangers = TypedDict("Dangers", {"dangers": list[str], "warnings": list[str], "times": list[str]})
 CalendarItem = TypedDict("CalendarItem", {"uid": str, "title": str, "text": str, "place": str,
     "at": Time, "for_ms": Integer, "busy": bool, "cancelled": bool})
 Calendar = TypedDict("Calendar", {"items": list[CalendarItem]})
@@ -1392,6 +1401,8 @@ FileGroupInput_Initial = TypedDict("FileGroupInput_Initial", {"id": str, "until"
 FileGroupInput = TypedDict("FileGroupInput", {"title": NotRequired[str], "seats": NotRequired[int],
     "term": NotRequired[int], "holdover": NotRequired[int], "cap": NotRequired[Union[int, str]],
     "pause": NotRequired[bool], "inactive_after": NotRequired[int],
+    "requires": NotRequired[list[str]], "excludes": NotRequired[list[str]],
+    "max_terms": NotRequired[int], "member_for": NotRequired[int],
     "initial": NotRequired[list[Union[str, FileGroupInput_Initial]]]})
 MethodInput = Literal["yesno", "score", "approval", "ranked", "stv"]
 PolicyMapInput_Veto = TypedDict("PolicyMapInput_Veto", {"class": str,
@@ -1863,6 +1874,8 @@ class Get(Protocol):
     def __call__(self, route: Literal["minutes"], params: Params = None) -> Minutes: ...
     @overload
     def __call__(self, route: Literal["plan"], params: Params = None) -> Plan: ...
+    @overload
+    def __call__(self, route: Literal["dangers"], params: Params = None) -> Dangers: ...
     @overload
     def __call__(self, route: Literal["calendar"], params: Params = None) -> Calendar: ...
     @overload
