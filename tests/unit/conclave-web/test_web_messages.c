@@ -86,7 +86,7 @@ static void pages_may_end_anywhere(void **state)
 
 static bool matches(const char *list, const char *message)
 {
-    uint64_t types;
+    type_set types;
     struct slice unknown;
     assert_true(types_parse(list, &types, &unknown));
     return types_match(types, slice_of_text(message));
@@ -111,7 +111,7 @@ static void unknown_types_are_named(void **state)
     static const char *const lists[][2] = {
         {"", ""}, {"poll", "poll"}, {"poll.closed,", ""}, {"poll.closed,x,y", "x"}};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
-        uint64_t types;
+        type_set types;
         struct slice unknown;
         assert_false(types_parse(lists[i][0], &types, &unknown));
         assert_true(slice_is_text(unknown, lists[i][1]));

@@ -292,7 +292,7 @@ static void *run(void *context)
 /* Returns whether the message changes which texts are withheld. */
 static bool outdates_texts(const struct message *message)
 {
-    uint64_t types;
+    type_set types;
     struct slice unknown;
     bool known = types_parse("text.withheld,text.restored", &types, &unknown);
     ASSERT(known);

@@ -3,7 +3,6 @@
 
 #include "common/base/memory.h"
 #include "server/live/messages.h"
-#include "server/live/types.h"
 
 /* A job ends after this many bytes or pages, so that it does not keep its thread for long. */
 #define PART_BYTES (128u * 1024u)
@@ -11,7 +10,8 @@
 
 struct old_events_job {
     struct upstream_job job;
-    uint64_t after, types;
+    uint64_t after;
+    type_set types;
     void *context;
     old_events_done *done;
 
@@ -64,7 +64,7 @@ static void finish(struct upstream_job *job)
     memory_free(this);
 }
 
-bool old_events_read(struct gateway *gateway, uint64_t after, uint64_t types, void *context,
+bool old_events_read(struct gateway *gateway, uint64_t after, type_set types, void *context,
                      old_events_done *done)
 {
     struct old_events_job *this = memory_allocate_zeroed(1, sizeof *this);

@@ -44,7 +44,7 @@ struct reader {
     struct http_request *request; /* NULL: the client has left */
     /* List of the reader's group, or the list `apart` of readers without one. */
     struct reader *next, **link;
-    uint64_t types;
+    type_set types;
     uint64_t index;  /* the reader has all messages up to this log index; unused in READER_LIVE */
     uint64_t end_ms; /* when the stream ends; 0: never */
     char member[CONCLAVE_MEMBER_BYTES]; /* the member who signed the token, or "" */
@@ -55,7 +55,7 @@ struct reader {
 
 struct group {
     struct group *next;
-    uint64_t types;
+    type_set types;
     struct reader *readers;
     uint64_t index;        /* the group's readers have all messages up to this log index */
     struct buffer pending; /* messages to send at the end of this iteration of the event loop */
@@ -97,7 +97,7 @@ static void link_reader(struct reader *reader, struct reader **list)
     *list = reader;
 }
 
-static struct group *group_of(uint64_t types)
+static struct group *group_of(type_set types)
 {
     for (struct group *group = groups; group != NULL; group = group->next) {
         if (group->types == types) {
@@ -391,12 +391,12 @@ static bool is_parameter(void *context, const char *name, const char *value)
 }
 
 /* Reads the parameters. Answers the request and returns false if they are wrong. */
-static bool read_request(struct http_request *request, uint64_t *index, uint64_t *types)
+static bool read_request(struct http_request *request, uint64_t *index, type_set *types)
 {
     const char *after = http_header(request, "Last-Event-ID");
     const char *list = http_parameter(request, "types");
     const char *except = http_parameter(request, "except");
-    uint64_t unwanted = 0;
+    type_set unwanted = 0;
     struct slice unknown;
     const char *problem = NULL;
     after = after == NULL || after[0] == '\0' ? http_parameter(request, "after") : after;
@@ -438,7 +438,7 @@ static bool check_feed(const struct feed *feed, struct http_request *request, ui
 void stream_open(struct gateway *gateway, struct http_request *request)
 {
     uint64_t index = feed_index(gateway->feed);
-    uint64_t types = TYPES_ALL;
+    type_set types = TYPES_ALL;
     if (!read_request(request, &index, &types) || !check_feed(gateway->feed, request, index)) {
         return;
     }

@@ -6,25 +6,25 @@
 #include "common/schema/schema.h"
 
 /* Returns the bit of a type, or 0 if it is unknown. */
-static uint64_t bit_of(struct slice type)
+static type_set bit_of(struct slice type)
 {
     size_t count;
     const struct schema_event *events = schema_events(&count);
-    ASSERT(count <= 64);
+    ASSERT(count <= 8 * sizeof(type_set));
     for (size_t i = 0; i < count; i++) {
         if (slice_is_text(type, events[i].type)) {
-            return UINT64_C(1) << i;
+            return (type_set)1 << i;
         }
     }
     return 0;
 }
 
-bool types_parse(const char *list, uint64_t *types, struct slice *unknown)
+bool types_parse(const char *list, type_set *types, struct slice *unknown)
 {
     *types = 0;
     for (;;) {
         size_t size = strcspn(list, ",");
-        uint64_t bit = bit_of(slice_of(list, size));
+        type_set bit = bit_of(slice_of(list, size));
         if (bit == 0) {
             *unknown = slice_of(list, size);
             return false;
@@ -37,7 +37,7 @@ bool types_parse(const char *list, uint64_t *types, struct slice *unknown)
     }
 }
 
-bool types_match(uint64_t types, struct slice message)
+bool types_match(type_set types, struct slice message)
 {
     /* Text written by members cannot match this pattern, because JSON escapes quotes. */
     static const char key[] = "{\"type\":\"";
