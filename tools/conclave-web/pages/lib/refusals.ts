@@ -14,7 +14,7 @@ function generalAdvice(code: string) {
 }
 
 /** Returns the sentences for a code, or undefined if the cluster's own sentence says more. */
-export function adviceFor(code: string) {
+export function adviceFor(code: string, reason?: string) {
   switch (code) {
     case 'unreachable':
       return t('The server cannot be reached. Check your connection, and try again.');
@@ -59,7 +59,7 @@ export function adviceFor(code: string) {
     case 'wrong_cluster':
       return t('Our records were restored from a backup meanwhile. Please do this again.');
     case 'last_chair':
-      return t('We need at least one chair. Make somebody else a chair first.');
+      return reason === 'leave_last' ? t('You are the last member. Let a successor join first, or have our servers stopped.') : t('We need at least one chair. Make somebody else a chair first.');
     case 'empty_roll':
       return t('Nobody could take part in this vote. Choose other voters, or invite people first.');
     case 'unknown_poll':
