@@ -40,7 +40,8 @@ static const struct weight weights[] = {
     {"trustee.complain", 2},    {"trustee.share", 2},     {"trustee.mix", 2},
     {"trustee.part", 2},        {"trustee.result", 2},    {"group.pause", 1},
     {"group.return", 1},        {"member.affiliate", 1},  {"node.invite", 2},
-    {"node.uninvite", 1},       {"node.join", 3},         {"node.announce", 2}};
+    {"node.uninvite", 1},       {"node.join", 3},         {"node.announce", 2},
+    {"member.leave", 1},        {"departure.record", 1},  {"departure.object", 1}};
 
 /* The differences under a constitution. */
 static const struct weight bound_weights[] = {
@@ -50,7 +51,8 @@ static const struct weight bound_weights[] = {
     {"notice.acknowledge", 3}, {"proposal.reject", 4}, {"proposal.repeat", 6},
     {"group.pause", 6},        {"group.return", 10},   {"member.affiliate", 8},
     {"meeting.attend", 12},    {"member.admit", 8},    {"member.update", 8},
-    {"member.invite", 8},      {"member.join", 10},    {"member.confirm", 12}};
+    {"member.invite", 8},      {"member.join", 10},    {"member.confirm", 12},
+    {"departure.record", 8},   {"departure.object", 3}};
 
 static void learn_listed(struct history *history, const char *method)
 {

@@ -384,7 +384,10 @@ static void append_key(const struct draft *draft, struct buffer *text)
         /* Some files begin after `rules` and `membership`, and so give these powers to nobody. */
         uint32_t first = draft->history->file.sizes[FILES_POWERS] % 3 == 0 ? 2 : 0;
         uint32_t number = first + entry;
-        if (number < COUNT_OF(powers)) {
+        if (draft->history->version >= STATE_VERSION_6 &&
+            entry + 1 == draft->history->file.sizes[FILES_POWERS]) {
+            fitting_append(text, "depart");
+        } else if (number < COUNT_OF(powers)) {
             fitting_append(text, "%s", powers[number]);
         } else {
             fitting_append(text, "%s:", number % 2 == 0 ? "polls" : "meetings");

@@ -7,7 +7,7 @@
 #include "generator/fitting.h"
 #include "generator/queries.h"
 
-/* An item of recovery.list, link.list or ask.list. */
+/* An item of recovery.list, departure.list, link.list or ask.list. */
 struct item {
     char id[LIMIT_ID_BYTES + 1];
     const struct auth_key *key;
@@ -36,7 +36,8 @@ static bool pick(struct draft *draft, const char *method, struct item *item)
             item->key = &people->keys[i];
         }
     }
-    bool found = item->key != NULL && value_copy_id(item->id, value_bytes(value_get(map, "id")));
+    bool found = (item->key != NULL || same(method, "departure.list")) &&
+                 value_copy_id(item->id, value_bytes(value_get(map, "id")));
     queries_close(&answer);
     return found;
 }
@@ -116,6 +117,15 @@ bool recovery_slice(struct draft *draft, const struct schema_field *field, struc
         (gives_key || same(kind, "member.answer") || same(kind, "recovery.withdraw"))) {
         choose_id(draft);
         fitting_append(text, "%s", draft->named);
+        return true;
+    }
+    if (same(field->name, "id") &&
+        (same(kind, "departure.record") || same(kind, "departure.object"))) {
+        bool is_begun = chance(&draft->random, 70) && pick(draft, "departure.list", &item);
+        fitting_append(
+            text, "%s",
+            is_begun ? item.id
+                     : people_pick(&draft->history->people, ROLES_MEMBERS, &draft->random)->id);
         return true;
     }
     if (same(field->name, "key") && same(kind, "link.close")) {

@@ -289,6 +289,8 @@ static void follow(struct sim *sim, const msgpack_object *event)
         sim_joining_follow(sim, event);
     } else if (unpack_is(name, "recovery.changed")) {
         sim_recovery_follow(sim, event);
+    } else if (unpack_is(name, "departure.changed")) {
+        sim_recovery_follow_departure(sim, event);
     } else if (unpack_is(name, "poll.opened")) {
         follow_opening(sim, event);
     } else if (unpack_is(name, "poll.closed")) {

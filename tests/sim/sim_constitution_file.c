@@ -89,7 +89,8 @@ static void write_groups(struct draft *draft)
     end_group(draft, 3, false);
     fputs("},'powers':{'nodes':['operators'],'register':['officers'],'moderate':['officers'],"
           "'group:panel':['officers','council'],'group:council':['officers'],"
-          "'polls:panel':['panel'],'meetings':['council'],'recover':['officers','council']",
+          "'polls:panel':['panel'],'meetings':['council'],'recover':['officers','council'],"
+          "'depart':['officers','council']",
           draft->out);
     ONE_OF(draft, ",'polls':", "['members']", "['officers']");
     if (draw(draft, 3) == 0) {

@@ -252,6 +252,15 @@ void sim_recovery_follow(struct sim *sim, const msgpack_object *event)
     }
 }
 
+void sim_recovery_follow_departure(struct sim *sim, const msgpack_object *event)
+{
+    const msgpack_object *change = unpack_get(event, "change");
+    SOMETIMES(sim, unpack_is(change, "departed"), member_departed);
+    if (unpack_is(change, "waiting")) {
+        sim_constitution_plan_leap(sim, unpack_u64(unpack_get(event, "until"), 0));
+    }
+}
+
 /* --- Deciding --- */
 
 const char *sim_recovery_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
@@ -408,6 +417,20 @@ static const char *write_about_link(struct sim *sim, struct buffer *body,
     return "link.close";
 }
 
+/* Chooses among two members, so that officers agree. */
+static const char *write_departure(struct sim *sim, struct buffer *body, unsigned author)
+{
+    const bool leaves = author != CHAIR && draw(sim, 30) == 0;
+    buffer_clear(body);
+    codec_write_map(body, leaves ? 1 : 2);
+    pair(body, "reason", "Moved away");
+    if (leaves) {
+        return "member.leave";
+    }
+    pair(body, "id", sim->model->members[1 + draw(sim, 2)].id);
+    return draw(sim, 20) == 0 ? "departure.object" : "departure.record";
+}
+
 const char *sim_recovery_command_of_officer(struct sim *sim, struct buffer *body, unsigned number)
 {
     switch (sim->options.seed % 3) {
@@ -416,7 +439,7 @@ const char *sim_recovery_command_of_officer(struct sim *sim, struct buffer *body
     case 1:
         return write_about_link(sim, body, &sim->model->members[number]);
     default:
-        return NULL;
+        return sim->options.seed % 9 == 2 ? write_departure(sim, body, number) : NULL;
     }
 }
 

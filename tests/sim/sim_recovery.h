@@ -9,7 +9,7 @@
  *
  * Under a constitution, one seed in three has each. The auditor then checks the officers, the wait
  * and the stops. The clocks leap to the end of a wait, and the model checks which keys sign and
- * stay afterwards. */
+ * stay afterwards. One seed in nine has departures and members who leave. */
 #ifndef TESTS_SIM_RECOVERY_H
 #define TESTS_SIM_RECOVERY_H
 
@@ -19,8 +19,9 @@
 const char *sim_recovery_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
                                 const msgpack_object *body);
 
-/* Follows the event recovery.changed under a constitution. */
+/* Follow the events recovery.changed and departure.changed under a constitution. */
 void sim_recovery_follow(struct sim *sim, const msgpack_object *event);
+void sim_recovery_follow_departure(struct sim *sim, const msgpack_object *event);
 
 /* Writes a command of an officer under a constitution. Returns its kind or NULL. */
 const char *sim_recovery_command_of_officer(struct sim *sim, struct buffer *body, unsigned member);

@@ -29,7 +29,7 @@ const routes = [
   ['comments?on=proposal%2FH-001'], ['comments/1'], ['comments/count?on=proposal/H-001'], ['comments/threads'], ['meetings'], ['meetings/weekly'], ['meetings/weekly/occurrences'], ['todo?member=ada'], ['cluster'], ['nodes'], ['nodes/tokens'],
   ['meetings/weekly/sitting'], ['meetings/weekly/sittings'], ['meetings/weekly/attendance'], ['meetings/weekly/business'], ['minutes?meeting=weekly'],
   ['log/entries?from=1&limit=3'], ['log/events?from=1&limit=3'], ['record/checkpoint'], ['record/leaves?from=0&limit=2'], ['record/proof?leaf=0'], ['record/receipt?poll=lunch&member=cleo'], ['record/signers'], ['status'], [''],
-  ['withholdings'], ['recoveries'], ['links'], ['asks'], ['search?q=threads'], ['members?named=lind'], ['member-counts'], ['reports?brief=true'], ['members?ids=ada&ids=bob'],
+  ['withholdings'], ['recoveries'], ['departures'], ['links'], ['asks'], ['search?q=threads'], ['members?named=lind'], ['member-counts'], ['reports?brief=true'], ['members?ids=ada&ids=bob'],
   ['groups'], ['groups/chair'], ['groups/chair/holders'], ['notices'], ['constitution/versions'], ['plan?proposal=H-001'],
   ['trustees'], ['trustees/trustee1/work'], ['polls/blind', 'poll show blind'], ['polls/blind/key'], ['polls/blind/ceremony'], ['polls/blind/box'], ['polls/blind/ballots'],
   ['polls/blind/tally'], ['polls/twice'], ['polls/revised/ballots'], ['decisions/revised/q'], ['decisions/ranking/q'], ['polls/ranking/steps'], ['polls/ranking/rankings'],

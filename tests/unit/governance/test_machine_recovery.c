@@ -221,6 +221,39 @@ static void an_officer_confirms_ten_keys_a_day(void **state)
     expect_recovery("confirmed", "1");
 }
 
+/* --- Leaving and departures; tests/clauses/leaving.c has the rest --- */
+
+#define DEPART "'powers':{'depart':['members'],'recover':['members'],'nodes':['members']}"
+#define RECORD(outcome_, officer_) \
+    EXPECT(outcome_, officer_, "departure.record", "{'id':'cy','reason':'Gone'}")
+
+static void a_departure_waits_again_as_a_recovery_does(void **state)
+{
+    (void)state;
+    audited_adopt(DEPART);
+    EXPECT("ok", "chair", "member.leave", "{}");
+    RECORD("ok", "ann");
+    RECORD("ok", "bob");
+    pass(14 * DAY + HOUR + 1);
+    machine_audit_restore(&audited, "ann");
+    pass(14 * DAY + 1);
+    pass(14 * DAY);
+    keys_expect("member.get", "{'id':'cy'}", "status", "'active'");
+    pass(1);
+    keys_expect("member.get", "{'id':'cy'}", "status", "'retired'");
+}
+
+static void a_recovered_key_ends_no_membership_for_30_days(void **state)
+{
+    (void)state;
+    audited_adopt(DEPART);
+    recover("new");
+    EXPECT("leave_recovered", "dee", "member.leave", "{}");
+    RECORD("recovery_officer_new", "dee");
+    pass(30 * DAY + 1);
+    EXPECT("ok", "dee", "member.leave", "{}");
+}
+
 /* --- Stopping --- */
 
 static void the_owner_stops_a_recovery(void **state)
@@ -425,6 +458,21 @@ static void version_4_knows_none_of_it(void **state)
     machine_close(&audited);
 }
 
+static void version_5_knows_no_leaving(void **state)
+{
+    (void)state;
+    machine_audit_open(&audited, NULL, 5);
+    EXPECT("kind_unknown", "chair", "member.leave", "{}");
+    RECORD("kind_unknown", "chair");
+    EXPECT("power_unknown", "chair", "constitution.apply", "%s",
+           constitution_body(&audited, constitution_file("{" DEPART "}")));
+    EXPECT("ok", "chair", "cluster.upgrade", "{'rules':6}");
+    constitution_put(&audited, "chair", constitution_file("{" DEPART "}"));
+    EXPECT("leave_last", "chair", "member.leave", "{}");
+    machine_audit_finish(&audited);
+    machine_close(&audited);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -444,10 +492,13 @@ int main(void)
         KEYS_TEST(the_oldest_of_16_keys_makes_room_and_still_stops),
         KEYS_TEST(a_stop_never_ends_the_last_device_key),
         KEYS_TEST(a_vote_overrules_a_thief),
+        KEYS_TEST(a_departure_waits_again_as_a_recovery_does),
+        KEYS_TEST(a_recovered_key_ends_no_membership_for_30_days),
         AUDITED_TEST(the_auditor_requires_the_confirmed_key),
         AUDITED_TEST(the_auditor_requires_the_wait),
         AUDITED_TEST(the_new_key_signs_in_the_entry_that_grants_it),
         cmocka_unit_test(version_4_knows_none_of_it),
+        cmocka_unit_test(version_5_knows_no_leaving),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

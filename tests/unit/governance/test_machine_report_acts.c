@@ -191,6 +191,15 @@ static void send_stop(void)
     machine_submit(&assembly, "chair", "member.stop", "{'by':'%s'}", machine_real_key("chair"));
 }
 
+#define DEPARTURE "{'id':'bob','reason':'R'}"
+
+static void send_objection(void)
+{
+    machine_submit(&assembly, "ada", "departure.record", DEPARTURE);
+    begin();
+    machine_submit(&assembly, "chair", "departure.object", DEPARTURE);
+}
+
 static void send_open_link(void)
 {
     machine_submit(&assembly, "chair", "link.open", "{'key':'%s','most':1,'until':%llu}",
@@ -274,6 +283,10 @@ static const struct row {
     {"member.answer", "admits " STRANGER, .send = send_answer},
     {"member.confirm", "confirms that dora has joined", .send = send_confirm},
     {"member.invite", "invites dora", .body = "{'people':[{'id':'dora','link':" KEY "}]}"},
+    {"departure.object", "objects to the departure of bob", .possible = BOUND,
+     .send = send_objection},
+    {"departure.record", "records that bob has left", DEPARTURE, .possible = BOUND},
+    {"member.leave", "leaves the group", "{}", .possible = BOUND}, /* else the last chair */
     {"member.recover", "confirms the new key", .send = send_recover},
     {"member.remove-key", "removes the key", .possible = UNBOUND, .send = send_remove_key},
     {"member.replace-keys", "", .possible = NEVER, .send = send_replace_keys},
@@ -338,7 +351,8 @@ static void put_rules(bool is_bound)
         constitution_file("{'groups':{'root':{'initial':['chair']},'board':{'initial':['ada']}},"
                           "'powers':{'rules':['root'],'membership':['root'],'group:board':['root'],"
                           "'polls':['root'],'meetings':['root'],'moderate':['root'],"
-                          "'nodes':['root'],'recover':['root','board']},"
+                          "'nodes':['root'],'recover':['root','board'],"
+                          "'depart':['root','board']},"
                           "'policies':{'approval':{'method':'approval','pass':[1,2,'>']}},"
                           "'tracks':{'motion':{'managers':['root'],'steps':" STEPS "}}}"));
 }
@@ -508,6 +522,21 @@ static void the_end_of_a_recovery_is_listed(void **state)
     expect_written("bob gets a new key, because nobody stopped the recovery", true);
 }
 
+static void the_end_of_a_departure_is_listed(void **state)
+{
+    (void)state;
+    prepare(true);
+    machine_ok(&assembly, "ada", "departure.record", DEPARTURE);
+    machine_ok(&assembly, "chair", "departure.record", DEPARTURE);
+    begin();
+    assembly_pass(13 * 24 * REPORT_HOUR_MS);
+    make();
+    expect_written("bob has left, because", false);
+    assembly_pass(24 * REPORT_HOUR_MS);
+    make();
+    expect_written("bob has left, because nobody objected", true);
+}
+
 #define TEST(name_) cmocka_unit_test_teardown(name_, close_all)
 
 int main(void)
@@ -519,6 +548,7 @@ int main(void)
         TEST(the_report_says_what_version_4_lacks),
         TEST(a_vote_admits_without_a_constitution),
         TEST(the_end_of_a_recovery_is_listed),
+        TEST(the_end_of_a_departure_is_listed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

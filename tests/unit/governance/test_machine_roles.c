@@ -491,6 +491,8 @@ static const char *expected_of_unfit(const char *kind)
          "member.recover member.replace-keys node.invite node.uninvite recovery.withdraw "},
         {"ukaaccccpaakaa", " decision.state poll.extend "},
         {"ukaapppppaakaa", " poll.withdraw "},
+        {"ukYvYYYYYYvkYY", " member.leave "},
+        {"ukaavvvvvaakaa", " departure.object departure.record "},
         {"ukaaccccmaakaa", " member.answer "},
         {"ukaavvvvvaakaa", " member.ask member.dispute member.join member.sign-in member.stop "
                            "node.announce node.join "},

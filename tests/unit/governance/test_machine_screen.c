@@ -92,7 +92,7 @@ static void exactly_what_the_status_rules_out_is_screened(void **state)
                                            "historic"};
     size_t command_count;
     const struct schema_command *commands = schema_commands(&command_count);
-    crowd_open(&fixture, 5, false);
+    crowd_open(&fixture, 6, false);
     for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++) {
         size_t count = 0;
         machine_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s', 'status': '%s'}",

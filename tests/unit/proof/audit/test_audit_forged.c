@@ -271,10 +271,12 @@ static void only_older_keys_stop_a_recovery_and_they_stay(void **state)
 
 static const char *claimed_change;
 
-/* Makes the entry's only event say that a timer has changed dee's recovery. */
+/* Makes the entry's only event say that a timer has changed dee's recovery or departure. */
 static void claim_change(struct audit_events *events)
 {
-    static struct audit_event claim = {.type = AUDIT_EVENT_RECOVERY, .member = "dee"};
+    static struct audit_event claim = {.member = "dee", .part.kind = PART_TIMER};
+    claim.type = strcmp(claimed_change, "departed") == 0 ? AUDIT_EVENT_DEPART
+                                                         : AUDIT_EVENT_RECOVERY;
     (void)snprintf(claim.word, sizeof claim.word, "%s", claimed_change);
     assert_int_equal(sodium_hex2bin(claim.key, sizeof claim.key, machine_real_key("new") + 4,
                                     2 * sizeof claim.key, NULL, NULL, NULL),
@@ -331,6 +333,41 @@ static void a_recovery_is_not_denied(void **state)
 
     begin_wait();
     forge_timer(7 * DAY + HOUR, "waiting", "waited again without an outage");
+}
+
+/* --- Departures --- */
+
+#define RECORD(officer_) SEND(officer_, "departure.record", "{'id':'dee','reason':'Gone'}")
+
+static void begin_departure(void)
+{
+    audited_adopt("'powers':{'depart':['board']}");
+    OK(RECORD("ann"));
+}
+
+static void a_departure_needs_two_officers_the_wait_and_no_objection(void **state)
+{
+    (void)state;
+    begin_departure();
+    FORGE("could not record this departure", RECORD("cy"));
+
+    begin_departure();
+    FORGE("recorded already", RECORD("ann"));
+
+    begin_departure();
+    OK(SEND("cy", "departure.object", "{'id':'dee'}"));
+    FORGE("had objected", RECORD("bob"));
+
+    begin_departure();
+    forge_timer(14 * DAY + 1, "departed", "its wait rule out");
+
+    begin_departure();
+    OK(RECORD("bob"));
+    forge_timer(14 * DAY, "departed", "its wait rule out");
+
+    begin_departure();
+    OK(RECORD("bob"));
+    forge_timer(14 * DAY + HOUR + 1, "departed", "its wait rule out");
 }
 
 /* --- Open links --- */
@@ -464,6 +501,7 @@ int main(void)
         AUDITED_TEST(only_older_keys_stop_a_recovery_and_they_stay),
         AUDITED_TEST(a_key_needs_enough_officers_and_the_whole_wait),
         AUDITED_TEST(a_recovery_is_not_denied),
+        AUDITED_TEST(a_departure_needs_two_officers_the_wait_and_no_objection),
         AUDITED_TEST(an_open_link_keeps_its_limits),
         AUDITED_TEST(an_answer_needs_a_request_and_its_power),
         AUDITED_TEST(a_vote_on_texts_outranks_officers),

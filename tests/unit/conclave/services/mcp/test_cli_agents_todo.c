@@ -133,7 +133,7 @@ static void expect_tools(const char *hidden)
 }
 
 /* No tool admits a member or changes keys. */
-#define ABOUT_KEYS "applicant join recovery recover asks restorer"
+#define ABOUT_KEYS "applicant join recovery recover asks restorer depart"
 
 /* Chairs settle their own kinds at the command line. */
 static void every_kind_leads_to_a_tool(void **state)
