@@ -7,6 +7,7 @@
 #include "shell/arguments/until.h"
 #include "client/answer/fields.h"
 #include "client/words/time.h"
+#include "common/base/state_version.h"
 #include "shared/constitutions/rules_file.h"
 #include "shared/session/session.h"
 
@@ -181,6 +182,21 @@ static const char *message_of(struct answer refusal, const char *key, const char
     return scope_join(scope, ": ", message, advice_for(refusal, key));
 }
 
+/* Tells the user to upgrade if a refused key or value is one that state machine version 6 has
+ * added, and the cluster runs an earlier one. Returns 0, or the exit status. */
+static int check_version(struct cli *cli, const char *key, const char *typed)
+{
+    static const char *const added[] = {"depart",     "requires", "excludes",           "max_terms",
+                                        "member_for", "vacancy",  "group.call-election"};
+    for (size_t i = 0; i < sizeof added / sizeof added[0]; i++) {
+        if (strcmp(key, added[i]) == 0 || strcmp(typed, added[i]) == 0) {
+            return cli_check_rules(cli, scope_format(&cli->scope, "`%s` in this file", added[i]),
+                                   STATE_VERSION_6);
+        }
+    }
+    return 0;
+}
+
 static int refuse(struct cli *cli, const struct rules_file *draft, struct answer refusal)
 {
     struct scope *scope = &cli->scope;
@@ -192,6 +208,7 @@ static int refuse(struct cli *cli, const struct rules_file *draft, struct answer
     if (key[0] == '\0') { /* an item of a list */
         key = answer_text(answer_item(place, answer_count(place, "") - 2), "");
     }
+    TRY(check_version(cli, key, suggestion.typed));
     const char *message = message_of(refusal, key, suggestion.typed);
     bool has_place = answer_count(place, "") > 0;
     if (has_place) {
