@@ -49,6 +49,7 @@ completions() { # WORD...
 }
 [[ $(completions conclave --endpoint 127.0.0.1 : 7201 mem) = member ]] || fail "no completion after --endpoint HOST:PORT"
 [[ $(completions conclave --endpoint = 127.0.0.1 : 7201 member adm) = admit ]] || fail "no completion after --endpoint=HOST:PORT"
+[[ $(completions conclave constitution new --template '') = 'team club association project' ]] || fail "no completion of templates"
 [[ -z $(completions conclave --key /et) ]] || fail "file names are not left to bash, which escapes them and adds / to directories"
 
 for unit in conclaved:conclaved conclaved@:%i; do

@@ -62,9 +62,10 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
 
   await t.test('every template is shown', async () => {
     await press(chair, 'Choose a constitution');
-    await sees(chair, 'Modelled on other communities');
+    await sees(chair, 'Examples from other communities');
     const addresses = await chair.$$eval('main a[href*="template="]', (links) => links.map(({ href }) => href));
     assert.equal(addresses.length, 12);
+    assert.deepEqual(addresses.slice(0, 4).map((address) => address.split('=')[1]), ['team', 'club', 'association', 'project']);
     for (const address of addresses) {
       await chair.goto(address);
       await sees(chair, 'In full');

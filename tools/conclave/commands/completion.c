@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "commands/commands.h"
+#include "commands/constitution/template.h"
 #include "shared/session/session.h"
 
 #define CONTEXT_NAMES "conclave context list --names 2>/dev/null"
@@ -119,6 +120,7 @@ static void print_bash(const struct output *output)
         "    case $previous/$path in\n"
         "    --context/* | use/context/* | show/context/* | rename/context/* | remove/context/*)\n"
         "        words=$(" CONTEXT_NAMES ") ;;\n"
+        "    --template/*) words='" TEMPLATES_FIRST "' ;;\n"
         "    esac\n"
         "    if [[ $current == -* ]]; then\n"
         "        words=$options\n"
@@ -156,9 +158,10 @@ static void print_zsh_options(const struct output *output, const struct args_opt
             output_print(output, OUTPUT_PLAIN, ":");
             print_quoted(output, options->argument, ":[]\\");
             output_print(output, OUTPUT_PLAIN, ":%s",
-                         file                                    ? "_files"
-                         : strcmp(options->name, "context") == 0 ? "_conclave_contexts"
-                                                                 : " ");
+                         file                                     ? "_files"
+                         : strcmp(options->name, "context") == 0  ? "_conclave_contexts"
+                         : strcmp(options->name, "template") == 0 ? "(" TEMPLATES_FIRST ")"
+                                                                  : " ");
         }
         output_print(output, OUTPUT_PLAIN, "'");
     }
@@ -267,6 +270,8 @@ static bool print_fish(const struct output *output)
     print_fish_options(output, "", cli_global_options);
     output_print(output, OUTPUT_PLAIN,
                  "complete -c conclave -l context -x -a '(" CONTEXT_NAMES ")'\n"
+                 "complete -c conclave -n '__fish_seen_subcommand_from constitution' -l template "
+                 "-xka '" TEMPLATES_FIRST "'\n"
                  "complete -c conclave -n '__fish_seen_subcommand_from context; and "
                  "__fish_seen_subcommand_from use show rename remove' -a '(" CONTEXT_NAMES ")'\n");
     for (const struct command_group *const *at = cli_groups(); *at != NULL; at++) {

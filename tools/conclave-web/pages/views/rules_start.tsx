@@ -1,6 +1,6 @@
 // The first constitution: a chair chooses a template, edits its sentences, and adopts it.
 import { useMemo, useState } from 'preact/hooks';
-import { useLoaded } from '../lib/answer.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { t } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';
 import { checkRules, rulesOfText, useRulesDraft, type Rules } from '../lib/rules.ts';
@@ -23,6 +23,7 @@ function translated(club: Rules): Rules {
     ['nominate', t('Nominate a candidate')],
     ['vacancy', t('Fill a vacant seat')],
     ['recall', t('Recall from the board')],
+    ['early-election', t('Elect a new board early')],
     ['membership', t('Change a membership')],
     ['amend', t('Change the rules##the title of a track')],
   ]);
@@ -49,7 +50,6 @@ const MODELS = new Map([
   ['governor', 'OpenZeppelin Governor'],
   ['kubernetes', 'Kubernetes'],
   ['nodejs', 'Node.js'],
-  ['project', 'Apache'],
   ['rust', 'Rust'],
   ['steering-council', 'Python'],
 ]);
@@ -58,6 +58,11 @@ const addressOf = (name: string) => `/rules/start?template=${name}`;
 
 function Templates() {
   const usual = [
+    [
+      'team',
+      t('A team of people and AI models'),
+      t('Reviews come before a vote, and weightier questions need larger majorities.'),
+    ],
     [
       'club',
       t('A club with a board'),
@@ -69,9 +74,9 @@ function Templates() {
       t('A president and a secretary. Motions are seconded, and we vote on new members.'),
     ],
     [
-      'team',
-      t('A team of people and AI models'),
-      t('Reviews come before a vote, and weightier questions need larger majorities.'),
+      'project',
+      t('An open-source project'),
+      t('Changes pass unless somebody objects. A committee votes on releases and new people.'),
     ],
   ];
   const others = [...FILES].filter(([name]) => !usual.some(([each]) => each === name));
@@ -88,7 +93,7 @@ function Templates() {
           </Item>
         ))}
       </ul>
-      <Section title={t('Modelled on other communities')}>
+      <Section title={t('Examples from other communities')}>
         <ul class="list">
           {others.map(([name, { title }]) => (
             <Item href={addressOf(name)} title={title}>
@@ -98,6 +103,19 @@ function Templates() {
         </ul>
       </Section>
     </div>
+  );
+}
+
+/** The state machine version that brought the power `depart` and other keys of the templates. */
+const TEMPLATES_FROM = 6;
+
+function UpgradeFirst() {
+  const cluster = useAnswer('cluster', {}, (event) => event.type === 'cluster.upgraded').value;
+  if (!cluster || Number(cluster.rules) >= TEMPLATES_FROM) return null;
+  return (
+    <p class="note bad" role="alert">
+      {t('These rules need newer servers. Ask whoever runs ours for an upgrade.')}
+    </p>
   );
 }
 
@@ -116,6 +134,7 @@ function Adapting({ name, isReview }: { name: string; isReview: boolean }) {
         <Heading title={t('Adopt the constitution')}>
           <a href={addressOf(name)}>{t('Back to the draft')}</a>
         </Heading>
+        <UpgradeFirst />
         <ReviewAdoption rules={rules} done={() => change(null)} />
       </div>
     );
@@ -130,6 +149,7 @@ function Adapting({ name, isReview }: { name: string; isReview: boolean }) {
         {t('Tap a marked word to change it. First say who holds each office.')}
       </Heading>
       <div class="narrow-rules">
+        <UpgradeFirst />
         <Sheet words={words} existing={[]} />
       </div>
       <DraftBar review={`${addressOf(name)}&review`} />

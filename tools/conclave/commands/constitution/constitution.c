@@ -15,10 +15,7 @@
     }
 
 static const struct args_option new_options[] = {
-    {.name = "template",
-     .argument = "NAME",
-     .help = "The template: team (default), association, club, cncf, debian, governor, hive, "
-             "kubernetes, nodejs, project, rust or steering-council"},
+    {.name = "template", .argument = "NAME", .help = "The template: " TEMPLATES_IN_WORDS},
     ARGS_END};
 
 static const struct args_option show_options[] = {
@@ -55,9 +52,10 @@ static const struct command constitution_commands[] = {
      .summary = "Write a commented constitution from a template",
      .usage = "[FILE] [--template NAME]",
      .details = "Writes FILE (default: constitution.yaml; - for standard output), unless it "
-                "exists. Needs no cluster.",
+                "exists. Needs no cluster. A team has a leader and experts, a club an elected "
+                "board, an association formal meetings, and a project lazy consensus.",
      .examples =
-         "conclave constitution new\nconclave constitution new rules.yaml --template team\n",
+         "conclave constitution new\nconclave constitution new rules.yaml --template club\n",
      .options = new_options,
      .words_max = 1,
      .run = template_run},

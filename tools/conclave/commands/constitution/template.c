@@ -24,12 +24,11 @@ int template_run(struct cli *cli)
                                                           : "team";
     const char *path = cli->args.word_count > 0 ? args_word(&cli->args, 0) : "constitution.yaml";
     const struct template_file *file = template_files;
-    struct builder names = builder_begin(&cli->scope);
-    for (; file->name != NULL && strcmp(file->name, name) != 0; file++) {
-        builder_add_item(&names, ", ", file->name);
+    while (file->name != NULL && strcmp(file->name, name) != 0) {
+        file++;
     }
     if (file->name == NULL) {
-        return cli_usage(cli, "--template %s: the templates are: %s", name, names.text);
+        return cli_usage(cli, "--template %s: choose " TEMPLATES_IN_WORDS, name);
     }
     size_t size = strlen(path);
     if (size > 5 && strcmp(path + size - 5, ".json") == 0) {

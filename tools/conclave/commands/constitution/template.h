@@ -4,6 +4,14 @@
 
 #include "shell/frame/cli.h"
 
+/* The templates that are offered first, separated by spaces for the shells' completions. */
+#define TEMPLATES_FIRST "team club association project"
+
+/* All templates, for help and errors. */
+#define TEMPLATES_IN_WORDS                                                                     \
+    "team (default), club, association or project. Examples from other bodies: cncf, debian, " \
+    "governor, hive, kubernetes, nodejs, rust, steering-council"
+
 struct template_file {
     const char *name; /* NULL: the end of the table */
     const char *text;
