@@ -60,6 +60,7 @@ void found_debian(const char *members)
 {
     admit(members);
     seat("secretary", "ada");
+    write_in("groups.secretary", "excludes", "[]"); /* so that ada can be the leader too */
     adopt("debian");
 }
 

@@ -43,7 +43,7 @@ ATTACK(invent_employers_during_the_vote)
 /* The holder of the power could add voters who never agree, or remove those who would. */
 ATTACK(fill_a_group_that_amendments_need_by_hand)
 {
-    write_in("policies", "simple", "{'method':'yesno','conditions':['yes in operators >= 1']}");
+    write_in("policies", "strict", "{'method':'yesno','conditions':['yes in operators >= 1']}");
     found_governor();
     REFUSED("amending_power_voters", act("ada", "constitution.apply", "%s",
                                          amended("powers", "group:operators", "['guardian']")));
@@ -57,13 +57,13 @@ ATTACK(amend_while_the_largest_holder_is_away)
     propose("eve", "a", AMENDMENT, amended("", "title", "'Ours'"));
     wait_for(DAY + 1);
     decide("a", "bob cy dee eve", "");
-    for (unsigned call = 2; call <= 4; call++) { /* 4 is below 4/100 of 504, 254 and 129 */
+    for (unsigned call = 2; call <= 7; call++) { /* 4 is below a third of 504, 254, ... and 19 */
         act("eve", "proposal.repeat", "{'id':'a'}");
         decide("a", "bob cy dee eve", "");
-        expect_result("a", "no_quorum 4/4");
+        expect_result("a", "failed 4/4");
     }
     act("eve", "proposal.repeat", "{'id':'a'}");
-    decide("a", "bob cy dee eve", ""); /* but not of 66 */
+    decide("a", "bob cy dee eve", ""); /* but not of 11 */
     expect_result("a", "passed 4/4");
 }
 

@@ -65,11 +65,12 @@ ATTACK(delay_a_mended_election_by_earlier_failures)
 {
     write_in("tracks.election.steps.0", "at_least", "60000");
     write_in("tracks.election.steps.0", "at_most", "60000");
-    seat("core", "ada");
+    admit("bob");
+    seat("core", "ada bob");
     adopt("steering-council");
     wait_for(63 * DAY);
     propose("ada", "a", AMENDMENT, amended("tracks.election.steps.0", "at_most", "86400000"));
-    decide("a", "ada", "");
+    decide("a", "ada bob", "");
     wait_for(1);
     expect_answer("notice.list", "{'recent':true}", "items.0.proposal",
                   "'" COUNCIL_ELECTION(7) "'");
@@ -164,7 +165,7 @@ ATTACK(pause_together_so_that_nobody_can_amend)
     adopt("steering-council");
     act("ada", "group.pause", "{'group':'core'}");
     propose("bob", "a", AMENDMENT, amended("", "title", "'New'"));
-    decide("a", "bob", "");
+    decide("a", "ada bob", "");
     expect_status("a", "accepted");
 }
 

@@ -124,7 +124,7 @@ ATTACK(omit_the_category_to_escape_the_managers)
     expect_proposal("a", "category", "'proposal'");
     reject("bob", "a");
 
-    propose("eve", "b", EFFECTS(ADD("guardian", "eve")));
+    propose("eve", "b", EFFECTS(REMOVE("admin", "ada")));
     expect_proposal("b", "track", "'settings'");
     expect_proposal("b", "category", "''");
 }

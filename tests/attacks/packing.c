@@ -70,9 +70,10 @@ ATTACK(expel_a_voter_of_an_open_poll)
     wait_for(27 * DAY);
     propose("m1", "recall", TRACK("dissolve"));
     approve("m2", "recall");
+    vote("m1", "yes", "recall");
     wait_for(2 * DAY);
-    expect_member("m1", "status", "'retired'");
-    decide("recall", "m1..m10", COUNCIL);
+    expect_member("m1", "status", "'revoked'");
+    decide("recall", "m2..m10", COUNCIL);
     expect_result("recall", "passed 10/15");
 }
 

@@ -208,11 +208,11 @@ CLAUSE(D10)
     REFUSED("power_missing", act("ada", "group.add", "{'group':'delegates','members':['m9']}"));
 }
 
-/* The Secretary runs votes, and has no other power. */
+/* The Secretary runs votes, and has no other power alone. */
 CLAUSE(D12)
 {
     found();
-    expect_member("secretary", "powers", "['polls']");
+    expect_member("secretary", "powers", "['depart','polls','recover']");
     open_election("secretary", "election", "members", "schulze", "ada m1", 1);
     REFUSED("power_missing", open_election("ada", "own", "members", "schulze", "ada m1", 1));
 

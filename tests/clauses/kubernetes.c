@@ -100,6 +100,7 @@ CLAUSE(K4)
 {
     found();
     propose("ada", "quiet", AMENDMENT, amended("", "title", "'Second'"));
+    approve("ada", "quiet"); /* as its sponsor */
     wait_for(28 * DAY - 1);
     expect_status("quiet", "submitted at silence");
     wait_for(10);
@@ -107,10 +108,12 @@ CLAUSE(K4)
     expect_answer("constitution.get", "{}", "file.title", "'Second'");
 
     propose("ada", "five", AMENDMENT, amended("", "title", "'Third'"));
+    approve("ada", "five");
     object_to("gus", "five");
     decide("five", "ada bob cy dee eve", "fay gus");
     expect_status("five", "rejected");
     propose("ada", "six", AMENDMENT, amended("", "title", "'Third'"));
+    approve("ada", "six");
     object_to("gus", "six");
     decide("six", "ada bob cy dee eve fay", "gus");
     expect_answer("constitution.get", "{}", "file.title", "'Third'");
@@ -143,9 +146,8 @@ CLAUSE(K6)
     approve("m7 m8 m9", "cy");
     approve("m6 m7 m8", "bob"); /* three endorsers, but two employers */
     REFUSED("review_group", approve("dee", "bob"));
-    wait_for(21 * DAY);
-    REFUSED("option_unknown", vote("m1", "['bob']", ELECTION));
-    vote("m1", "['ada','cy']", ELECTION);
+    wait_for(21 * DAY + MOMENT);
+    expect_election(ELECTION, "seated", "['ada','cy']"); /* unopposed, for three seats */
 }
 
 /* A Condorcet method fills several seats. cy has the most first preferences, but loses each pair.

@@ -194,8 +194,10 @@ static void second_autumn(void)
 
     go_to(2028, 10, 20);
     nominate_by("m1", "m9", "election.president.2");
+    nominate_by("m1", "fay", "election.secretary.3"); /* she has served the rest of bob's term */
     go_to(2028, 11, 3);
     vote("m1..m12", "['m9']", "election.president.2");
+    vote("m1..m12", "['fay']", "election.secretary.3");
     go_to(2028, 12, 1);
     expect_holders("president", "m9");
 }

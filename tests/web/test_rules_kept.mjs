@@ -20,7 +20,7 @@ function makeFile() {
   const project = unpack(templates.project);
   const only = (parts, ...names) => Object.fromEntries(names.map((name) => [name, parts[name]]));
   file.tracks = only(file.tracks, 'motion', 'refer', 'elect-president', 'nominate', 'amend');
-  file.policies = only(file.policies, 'majority', 'two-thirds', 'two-thirds-by-mail', 'election');
+  file.policies = only(file.policies, 'majority', 'two-thirds', 'two-thirds-by-mail', 'election', 'second-vote');
   file.tracks.motion.repeal = ['amend'];
   file.tracks.motion.steps[1].takes = ['refer'];
   file.groups = { ...file.groups, pmc: { seats: 6, cap: 2, pause: true }, committers: {} };

@@ -1,8 +1,8 @@
 # The bylaws of an association that decides at meetings, under Robert's Rules of Order.
 # Left out: the order of speakers, most of the precedence among motions, amending an amendment, and
 # a limit on the proxies that one member holds.
-# For secret elections, add `hidden: secret` to the policy `election`. The cluster then needs
-# trustees: see docs/guides/HIDDEN_VOTES.md.
+# For secret elections, add `hidden: secret` to the policies `election` and `second-vote`. The
+# cluster then needs trustees: see docs/guides/HIDDEN_VOTES.md.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -23,7 +23,9 @@ groups:
 # admit members could invent voters.
 powers:
   register: [secretary] # let newcomers in as applicants, who have no vote
-  nodes: [secretary] # run the servers
+  recover: [president, secretary] # together, confirm a new key for a member who has lost all keys
+  depart: [president, secretary] # together, record that a member has left, unless anybody objects
+  nodes: [president, secretary] # run the servers
   meetings: [president] # call meetings besides those at the end of this file
   moderate: [president] # hide comments
   group:committee: [president] # appoint and dismiss its members
@@ -31,7 +33,8 @@ powers:
 # A policy says how a vote is counted. The first two policies are for meetings, at which a fifth of
 # the voters (`roll`) must be `present`. A member is present after voting or pressing "I am here".
 # The other policies are for votes between meetings ("by mail"), in which a fifth of the voters must
-# cast a ballot. Abstentions count only for the quorum.
+# cast a ballot. These votes change members and rules, so their conditions keep a few members from
+# deciding while the others abstain.
 policies:
   majority:
     method: yesno
@@ -39,10 +42,13 @@ policies:
   two-thirds:
     method: yesno
     conditions: ["present >= 1/5 of roll else no_quorum", "yes >= 2/3 of yes + no"]
-  majority-by-mail: {method: yesno, pass: [1, 2, ">"], quorum: [1, 5, heads]}
-  two-thirds-by-mail: {method: yesno, pass: [2, 3, ">="], quorum: [1, 5, heads]}
+  majority-by-mail: {method: yesno, pass: [1, 2, ">"], quorum: [1, 5, heads],
+                     conditions: ["yes > abstain", "yes >= 1/10 of roll", "yes >= 2"]}
+  two-thirds-by-mail: {method: yesno, pass: [2, 3, ">="], quorum: [1, 5, heads],
+                       conditions: ["yes > abstain", "yes >= 1/10 of roll", "yes >= 2"]}
   # Each voter chooses one candidate, and the winner needs more than half of the ballots.
   election: {method: approval, most: 1, pass: [1, 2, ">"], quorum: [1, 5, heads]}
+  second-vote: {method: approval, most: 1, pass: [1, 2, ">"]} # after an election without a quorum
 
 # A track lists the steps of a proposal. In most tracks, another member must first second the
 # proposal. That step is a review which needs one approval and ignores objections. A step with
@@ -140,24 +146,26 @@ tracks:
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: majority-by-mail, open_for: 7d}
 
-  # The cluster begins an election by itself, six weeks before the term ends or when the office is
-  # vacant. If no candidate has a majority, `routes` repeats the vote. After three failed votes, a
-  # new election begins.
+  # The cluster begins an election by itself, six weeks before the term ends or for the rest of a
+  # vacated term. If no candidate has a majority, `routes` repeats the vote. After three failed
+  # votes, a new election begins.
   elect-president:
-    elects: {group: president, before: 42d}
+    elects: {group: president, before: 42d, vacancy: rest}
     steps:
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
          takes: [nominate]}
       - {name: vote, kind: vote, by: [members], policy: election, open_for: 7d,
-         routes: {failed: vote}}
+         routes: {passed: enact, failed: vote, no_quorum: second-vote}}
+      - {name: second-vote, kind: vote, by: [members], policy: second-vote, open_for: 14d}
 
   elect-secretary:
-    elects: {group: secretary, before: 42d}
+    elects: {group: secretary, before: 42d, vacancy: rest}
     steps:
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
          takes: [nominate]}
       - {name: vote, kind: vote, by: [members], policy: election, open_for: 7d,
-         routes: {failed: vote}}
+         routes: {passed: enact, failed: vote, no_quorum: second-vote}}
+      - {name: second-vote, kind: vote, by: [members], policy: second-vote, open_for: 14d}
 
   # Puts a member on the ballot at once:
   #   conclave proposal nominate election.president.1 bob
@@ -173,6 +181,13 @@ tracks:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
          late: reject}
       - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 7d}
+
+  membership: # suspends or expels members, or replaces lost keys if the officers cannot
+    may: [membership, recover]
+    steps:
+      - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
+         late: reject}
+      - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 14d}
 
   amend: # changes these bylaws. It needs no meeting, so no officer can block it
     may: [rules]

@@ -12,11 +12,13 @@ default_category: proposal
 
 groups:
   # If `initial` names fewer than two members, an election begins right after the adoption.
+  # To limit who may serve, add `max_terms: 2` (in a row) or `member_for: 180d`.
   board: {title: Board, seats: 3, term: 730d, holdover: 90d, initial: []} # EDIT
 
 powers:
   register: [board] # invite applicants, who have no vote
   recover: [board] # confirm a new key for a member who has lost access
+  depart: [board] # two board members record that a member has left, unless anybody objects
   polls: [board]
   meetings: [board]
   moderate: [board]
@@ -26,9 +28,12 @@ recovery: {officers: 2, wait: 7d} # two board members confirm, and the key works
 
 policies:
   majority: {title: Majority, method: yesno, pass: [1, 2, ">"], quorum: [1, 4, heads]}
-  two-thirds: {title: Two thirds, method: yesno, pass: [2, 3, ">="], quorum: [1, 4, heads]}
+  # The `conditions` keep a few members from deciding while the others abstain.
+  two-thirds: {title: Two thirds, method: yesno, pass: [2, 3, ">="], quorum: [1, 4, heads],
+               conditions: ["yes > abstain", "yes >= 2"]}
   # Voters tick any number of candidates. A winner must be ticked on more than half of the ballots.
   election: {title: Election, method: approval, pass: [1, 2, ">"], quorum: [1, 4, heads]}
+  second-vote: {title: Second vote, method: approval, pass: [1, 2, ">"]}
   choice: {title: Choice, method: approval, pass: [0, 1, ">="]} # for straw polls
   ranking: {title: Ranking, method: stv, tie: listed} # for straw polls
 
@@ -47,7 +52,8 @@ tracks:
     steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
 
   # The cluster begins an election six weeks before the terms end, or when two seats are vacant.
-  # After a tie, the members vote again on the tied candidates.
+  # After a tie, the members vote again on the tied candidates. If too few vote, a second vote
+  # needs no quorum, so that silence cannot leave the club without a board.
   election:
     title: Election
     elects: {group: board, before: 42d}
@@ -55,7 +61,9 @@ tracks:
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
          takes: [nominate]}
       - {name: vote, kind: vote, by: [members], policy: election, open_for: 7d,
-         routes: {tied: vote}}
+         routes: {passed: enact, tied: vote, no_quorum: second-vote}}
+      - {name: second-vote, kind: vote, by: [members], policy: second-vote, open_for: 14d,
+         routes: {tied: second-vote}}
 
   nominate: # puts a member on the ballot of an election
     title: Nominate a candidate
@@ -70,6 +78,11 @@ tracks:
   recall:
     title: Recall from the board
     effects: [{group.remove: {group: board, members: [$member]}}]
+    steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
+
+  early-election: # the board stays until its successors are elected
+    title: Elect a new board early
+    effects: [{group.call-election: {group: board, seats: all, term: whole}}]
     steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
 
   membership: # the members suspend or expel somebody, or overrule a recovery

@@ -1,7 +1,7 @@
 # A technical oversight committee (TOC), after the CNCF's charter of 2015, and votes of maintainers,
 # after its tool GitVote. A track stands for a profile of GitVote: a team, a time and a share.
-# Left out: suspension after missed meetings, and the charter's own way of counting elections. A
-# vacant seat waits for the next election, unless its group has lost half of its holders.
+# Left out: suspension after missed meetings, and the charter's own way of counting elections.
+# On purpose (few-decide): the TOC changes the rules, and the maintainers admit members.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -12,8 +12,9 @@ title: Charter of the technical oversight committee # EDIT
 groups:
   # The TOC is these three groups together, because three bodies elect its nine members. To stagger
   # the terms, end some of the first ones sooner: `initial: [ada, {id: bob, until: 2027-06-30}]`.
-  board-seats: {seats: 6, term: 730d, holdover: 90d, initial: []} # EDIT
-  user-seat: {seats: 1, term: 730d, holdover: 90d, initial: []} # EDIT
+  board-seats: {seats: 6, term: 730d, holdover: 90d, initial: [], # EDIT
+                excludes: [user-seat, own-seats]}
+  user-seat: {seats: 1, term: 730d, holdover: 90d, excludes: [own-seats], initial: []} # EDIT
   own-seats: {seats: 2, term: 730d, holdover: 90d, initial: []} # EDIT
   governing-board: {initial: []} # EDIT
   end-users: {initial: []} # EDIT
@@ -26,6 +27,8 @@ powers:
   group:collaborators: [maintainers]
   polls: [board-seats, user-seat, own-seats]
   meetings: [board-seats, user-seat, own-seats]
+  recover: [board-seats, user-seat, own-seats]
+  depart: [board-seats, user-seat, own-seats]
   moderate: [staff]
   nodes: [staff]
 
@@ -81,30 +84,34 @@ tracks:
     effects: [{member.update: {id: $member, status: active}}]
     steps: [{name: vote, kind: vote, by: [maintainers], policy: sixty-percent, open_for: 7d}]
 
-  # The cluster starts each election six weeks before terms end, and seats its winners.
+  # The cluster starts each election six weeks before terms end, or for the rest of a vacated term.
+  # It holds no vote if there is a seat for every candidate.
   board-election:
-    elects: {group: board-seats, before: 42d}
+    elects: {group: board-seats, before: 42d, vacancy: rest}
     steps:
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
          takes: [nominate]}
-      - {name: vote, kind: vote, by: [governing-board], policy: election, open_for: 14d}
+      - {name: vote, kind: vote, by: [governing-board], policy: election, open_for: 14d,
+         routes: {unopposed: enact, tied: vote}}
 
   user-election:
-    elects: {group: user-seat, before: 42d}
+    elects: {group: user-seat, before: 42d, vacancy: rest}
     steps:
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
          takes: [nominate]}
-      - {name: vote, kind: vote, by: [end-users], policy: election, open_for: 14d}
+      - {name: vote, kind: vote, by: [end-users], policy: election, open_for: 14d,
+         routes: {unopposed: enact, tied: vote}}
 
   own-election:
-    elects: {group: own-seats, before: 42d}
+    elects: {group: own-seats, before: 42d, vacancy: rest}
     steps:
       - {name: nominations, kind: discussion, at_least: 14d, at_most: 14d, late: next,
          takes: [nominate]}
-      - {name: vote, kind: vote, by: [board-seats, user-seat], policy: election, open_for: 14d}
+      - {name: vote, kind: vote, by: [board-seats, user-seat], policy: election, open_for: 14d,
+         routes: {unopposed: enact, tied: vote}}
 
-  nominate:
-    effects: [{option.add: {member: $member}}]
+  nominate: # candidates name themselves, because standing for one group bars them from the others
+    effects: [{option.add: {member: $author}}]
     steps: []
 
   remove:
@@ -118,9 +125,18 @@ tracks:
       - {name: vote, kind: vote, by: [board-seats, user-seat, own-seats], policy: two-thirds,
          open_for: 7d}
 
+  membership: # expels several members at once, or replaces lost or stolen keys
+    may: [member.revoke, recover]
+    steps:
+      - {name: vote, kind: vote, by: [board-seats, user-seat, own-seats], policy: two-thirds,
+         open_for: 7d}
+
+  # Any member may propose, because a silent TOC could otherwise freeze this file.
   amend:
-    from: [board-seats, user-seat, own-seats]
     may: [rules]
     steps:
       - {name: vote, kind: vote, by: [board-seats, user-seat, own-seats], policy: two-thirds,
          open_for: 14d}
+
+meetings: # EDIT: without a regular meeting, a vote could wait for one for ever
+  regular: {title: Regular meeting, at: 2027-01-05 16:00Z, for: 1h, repeat: monthly}

@@ -14,7 +14,7 @@ groups:
   # EDIT. Without a first leader, an election begins at once. A leader stays for up to 60 days
   # after the term, if the election must be repeated.
   leader: {seats: 1, term: 365d, holdover: 60d, initial: []}
-  secretary: {seats: 1, initial: []} # EDIT
+  secretary: {seats: 1, excludes: [leader], initial: []} # EDIT
   committee: {initial: []} # EDIT: the technical committee
   delegates: {initial: []} # EDIT: they run the servers, and keep order
 
@@ -23,16 +23,21 @@ powers:
   group:delegates: [leader]
   meetings: [leader]
   register: [delegates]
+  recover: [leader, secretary, committee]
+  depart: [leader, secretary, committee]
   moderate: [delegates]
   nodes: [delegates]
 
 policies:
   majority: {method: yesno, pass: [1, 2, ">"], quorum: [1, 10, heads]}
   three-to-one: {method: yesno, pass: [3, 4, ">="], quorum: [1, 10, heads]}
+  # Abstentions fill a quorum. So votes on members and rules need a least number of supporters.
+  membership: {method: yesno, pass: [2, 3, ">="], conditions: ["yes >= 1/10 of roll", "yes >= 2"]}
   # Voters rank the options and "none of these". An option can win only if more voters put it above
   # "none" than below. Schulze's method then picks the winner.
   schulze: {method: ranked, unranked: last, quorum: [1, 10, heads]}
-  schulze-three-to-one: {method: ranked, unranked: last, pass: [3, 4, ">="], quorum: [1, 10, heads]}
+  schulze-three-to-one: {method: ranked, unranked: last, pass: [3, 4, ">="], quorum: [1, 10, heads],
+                         conditions: ["yes >= 1/10 of roll", "yes >= 2"]}
   casting: {method: approval, most: 1, pass: [1, 2, ">"]} # the leader picks one of the tied options
 
 tracks:
@@ -114,13 +119,17 @@ tracks:
     steps:
       - {name: advocate, kind: review, by: [members], approvals: 1, objections: ignore,
          within: 90d, late: reject}
-      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 14d}
+      - {name: vote, kind: vote, by: [members], policy: membership, open_for: 14d}
 
-  amend:
+  membership: # expels several members at once, or replaces lost or stolen keys
+    may: [member.revoke, recover]
+    steps: [{name: vote, kind: vote, by: [members], policy: membership, open_for: 28d}]
+
+  amend: # it goes on without sponsors after four weeks, because fewer than five may be left
     may: [rules]
     steps:
       - {name: sponsors, kind: review, by: [members], approvals: 5, objections: ignore,
-         within: 28d, late: reject}
+         within: 28d, late: next}
       - {name: discussion, kind: discussion, at_least: 14d, quiet: 7d, at_most: 21d, late: next,
          takes: [rival]}
       - {name: vote, kind: vote, by: [members], policy: schulze-three-to-one, open_for: 14d}

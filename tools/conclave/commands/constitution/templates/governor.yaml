@@ -13,7 +13,7 @@ default_category: proposal
 
 groups:
   # The admin sets everything up, and then leaves:  conclave group resign admin
-  # Until then the admin can overrule every vote.
+  # On purpose (few-decide): until then the admin can overrule every vote.
   admin: {seats: 1, initial: []} # EDIT
   guardian: {initial: []} # EDIT: they can cancel proposals, except those whose effects name them
   operators: {initial: []} # EDIT: they run the servers
@@ -22,7 +22,10 @@ powers:
   rules: [admin]
   membership: [admin]
   register: [members]
+  recover: [guardian, operators]
   nodes: [operators]
+
+recovery: {officers: 2, wait: 30d} # long enough for the holders to recall both officers
 
 policies:
   simple: # votes against do not count for the quorum, so they can never help a proposal
@@ -30,6 +33,10 @@ policies:
     conditions:
       - yes + abstain >= 4/100 of roll by weight else no_quorum
       - yes > no by weight
+    revote: final
+  strict: # for members, weights and rules, which 4 % of the tokens must not control
+    method: yesno
+    conditions: ["yes > 1/3 of roll by weight", "yes > no by weight"]
     revote: final
 
 # Each track waits a day before its vote, and for two days of timelock (`after`) before its effects
@@ -45,13 +52,13 @@ tracks:
          delegation: {quorum: true}}
       - {name: timelock, kind: enact, after: 2d}
 
-  execute: # admits holders, changes their weights, and appoints operators
-    may: [membership, "group:operators"]
+  execute: # admits and expels holders, changes weights, replaces lost keys, and appoints officers
+    may: [membership, recover, "group:operators", "group:guardian"]
     min_weight: 1 # EDIT
     managers: [guardian]
     steps:
       - {name: delay, kind: discussion, at_least: 1d, at_most: 1d, late: next}
-      - {name: vote, kind: vote, by: [members], policy: simple, open_for: 7d,
+      - {name: vote, kind: vote, by: [members], policy: strict, open_for: 7d,
          delegation: {quorum: true}}
       - {name: timelock, kind: enact, after: 2d}
 
@@ -61,6 +68,6 @@ tracks:
     may: [rules]
     steps:
       - {name: delay, kind: discussion, at_least: 1d, at_most: 1d, late: next}
-      - {name: vote, kind: vote, by: [members], policy: simple, open_for: 7d,
+      - {name: vote, kind: vote, by: [members], policy: strict, open_for: 7d,
          delegation: {quorum: true}}
       - {name: timelock, kind: enact, after: 2d}

@@ -19,6 +19,8 @@ groups:
 
 powers:
   register: [operators]
+  recover: [generals, operators]
+  depart: [generals, operators]
   moderate: [operators]
   nodes: [operators]
   group:core: [core-leader] # a leader staffs one team, and calls its meetings and straw polls
@@ -63,6 +65,16 @@ policies:
       - score >= 70/100 of max_score by weight else to_revision
     veto: {class: generals, trigger: [score, 2], justification: 20, share_of: roll,
            revise: [1, 2], reject: [4, 5]}
+  # For members, offices and rules. Most members must vote, and most of these must give a score.
+  # There is no veto, because a general could use it to stay in office.
+  constitutional:
+    method: score
+    min: 1
+    max: 10
+    conditions:
+      - present > 1/2 of roll else no_quorum
+      - abstain < 1/2 of present
+      - score >= 70/100 of max_score by weight
 
 tracks:
   # The reviews after the vote are of the finished work. An objection, or a review that is late,
@@ -81,12 +93,17 @@ tracks:
   join:
     from: [applicants]
     effects: [{member.update: {id: $author, status: active}}]
-    steps: [{name: vote, kind: vote, by: [members], policy: standard, open_for: 7d}]
+    steps: [{name: vote, kind: vote, by: [members], policy: constitutional, open_for: 7d}]
 
   offices:
-    may: ["group:final-reviewer", "group:operators", "group:core-leader", "group:security-leader"]
-    steps: [{name: vote, kind: vote, by: [members], policy: standard, open_for: 7d}]
+    may: ["group:final-reviewer", "group:operators", "group:core-leader", "group:security-leader",
+          "group:generals"]
+    steps: [{name: vote, kind: vote, by: [members], policy: constitutional, open_for: 7d}]
 
-  amend: # also changes weights and generals, and removes members
+  membership: # expels several members at once, or replaces lost or stolen keys
+    may: [member.revoke, recover]
+    steps: [{name: vote, kind: vote, by: [members], policy: constitutional, open_for: 7d}]
+
+  amend: # also changes weights
     may: [rules]
-    steps: [{name: vote, kind: vote, by: [members], policy: governance, open_for: 7d}]
+    steps: [{name: vote, kind: vote, by: [members], policy: constitutional, open_for: 7d}]

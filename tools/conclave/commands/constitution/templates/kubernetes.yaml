@@ -1,7 +1,9 @@
 # A committee of seven with staggered terms, after the charter of the Kubernetes Steering Committee.
-# Left out: the limit on consecutive terms, and giving a vacant seat to the runner-up.
+# Left out: the limit of four terms in all, and giving a vacant seat to the runner-up.
 # For private ballots, add `hidden: secret` to the policy `condorcet`. The cluster then needs
 # trustees.
+# On purpose (few-decide): the committee changes the rules, and election officers admit members.
+# On purpose (few-qualify): the charter needs seven members, and endorsers from three employers.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -12,15 +14,19 @@ title: Charter of the steering committee # EDIT
 groups:
   # EDIT: stagger the terms, as in `initial: [{id: ada, until: 2028-10-01}, ...]`
   # At most two of the seven have the same employer, which members declare as their affiliation.
-  steering: {seats: 7, term: 730d, cap: 1/3, initial: []}
+  # On purpose (cap-skips): a third winner from one employer gets no seat.
+  steering: {seats: 7, term: 730d, cap: 1/3, max_terms: 2, initial: []}
   election-officers: {initial: []} # EDIT
   voters: {initial: []} # the election officers renew this list each year
   operators: {initial: []} # EDIT: they run the servers
 
 powers:
   register: [election-officers]
+  # On purpose (picks-voters): the election officers alone keep the list of voters.
   group:voters: [election-officers]
   meetings: [steering]
+  recover: [steering]
+  depart: [steering]
   moderate: [steering]
   nodes: [operators]
 
@@ -51,12 +57,13 @@ tracks:
     effects: [{member.update: {id: $member, status: active}}]
     steps: [{name: vote, kind: vote, by: [election-officers], policy: officers, open_for: 1d}]
 
-  election: # begins by itself eight weeks before terms end, and seats its winners
-    elects: {group: steering, before: 56d}
+  election: # begins by itself eight weeks before terms end, or for the rest of a vacated term
+    elects: {group: steering, before: 56d, vacancy: rest}
     steps:
       - {name: nominations, kind: discussion, at_least: 21d, at_most: 21d, late: next,
          takes: [nominate]}
-      - {name: vote, kind: vote, by: [voters], policy: condorcet, open_for: 21d}
+      - {name: vote, kind: vote, by: [voters], policy: condorcet, open_for: 21d,
+         routes: {unopposed: enact, tied: vote}} # a sole candidate cannot be ranked
 
   nominate: # a candidate stands with the endorsements of voters from three employers
     effects: [{option.add: {member: $member}}]
@@ -72,10 +79,22 @@ tracks:
          late: reject}
       - {name: vote, kind: vote, by: [steering], policy: six-of-seven, open_for: 7d}
 
-  amend: # four weeks of silence adopt a change. `routes` sends it to a vote if somebody objects
+  membership: # expels several members at once, or replaces lost or stolen keys
     from: [steering]
+    may: [member.revoke, recover]
+    steps: [{name: vote, kind: vote, by: [steering], policy: three-quarters, open_for: 14d}]
+
+  # Any member may propose, because a silent committee could otherwise freeze this file.
+  # On purpose (few-suffice): four weeks of silence adopt a change that one committee member
+  # sponsors. `routes` sends it to a vote if it has no sponsor, or if somebody objects.
+  amend:
     may: [rules]
     steps:
+      - {name: sponsor, kind: review, by: [steering], approvals: 1, objections: ignore,
+         self_review: true, within: 28d, routes: {late: vote}}
       - {name: silence, kind: review, by: [steering], approvals: 0, at_least: 28d,
          routes: {done: enact, objected: vote, late: vote}}
       - {name: vote, kind: vote, by: [steering], policy: three-quarters, open_for: 14d}
+
+meetings: # EDIT: without a regular meeting, a vote could wait for one for ever
+  regular: {title: Meeting, at: 2027-01-05 16:00Z, for: 1h, repeat: monthly, group: steering}

@@ -3,6 +3,7 @@
 # Left out: the rule that a winner needs a majority of all voting members against each rival.
 # To hide choices until the close, add `hidden: sealed` to a policy. The cluster then needs
 # trustees.
+# On purpose (few-decide): the voting members decide on members, however few they are.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -15,12 +16,14 @@ groups:
   # declare as their affiliation. Whoever misses three votes in a row becomes inactive, and so is
   # like a regular member until `make-voting` passes.
   voting: {cap: 1/4, inactive_after: 3, initial: []}
-  chairperson: {seats: 1, term: 365d, holdover: 60d, initial: []} # EDIT
+  chairperson: {seats: 1, term: 365d, holdover: 60d, requires: [voting], initial: []} # EDIT
   council: {initial: []} # EDIT: the second body, which approves changes of this charter
   operators: {initial: []} # EDIT: they run the servers
 
 powers:
   register: [voting]
+  recover: [voting]
+  depart: [voting]
   polls: [voting]
   meetings: [chairperson]
   moderate: [chairperson]
@@ -50,8 +53,12 @@ tracks:
     steps: [{name: vote, kind: vote, by: [voting], policy: majority, open_for: 7d}]
 
   remove:
-    effects: [{member.update: {id: $member, status: retired}}]
+    effects: [{member.revoke: {id: $member}}]
     steps: [{name: vote, kind: vote, by: [voting], policy: majority, open_for: 7d}]
+
+  membership: # expels several members at once, or replaces lost or stolen keys
+    may: [member.revoke, recover]
+    steps: [{name: vote, kind: vote, by: [voting], policy: majority, open_for: 14d}]
 
   staff:
     may: ["group:operators"]
@@ -63,7 +70,7 @@ tracks:
       - {name: nominations, kind: discussion, at_least: 7d, at_most: 7d, late: next,
          takes: [nominate]}
       - {name: vote, kind: vote, by: [voting], policy: election, open_for: 7d,
-         routes: {unopposed: enact}}
+         routes: {unopposed: enact, tied: vote}}
 
   nominate:
     from: [voting]
@@ -75,8 +82,8 @@ tracks:
     may: ["group:council"]
     steps: [{name: vote, kind: vote, by: [council], policy: majority, open_for: 7d}]
 
+  # Any member may propose, because a silent committee could otherwise freeze this file.
   amend: # both bodies must agree, one after the other
-    from: [voting]
     may: [rules]
     steps:
       - {name: vote, kind: vote, by: [voting], policy: majority, open_for: 14d}

@@ -1,6 +1,7 @@
 # An open-source project with a management committee (PMC) and lazy consensus, after the voting
 # process of the Apache Software Foundation.
 # Left out: the foundation's board, and non-binding votes. Other members can only comment.
+# On purpose (few-decide): the PMC decides on members and rules, however small it is.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -14,14 +15,18 @@ groups:
   # do not count as absent.
   pmc: {pause: true, initial: []} # EDIT: at least three, or no release can pass
   committers: {initial: []} # EDIT: also list the members of the PMC
-  pmc-chair: {seats: 1, initial: []} # EDIT
+  pmc-chair: {requires: [pmc], seats: 1, initial: []} # EDIT: a member of the PMC
+  operators: {initial: []} # EDIT: they run the servers with the chair
 
 powers: # each holder of these groups can act alone. Other actions need a proposal
   register: [pmc] # register contributors as applicants, who can comment but not propose
+  recover: [pmc] # two holders confirm a new key for a member who has lost all keys
+  depart: [pmc] # two holders record that a member has left, unless anybody objects
   polls: [committers] # straw polls, which bind nobody
   meetings: [pmc-chair]
   moderate: [pmc]
-  nodes: [pmc-chair]
+  nodes: [pmc-chair, operators]
+  group:operators: [pmc-chair]
 
 # A policy says how a vote is counted. A +1 is a yes, and a -1 is a no. A vote must meet all
 # `conditions`. Otherwise it fails, or has the outcome that the first unmet one names after `else`.
@@ -29,12 +34,16 @@ policies:
   majority: {method: yesno, pass: [1, 2, ">"]} # more +1 than -1, without a quorum
   release: # at least three +1, and more +1 than -1. Nobody can veto a release
     {method: yesno, conditions: ["yes >= 3", "yes > no"]}
-  # Three +1, and no veto. A veto is a -1 that is marked as one, with a reason of at least 40 bytes.
-  # The voter can withdraw the veto by voting again while the vote is open.
+  # Like a release, but one veto defeats it. A veto is a -1 that is marked as one, with a reason
+  # of at least 40 bytes. The voter can withdraw the veto by voting again while the vote is open.
   consensus:
     method: yesno
     veto: {class: pmc, trigger: explicit, justification: 40}
-    conditions: ["veto < 1 else rejected_by_veto", "yes >= 3"]
+    conditions: ["veto < 1 else rejected_by_veto", "yes >= 3", "yes > no"]
+  invitation: # the same for new people, whom a small part of a large PMC must not choose alone
+    method: yesno
+    veto: {class: pmc, trigger: explicit, justification: 40}
+    conditions: ["veto < 1 else rejected_by_veto", "yes >= 3", "yes > no", "yes >= 1/10 of roll"]
   two-thirds: {method: yesno, base: eligible, pass: [2, 3, ">="]} # of the whole PMC
 
 # A track lists the steps of a proposal. `from` lists the groups that may submit. The author picks
@@ -71,12 +80,12 @@ tracks:
     effects:
       - member.update: {id: $member, status: active}
       - group.add: {group: committers, members: [$member]}
-    steps: [{name: vote, kind: vote, by: [pmc], policy: consensus, open_for: 7d}]
+    steps: [{name: vote, kind: vote, by: [pmc], policy: invitation, open_for: 7d}]
 
-  new-pmc-member:
+  new-pmc-member: # a PMC of fewer than three uses `amend` instead:  --add pmc=gus
     from: [pmc]
     effects: [{group.add: {group: pmc, members: [$member]}}]
-    steps: [{name: vote, kind: vote, by: [pmc], policy: consensus, open_for: 7d}]
+    steps: [{name: vote, kind: vote, by: [pmc], policy: invitation, open_for: 7d}]
 
   new-chair: # replaces the present chair
     from: [pmc]
@@ -85,13 +94,18 @@ tracks:
       - group.add: {group: pmc-chair, members: [$member]}
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 7d}]
 
-  remove: # retires a member, who thereby leaves all groups
+  remove: # expels a member, who thereby leaves all groups
     from: [pmc]
-    effects: [{member.update: {id: $member, status: retired}}]
+    effects: [{member.revoke: {id: $member}}]
     recuse: true # the member in question does not vote
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 14d}]
 
-  amend: # the only way to change this file:  conclave constitution propose FILE
+  membership: # expels several members at once, or replaces lost or stolen keys
     from: [pmc]
+    may: [member.revoke, recover]
+    steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 14d}]
+
+  # Any member may propose, because a silent PMC could otherwise freeze this file.
+  amend: # the only way to change this file:  conclave constitution propose FILE
     may: [rules]
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 14d}]

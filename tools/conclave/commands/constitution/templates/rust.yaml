@@ -1,5 +1,6 @@
 # Teams that decide on requests for comments (RFCs), after the RFC process of the Rust project.
 # Left out: a sign-off by any set of teams together. Each RFC belongs to one team.
+# On purpose (few-decide): the council decides on members and rules, however small it is.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -19,6 +20,8 @@ powers:
   polls: [lang, compiler, council]
   meetings:lang: [lang]
   meetings:compiler: [compiler]
+  recover: [council, moderators]
+  depart: [council, moderators]
   moderate: [moderators]
   nodes: [council]
 
@@ -126,8 +129,17 @@ tracks: # without managers, only the member who raised a concern can resolve it
     effects: [{member.update: {id: $member, status: active}}]
     steps: [{name: vote, kind: vote, by: [council], policy: majority, open_for: 7d}]
 
+  council-seats:
+    from: [lang, compiler, council]
+    may: ["group:council"]
+    steps: [{name: vote, kind: vote, by: [council], policy: two-thirds, open_for: 14d}]
+
+  membership: # expels several members at once, or replaces lost or stolen keys
+    may: [member.revoke, recover]
+    steps: [{name: vote, kind: vote, by: [council], policy: two-thirds, open_for: 14d}]
+
+  # Any member may propose, because a silent council could otherwise freeze this file.
   amend:
-    from: [council]
     may: [rules]
     steps:
       - {name: comments, kind: discussion, at_least: 10d, at_most: 30d, late: next}

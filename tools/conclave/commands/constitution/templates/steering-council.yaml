@@ -17,12 +17,15 @@ groups:
   # Leave `initial` empty to elect the first council right after the adoption. `holdover` keeps the
   # council in office for up to 60 more days if an election must be repeated. `cap` allows at most
   # two holders with the same employer. Members declare theirs with `conclave member affiliate`.
+  # On purpose (cap-skips): a third winner from one employer gets no seat.
   council: {title: Steering council, seats: 5, term: 365d, holdover: 60d, cap: 2, initial: []}
   returning-officer: {seats: 1, initial: []} # EDIT: records who has won a tied election
   operators: {initial: []} # EDIT: they run the servers
 
 powers: # each holder of these groups can act alone. Other actions need a vote
   register: [core] # let newcomers in as applicants, who have no vote
+  recover: [council] # two holders confirm a new key for a member who has lost all keys
+  depart: [council] # two holders record that a member has left, unless anybody objects
   polls: [council] # straw polls, which bind nobody
   meetings: [council]
   moderate: [council]
@@ -34,11 +37,14 @@ policies:
   # Needs more yes than no votes. Every council member must vote or abstain.
   council: {method: yesno, pass: [1, 2, ">"], quorum: [1, 1, heads]}
   council-two-thirds: {method: yesno, conditions: ["yes >= 2/3 of seats"]} # four of five
-  two-thirds: {method: yesno, pass: [2, 3, ">="]} # abstentions do not count
+  # Abstentions do not count. PEP 13 has no quorum, so one vote could decide. These two policies add
+  # a least number of votes in favour.
+  two-thirds: {method: yesno, pass: [2, 3, ">="], conditions: ["yes >= 1/10 of roll", "yes >= 2"]}
   new-member: # two thirds of the votes, unless more than half of the council veto
     method: yesno
     veto: {class: council, trigger: explicit}
-    conditions: ["veto <= 1/2 of roll in council else rejected_by_veto", "yes >= 2/3 of yes + no"]
+    conditions: ["veto <= 1/2 of roll in council else rejected_by_veto", "yes >= 2/3 of yes + no",
+                 "yes >= 1/10 of roll", "yes >= 2"]
   # Voters approve as many candidates as they like, and those with the most approvals win.
   election: {method: approval, pass: [0, 1, ">="]}
   lot: {method: approval, pass: [0, 1, ">="]} # records the result of a tie, and stays public
@@ -103,9 +109,10 @@ tracks:
     may: [member.affiliate]
     steps: [{name: vote, kind: vote, by: [core], policy: two-thirds, open_for: 7d}]
 
-  eject: # retires a member, who thereby leaves all groups
+  # On purpose (few-decide): under PEP 13, four council members can eject anybody.
+  eject: # expels a member, who thereby leaves all groups
     from: [council]
-    effects: [{member.update: {id: $member, status: retired}}]
+    effects: [{member.revoke: {id: $member}}]
     steps:
       - {name: vote, kind: vote, by: [council], policy: council-two-thirds, open_for: 7d}
       # The delay gives the core team time to recall the council, or to amend this track.
@@ -129,7 +136,12 @@ tracks:
          late: reject}
       - {name: vote, kind: vote, by: [core], policy: two-thirds, open_for: 14d}
 
-  amend: # the only way to change this file:  conclave constitution propose FILE
+  membership: # expels several members at once, or replaces lost or stolen keys
     from: [core]
+    may: [member.revoke, recover]
+    steps: [{name: vote, kind: vote, by: [core], policy: two-thirds, open_for: 14d}]
+
+  # Any member may propose, because a silent core team could otherwise freeze this file.
+  amend: # the only way to change this file:  conclave constitution propose FILE
     may: [rules]
     steps: [{name: vote, kind: vote, by: [core], policy: two-thirds, open_for: 14d}]

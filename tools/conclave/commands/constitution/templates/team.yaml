@@ -28,6 +28,9 @@ groups:
 # include `rules` (replacing this file) and `membership` (admitting and suspending members).
 powers:
   register: [leader, reviewer] # register applicants, who have no vote
+  # The next two powers need two holders, and take effect after a public wait.
+  recover: [leader, reviewer, "expert:technical"] # give a new key to a member who has lost all keys
+  depart: [leader, reviewer, "expert:technical"] # record that a member has left, if nobody objects
   polls: [members] # open straw polls, which bind nobody
   meetings: [leader] # call meetings besides those at the end of this file
   moderate: [leader, reviewer] # hide comments, and change the tasks of others
@@ -53,6 +56,20 @@ policies:
     pass: [1, 2, ">"]
     quorum: [1, 2, heads]
     experts: {domain: technical, approvals: 2, objections: 0}
+    rationale: {mode: required}
+  appointment: # `base: cast` counts abstentions against, so that one yes among them is not enough
+    {method: yesno, base: cast, pass: [1, 2, ">"], quorum: [1, 2, heads],
+     rationale: {mode: required}}
+  expulsion: # nobody votes no, and more than half of all voters (the `roll`) vote yes
+    method: yesno
+    pass: [1, 1, ">="]
+    conditions: ["yes > 1/2 of roll"]
+    rationale: {mode: required}
+  uncontested: # every ballot is a yes, and they come from at least a quarter of the voters
+    method: yesno
+    base: cast
+    pass: [1, 1, ">="]
+    conditions: ["yes >= 1/4 of roll", "yes >= 2"]
     rationale: {mode: required}
 
 # A track lists the steps of a proposal. A step is a `review` by some members, a `discussion`, a
@@ -95,25 +112,31 @@ tracks:
       - {name: architecture, kind: review, by: ["expert:technical"], approvals: 1, within: 7d}
       - {name: experience, kind: review, by: [members], approvals: 1, within: 7d}
       - {name: interview, kind: review, by: [leader, reviewer], approvals: 1, within: 14d}
-      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}
+      - {name: vote, kind: vote, by: [members], policy: appointment, open_for: 7d}
       - {name: onboarding, kind: work, within: 14d, late: next}
 
   offices: # appoints and recalls the officers. `may` lists the powers that the effects can use
     may: ["group:leader", "group:reviewer"]
-    steps: [{name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}]
+    steps: [{name: vote, kind: vote, by: [members], policy: appointment, open_for: 7d}]
 
   experts: # appoints experts by vote, because they must be independent of the leader
     may: ["group:expert:technical"]
     steps: [{name: vote, kind: vote, by: [members], policy: four-fifths, open_for: 7d}]
 
-  # Expels the member whom the author names with `--member`. This also closes the account of a
-  # member who has lost all keys. The vote must be unanimous, because a majority could otherwise
-  # bypass the policy `unanimous` by expelling its opponents.
+  # Expels the member whom the author names with `--member`. One no defeats this, because a
+  # majority could otherwise bypass the policy `unanimous` by expelling its opponents.
   remove-member:
     effects: [{member.revoke: {id: $member}}]
     recuse: true # the member concerned does not vote
-    steps: [{name: vote, kind: vote, by: [members], policy: unanimous, open_for: 7d}]
+    steps: [{name: vote, kind: vote, by: [members], policy: expulsion, open_for: 7d}]
 
+  # Removes any number of silent members, or replaces lost keys, even if most of the team is gone.
+  # The members concerned vote too, so any of them can stop this within 30 days.
+  absent:
+    may: [member.revoke, recover]
+    steps: [{name: vote, kind: vote, by: [members], policy: uncontested, open_for: 30d}]
+
+  # On purpose (one-blocks): the charter asks for the consent of every member who takes part.
   amend: # replaces this file. It needs the strictest policy, because it can change all others
     may: [rules]
     steps:
