@@ -210,7 +210,7 @@ ATTACK(race_for_the_last_seat)
     resign("ada", "leader");
     propose("eve", "first", EFFECTS(ADD("leader", "eve")));
     propose("dee", "a-rival", EFFECTS(ADD("leader", "dee")));
-    vote(TEAM, "yes", "a-rival");
+    REFUSED("poll_unknown", vote("dee", "yes", "a-rival"));
     decide("first", TEAM, "");
     expect_holders("leader", "eve");
     expect_status("a-rival", "revision");
@@ -224,10 +224,10 @@ ATTACK(race_with_a_rival_amendment)
     wait_for(DAY + 3);
     vote(TEAM, "yes", "a-rival");
     decide("first", TEAM, "");
-    wait_for(2 * DAY + 3);
+    wait_for(2 * DAY + MOMENT);
     expect_version(2);
     expect_status("first", "accepted");
-    tracks_expect(&stage.machine, "a-rival", "revision: timelock 3 returned");
+    tracks_expect(&stage.machine, "a-rival", "revision: vote 2 returned");
 }
 
 /* Not defended: the members must first recall an officer who does this. */

@@ -116,7 +116,7 @@ CLAUSE(T11)
     propose("m1", "thin", AMENDMENT, amended("", "title", "'Second'"));
     propose("m1", "quorate", AMENDMENT, amended("", "title", "'Third'"));
     discuss("thin", 5);
-    vote("m1..m74", "yes", "thin");
+    settle("thin", "m1..m74", "");
     decide("quorate", "m1..m38", "m39..m75");
     expect_result("thin", "no_quorum 74/74");
     expect_answer("constitution.get", "{}", "file.title", "'Third'");

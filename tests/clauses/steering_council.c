@@ -156,6 +156,7 @@ CLAUSE(P11)
     propose("m2", "before", AMENDMENT, amended("", "title", "'New'"));
     act("m1", "group.return", "{'group':'core'}");
     REFUSED("member_not_on_roll", vote("m1", "yes", "before"));
+    wait_for_count("before");
     propose("m2", "after", AMENDMENT, amended("", "title", "'Newer'"));
     vote("m1", "yes", "after");
     REFUSED("group_no_pause", act("ada", "group.pause", "{'group':'council'}"));

@@ -257,7 +257,12 @@ static void write_amendment(struct campaign *campaign, const char *id)
     codec_write_array(body, 1);
     codec_write_map(body, 1);
     codec_write_text(body, "constitution.apply");
-    codec_write_map(body, 2);
+    bool has_base = campaign->history->version >= STATE_VERSION_6;
+    codec_write_map(body, 2u + has_base);
+    if (has_base) {
+        codec_write_text(body, "base");
+        codec_write_object(body, value_get(in_force, "version"));
+    }
     codec_write_text(body, "file");
     codec_write_object(body, value_get(in_force, "file"));
     codec_write_text(body, "replaces");

@@ -112,6 +112,7 @@ static const struct range ranges[] = {
     {NULL, "auto_replace_s", 9, 60},
     {NULL, "revision", 1, 2},
     {NULL, "version", 1, 2},
+    {"constitution.apply", "base", 1, 2},
     {NULL, "seats", 1, 6},
     {NULL, "term", 20 * MINUTE_MS, 5000 * MINUTE_MS},
     {NULL, "holdover", 0, 600 * MINUTE_MS},

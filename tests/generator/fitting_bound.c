@@ -223,6 +223,10 @@ bool bound_presence(struct draft *draft, const struct schema_field *field, unsig
         *percent = is_bound ? 97 : 3;
         return true;
     }
+    if (same(draft->owner, "constitution.apply") && same(name, "base")) {
+        *percent = is_bound ? 60 : 3;
+        return true;
+    }
     /* Under a constitution, these need further powers or are refused. */
     bool is_rare = same(draft->owner, "question")
                        ? same(name, "proposal") || same(name, "supersedes")

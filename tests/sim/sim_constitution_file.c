@@ -261,6 +261,9 @@ char *sim_constitution_file(struct sim *sim)
         sha256[0] ^= draft.flaw == FLAW_OUTDATED;
         fprintf(draft.out, "'replaces':'hex:%s',",
                 sodium_bin2hex(hex, sizeof hex, sha256, sizeof sha256));
+        if (draw(&draft, 4) > 0) {
+            fprintf(draft.out, "'base':%u,", (unsigned)constitution->version);
+        }
     }
     fprintf(draft.out, "'file':{'title':'Rules','second_call':%llu,",
             (unsigned long long)SIM_SECOND_CALL_MS);

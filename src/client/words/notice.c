@@ -58,6 +58,9 @@ static const char *event_words(struct answer notice, const char *by, const char 
     if (answer_is(notice, "kind", "call")) {
         return words_say(scope, "notices.call", "by", by, "call", version, "proposal", proposal);
     }
+    if (answer_is(notice, "kind", "not_enacted")) {
+        return words_say(scope, "notices.not_enacted", "proposal", proposal);
+    }
     if (answer_is(notice, "kind", "restore")) {
         return scope_join(scope, ": ", words_say(scope, "notices.restore", "by", by),
                           words_lost_period(answer_at(notice, "restored")));

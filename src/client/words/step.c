@@ -111,10 +111,18 @@ const char *words_step_why(struct answer step)
     }
     return words_say(
         scope, id, "proposal", words_name(scope, WORDS_PROPOSAL, answer_text(details, "proposal")),
-        "step", words_of_name(scope, words_label(answer_text(details, "step"))), "track",
+        "step", words_of_name(scope, words_label(answer_text(details, "step"))), "field",
+        words_label(answer_text(details, "field")), "track",
         words_label(answer_text(details, "track")), "expected", detail_number(details, "expected"),
         "entry", detail_number(details, "entry"), "got", detail_number(details, "got"), "least",
         detail_number(details, "least"), "limit", detail_number(details, "limit"));
+}
+
+/* Says why a step waits: with the message `turn_id` if another amendment goes first. */
+static const char *queue_words(struct answer step, const char *turn_id, const char *poll_id)
+{
+    return words_say(step.scope, answer_has(step, "waits_for") ? turn_id : poll_id, "proposal",
+                     words_name(step.scope, WORDS_PROPOSAL, answer_text(step, "waits_for")));
 }
 
 static const char *active_step(struct answer step, uint64_t now_ms)
@@ -148,7 +156,7 @@ static const char *active_step(struct answer step, uint64_t now_ms)
                   words_say(scope, "meeting.step_waits", "meeting", words_awaited_meeting(step)));
     }
     if (answer_has(step, "waits")) {
-        words_add(parts, words_say(scope, "step.queued"));
+        words_add(parts, queue_words(step, "step.turn", "step.queued"));
     }
     words_add(parts, words_step_earliest(step, now_ms));
     if (due_ms > 0 && now_ms > 0 && !words_passes_by_silence(step)) {
@@ -207,11 +215,14 @@ static const char *waits_in_step(struct answer step, const char *author)
     if (answer_has(step, "meeting")) {
         return words_awaited_meeting(step);
     }
+    if (answer_has(step, "waits")) {
+        return queue_words(step, "waits.turn", "waits.queue");
+    }
     if (words_option_step(step)[0] != '\0') {
         return words_option_step(step);
     }
     if (answer_is(step, "kind", "vote")) {
-        return words_say(scope, answer_has(step, "waits") ? "waits.queue" : "waits.votes");
+        return words_say(scope, "waits.votes");
     }
     if (answer_is(step, "kind", "enact")) {
         return words_say(scope, "waits.enactment");

@@ -8,7 +8,9 @@
     F(file, MAP, REQUIRED, 0, 0, "The whole constitution") \
     F(replaces, BYTES, OPTIONAL, 32, 32, "The hash of the file in force, if there is one") \
     F(source, PROSE, OPTIONAL, 0, LIMIT_CONSTITUTION_BYTES, "The file as it was written") \
-    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice")
+    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice") \
+    F(base, NUMBER, OPTIONAL, 1, UINT32_MAX, \
+      "The version that `replaces` names; later changes stay. Needs version 6")
 
 #define CONSTITUTION_COMMANDS(C) \
     C(constitution_apply, CONSTITUTION_APPLY, "constitution.apply", STATE_VERSION_5, CHAIRS, \

@@ -5,7 +5,7 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
-#include "common/codec/object.h"
+#include "common/codec/merge.h"
 #include "common/schema/constitution.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/node_trustees.h"
@@ -25,6 +25,7 @@
 #include "governance/state/events.h"
 #include "governance/track/track_store.h"
 #include "governance/trial/trial.h"
+#include "governance/workflow/turn.h"
 #include "governance/workflow/workflow.h"
 
 /* --- Policies --- */
@@ -324,19 +325,110 @@ static enum conclave_code check_replaces(struct machine_context *context, struct
                : refuse(context, REFUSAL_FILE_REPLACES_OTHER, .current = present.version);
 }
 
+static enum conclave_code check_base(struct machine_context *context,
+                                     const struct constitution_apply_body *body)
+{
+    struct constitution base;
+    enum conclave_code code = constitution_load(context->transaction, (uint32_t)body->base, &base);
+    bool is_other = code == CONCLAVE_NOT_FOUND ||
+                    (code == CONCLAVE_OK &&
+                     !slice_equal(body->replaces, slice_of(base.sha256, sizeof base.sha256)));
+    return is_other ? refuse(context, REFUSAL_FILE_BASE_OTHER, .got = body->base) : code;
+}
+
+/* Refuses a change by hand during the turn of an amendment. Until that has passed a vote, a command
+ * without `base` goes ahead, or any member could block the power `rules` with endless votes. */
+static enum conclave_code check_turn(struct machine_context *context, bool has_base)
+{
+    struct workflow_run run;
+    TRY(turn_load(context->transaction, &run));
+    return turn_is_held(&run) && (has_base || run.passed.size > 0)
+               ? refuse(context, REFUSAL_FILE_UNDER_VOTE, .proposal = run.id)
+               : CONCLAVE_OK;
+}
+
+/* The memory of an adoption whose file is the result of a merge. */
+struct merged {
+    struct buffer file, source;
+    struct codec_tree base, in_force, result;
+};
+
+/* Replaces the adoption's file by the one in force, with the changes that it makes to `base`. */
+static enum conclave_code merge(struct machine_context *context, uint32_t base,
+                                struct adoption *adoption, struct merged *merged)
+{
+    struct kv_transaction *transaction = context->transaction;
+    uint32_t current = context->head.constitution;
+    struct slice old, present, key;
+    TRY(constitution_load_part(transaction, base, CONSTITUTION_FILE, &old));
+    TRY(constitution_load_part(transaction, current, CONSTITUTION_FILE, &present));
+    TRY(codec_parse(&merged->base, old));
+    TRY(codec_parse(&merged->in_force, present));
+    if (!codec_merge(&merged->file, &merged->base.root, adoption->map, &merged->in_force.root,
+                     &key)) {
+        return refuse(context, REFUSAL_FILE_CONFLICT, .field = key, .current = current);
+    }
+    TRY(merged->file.status);
+    if (merged->file.size > LIMIT_CONSTITUTION_BYTES) {
+        return refuse(context, REFUSAL_FILE_LARGE, .got = merged->file.size,
+                      .limit = LIMIT_CONSTITUTION_BYTES);
+    }
+    TRY(codec_parse(&merged->result, buffer_slice(&merged->file)));
+    /* This only saves the comments. Clients show a source only if it agrees with the file. */
+    TRY(constitution_load_part(transaction, base, CONSTITUTION_SOURCE, &old));
+    TRY(constitution_load_part(transaction, current, CONSTITUTION_SOURCE, &present));
+    bool has_source = adoption->source.size > 0 && present.size > 0 &&
+                      codec_merge_lines(&merged->source, old, adoption->source, present) &&
+                      merged->source.size <= LIMIT_CONSTITUTION_BYTES;
+    adoption->map = &merged->result.root;
+    adoption->source = has_source ? buffer_slice(&merged->source) : slice_of("", 0);
+    return merged->source.status;
+}
+
+static enum conclave_code adopt_merged(struct machine_context *context, uint32_t base,
+                                       struct adoption *adoption)
+{
+    struct merged merged = {0};
+    buffer_init(&merged.file, 2 * LIMIT_COMMAND_BYTES);
+    buffer_init(&merged.source, 2 * LIMIT_COMMAND_BYTES);
+    enum conclave_code code = merge(context, base, adoption, &merged);
+    code = code == CONCLAVE_OK ? trial_all_or_none(context, constitution_adopt, adoption) : code;
+    adoption->map = NULL;
+    codec_tree_close(&merged.result);
+    codec_tree_close(&merged.in_force);
+    codec_tree_close(&merged.base);
+    buffer_close(&merged.source);
+    buffer_close(&merged.file);
+    return code;
+}
+
 enum conclave_code constitution_apply(struct machine_context *context,
                                       const struct command *command)
 {
     struct constitution_apply_body body = {0};
+    bool is_6 = context->head.state_version >= STATE_VERSION_6;
     TRY(power_require(context, command, POWER_RULES, slice_of_text("")));
-    TRY(body_decode(context, command, &body));
-    TRY(check_replaces(context, body.replaces));
+    TRY(is_6 ? body_decode(context, command, &body)
+             : body_decode_until(context, command, "base", &body));
+    bool has_base = is_6 && body.base != SCHEMA_ABSENT;
+    if (has_base) {
+        TRY(check_base(context, &body));
+    }
+    /* A change by hand is never merged, because nobody would have seen the result. */
+    bool merges = has_base && command->enactment != NULL && body.base != context->head.constitution;
+    if (!merges) {
+        TRY(check_replaces(context, body.replaces));
+    }
+    if (command->enactment == NULL) {
+        TRY(check_turn(context, has_base));
+    }
     struct adoption adoption = {.map = body.file,
                                 .source = body.source,
                                 .reason = body.reason,
                                 .author = command->envelope->author,
                                 .enactment = command->enactment};
-    TRY(trial_all_or_none(context, constitution_adopt, &adoption));
+    TRY(merges ? adopt_merged(context, (uint32_t)body.base, &adoption)
+               : trial_all_or_none(context, constitution_adopt, &adoption));
     const struct constitution *adopted = &adoption.constitution;
     struct codec_map map = codec_map_begin(&context->result);
     pair_u64(&context->result, "version", adopted->version);

@@ -14,11 +14,12 @@ enum notice_kind {
     NOTICE_RESTORE,
     NOTICE_ACT,
     NOTICE_MANAGER,
-    NOTICE_DISPUTE,  /* `by` is the member whose invitation is disputed */
-    NOTICE_RENEWAL,  /* a member.invite, with only the voters whose links it replaced */
-    NOTICE_CAP,      /* a change has broken the cap of a group; `by` is the changed member */
-    NOTICE_ABSENCE,  /* a holder has missed too many votes */
-    NOTICE_ELECTION, /* the cluster has submitted an election */
+    NOTICE_DISPUTE,     /* `by` is the member whose invitation is disputed */
+    NOTICE_RENEWAL,     /* a member.invite, with only the voters whose links it replaced */
+    NOTICE_CAP,         /* a change has broken the cap of a group; `by` is the changed member */
+    NOTICE_ABSENCE,     /* a holder has missed too many votes */
+    NOTICE_ELECTION,    /* the cluster has submitted an election */
+    NOTICE_NOT_ENACTED, /* a proposal has passed, but could not take effect */
     NOTICE_KIND_END
 };
 

@@ -47,8 +47,7 @@ enum conclave_code poll_pool_has_place(const struct machine_context *context, en
 }
 
 /* Sets `wait` to whether votes wait in the queue of a pool up to `last`. */
-static enum conclave_code votes_wait(struct kv_transaction *transaction, enum poll_pool last,
-                                     bool *wait)
+static enum conclave_code votes_wait(struct kv_transaction *transaction, uint8_t last, bool *wait)
 {
     struct key prefix;
     struct scan scan;
@@ -90,7 +89,7 @@ enum conclave_code poll_pool_release(struct machine_context *context, const stru
     bool wait = false;
     TRY(count_poll(context, poll->pool, false));
     if (has_constitution(context)) {
-        TRY(votes_wait(context->transaction, POLL_POOL_APPLICATION, &wait));
+        TRY(votes_wait(context->transaction, UINT8_MAX, &wait));
     }
     return wait ? timer_set(context, context->head.time_ms - 1, TIMER_VOTES, 0) : CONCLAVE_OK;
 }

@@ -123,7 +123,7 @@ struct workflow_run {
     uint32_t sponsors;      /* of an option: how many members approve its newest revision */
     uint32_t nominee;       /* of an option: the number of its candidate; 0: a rival text */
     uint8_t attaches;       /* enum track_attaches; ATTACHES_NONE once it is enacted */
-    uint8_t has_turn;       /* 1: its vote may open */
+    uint8_t has_turn;       /* 1: its vote may open; workflow/turn.h uses it for the others */
     uint8_t attached_lists; /* bit i: it is in the list i (enum attached_list) */
 
     /* The check that returned or withdrew the proposal, or refused its poll. Must be the last

@@ -88,7 +88,10 @@ struct machine_context {
     uint32_t refusal_count;
     struct codec_error error;
 
-    bool in_effect;        /* the handler of an effect is running */
+    bool in_effect; /* the handler of an effect is running */
+    /* From STATE_VERSION_6 on, while the effects of a proposal that has passed a vote run: their
+     * number. Such effects pass over members who can no longer take a seat. Otherwise 0. */
+    uint32_t passed_effects;
     bool in_timer;         /* the current part of the entry is a timer */
     bool timer_built_roll; /* a timer of this entry has built a roll, so no other one may */
     uint32_t timer_load;   /* work of this entry's timers, also in trials; see TIMER_LOAD_MAX */

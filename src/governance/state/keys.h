@@ -87,7 +87,8 @@
  *   STEP            proposal u32, number u32    a step that has ended            workflow_run.c
  *   LEFT_TRACK      proposal u32, number u32    the track of the steps up to it  workflow_run.c
  *   VOTE_QUEUE      pool u8, time u64,          empty; its vote waits for a poll workflow_vote.c
- *                   proposal u32
+ *                   proposal u32                (TURN_QUEUE: author before time)
+ *   TURN            proposal u32                empty; it has or had the turn    turn.c
  *   SWEEP                                       progress, count of restores      workflow_sweep.c
  *   LAPSE           proposal u32                when an idle proposal lapses     lapse.c
  *   ATTACHED        proposal u32, list u8,      empty; see attached_index.h      attached_index.c
@@ -321,6 +322,7 @@ enum key_space {
     KEY_VOTE_QUEUE = 0x98,
     KEY_SWEEP = 0x99,
     KEY_LAPSE = 0x9b,
+    KEY_TURN = 0x9c,
     KEY_ATTACHED = 0xc8,
     KEY_DEBATE = 0xc9,
     KEY_OPTION = 0xd8,

@@ -13,6 +13,7 @@
  * workflow_route.c       takes the route of a step that ends
  * workflow_start.c       starts a track, and takes a revised proposal back
  * workflow_sweep.c       brings proposals under a new constitution
+ * turn.c                 lets amendments of the constitution take turns
  * track_timer.c          what happens when a step's time is over
  * revision.c             writes new proposals and revisions
  * application.c          proposals that admit their author

@@ -3,6 +3,7 @@
  * From its last vote until then, the proposal stays in the stage `voting`. Without one it stays
  * `submitted`. The step ends in a timer, so proposals are enacted in order of time, and then of
  * submission. */
+#include "common/base/state_version.h"
 #include "common/schema/proposal.h"
 #include "governance/decision/enact.h"
 #include "governance/effect/effect.h"
@@ -14,7 +15,7 @@
 #include "governance/workflow/attached/slate_vote.h"
 #include "governance/workflow/election/election.h"
 #include "governance/workflow/placement.h"
-#include "governance/workflow/workflow_step.h"
+#include "governance/workflow/turn.h"
 
 /* A timer that is later than this suggests that the cluster was down, so members could not act. */
 #define ENACT_LATE_MS (3600u * 1000u)
@@ -98,7 +99,11 @@ static enum conclave_code carry_out(struct workflow *workflow, const struct prop
     }
     if (code == CONCLAVE_OK && effects.size > 0) {
         *count = tree.root.via.array.size;
+        bool has_passed = workflow->run.passed.size > 0 &&
+                          context->head.state_version >= STATE_VERSION_6;
+        context->passed_effects = has_passed ? tree.root.via.array.size : 0;
         code = within_track(workflow, proposal, buffer_slice(&effects), decision, function);
+        context->passed_effects = 0;
     }
     codec_tree_close(&tree);
     buffer_close(&effects);
@@ -116,15 +121,20 @@ static enum conclave_code check_may_replace(const struct workflow *workflow,
     return placement_check_replaces(context, workflow->run.track, proposal->category, &replaces);
 }
 
+enum conclave_code workflow_check_text(struct workflow *workflow, const struct proposal *text)
+{
+    uint64_t count;
+    return carry_out(workflow, text, slice_of("", 0), effects_check, &count);
+}
+
 enum conclave_code workflow_check_enact(struct workflow *workflow)
 {
     const struct proposal *proposal = &workflow->proposal;
-    uint64_t count;
     if (workflow->run.main != 0) {
         return attached_check_enact(workflow, proposal);
     }
     TRY(check_may_replace(workflow, proposal));
-    return carry_out(workflow, proposal, slice_of("", 0), effects_check, &count);
+    return workflow_check_text(workflow, proposal);
 }
 
 /* Enacts the workflow run's own proposal, or the rival text that has won its vote. */
@@ -167,6 +177,7 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
                                  .proposal = proposal->id);
     }
     workflow->run.admits = 0;
+    workflow->run.has_turn = is_attached ? workflow->run.has_turn : 0;
     workflow->run.attaches = ATTACHES_NONE;
     return workflow_leave(workflow, ROUTE_DONE);
 }
@@ -206,6 +217,16 @@ enum conclave_code workflow_enact(struct workflow *workflow)
     }
     if (is_void) {
         return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
+    }
+    bool waits = false; /* only without a vote can an amendment get here before its turn */
+    if (workflow->run.passed.size == 0) {
+        TRY(turn_is_needed(workflow, &waits));
+    }
+    if (waits) {
+        TRY(workflow_awaits_turn(workflow, &waits));
+    }
+    if (waits) {
+        return workflow_vote_enqueue(workflow);
     }
     buffer_init(&copy, KV_VALUE_BYTES);
     enum conclave_code code = slate_load_winner(

@@ -4,6 +4,7 @@
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "common/schema/track.h"
+#include "governance/notice/notice.h"
 #include "governance/state/events.h"
 #include "governance/state/share.h"
 #include "governance/state/timer.h"
@@ -13,6 +14,7 @@
 #include "governance/workflow/election/election.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/step_counts.h"
+#include "governance/workflow/turn.h"
 #include "governance/workflow/workflow.h"
 #include "governance/workflow/workflow_meeting.h"
 
@@ -53,8 +55,8 @@ static enum conclave_code check_in_time(struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
     bool is_void = false;
-    bool is_due = run->kind == STEP_ENACT && run->timer_ms != 0 && !option_is_qualified(run) &&
-                  workflow->context->head.time_ms >= run->due_ms;
+    bool is_due = run->kind == STEP_ENACT && (run->timer_ms != 0 || run->waits != 0) &&
+                  !option_is_qualified(run) && workflow->context->head.time_ms >= run->due_ms;
     if (is_due) {
         TRY(workflow_wait_is_void(workflow, &is_void));
     }
@@ -250,6 +252,10 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
     }
     if (state != RUN_RETURNED) {
         TRY(workflow_release_share(workflow));
+    } else if (run->state == RUN_ACTIVE && run->kind == STEP_ENACT && !option_is_qualified(run) &&
+               workflow->context->head.state_version >= STATE_VERSION_6) {
+        TRY(notice_add(workflow->context,
+                       &(struct notice){.kind = NOTICE_NOT_ENACTED, .proposal = run->id}));
     }
     run->state = (uint8_t)state;
     run->stuck = STUCK_NOT;
@@ -389,6 +395,9 @@ enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
     bool by_hand = departure->by.size > 0;
     enum conclave_code code = CONCLAVE_OK;
     ASSERT(to < track->step_count);
+    if (run->main == 0 && !turn_is_held(run)) {
+        run->has_turn = 0;
+    }
     workflow->vote = (struct workflow_vote){.id_size = 0};
     if (track->steps[to].kind == STEP_VOTE) {
         code = workflow_vote_open(workflow, &track->steps[to], by_hand);

@@ -18,6 +18,7 @@ struct workflow_vote {
     /* Only on the tracks of a constitution, if the step has no poll. */
     bool waits;         /* the vote must wait for a free poll */
     bool waits_turn;    /* the proposal is attached, and must wait for its turn */
+    bool takes_turns;   /* the proposal can change the constitution (turn.h) */
     bool returns;       /* the proposal could not be enacted, so it returns to its author */
     bool rivals_only;   /* its own text could not be enacted, and is left off the slate */
     bool lacks_meeting; /* the vote must wait for a meeting */
@@ -217,6 +218,9 @@ enum conclave_code workflow_vote_enqueue(struct workflow *workflow) MUST_USE;
 /* Takes the vote out of its queue, if it waits. The caller saves the workflow run. */
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow) MUST_USE;
 
+/* Sets `waits` to whether a proposal that takes turns (turn.h) must let another go first. */
+enum conclave_code workflow_awaits_turn(const struct workflow *workflow, bool *waits) MUST_USE;
+
 /* Sets the timer of the queues, if a vote waits in any of them. */
 enum conclave_code workflow_votes_wake(struct machine_context *context) MUST_USE;
 
@@ -224,6 +228,10 @@ enum conclave_code workflow_votes_wake(struct machine_context *context) MUST_USE
 
 /* Refuses the proposal if it could not be enacted now. Call workflow_copy_proposal first. */
 enum conclave_code workflow_check_enact(struct workflow *workflow) MUST_USE;
+
+/* Refuses the proposal's own text, or a rival of it, if its effects could not run now. */
+enum conclave_code workflow_check_text(struct workflow *workflow, const struct proposal *text)
+    MUST_USE;
 
 /* Sets `is_void` to whether the proposal is in the wait of `enact` or in the least time of a
  * review, and this time must start again because the cluster was restored or down. */
@@ -247,6 +255,9 @@ enum conclave_code workflow_place_again(const struct workflow *workflow, bool co
 /* Sets `holds` to whether the proposal's vote must wait, because a running sweep
  * (workflow_sweep.c) may still change the options for its ballot. */
 enum conclave_code workflow_sweep_holds_vote(const struct workflow *workflow, bool *holds) MUST_USE;
+
+/* Sets `sweeps` to whether the sweep is running. */
+enum conclave_code workflow_is_sweeping(struct kv_transaction *transaction, bool *sweeps) MUST_USE;
 
 /* Starts the sweep from its beginning. */
 enum conclave_code workflow_sweep_again(struct machine_context *context) MUST_USE;

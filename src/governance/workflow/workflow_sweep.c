@@ -9,11 +9,14 @@
 #include "governance/effect/effect_store.h"
 #include "governance/run/lapse.h"
 #include "governance/run/review_sweep.h"
+#include "governance/run/slate.h"
 #include "governance/state/timer.h"
+#include "governance/track/ways.h"
 #include "governance/workflow/attached/attached.h"
 #include "governance/workflow/attached/option.h"
 #include "governance/workflow/election/election.h"
 #include "governance/workflow/placement.h"
+#include "governance/workflow/turn.h"
 #include "governance/workflow/workflow.h"
 #include "governance/workflow/workflow_step.h"
 
@@ -65,15 +68,20 @@ static enum conclave_code sweep_save(struct machine_context *context, const stru
                                        : workflow_votes_wake(context);
 }
 
+enum conclave_code workflow_is_sweeping(struct kv_transaction *transaction, bool *sweeps)
+{
+    struct sweep sweep;
+    TRY(sweep_load(transaction, &sweep));
+    *sweeps = sweep.stage < SWEPT_STAGES;
+    return CONCLAVE_OK;
+}
+
 enum conclave_code workflow_sweep_holds_vote(const struct workflow *workflow, bool *holds)
 {
     struct kv_transaction *transaction = workflow->context->transaction;
-    struct sweep sweep;
-    enum conclave_code code = sweep_load(transaction, &sweep);
-    *holds = false;
-    return code == CONCLAVE_OK && sweep.stage < SWEPT_STAGES
-               ? attached_any(transaction, workflow->run.number, ATTACHED_OPTIONS, holds)
-               : code;
+    TRY(workflow_is_sweeping(transaction, holds));
+    return *holds ? attached_any(transaction, workflow->run.number, ATTACHED_OPTIONS, holds)
+                  : CONCLAVE_OK;
 }
 
 enum conclave_code workflow_count_restores(struct kv_transaction *transaction, uint32_t *restores)
@@ -160,11 +168,71 @@ static enum conclave_code restart(struct workflow *workflow)
     return code;
 }
 
+/* Sets `restarts` if members have begun to decide on an amendment, and compared it with a file that
+ * is no longer in force. If its track can do without a vote, the reviews decide. */
+static enum conclave_code was_judged(const struct workflow *workflow, bool *restarts)
+{
+    const struct track *track = &workflow->version.track;
+    struct ways ways;
+    struct slate slate;
+    uint32_t votes = 0;
+    TRY(turn_is_needed(workflow, restarts));
+    if (!*restarts || workflow->run.passed.size > 0) {
+        return CONCLAVE_OK;
+    }
+    ways_init(&ways, track);
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        votes |= track->steps[i].kind == STEP_VOTE ? WAYS_STEP(i) : 0;
+    }
+    enum conclave_code code =
+        slate_load(workflow->context->transaction, workflow->run.number, &slate);
+    *restarts = code == CONCLAVE_OK ||
+                (ways_reach(&ways, WAYS_STEP(0) & ~votes, votes) & WAYS_STEP(ways.enact)) != 0;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Refuses a text that could not be enacted. A main text with rivals waits for the vote, which can
+ * then go on without it. */
+static enum conclave_code check_text_fits(struct workflow *workflow)
+{
+    const struct workflow_run *run = &workflow->run;
+    struct workflow deciding;
+    bool has_rivals = false;
+    TRY(attached_any(workflow->context->transaction, run->number, ATTACHED_OPTIONS, &has_rivals));
+    enum conclave_code code =
+        workflow_open(&deciding, workflow->context, run->main != 0 ? run->main : run->number);
+    if (code == CONCLAVE_OK && !has_rivals) {
+        code = workflow_check_text(&deciding, &workflow->proposal);
+    }
+    workflow_close(&deciding);
+    return code;
+}
+
+/* Lets a proposal go on under the file in force, unless it carries a file that no longer fits. */
+static enum conclave_code carry_over(struct workflow *workflow, bool *moved)
+{
+    struct machine_context *context = workflow->context;
+    bool carries = false;
+    if (context->head.state_version >= STATE_VERSION_6) {
+        TRY(turn_carries_file(context->transaction, workflow->run.id, &carries));
+    }
+    if (carries && context->in_effect) { /* effects do not nest, so the sweep checks it */
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = carries ? check_text_fits(workflow) : CONCLAVE_OK;
+    if (code != CONCLAVE_OK) {
+        *moved = true;
+        return store_failed(code) ? code : workflow_send_back(workflow, &context->error.refusal);
+    }
+    workflow->run.constitution = context->head.constitution;
+    return workflow_run_save(context, &workflow->run);
+}
+
 static enum conclave_code follow(struct workflow *workflow, bool *moved)
 {
     const struct proposal *proposal = &workflow->proposal;
     struct kv_transaction *transaction = workflow->context->transaction;
-    struct workflow_run *run = &workflow->run;
+    const struct workflow_run *run = &workflow->run;
     struct track_version version;
     uint32_t policy_version = 0;
     enum conclave_code code = track_load(transaction, run->track, 0, NULL, &version);
@@ -180,6 +248,9 @@ static enum conclave_code follow(struct workflow *workflow, bool *moved)
     TRY(placement_policy_version(transaction, &version.track, proposal->category, &policy_version));
     *moved = run->constitution == 0 || run->version != version.version ||
              run->policy_version != policy_version;
+    if (!*moved) {
+        TRY(was_judged(workflow, moved));
+    }
     if (*moved && workflow_run_is_election(run)) { /* its seats and nominations may not fit */
         return workflow_halt_for(workflow, RUN_WITHDRAWN, REFUSAL_ELECTION_OUTDATED,
                                  .track = run->track);
@@ -189,8 +260,7 @@ static enum conclave_code follow(struct workflow *workflow, bool *moved)
          * sweep has not reached the proposal, and will restart it. */
         return workflow->context->in_effect ? CONCLAVE_OK : restart(workflow);
     }
-    run->constitution = workflow->context->head.constitution;
-    return workflow_run_save(workflow->context, run);
+    return carry_over(workflow, moved);
 }
 
 enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool *moved)
@@ -218,6 +288,7 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
 static enum conclave_code sweep_run(struct workflow *workflow, bool *moved)
 {
     TRY(lapse_follow(workflow->context, &workflow->run)); /* it may predate the upgrade */
+    TRY(turn_inherit(workflow));
     TRY(option_drop_revoked(workflow));
     TRY(workflow_wait_is_void(workflow, moved));
     if (*moved) {

@@ -1,16 +1,18 @@
 /* The vote step: opens its poll, and keeps the queue of votes that must wait for one. */
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/state/constitution.h"
 #include "governance/state/timer.h"
 #include "governance/voting/poll_request.h"
 #include "governance/workflow/attached/slate_vote.h"
+#include "governance/workflow/turn.h"
 #include "governance/workflow/workflow.h"
 #include "governance/workflow/workflow_meeting.h"
 #include "governance/workflow/workflow_step.h"
 
 /* Each pool of polls has its own queue, so that other votes never delay an amendment. */
-static const enum poll_pool pools[] = {POLL_POOL_AMENDMENT, POLL_POOL_ELECTION, POLL_POOL_COMMON,
-                                       POLL_POOL_APPLICATION};
+static const uint8_t pools[] = {TURN_QUEUE, POLL_POOL_AMENDMENT, POLL_POOL_ELECTION,
+                                POLL_POOL_COMMON, POLL_POOL_APPLICATION};
 
 static enum poll_pool pool_of(const struct workflow *workflow)
 {
@@ -96,34 +98,76 @@ static enum conclave_code open_plain(struct workflow *workflow, const struct tra
 
 /* --- The queue --- */
 
-static void queue_prefix(struct key *key, enum poll_pool pool)
+static void queue_prefix(struct key *key, uint8_t pool)
 {
     key_begin(key, KEY_VOTE_QUEUE);
-    key_u8(key, (uint8_t)pool);
+    key_u8(key, pool);
 }
 
 static void queue_key(struct key *key, const struct workflow_run *run)
 {
-    queue_prefix(key, (enum poll_pool)run->pool);
+    queue_prefix(key, run->pool);
+    if (run->pool == TURN_QUEUE) { /* such a proposal has no manager who could transfer it */
+        key_u32(key, run->author);
+    }
     key_u64(key, run->since_ms);
     key_u32(key, run->number);
 }
 
-/* Finds the proposal that has waited longest for a poll of the pool, or returns NOT_FOUND. */
-static enum conclave_code queue_first(struct kv_transaction *transaction, enum poll_pool pool,
-                                      uint32_t *proposal)
+/* Finds the first proposal in a queue, or returns NOT_FOUND. In TURN_QUEUE the search begins after
+ * the proposals of `author`, and wraps around. For other queues `author` is 0. */
+static enum conclave_code queue_first(struct kv_transaction *transaction, uint8_t pool,
+                                      uint32_t author, uint32_t *proposal)
 {
     struct key prefix;
     struct scan scan;
     struct slice rest;
     queue_prefix(&prefix, pool);
     scan_begin(&scan, &prefix);
-    TRY(scan_next(transaction, &scan, &rest, NULL));
-    if (rest.size != 8 + 4) {
+    if (author != 0) {
+        key_u32(&prefix, author + 1);
+        scan_after(&scan, &prefix);
+    }
+    enum conclave_code code = scan_next(transaction, &scan, &rest, NULL);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND && author != 0
+                   ? queue_first(transaction, pool, 0, proposal)
+                   : code;
+    }
+    if (rest.size < 8 + 4) {
         return CONCLAVE_CORRUPT;
     }
-    *proposal = load_be32(rest.data + 8);
+    *proposal = load_be32(rest.data + rest.size - 4);
     return CONCLAVE_OK;
+}
+
+/* Finds the waiting proposal whose turn it is, or returns NOT_FOUND. */
+static enum conclave_code next_in_turn(struct kv_transaction *transaction, uint32_t *proposal)
+{
+    struct workflow_run last;
+    TRY(turn_load(transaction, &last));
+    if (!turn_is_held(&last)) {
+        return queue_first(transaction, TURN_QUEUE, last.author, proposal);
+    }
+    *proposal = last.number;
+    return last.waits != 0 ? CONCLAVE_OK : CONCLAVE_NOT_FOUND;
+}
+
+enum conclave_code workflow_awaits_turn(const struct workflow *workflow, bool *waits)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    struct workflow_run last;
+    uint32_t next = workflow->run.number;
+    *waits = false;
+    if (workflow->run.has_turn != 0) {
+        return CONCLAVE_OK;
+    }
+    TRY(workflow_is_sweeping(transaction, waits)); /* the sweep may still call turn_inherit */
+    TRY(turn_load(transaction, &last));
+    enum conclave_code code = queue_first(transaction, TURN_QUEUE, last.author, &next);
+    bool is_taken = turn_is_held(&last) && last.number != workflow->run.number;
+    *waits = *waits || is_taken || next != workflow->run.number;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 static enum conclave_code look_at_queue_soon(struct machine_context *context)
@@ -147,8 +191,10 @@ static enum conclave_code queue_enter(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
     struct key key;
+    bool takes_turns = false;
+    TRY(turn_is_needed(workflow, &takes_turns));
     run->waits = 1;
-    run->pool = (uint8_t)pool_of(workflow);
+    run->pool = takes_turns ? TURN_QUEUE : (uint8_t)pool_of(workflow);
     queue_key(&key, run);
     TRY(store_put_empty(workflow->context->transaction, &key));
     return look_at_queue_soon(workflow->context);
@@ -163,8 +209,9 @@ enum conclave_code workflow_vote_enqueue(struct workflow *workflow)
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
 {
     struct key key;
-    if (workflow->run.waits == 0) {
-        return CONCLAVE_OK;
+    if (workflow->run.waits == 0) { /* a turn can end with the step, even by a change of track */
+        bool has_turns = workflow->context->head.state_version >= STATE_VERSION_6;
+        return has_turns ? workflow_votes_wake(workflow->context) : CONCLAVE_OK;
     }
     queue_key(&key, &workflow->run);
     workflow->run.waits = 0;
@@ -184,6 +231,10 @@ static enum conclave_code try_open(struct workflow *workflow, const struct track
     TRY(poll_request_waits(workflow->context, &request, &vote->waits));
     if (!vote->waits) {
         TRY(workflow_sweep_holds_vote(workflow, &vote->waits));
+    }
+    TRY(turn_is_needed(workflow, &vote->takes_turns));
+    if (!vote->waits && vote->takes_turns) {
+        TRY(workflow_awaits_turn(workflow, &vote->waits));
     }
     if (vote->waits) {
         return CONCLAVE_OK;
@@ -228,9 +279,10 @@ enum conclave_code workflow_vote_open(struct workflow *workflow, const struct tr
     }
     /* A vote that follows a closing poll always waits in the queue. Otherwise one entry that closes
      * many polls would build a roll for each of them. */
-    enum conclave_code code = workflow->poll_closes ? CONCLAVE_OK
-                                                    : queue_first(workflow->context->transaction,
-                                                                  pool_of(workflow), &first);
+    enum conclave_code code =
+        workflow->poll_closes
+            ? CONCLAVE_OK
+            : queue_first(workflow->context->transaction, (uint8_t)pool_of(workflow), 0, &first);
     workflow->vote.waits = code == CONCLAVE_OK;
     code = code == CONCLAVE_NOT_FOUND ? open_bound(workflow, step) : code;
     /* A skipped vote is queued too, because the command that begins a step never ends it. */
@@ -257,6 +309,9 @@ enum conclave_code workflow_vote_begin(struct workflow *workflow)
     if (run->stuck == STUCK_NO_POLL && workflow->version.track.amends &&
         is_about_hiding(&run->why)) {
         run->open_ballots = 1;
+    }
+    if (vote->takes_turns && vote->id_size > 0) {
+        TRY(turn_grant(workflow));
     }
     if (vote->lacks_meeting || (vote->id_size > 0 && vote->sitting.meeting_size > 0)) {
         return workflow_meeting_begin(workflow, &vote->sitting);
@@ -290,11 +345,19 @@ static enum conclave_code open_waiting(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     bool moved = false;
     TRY(workflow_follow_constitution(workflow, &moved));
-    if (!moved) {
-        TRY(open_bound(workflow, &workflow->version.track.steps[run->step]));
-    }
     if (moved) {
         return CONCLAVE_OK;
+    }
+    if (run->kind == STEP_ENACT) {
+        TRY(workflow_vote_unqueue(workflow));
+        TRY(turn_grant(workflow));
+        TRY(workflow_set_timer(workflow));
+        return workflow_run_save(workflow->context, run);
+    }
+    TRY(open_bound(workflow, &workflow->version.track.steps[run->step]));
+    if (workflow->vote.waits && workflow->vote.takes_turns && run->pool != TURN_QUEUE) {
+        TRY(workflow_vote_unqueue(workflow)); /* it was queued before the upgrade */
+        return workflow_vote_enqueue(workflow);
     }
     if (workflow->vote.is_skipped) {
         return slate_skip_vote(workflow);
@@ -322,7 +385,8 @@ enum conclave_code track_timer_votes(struct machine_context *context, uint32_t n
     for (size_t i = 0; code == CONCLAVE_OK && i < sizeof pools / sizeof pools[0]; i++) {
         uint32_t first;
         struct workflow workflow;
-        code = queue_first(context->transaction, pools[i], &first);
+        code = pools[i] == TURN_QUEUE ? next_in_turn(context->transaction, &first)
+                                      : queue_first(context->transaction, pools[i], 0, &first);
         if (code != CONCLAVE_OK) {
             code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
             continue;

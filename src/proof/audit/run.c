@@ -53,8 +53,11 @@ struct audit_authorship *audit_run_find_forgotten(struct audit *audit)
                           run->step.kind == AUDIT_STEP_DISCUSSION &&
                           !audit_discussion_is_blocked(&audit->rights, proposal) &&
                           !audit->times.was_set;
+        bool awaits_turn = run->step.kind == AUDIT_STEP_ENACT && run->passed == NULL &&
+                           audit->links.rules >= AUDIT_RULES_LIFE &&
+                           audit_file_amends(audit_steps_track(proposal));
         /* Under a constitution, a step whose timer is set aside becomes stuck. */
-        if (audit->times.timers_lost && (run->file == NULL || run->stuck)) {
+        if (awaits_turn || (audit->times.timers_lost && (run->file == NULL || run->stuck))) {
             deadlines_set(deadlines, first, DEADLINE_NEVER);
         } else if (!had_to_end && first->time_ms < end_of(run)) {
             deadlines_set(deadlines, first, end_of(run));

@@ -9,6 +9,7 @@
 #include "governance/state/head.h"
 #include "governance/workflow/review/review.h"
 #include "governance/workflow/step_counts.h"
+#include "governance/workflow/turn.h"
 
 /* Writes the sentence of the check that stopped the proposal, or nil. Also writes its reason and
  * details, so that a client can translate the sentence. */
@@ -87,6 +88,13 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
     labels_write(buffer, &groups);
     pair_bool(buffer, "sponsors", step->sponsors);
     pair_bool(buffer, "waits", run->waits != 0);
+    if (run->waits != 0 && run->pool == TURN_QUEUE) {
+        struct workflow_run first;
+        TRY(turn_load(transaction, &first));
+        if (turn_is_held(&first) && first.number != run->number) {
+            pair_string(buffer, "waits_for", first.id);
+        }
+    }
     pair_u64(buffer, "call", run->call);
     if (run->open_ballots != 0) {
         pair_bool(buffer, "open_ballots", true);

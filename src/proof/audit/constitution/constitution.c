@@ -236,9 +236,8 @@ enum conclave_code audit_parts_of_timers(struct audit *audit)
 /* --- Adopting a file --- */
 
 static enum conclave_code check_file(struct audit *audit, const struct audit_file *file,
-                                     struct slice replaces)
+                                     const struct audit_file *earlier, struct slice replaces)
 {
-    const struct audit_file *earlier = file->earlier;
     struct slice name;
     if (!slice_equal(replaces, earlier == NULL
                                    ? slice_of("", 0)
@@ -279,10 +278,18 @@ enum conclave_code audit_constitution_apply(struct audit_case *command)
     const msgpack_object *body = command->envelope->body;
     const struct audit_action action = audit_case_action(command);
     struct audit_file *file;
-    TRY(audit_file_read(audit->people.heap, value_get(body, "file"), &file));
+    const struct audit_file *base = audit->constitution.file;
+    while (command->enacted != NULL && audit->links.rules >= AUDIT_RULES_LIFE &&
+           base->earlier != NULL &&
+           base->version > value_u64(value_get(body, "base"), UINT64_MAX)) {
+        base = base->earlier;
+    }
+    TRY(base == audit->constitution.file
+            ? audit_file_read(audit->people.heap, value_get(body, "file"), &file)
+            : audit_carry_file(audit, base, value_get(body, "file"), &file));
     put_in_force(command, file);
     audit_joining_set(&audit->people, NULL, file->map);
-    TRY(check_file(audit, file, value_bytes(value_get(body, "replaces"))));
+    TRY(check_file(audit, file, base, value_bytes(value_get(body, "replaces"))));
     TRY(audit_trustees_name(&action, audit, file->map));
     TRY(audit_holders_adopt(audit, file->earlier));
     TRY(audit_meetings_adopt(&action, value_get(file->map, "meetings")));

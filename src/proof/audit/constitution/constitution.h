@@ -10,6 +10,7 @@
  *
  * constitution.c  the parts of an entry and their events, and adopting a file
  * file.c          the versions of the file; copy.c keeps them
+ * carry.c         amendments that were written for an earlier version
  * ways.c          whether the routes of a file are valid
  * amendable.c     whether a file can be amended
  * commands.c      accepted commands and effects
@@ -56,9 +57,10 @@ struct audit_case;
 struct audit_constitution {
     struct audit_file *first, *file; /* the first version, and that in force; NULL: there is none */
     struct audit_groups groups;
-    uint32_t restores;      /* since the first constitution */
-    uint64_t latest_ms;     /* the highest log time so far */
-    uint64_t enacted_index; /* the latest entry with an enactment, or 0 */
+    uint32_t restores;                        /* since the first constitution */
+    uint64_t latest_ms;                       /* the highest log time so far */
+    uint64_t enacted_index;                   /* the latest entry with an enactment, or 0 */
+    const struct audit_authorship *amendment; /* the latest with a file to open a poll, or NULL */
 
     /* About the current part of the entry. */
     struct part part;
@@ -71,6 +73,13 @@ struct audit_constitution {
     struct audit_person *first_touched;
     struct audit_authorship *first_touched_proposal;
 };
+
+/* --- carry.c --- */
+
+/* Like audit_file_read, for the file in force with the changes that `wanted` makes to `base`. */
+enum conclave_code audit_carry_file(struct audit *audit, const struct audit_file *base,
+                                    const msgpack_object *wanted, struct audit_file **file)
+    MUST_USE;
 
 /* --- constitution.c --- */
 
@@ -356,6 +365,10 @@ enum conclave_code audit_rolls_compare(struct audit *audit, const struct audit_p
                                        const msgpack_object *shown) MUST_USE;
 
 /* --- enact.c --- */
+
+/* Expects a notice if a proposal that is returning to its author had reached `enact`. */
+enum conclave_code audit_enact_returned(struct audit *audit,
+                                        const struct audit_authorship *proposal) MUST_USE;
 
 /* Checks that the proposal of a proposal.enacted may be enacted now, and runs its effects. */
 enum conclave_code audit_enact(struct audit *audit, const struct audit_event *event) MUST_USE;

@@ -19,6 +19,17 @@ bool audit_enact_is_due(const struct audit *audit, const struct audit_authorship
            !audit_enact_is_void(audit, run);
 }
 
+enum conclave_code audit_enact_returned(struct audit *audit,
+                                        const struct audit_authorship *proposal)
+{
+    const struct audit_notice notice = {.kind = "not_enacted", .proposal = proposal->id};
+    bool had_passed = proposal->run.state == AUDIT_RUN_ACTIVE &&
+                      proposal->run.step.kind == AUDIT_STEP_ENACT &&
+                      !audit_attached_is_qualified(proposal);
+    return had_passed && audit->links.rules >= AUDIT_RULES_LIFE ? audit_expect_notice(audit, notice)
+                                                                : CONCLAVE_OK;
+}
+
 static enum conclave_code run_effect(struct audit *audit, const struct audit_authorship *proposal,
                                      const msgpack_object *track, const msgpack_object *effect)
 {

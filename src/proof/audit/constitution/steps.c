@@ -198,6 +198,9 @@ static enum conclave_code stop(struct change *change, enum audit_workflow_run_st
     if (change->event->name[0] != '\0') {
         return unfounded(change, "ended the track, and was followed by another one");
     }
+    if (state == AUDIT_RUN_RETURNED) {
+        TRY(audit_enact_returned(change->audit, change->proposal));
+    }
     change->run->passed = NULL;
     change->run->voted = false;
     change->proposal->withdrawn = state == AUDIT_RUN_OVER;

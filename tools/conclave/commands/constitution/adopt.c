@@ -15,11 +15,13 @@ struct adoption {
     struct rules_file draft;
     struct answer in_force; /* of constitution.get; missing if there is none */
     struct answer plan;
+    bool has_base; /* the cluster takes `base`, and the user has not asked for one exact file */
 };
 
 /* Returns 0, or the exit status if the cluster's state machine has no constitutions. */
-static int ask_in_force(struct cli *cli, struct answer *in_force)
+static int ask_in_force(struct cli *cli, struct adoption *adoption)
 {
+    struct answer *in_force = &adoption->in_force;
     struct answer cluster = cli_ask(cli, "cluster.get");
     if (cluster.json == NULL) {
         return cli->status;
@@ -29,6 +31,9 @@ static int ask_in_force(struct cli *cli, struct answer *in_force)
                          "a constitution needs state machine version %u", STATE_VERSION_5);
     }
     *in_force = cli_ask(cli, "constitution.get", .may_be_missing = true);
+    adoption->has_base = in_force->json != NULL &&
+                         answer_u64(cluster, "rules") >= STATE_VERSION_6 &&
+                         !args_given(&cli->args, "replaces");
     return in_force->json != NULL || cli_source(cli)->code == CONCLAVE_NOT_FOUND ? 0 : cli->status;
 }
 
@@ -54,7 +59,7 @@ static int prepare(struct cli *cli, struct adoption *adoption, bool signs)
     if (signs) {
         TRY(session_load_key(cli));
     }
-    TRY(ask_in_force(cli, &adoption->in_force));
+    TRY(ask_in_force(cli, adoption));
     if (signs) {
         TRY(check_replaces(cli, adoption->in_force));
     }
@@ -138,6 +143,9 @@ static struct body *apply_body(struct cli *cli, const struct adoption *adoption,
     if (body != NULL && !rules_file_write(draft, adoption->in_force, other_bytes, body)) {
         warnings_now(cli, "%s is too large to be stored with its comments: keep your copy",
                      draft->path);
+    }
+    if (body != NULL && adoption->has_base) {
+        body_u64(body, "base", answer_u64(adoption->in_force, "version"));
     }
     return body;
 }

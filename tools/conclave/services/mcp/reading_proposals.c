@@ -35,6 +35,7 @@ static json_t *show_step(struct answer step)
     if (answer_has(step, "waits")) {
         quote_words(shown, step, "waits");
     }
+    reading_add_words(shown, "waits_for", answer_text(step, "waits_for"));
     if (words_author_repeats(step) || answer_is(step, "state", "postponed")) {
         (void)json_object_set_new(shown, "author_can_repeat", json_true());
     }
