@@ -1,5 +1,6 @@
 /* No adopted amendment is lost: amendments take turns, and are applied to the file in force. */
 #include "clauses/scenario.h"
+#include "unit/support/machine_audit.h"
 
 #define ALL         "ada m1..m4"
 #define VOTE(name_) "{'name':'" name_ "','kind':'vote','policy':'plain','open_for':86400000}"
@@ -240,4 +241,31 @@ STORY(amendments_wait_for_votes_from_before_the_upgrade)
     settle("new", ALL, "");
     expect_rule("title", "'Other'");
     expect_rule("groups.board.seats", "5");
+}
+
+STORY(amendments_pass_over_first_holders_who_cannot_serve)
+{
+    found(VOTE("vote"));
+    amend("m1", "a",
+          based("groups", "jury",
+                TEXT("{'seats':4,'term':8640000000,'excludes':['board'],"
+                     "'initial':['ada','m2',{'id':'m3','until':%llu},'m4']}",
+                     time_in(HOUR))));
+    retire("m4");
+    act("ada", "group.add", "{'group':'board','members':['m2']}");
+    settle("a", "m1..m3", "");
+    expect_holders("jury", "ada");
+}
+
+STORY(a_successor_who_leaves_does_not_void_a_recall)
+{
+    found(VOTE("vote"));
+    propose("m2", "recall", EFFECTS(REMOVE("board", "m1") "," ADD("board", "m4")));
+    propose("m2", "only", EFFECTS(ADD("board", "m4")));
+    retire("m4");
+    vote("m1..m3", "yes", "recall");
+    settle("only", "m1..m3", "");
+    expect_status("recall", "accepted");
+    expect_holders("board", "");
+    expect_last_notice("not_enacted", "only");
 }

@@ -215,16 +215,25 @@ static enum conclave_code check_until(struct holders *holders, const struct init
                : CONCLAVE_OK;
 }
 
+static enum conclave_code check_initial(struct holders *holders, const struct initial *initial,
+                                        struct member *member)
+{
+    TRY(check_until(holders, initial));
+    TRY(holders_find(holders, initial->id, member));
+    TRY(holder_check_status(holders, member));
+    return eligibility_check(holders->context, &holders->group, member, ELIGIBILITY_SEAT);
+}
+
 /* Seats one member of `initial`, who may have had the label before. */
 static enum conclave_code seat_initial(struct holders *holders, const msgpack_object *item)
 {
     struct initial initial;
     struct member member;
     TRY(read_initial(holders->context, item, &initial));
-    TRY(check_until(holders, &initial));
-    TRY(holders_find(holders, initial.id, &member));
-    TRY(holder_check_status(holders, &member));
-    TRY(eligibility_check(holders->context, &holders->group, &member, ELIGIBILITY_SEAT));
+    enum conclave_code code = check_initial(holders, &initial, &member);
+    if (code != CONCLAVE_OK) { /* what happens to one member must not void an adopted amendment */
+        return holders->context->passed_effects > 0 && !store_failed(code) ? CONCLAVE_OK : code;
+    }
     bool joins = !group_has(&holders->group, &member);
     if (joins) {
         TRY(holders_check_room(holders));

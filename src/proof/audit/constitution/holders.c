@@ -186,6 +186,14 @@ static enum conclave_code seat_initial(struct audit *audit, struct audit_group *
         struct audit_person *person;
         TRY(find_person(audit, value_bytes(value_pairs(item) > 0 ? value_get(item, "id") : item),
                         &person));
+        uint64_t left_ms = value_u64(value_get(item, "until"), audit->times.now_ms + 1) -
+                           audit->times.now_ms;
+        if (audit->links.rules >= AUDIT_RULES_LIFE &&
+            audit->constitution.file->proposal[0] != '\0' &&
+            (!audit_groups_take(person) || left_ms == 0 || left_ms > LIMIT_TERM_MS ||
+             audit_eligibility_object(audit, group, person, AUDIT_WAY_SEATED) != NULL)) {
+            continue; /* an enactment passes over those who can no longer serve */
+        }
         TRY(audit_eligibility_check(audit, group, person));
         TRY(add(audit, group, person));
         struct audit_seat *seat = audit_seat_held(group, person);
@@ -276,6 +284,12 @@ static enum conclave_code change_holders(struct audit *audit, struct audit_group
 {
     const struct envelope *envelope = command->envelope;
     const msgpack_object *members = value_get(envelope->body, "members");
+    const struct audit_authorship *enacted = command->enacted;
+    bool is_rival = enacted != NULL && enacted->attachment.main != NULL;
+    bool skips_leavers = audit->links.rules >= AUDIT_RULES_LIFE && enacted != NULL &&
+                         (is_rival || enacted->run.passed != NULL) &&
+                         (value_count(enacted->effects) > 1 || value_count(members) > 1) &&
+                         slice_is_text(envelope->kind, "group.add");
     bool removes = slice_is_text(envelope->kind, "group.remove");
     bool elects = slice_is_text(envelope->kind, "group.elect") && group->term_ms > 0;
     if (removes && value_true(value_get(envelope->body, "all"))) {
@@ -286,7 +300,7 @@ static enum conclave_code change_holders(struct audit *audit, struct audit_group
         TRY(find_person(audit, value_name(members, i), &person));
         if (removes) {
             TRY(remove_holder(audit, group, person, command->enacted == NULL));
-        } else if (!elects) {
+        } else if (!elects && (audit_groups_take(person) || !skips_leavers)) {
             TRY(add_within_cap(audit, group, person));
         }
     }
