@@ -278,10 +278,13 @@ test('agents take part', { timeout: 600_000 }, async (t) => {
     assert.equal((await leo.call('proposal_submit', { ...amendment, seen })).repeated, true);
 
     const poll = await leo.call('poll_get', { id: 'A-1-vote' });
-    assert.match(poll.questions[0].effects[0], /^replaces the whole constitution with <text 1>/);
+    assert.match(poll.questions[0].effects[0], /^amends the constitution$/);
+    assert.doesNotMatch(poll.questions[0].plan.quote, /[0-9a-f]{64}|fewest/);
+    assert.match(poll.questions[0].plan.quote, /New danger: /);
+    assert.match((await leo.call('proposal_get', { id: 'A-1', plan: true })).plan.quote, /fewest[^]*[0-9a-f]{64}/);
     assert.match(poll.questions[0].plan.quote, /power rules .* all members/);
     await leo.call('vote_cast', { poll: 'A-1-vote', seen: poll.seen, answers: [{ question: 'A-1', answer: 'no' }] });
-    assert.match(asked[0], /\nIf it is enacted, it replaces the whole constitution with “Rules”.*\n.*power rules .* all members/);
+    assert.match(asked[0], /\nIf it is enacted, it amends the constitution.*\n.*power rules .* all members/);
 
     const notices = (await leo.call('todo')).items.find((item) => item.read?.tool === 'notice_list');
     assert.match((await leo.call('notice_list')).items[1].what, /^leo proposed to amend the constitution: A-1/);

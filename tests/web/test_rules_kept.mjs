@@ -110,6 +110,7 @@ test('the editor keeps the keys that it cannot edit', { timeout: 600_000 }, asyn
     expected.groups.pmc = { seats: '6', cap: '1/3' };
     Object.assign(expected.groups.committee, { cap: '2', pause: true, inactive_after: '3' });
     assert.deepEqual(effects[0]['constitution.apply'].file, expected);
+    assert.equal(effects[0]['constitution.apply'].base, '1');
   });
   assert.deepEqual(ben.faults, []);
 });

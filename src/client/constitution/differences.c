@@ -23,11 +23,11 @@ static bool is_one_of(const char *key, const char *const *keys)
 
 static const char *scalar_text(const char *key, struct answer value)
 {
-    static const char *const durations[] = {
-        "second_call",  "term",     "holdover", "within",      "at_least",
-        "at_most",      "open_for", "after",    "for_ms",      "min_open_ms",
-        "report_every", "extend",   "wait",     "open_within", "second",
-        "quiet",        "notice",   "before",   NULL};
+    static const char *const durations[] = {"second_call", "term",        "holdover",     "within",
+                                            "at_least",    "at_most",     "open_for",     "after",
+                                            "for_ms",      "min_open_ms", "report_every", "extend",
+                                            "wait",        "open_within", "second",       "quiet",
+                                            "notice",      "before",      "member_for",   NULL};
     static const char letters[] =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.:$>=";
     const char *text = answer_text(value, "");
@@ -336,4 +336,70 @@ struct answer planner_differences(struct answer before, struct answer after)
                                                            : words_sentence(after.scope, text));
     }
     return sentences;
+}
+
+/* --- The old and the new sentence --- */
+
+/* Returns the sentences that `others` lacks, as one text. */
+static const char *own_sentences(struct answer sentences, struct answer others)
+{
+    struct answer own = words_list(sentences.scope);
+    answer_foreach (sentence, sentences, "") {
+        const char *text = answer_text(sentence, "");
+        words_add(own, answer_contains(others, "", text) ? "" : text);
+    }
+    return words_list_join(own, " ");
+}
+
+static void add_rewording(struct answer list, const char *place, const char *old, const char *new)
+{
+    const char *none = words_say(list.scope, "plan.line.no_rule");
+    if (strcmp(old, new) != 0) {
+        words_add_all(list, answer_own(list.scope, json_pack("[{s:s, s:s, s:s}]", "place",
+                                                             words_capital(list.scope, place),
+                                                             "old", old[0] == '\0' ? none : old,
+                                                             "new", new[0] == '\0' ? none : new)));
+    }
+}
+
+static struct answer sentences_of(const char *section, struct answer item)
+{
+    struct answer sentences = words_list(item.scope);
+    if (strcmp(section, "groups") == 0 && words_group(item)[0] != '\0') {
+        words_add(sentences, words_sentence(item.scope, words_group(item)));
+    }
+    return strcmp(section, "policies") == 0 ? words_policy(item, WORDS_IDS_AND_TITLES)
+           : strcmp(section, "tracks") == 0 ? words_track(item)
+                                            : sentences;
+}
+
+static void reword(struct answer list, const struct section *section, const char *name,
+                   struct answer before, struct answer after)
+{
+    const char *place = words_say(list.scope, section->place_id, "name", name);
+    struct answer old = sentences_of(section->key, before);
+    struct answer new = sentences_of(section->key, after);
+    add_rewording(list, place, own_sentences(old, new), own_sentences(new, old));
+    answer_foreach (step, after, "steps") {
+        struct answer was = step_named(answer_at(before, "steps"), answer_text(step, "name"));
+        add_rewording(list,
+                      words_say(list.scope, "plan.place.step", "place", place, "name",
+                                answer_text(step, "name")),
+                      was.json == NULL ? "" : words_track_step(was, true),
+                      words_track_step(step, true));
+    }
+}
+
+struct answer planner_rewordings(struct answer before, struct answer after)
+{
+    struct answer list = words_list(after.scope);
+    for (size_t i = 0; i < SECTION_COUNT; i++) {
+        answer_foreach_field (name, item, after, sections[i].key) {
+            struct answer old = answer_field(answer_at(before, sections[i].key), name);
+            if (old.json != NULL && !json_equal(old.json, item.json)) {
+                reword(list, &sections[i], name, old, item);
+            }
+        }
+    }
+    return list;
 }

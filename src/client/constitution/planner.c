@@ -165,20 +165,6 @@ struct answer planner_new_dangers(struct source *source, struct answer before, s
 
 /* --- For voters --- */
 
-/* Returns the version of the constitution that has this hash. */
-static struct answer ask_version(struct source *source, const char *hash)
-{
-    struct pager versions = pager_open(source, "id", "constitution.list");
-    pager_foreach (version, &versions) {
-        if (answer_is(version, "sha256", hash)) {
-            return source_ask(source, "constitution.get",
-                              PARAMS(param_number("version", answer_u64(version, "version"))));
-        }
-    }
-    return versions.code == CONCLAVE_OK ? source_ask(source, "constitution.get")
-                                        : answer_borrow(source->scope, NULL);
-}
-
 static const char *plain_line(struct answer text)
 {
     return answer_text(text, "");
@@ -249,23 +235,4 @@ struct answer planner_summary(struct answer plan)
     add_lines(lines, answer_at(plan, "detours"), plain_line);
     add_lines(lines, answer_at(plan, "warnings"), warning_line);
     return lines;
-}
-
-struct answer planner_lines(struct source *source, struct answer body)
-{
-    struct answer file = answer_borrow(source->scope, answer_at(body, "file").json);
-    struct answer lines = words_list(source->scope);
-    struct answer in_force = source_ask(source, "constitution.get");
-    if (in_force.json == NULL || file.json == NULL) {
-        return in_force.json == NULL ? in_force : lines;
-    }
-    if (!answer_is(in_force, "sha256", answer_text(body, "replaces"))) {
-        struct answer old = ask_version(source, answer_text(body, "replaces"));
-        words_add(lines, words_say(source->scope, "plan.line.earlier", "version",
-                                   answer_text(old, "version")));
-        words_add_all(lines, planner_differences(answer_at(old, "file"), file));
-        return old.json == NULL ? old : lines;
-    }
-    struct answer plan = planner_make(source, answer_at(in_force, "file"), file, "");
-    return plan.json == NULL ? plan : planner_summary(plan);
 }

@@ -38,10 +38,18 @@ struct answer planner_differences(struct answer before, struct answer after) MUS
 struct answer planner_make(struct source *source, struct answer before, struct answer after,
                            const char *proposal) MUST_USE;
 
-/* Returns the plan for the voters of an amendment as a list of sentences: every change, and then
- * the analysis, shortened. `body` is that of the effect constitution.apply. The answer is missing
- * after a failure. */
-struct answer planner_lines(struct source *source, struct answer body) MUST_USE;
+/* Returns [{place, old, new}] for the groups, policies, tracks and steps that both files have: the
+ * sentences that describe them, as far as these differ. Such sentences can leave out details. */
+struct answer planner_rewordings(struct answer before, struct answer after) MUST_USE;
+
+/* Returns what an amendment does, in the shape of the gateway's `plan`. `body` is that of the
+ * effect constitution.apply. An undecided amendment is shown as it would change the file in force.
+ * The answer is missing after a failure. */
+struct answer planner_amendment(struct source *source, struct answer body, bool is_undecided)
+    MUST_USE;
+
+/* Likewise as a list of sentences for a ballot, or with the analysis if `is_whole`. */
+struct answer planner_lines(struct source *source, struct answer body, bool is_whole) MUST_USE;
 
 /* Judges the file in force. Returns {dangers, warnings, times}, each a list of texts. The answer is
  * missing after a failure. */

@@ -164,7 +164,9 @@ static enum fate fate_of(const struct planning *planning, struct answer proposal
     if (amendment.json != NULL) {
         bool is_this = json_equal(answer_at(amendment, "file").json, census->file.json) ||
                        answer_is(proposal, "id", planning->proposal);
-        return is_this ? FATE_NONE : FATE_OUTDATED;
+        if (is_this || !answer_has(amendment, "base")) {
+            return is_this ? FATE_NONE : FATE_OUTDATED;
+        }
     }
     if (census->before.json != NULL && !answer_has(proposal, "constitution")) {
         return FATE_NONE; /* it is from before the first constitution, which settles its fate */

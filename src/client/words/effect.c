@@ -35,6 +35,7 @@ static const struct headline {
     {"comment.reopen", "effect.reopen", {"comment"}},
     {"comment.resolve", "effect.resolve", {"comment"}},
     {"comment.unhide", "effect.unhide", {"comment"}},
+    {APPLY, "effect.amend_rules", {"file", "base"}},
     {APPLY, "effect.constitution", {"file"}},
     {"decision.state", "effect.statement", {"poll"}},
     {"departure.object", "effect.object_departure", {"id"}},
@@ -268,8 +269,10 @@ static bool is_shown(const struct headline *shown, const char *key)
             return true;
         }
     }
-    /* The cluster only stores `source`. It has no force, and could differ from the file. */
-    return shown != NULL && strcmp(shown->kind, APPLY) == 0 && strcmp(key, "source") == 0;
+    /* The cluster only stores `source`. It has no force, and could differ from the file. The
+     * whole plan has the hash. */
+    return shown != NULL && strcmp(shown->kind, APPLY) == 0 &&
+           (strcmp(key, "source") == 0 || strcmp(key, "replaces") == 0);
 }
 
 /* Describes all fields that the headline `shown` (NULL: none) does not have. */

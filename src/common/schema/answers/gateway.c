@@ -71,6 +71,10 @@ const struct shape shapes_of_gateway[] = {
         F("messages", BY_KEY(TEXT), "By id")),
 
     GATEWAY("plan", "",
+        F("rules", LIST(OBJECT(F("place", TEXT, ""), F("old", TEXT, ""), F("new", TEXT, ""))),
+          "The sentences that change"),
+        F("changes", LIST(TEXT), "Each change"),
+        F("dangers", LIST(TEXT), "Only the new ones"),
         F("lines", LIST(TEXT), "Each change, then who could do what. Empty if it amends nothing")),
     GATEWAY("dangers", "Of the constitution in force, with the members of today.",
         F("dangers", LIST(TEXT), "What can happen, and what to amend"),

@@ -596,9 +596,11 @@ static void voters_get_the_changes_and_the_figures(void **state)
 {
     (void)state;
     node.in_force = "{'version':1,'sha256':'aa','file':{'title':'A'}}";
-    struct answer lines = planner_lines(
-        &node.source, file_of("{'replaces':'aa','file':{'title':'B','policies':{" MAJORITY
-                              "},'tracks':{" AMEND "}}}"));
+    struct answer lines =
+        planner_lines(&node.source,
+                      file_of("{'replaces':'aa','file':{'title':'B','policies':{" MAJORITY
+                              "},'tracks':{" AMEND "}}}"),
+                      true);
     assert_string_equal(answer_text(lines, "0"), "The file: title was A, and becomes B.");
     assert_says(lines, "",
                 "The track amend: voters 9, fewest who can pass 5, fewest who can block 5.");

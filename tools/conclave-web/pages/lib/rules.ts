@@ -87,8 +87,8 @@ export type Rules = {
   confirm_joins?: boolean;
   trustees?: string[];
 };
-/** `sha256` is missing unless the rules are a constitution. */
-export type InForce = { file: Rules; sha256?: Uint8Array };
+/** `sha256` and `version` are missing unless the rules are a constitution. */
+export type InForce = { file: Rules; sha256?: Uint8Array; version?: number };
 
 export const DAY_MS = 86_400_000;
 

@@ -46,14 +46,36 @@ export function useLacksPlans(question: Api.Tally) {
   return lacksOwn || (wanted.length > 0 && plans.value === undefined);
 }
 
-/** Shows the plan. It is not shortened, because any change can matter to a voter. */
+/** Shows every change, because any can matter to a voter. Only the analysis is folded away. */
 function Plan({ proposal, revision }: { proposal: string; revision: string }) {
   const plan = usePlan(proposal, revision);
   return (
-    <details open class="small">
-      <summary>{t('What changes, and who could do what')}</summary>
-      <Loaded from={plan}>{({ lines }) => <EffectLines lines={lines} />}</Loaded>
-    </details>
+    <Loaded from={plan}>
+      {({ rules, changes, dangers, lines }) => (
+        <>
+          {rules.map((rule) => (
+            <div>
+              <b>{rule.place}</b>
+              <p class="quiet">{t('Old: {text}', { text: rule.old })}</p>
+              <p>{t('New: {text}', { text: rule.new })}</p>
+            </div>
+          ))}
+          <div class={rules.length > 0 ? 'small' : undefined}>
+            <EffectLines lines={changes} />
+          </div>
+          {dangers.map((danger) => (
+            <p class="note warn">
+              <b>{t('New danger')}</b>
+              {danger}
+            </p>
+          ))}
+          <details class="small">
+            <summary>{t('What changes, and who could do what')}</summary>
+            <EffectLines lines={lines} />
+          </details>
+        </>
+      )}
+    </Loaded>
   );
 }
 

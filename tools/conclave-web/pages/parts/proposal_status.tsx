@@ -312,6 +312,16 @@ function Phase(props: Props) {
         <b>{proposal.words?.waits_for}</b>
       </Status>
     );
+  if (step?.waits_for)
+    return (
+      <Status icon="clock">
+        <b>
+          {tx('This waits until another change of the rules is decided: {proposal}', {
+            proposal: <ProposalLink id={step.waits_for} />,
+          })}
+        </b>
+      </Status>
+    );
   if (step?.meeting) return <AwaitsMeeting {...props} />;
   if (step?.stuck) return <Stuck {...props} step={step} />;
   if (proposal.election && proposal.debate?.takes.length)

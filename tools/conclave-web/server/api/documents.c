@@ -12,6 +12,7 @@
 #include "client/report/timezone.h"
 #include "client/words/effect.h"
 #include "client/words/name.h"
+#include "client/words/step.h"
 #include "common/base/decimal.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
@@ -175,9 +176,7 @@ static void make_plan(struct api_job *job, struct conclave_client *client)
         return;
     }
     struct answer amendment = words_amendment(answer_at(proposal, "effects"));
-    struct answer lines = amendment.json == NULL ? words_list(&job->scope)
-                                                 : planner_lines(source, amendment);
-    job_answer_json(job, answer_own(&job->scope, json_pack("{s:O}", "lines", lines.json)));
+    job_answer_json(job, planner_amendment(source, amendment, words_is_undecided(proposal)));
 }
 
 /* --- dangers --- */

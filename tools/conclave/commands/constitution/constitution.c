@@ -8,10 +8,11 @@
     {                                                                       \
         .name = "yes", .letter = 'y', .help = "Do not ask for confirmation" \
     }
-#define REPLACES_OPTION                                                                \
-    {                                                                                  \
-        .name = "replaces", .argument = "HASH",                                        \
-        .help = "Stop unless the file in force has this hash, or this beginning of it" \
+#define REPLACES_OPTION                                                                         \
+    {                                                                                           \
+        .name = "replaces", .argument = "HASH",                                                 \
+        .help = "Replace only the file with this hash, or this beginning of it: a proposal is " \
+                "never carried over to a later file, and `apply` goes ahead during a vote"      \
     }
 
 static const struct args_option new_options[] = {

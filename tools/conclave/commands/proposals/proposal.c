@@ -261,6 +261,7 @@ static const struct args_option list_options[] = {
 
 static const struct args_option show_options[] = {
     {.name = "revision", .argument = "N", .help = "The revision to show (default: the newest)"},
+    {.name = "plan", .help = "Show the whole plan of an undecided amendment"},
     ARGS_END};
 
 static const struct command proposal_commands[] = {
@@ -318,7 +319,7 @@ static const struct command proposal_commands[] = {
      .run = run_list},
     {.verb = "show",
      .summary = "Show a proposal with its text and history",
-     .usage = "ID [--revision N]",
+     .usage = "ID [--revision N] [--plan]",
      .examples = "conclave proposal show P-001\nconclave proposal show P-001 --revision 1\n",
      .options = show_options,
      .words_min = 1,

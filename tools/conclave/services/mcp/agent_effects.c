@@ -88,14 +88,14 @@ bool agent_effects_write(struct agent *agent, struct answer arguments, struct bo
 
 /* --- Showing --- */
 
-struct answer agent_effects_plan(struct agent *agent, struct answer effects,
+struct answer agent_effects_plan(struct agent *agent, struct answer effects, bool is_whole,
                                  struct mcp_result *result)
 {
     struct answer amendment = words_amendment(effects);
     if (amendment.json == NULL) {
         return amendment;
     }
-    struct answer plan = planner_lines(agent_source(agent, result), amendment);
+    struct answer plan = planner_lines(agent_source(agent, result), amendment, is_whole);
     if (plan.json == NULL && result->outcome == MCP_DONE) {
         agent_fail(result, "out of memory");
     }
@@ -123,7 +123,7 @@ bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effect
         (void)json_object_set(shown, "effects", lines.json);
         agent_effects_add_texts(shown, texts, QUOTE_SOMEBODY);
     }
-    struct answer plan = is_undecided ? agent_effects_plan(agent, effects, result)
+    struct answer plan = is_undecided ? agent_effects_plan(agent, effects, false, result)
                                       : answer_borrow(effects.scope, NULL);
     if (plan.json != NULL) {
         (void)json_object_set_new(

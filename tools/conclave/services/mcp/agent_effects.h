@@ -16,7 +16,7 @@ bool agent_effects_write(struct agent *agent, struct answer arguments, struct bo
 
 /* Returns the plan of an amendment among the effects as a list of lines, which contain texts of
  * members. It is missing if there is no amendment, and after a failure, which sets `result`. */
-struct answer agent_effects_plan(struct agent *agent, struct answer effects,
+struct answer agent_effects_plan(struct agent *agent, struct answer effects, bool is_whole,
                                  struct mcp_result *result) MUST_USE;
 
 /* Adds `effects` in words to a result, with the `texts` that they refer to. If

@@ -43,6 +43,7 @@ static void add_proposal_arguments(json_t *properties, json_t *required)
 {
     (void)required;
     add_argument(properties, "reviews", "boolean", "Also show the reviews");
+    add_argument(properties, "plan", "boolean", "The whole plan");
     add_argument(properties, "from", "integer", "From `next`, for a long text");
 }
 

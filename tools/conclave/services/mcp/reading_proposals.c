@@ -188,8 +188,15 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
                       reading_writer(proposal, "sha256"), "from",
                       convert_u64(call->arguments, "from"));
     agent_effects_add_seen(shown, answer_at(proposal, "effects"));
+    bool is_whole = convert_bool(call->arguments, "plan") && words_is_undecided(proposal);
+    if (is_whole) {
+        struct answer plan =
+            agent_effects_plan(agent, answer_at(proposal, "effects"), true, result);
+        (void)json_object_set_new(
+            shown, "plan", quote_text(plan.scope, words_list_join(plan, "\n"), QUOTE_SOMEBODY));
+    }
     if (agent_effects_show(agent, shown, answer_at(proposal, "effects"),
-                           words_is_undecided(proposal), result) &&
+                           words_is_undecided(proposal) && !is_whole, result) &&
         reading_add_discussion(agent, shown, answer_format(proposal, "proposal/{id}"),
                                answer_u64(proposal, "applied"), result) &&
         (!convert_bool(call->arguments, "reviews") ||

@@ -394,7 +394,7 @@ static uint64_t ballot_changed(struct agent *agent, const struct outbox_call *ca
 
 static void add_plan(struct agent *agent, struct answer item, struct mcp_result *result)
 {
-    struct answer plan = agent_effects_plan(agent, answer_at(item, "effects"), result);
+    struct answer plan = agent_effects_plan(agent, answer_at(item, "effects"), false, result);
     if (plan.json != NULL && json_object_set(item.json, "plan", plan.json) != 0) {
         agent_fail(result, "out of memory");
     }

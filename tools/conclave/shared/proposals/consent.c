@@ -15,7 +15,8 @@ static struct answer amendment_lines(struct cli *cli, struct answer effects)
     struct answer amendment = words_amendment(effects);
     cli->status = 0;
     struct answer lines = amendment.json == NULL ? words_list(effects.scope)
-                                                 : planner_lines(cli_source(cli), amendment);
+                                                 : planner_lines(cli_source(cli), amendment,
+                                                                 args_given(&cli->args, "plan"));
     if (lines.json == NULL && cli->status == 0) {
         cli->status = cli_no_memory(cli);
     }
@@ -27,6 +28,11 @@ static int print_plan(struct cli *cli, const struct output *output, struct answe
     answer_foreach (line, amendment_lines(cli, effects), "") {
         output_print(output, OUTPUT_PLAIN, line_index == 0 ? "\n    " : "    ");
         output_words(output, 4, answer_text(line, ""));
+    }
+    if (cli->status == 0 && words_amendment(effects).json != NULL &&
+        !args_given(&cli->args, "plan")) {
+        output_print(output, OUTPUT_PLAIN,
+                     "    The whole plan: conclave proposal show ID --plan\n");
     }
     return cli->status == 0 && effects.scope->failed ? cli_no_memory(cli) : cli->status;
 }

@@ -2,7 +2,7 @@
 import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
 import { useAnswer, useLoaded } from '../../lib/answer.ts';
-import { pathOf } from '../../lib/api.ts';
+import { get, pathOf } from '../../lib/api.ts';
 import { useKept } from '../../lib/kept.ts';
 import { t } from '../../lib/language.tsx';
 import { nextId } from '../../lib/next_id.ts';
@@ -14,6 +14,8 @@ import { Input } from '../input.tsx';
 import { Action, Loaded, Section } from '../parts.tsx';
 import { Newcomers } from './newcomers.tsx';
 import { refusalWords, titleOf } from './words.ts';
+
+const BASE_FROM = 6; // the first state machine version that carries an amendment over
 
 type Draft = { rules: Rules; inForce?: InForce; done: () => void };
 
@@ -101,7 +103,11 @@ export function ReviewAmendment({ rules, inForce, done }: Draft & { inForce: InF
   const [title, setTitle] = useKept('amendment title', '');
   const [reason, setReason] = useKept('amendment reason', '');
   const [name, track] = amendingTrack(inForce.file) ?? [];
-  const body = { file: rules, replaces: inForce.sha256 };
+  const makeBody = async () => ({
+    file: rules,
+    replaces: inForce.sha256,
+    ...(Number((await get('cluster', {})).rules) >= BASE_FROM && { base: inForce.version }),
+  });
   const finish = (address: string) => {
     setTitle(null);
     setReason(null);
@@ -117,12 +123,12 @@ export function ReviewAmendment({ rules, inForce, done }: Draft & { inForce: InF
       body: reason,
       track: name,
       ...(category && { category }),
-      effects: [{ 'constitution.apply': body }],
+      effects: [{ 'constitution.apply': await makeBody() }],
     });
     finish(`/${pathOf('proposals', id)}`);
   };
   const apply = async () => {
-    await send('constitution.apply', { ...body, reason: title.trim() });
+    await send('constitution.apply', { ...(await makeBody()), reason: title.trim() });
     finish('/rules');
   };
   return (
