@@ -763,6 +763,7 @@ export interface Bodies {
   'departure.record': DepartureRecordBody;
   'member.leave': MemberLeaveBody;
   'group.add': GroupAddBody;
+  'group.call-election': GroupCallElectionBody;
   'group.elect': GroupElectBody;
   'group.pause': GroupPauseBody;
   'group.return': GroupReturnBody;
@@ -858,6 +859,7 @@ export interface Results {
   'departure.record': EmptyResult;
   'member.leave': EmptyResult;
   'group.add': EmptyResult;
+  'group.call-election': EmptyResult;
   'group.elect': EmptyResult;
   'group.pause': EmptyResult;
   'group.return': EmptyResult;
@@ -2795,6 +2797,16 @@ export type Minutes = {
 };
 
 export type Plan = {
+  /** The sentences that change */
+  rules: Array<{
+    place: string;
+    old: string;
+    new: string;
+  }>;
+  /** Each change */
+  changes: Array<string>;
+  /** Only the new ones */
+  dangers: Array<string>;
   /** Each change, then who could do what. Empty if it amends nothing */
   lines: Array<string>;
 };
@@ -3430,6 +3442,14 @@ export type GroupRemoveBody = {
   reason?: string;
 };
 
+/** Call an election */
+export type GroupCallElectionBody = {
+  /** The group */
+  group: string;
+  seats: 'vacant' | 'all';
+  term: 'rest' | 'whole';
+};
+
 export type ZoneInput = {
   name: string;
   /** Seconds east of UTC */
@@ -3646,6 +3666,7 @@ export type FixedEffectInput = {
   'group.add'?: GroupAddBody;
   'group.elect'?: GroupElectBody;
   'group.remove'?: GroupRemoveBody;
+  'group.call-election'?: GroupCallElectionBody;
   'meeting.call'?: MeetingCallBody;
   'meeting.cancel'?: MeetingCancelBody;
   'meeting.set-occurrence'?: MeetingSetOccurrenceBody;
@@ -3744,6 +3765,7 @@ export type FileTrackInput = {
   elects?: {
     group: string;
     before?: number;
+    vacancy?: 'rest' | 'whole';
   };
   /** With `option.add`: what its options need in the vote */
   conditions?: Array<string>;
@@ -3801,6 +3823,8 @@ export type ConstitutionApplyBody = {
   source?: string;
   /** The reason, for the notice */
   reason?: string;
+  /** The version that `replaces` names; later changes stay. Needs version 6 */
+  base?: number;
 };
 
 /** Let another member's ballot count for you when you do not vote */
@@ -4291,6 +4315,7 @@ export type EffectInput = {
   'group.add'?: GroupAddBody;
   'group.elect'?: GroupElectBody;
   'group.remove'?: GroupRemoveBody;
+  'group.call-election'?: GroupCallElectionBody;
   'meeting.call'?: MeetingCallBody;
   'meeting.cancel'?: MeetingCancelBody;
   'meeting.set-occurrence'?: MeetingSetOccurrenceBody;
@@ -4604,6 +4629,7 @@ export type TrackMapInput = {
   elects?: {
     group: string;
     before: number;
+    vacancy?: 'rest' | 'whole';
   };
   /** For the options that the track adds */
   conditions?: Array<string>;
@@ -5050,6 +5076,13 @@ export type GroupRemoveQuoted = {
   reason?: string;
 };
 
+export type GroupCallElectionQuoted = {
+  /** The group */
+  group: string;
+  seats: 'vacant' | 'all';
+  term: 'rest' | 'whole';
+};
+
 export type ZoneQuoted = {
   name: string;
   /** Seconds east of UTC */
@@ -5252,6 +5285,7 @@ export type FixedEffect = {
   'group.add'?: GroupAddQuoted;
   'group.elect'?: GroupElectQuoted;
   'group.remove'?: GroupRemoveQuoted;
+  'group.call-election'?: GroupCallElectionQuoted;
   'meeting.call'?: MeetingCallQuoted;
   'meeting.cancel'?: MeetingCancelQuoted;
   'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;
@@ -5350,6 +5384,7 @@ export type FileTrack = {
   elects?: {
     group: string;
     before?: Integer;
+    vacancy?: 'rest' | 'whole';
   };
   /** With `option.add`: what its options need in the vote */
   conditions?: Array<string>;
@@ -6118,7 +6153,8 @@ export type NoticeAddedEvent = {
     | 'renewal'
     | 'cap'
     | 'absence'
-    | 'election';
+    | 'election'
+    | 'not_enacted';
   /** The member who acted, or empty */
   by: string;
   /** The proposal that it is about, or empty */
@@ -7000,6 +7036,8 @@ export type ConstitutionApplyQuoted = {
   source?: string;
   /** The reason, for the notice */
   reason?: string;
+  /** The version that `replaces` names; later changes stay. Needs version 6 */
+  base?: Integer;
 };
 
 export type MemberReplaceKeysQuoted = {
@@ -7330,6 +7368,7 @@ export type Act = {
   'group.add'?: GroupAddQuoted;
   'group.elect'?: GroupElectQuoted;
   'group.remove'?: GroupRemoveQuoted;
+  'group.call-election'?: GroupCallElectionQuoted;
   'meeting.call'?: MeetingCallQuoted;
   'meeting.cancel'?: MeetingCancelQuoted;
   'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;
@@ -7400,7 +7439,8 @@ export type Notice = {
     | 'renewal'
     | 'cap'
     | 'absence'
-    | 'election';
+    | 'election'
+    | 'not_enacted';
   /** The member who acted */
   by: string | null;
   /** The power that was used by hand */
@@ -7408,7 +7448,7 @@ export type Notice = {
   proposal: string | null;
   /** For `cap`, `absence` and `election` */
   group?: string;
-  /** What was done; for `term`, a `group.remove` */
+  /** What was done; for `term`, a `group.*` command */
   effect: Act | null;
   /** Of the constitution, the revision or the call */
   version: Integer | null;
@@ -7560,6 +7600,7 @@ export type Effect = {
   'group.add'?: GroupAddQuoted;
   'group.elect'?: GroupElectQuoted;
   'group.remove'?: GroupRemoveQuoted;
+  'group.call-election'?: GroupCallElectionQuoted;
   'meeting.call'?: MeetingCallQuoted;
   'meeting.cancel'?: MeetingCancelQuoted;
   'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;
@@ -7604,10 +7645,16 @@ export type Election = {
   seats: Integer;
   /** It is also for vacant seats whose term would go on */
   vacant: boolean;
+  /** The seats for which a decision has called it */
+  called?: 'vacant' | 'all';
+  /** Winners finish the running terms */
+  rest?: boolean;
   /** From its enactment on: those who got a seat, best first */
   seated: Array<string>;
-  /** Those who lost theirs because they had left, or by the cap */
+  /** Those who could not take one */
   skipped: Array<string>;
+  /** For each of these, the name of a refusal */
+  reasons?: Array<string>;
 };
 
 export type Option = {
@@ -8302,8 +8349,10 @@ export type Step = {
   self_review?: boolean;
   /** A review with `at_least`, or a discussion with `quiet`, is not done before this */
   earliest?: Time;
-  /** The vote waits for a free poll */
+  /** The vote waits for a free poll, or for its turn */
   waits?: boolean;
+  /** The amendment whose turn it is */
+  waits_for?: string;
   /** Only while the step waits for a meeting */
   meeting?: AwaitedMeeting;
   /** From 2 on in a further call of an amendment, otherwise 0 */
@@ -8776,6 +8825,7 @@ export type TrackMap = {
   elects?: {
     group: string;
     before: Integer;
+    vacancy?: 'rest' | 'whole';
   };
   /** For the options that the track adds */
   conditions?: Array<string>;
@@ -8873,6 +8923,7 @@ export type FixedCommand = {
   'group.add'?: GroupAddQuoted;
   'group.elect'?: GroupElectQuoted;
   'group.remove'?: GroupRemoveQuoted;
+  'group.call-election'?: GroupCallElectionQuoted;
   'meeting.call'?: MeetingCallQuoted;
   'meeting.cancel'?: MeetingCancelQuoted;
   'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;
@@ -8898,6 +8949,7 @@ export type EffectCommand = {
   'group.add'?: GroupAddQuoted;
   'group.elect'?: GroupElectQuoted;
   'group.remove'?: GroupRemoveQuoted;
+  'group.call-election'?: GroupCallElectionQuoted;
   'meeting.call'?: MeetingCallQuoted;
   'meeting.cancel'?: MeetingCancelQuoted;
   'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;

@@ -209,6 +209,8 @@ GroupElectQuoted = TypedDict("GroupElectQuoted", {"group": str, "members": list[
     "reason": NotRequired[str]})
 GroupRemoveQuoted = TypedDict("GroupRemoveQuoted", {"group": str, "members": NotRequired[list[str]],
     "all": NotRequired[bool], "reason": NotRequired[str]})
+GroupCallElectionQuoted = TypedDict("GroupCallElectionQuoted", {"group": str,
+    "seats": Literal["vacant", "all"], "term": Literal["rest", "whole"]})
 ZoneQuoted = TypedDict("ZoneQuoted", {"name": str, "offset": Integer,
     "changes": NotRequired[list[tuple[Time, Integer]]]})
 MeetingCallQuoted = TypedDict("MeetingCallQuoted", {"id": str, "title": str, "at": Time,
@@ -260,6 +262,7 @@ FixedEffect = TypedDict("FixedEffect", {"cluster.archive": NotRequired[ClusterAr
     "cluster.set": NotRequired[ClusterSetQuoted], "comment.hide": NotRequired[CommentHideQuoted],
     "comment.unhide": NotRequired[CommentUnhideQuoted], "group.add": NotRequired[GroupAddQuoted],
     "group.elect": NotRequired[GroupElectQuoted], "group.remove": NotRequired[GroupRemoveQuoted],
+    "group.call-election": NotRequired[GroupCallElectionQuoted],
     "meeting.call": NotRequired[MeetingCallQuoted],
     "meeting.cancel": NotRequired[MeetingCancelQuoted],
     "meeting.set-occurrence": NotRequired[MeetingSetOccurrenceQuoted],
@@ -274,7 +277,8 @@ FixedEffect = TypedDict("FixedEffect", {"cluster.archive": NotRequired[ClusterAr
     "option.add": NotRequired[FixedEffect_OptionAdd],
     "proposal.amend": NotRequired[FixedEffect_ProposalAmend],
     "proposal.move": NotRequired[FixedEffect_ProposalMove]})
-FileTrack_Elects = TypedDict("FileTrack_Elects", {"group": str, "before": NotRequired[Integer]})
+FileTrack_Elects = TypedDict("FileTrack_Elects", {"group": str, "before": NotRequired[Integer],
+    "vacancy": NotRequired[Literal["rest", "whole"]]})
 FileStep_Delegation = TypedDict("FileStep_Delegation", {"steps": NotRequired[Integer],
     "quorum": NotRequired[bool]})
 FileStep_Meeting = TypedDict("FileStep_Meeting", {"notice": NotRequired[Integer]})
@@ -451,8 +455,8 @@ TokenChangedEvent = TypedDict("TokenChangedEvent", {"type": Literal["token.chang
 NoticeAddedEvent = TypedDict("NoticeAddedEvent", {"type": Literal["notice.added"], "index": Integer,
     "time": Time, "position": NotRequired[Integer], "notice": Integer,
     "kind": Literal["constitution", "amendment", "call", "effect", "term", "restore", "act",
-    "manager", "dispute", "renewal", "cap", "absence", "election"], "by": str, "proposal": str,
-    "command": str})
+    "manager", "dispute", "renewal", "cap", "absence", "election", "not_enacted"], "by": str,
+    "proposal": str, "command": str})
 AskChangedEvent = TypedDict("AskChangedEvent", {"type": Literal["ask.changed"], "index": Integer,
     "time": Time, "position": NotRequired[Integer], "ask": str, "state": Literal["waiting",
     "active", "applicant", "refused"], "by": str})
@@ -677,7 +681,8 @@ NodeTokensAnswer_Items = TypedDict("NodeTokensAnswer_Items", {"key": Hex, "by": 
 NodeTokensAnswer = TypedDict("NodeTokensAnswer", {"index": Integer,
     "items": list[NodeTokensAnswer_Items]})
 ConstitutionApplyQuoted = TypedDict("ConstitutionApplyQuoted", {"file": ConstitutionFile,
-    "replaces": NotRequired[Hex], "source": NotRequired[str], "reason": NotRequired[str]})
+    "replaces": NotRequired[Hex], "source": NotRequired[str], "reason": NotRequired[str],
+    "base": NotRequired[Integer]})
 MemberReplaceKeysQuoted = TypedDict("MemberReplaceKeysQuoted", {"id": str, "key": Hex, "proof": Hex,
     "reason": NotRequired[str]})
 PollCancelQuoted = TypedDict("PollCancelQuoted", {"id": str, "reason": str})
@@ -745,6 +750,7 @@ Act = TypedDict("Act", {"cluster.archive": NotRequired[ClusterArchiveQuoted],
     "cluster.set": NotRequired[ClusterSetQuoted], "comment.hide": NotRequired[CommentHideQuoted],
     "comment.unhide": NotRequired[CommentUnhideQuoted], "group.add": NotRequired[GroupAddQuoted],
     "group.elect": NotRequired[GroupElectQuoted], "group.remove": NotRequired[GroupRemoveQuoted],
+    "group.call-election": NotRequired[GroupCallElectionQuoted],
     "meeting.call": NotRequired[MeetingCallQuoted],
     "meeting.cancel": NotRequired[MeetingCancelQuoted],
     "meeting.set-occurrence": NotRequired[MeetingSetOccurrenceQuoted],
@@ -788,10 +794,10 @@ Notice_Restored = TypedDict("Notice_Restored", {"lost_from": Time, "lost_until":
 NoticeWords = TypedDict("NoticeWords", {"kind": str, "text": str})
 Notice = TypedDict("Notice", {"id": str, "number": Integer, "kind": Literal["constitution",
     "amendment", "call", "effect", "term", "restore", "act", "manager", "dispute", "renewal", "cap",
-    "absence", "election"], "by": Optional[str], "power": Optional[str], "proposal": Optional[str],
-    "group": NotRequired[str], "effect": Optional[Act], "version": Optional[Integer], "reason": str,
-    "index": Integer, "time": Time, "restored": NotRequired[Notice_Restored],
-    "words": NotRequired[NoticeWords]})
+    "absence", "election", "not_enacted"], "by": Optional[str], "power": Optional[str],
+    "proposal": Optional[str], "group": NotRequired[str], "effect": Optional[Act],
+    "version": Optional[Integer], "reason": str, "index": Integer, "time": Time,
+    "restored": NotRequired[Notice_Restored], "words": NotRequired[NoticeWords]})
 NoticeListAnswer = TypedDict("NoticeListAnswer", {"items": list[Notice], "index": Integer,
     "more": bool, "next": NotRequired[str], "recent": NotRequired[bool]})
 Ask = TypedDict("Ask", {"id": str, "name": str, "key": Hex, "link": Integer, "time": Time,
@@ -841,6 +847,7 @@ Effect = TypedDict("Effect", {"cluster.archive": NotRequired[ClusterArchiveQuote
     "cluster.set": NotRequired[ClusterSetQuoted], "comment.hide": NotRequired[CommentHideQuoted],
     "comment.unhide": NotRequired[CommentUnhideQuoted], "group.add": NotRequired[GroupAddQuoted],
     "group.elect": NotRequired[GroupElectQuoted], "group.remove": NotRequired[GroupRemoveQuoted],
+    "group.call-election": NotRequired[GroupCallElectionQuoted],
     "meeting.call": NotRequired[MeetingCallQuoted],
     "meeting.cancel": NotRequired[MeetingCancelQuoted],
     "meeting.set-occurrence": NotRequired[MeetingSetOccurrenceQuoted],
@@ -861,7 +868,8 @@ Effect = TypedDict("Effect", {"cluster.archive": NotRequired[ClusterArchiveQuote
     "proposal.amend": NotRequired[FixedEffect_ProposalAmend],
     "proposal.move": NotRequired[FixedEffect_ProposalMove]})
 Election = TypedDict("Election", {"group": str, "seats": Integer, "vacant": bool,
-    "seated": list[str], "skipped": list[str]})
+    "called": NotRequired[Literal["vacant", "all"]], "rest": NotRequired[bool], "seated": list[str],
+    "skipped": list[str], "reasons": NotRequired[list[str]]})
 Tally_AfterTie = TypedDict("Tally_AfterTie", {"next": Literal["vote", "step", "stuck", "returned",
     "rejected", "postponed"], "step": str})
 Option = TypedDict("Option", {"id": str, "title": str, "proposal": Optional[str],
@@ -1050,10 +1058,10 @@ Step = TypedDict("Step", {"version": Integer, "name": str, "kind": Literal["revi
     "sponsors": NotRequired[bool], "option": NotRequired[OptionStep],
     "casting": NotRequired[Casting], "conditions": NotRequired[list[Condition]],
     "self_review": NotRequired[bool], "earliest": NotRequired[Time], "waits": NotRequired[bool],
-    "meeting": NotRequired[AwaitedMeeting], "call": NotRequired[Integer],
-    "lapses": NotRequired[Time], "open_ballots": NotRequired[bool], "repeats": NotRequired[Integer],
-    "why": NotRequired[Optional[str]], "reason": NotRequired[str], "details": NotRequired[dict[str,
-    Union[str, Integer]]]})
+    "waits_for": NotRequired[str], "meeting": NotRequired[AwaitedMeeting],
+    "call": NotRequired[Integer], "lapses": NotRequired[Time], "open_ballots": NotRequired[bool],
+    "repeats": NotRequired[Integer], "why": NotRequired[Optional[str]], "reason": NotRequired[str],
+    "details": NotRequired[dict[str, Union[str, Integer]]]})
 ProposalWords = TypedDict("ProposalWords", {"election": NotRequired[str],
     "conditions": NotRequired[list[str]], "why": NotRequired[str], "waits_for": str,
     "effects": list[str]})
@@ -1171,7 +1179,8 @@ WorkStep = TypedDict("WorkStep", {"name": str, "kind": Literal["work"], "within"
     "report_every": NotRequired[Integer], "late": Literal["remind", "escalate", "return", "next",
     "reject"], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[Integer]})
 EnactStep = TypedDict("EnactStep", {"name": str, "kind": Literal["enact"], "after": Integer})
-TrackMap_Elects = TypedDict("TrackMap_Elects", {"group": str, "before": Integer})
+TrackMap_Elects = TypedDict("TrackMap_Elects", {"group": str, "before": Integer,
+    "vacancy": NotRequired[Literal["rest", "whole"]]})
 TrackMap = TypedDict("TrackMap", {"title": str, "for": str, "admits": bool, "categories": list[str],
     "steps": list[Union[ReviewStep, DiscussionStep, VoteStep, WorkStep, EnactStep]],
     "from": NotRequired[list[str]], "managers": NotRequired[list[str]],
@@ -1323,7 +1332,9 @@ MinutesSection = TypedDict("MinutesSection", {"id": Literal["attendance", "agend
     "entries": NotRequired[list[MinutesEntry]]})
 Minutes = TypedDict("Minutes", {"meeting": str, "at": int, "final": bool, "language": str,
     "kind": str, "title": str, "facts": list[str], "sections": list[MinutesSection], "foot": str})
-Plan = TypedDict("Plan", {"lines": list[str]})
+Plan_Rules = TypedDict("Plan_Rules", {"place": str, "old": str, "new": str})
+Plan = TypedDict("Plan", {"rules": list[Plan_Rules], "changes": list[str], "dangers": list[str],
+    "lines": list[str]})
 Dangers = TypedDict("Dangers", {"dangers": list[str], "warnings": list[str], "times": list[str]})
 CalendarItem = TypedDict("CalendarItem", {"uid": str, "title": str, "text": str, "place": str,
     "at": Time, "for_ms": Integer, "busy": bool, "cancelled": bool})
@@ -1442,6 +1453,8 @@ GroupElectBody = TypedDict("GroupElectBody", {"group": str, "members": list[str]
     "reason": NotRequired[str]})
 GroupRemoveBody = TypedDict("GroupRemoveBody", {"group": str, "members": NotRequired[list[str]],
     "all": NotRequired[bool], "reason": NotRequired[str]})
+GroupCallElectionBody = TypedDict("GroupCallElectionBody", {"group": str, "seats": Literal["vacant",
+    "all"], "term": Literal["rest", "whole"]})
 ZoneInput = TypedDict("ZoneInput", {"name": str, "offset": int,
     "changes": NotRequired[list[tuple[int, int]]]})
 MeetingCallBody = TypedDict("MeetingCallBody", {"id": str, "title": str, "at": int, "for_ms": int,
@@ -1489,8 +1502,9 @@ FixedEffectInput = TypedDict("FixedEffectInput",
     {"cluster.archive": NotRequired[ClusterArchiveBody], "cluster.set": NotRequired[ClusterSetBody],
     "comment.hide": NotRequired[CommentHideBody], "comment.unhide": NotRequired[CommentUnhideBody],
     "group.add": NotRequired[GroupAddBody], "group.elect": NotRequired[GroupElectBody],
-    "group.remove": NotRequired[GroupRemoveBody], "meeting.call": NotRequired[MeetingCallBody],
-    "meeting.cancel": NotRequired[MeetingCancelBody],
+    "group.remove": NotRequired[GroupRemoveBody],
+    "group.call-election": NotRequired[GroupCallElectionBody],
+    "meeting.call": NotRequired[MeetingCallBody], "meeting.cancel": NotRequired[MeetingCancelBody],
     "meeting.set-occurrence": NotRequired[MeetingSetOccurrenceBody],
     "meeting.update": NotRequired[MeetingUpdateBody], "member.admit": NotRequired[MemberAdmitBody],
     "member.remove-key": NotRequired[MemberRemoveKeyBody],
@@ -1503,7 +1517,7 @@ FixedEffectInput = TypedDict("FixedEffectInput",
     "proposal.amend": NotRequired[FixedEffectInput_ProposalAmend],
     "proposal.move": NotRequired[FixedEffect_ProposalMove]})
 FileTrackInput_Elects = TypedDict("FileTrackInput_Elects", {"group": str,
-    "before": NotRequired[int]})
+    "before": NotRequired[int], "vacancy": NotRequired[Literal["rest", "whole"]]})
 FileStepInput_Delegation = TypedDict("FileStepInput_Delegation", {"steps": NotRequired[int],
     "quorum": NotRequired[bool]})
 FileStepInput_Meeting = TypedDict("FileStepInput_Meeting", {"notice": NotRequired[int]})
@@ -1540,7 +1554,8 @@ ConstitutionFileInput = TypedDict("ConstitutionFileInput", {"title": str, "text"
     "policies": NotRequired[dict[str, PolicyMapInput]], "tracks": NotRequired[dict[str,
     FileTrackInput]], "meetings": NotRequired[dict[str, FileMeetingInput]]})
 ConstitutionApplyBody = TypedDict("ConstitutionApplyBody", {"file": ConstitutionFileInput,
-    "replaces": NotRequired[bytes], "source": NotRequired[str], "reason": NotRequired[str]})
+    "replaces": NotRequired[bytes], "source": NotRequired[str], "reason": NotRequired[str],
+    "base": NotRequired[int]})
 ConstitutionApplyResult = TypedDict("ConstitutionApplyResult", {"version": Integer, "sha256": Hex})
 DelegationSetBody = TypedDict("DelegationSetBody", {"to": Optional[str], "poll": NotRequired[str],
     "category": NotRequired[str], "until": NotRequired[int]})
@@ -1635,6 +1650,7 @@ EffectInput = TypedDict("EffectInput", {"cluster.archive": NotRequired[ClusterAr
     "cluster.set": NotRequired[ClusterSetBody], "comment.hide": NotRequired[CommentHideBody],
     "comment.unhide": NotRequired[CommentUnhideBody], "group.add": NotRequired[GroupAddBody],
     "group.elect": NotRequired[GroupElectBody], "group.remove": NotRequired[GroupRemoveBody],
+    "group.call-election": NotRequired[GroupCallElectionBody],
     "meeting.call": NotRequired[MeetingCallBody], "meeting.cancel": NotRequired[MeetingCancelBody],
     "meeting.set-occurrence": NotRequired[MeetingSetOccurrenceBody],
     "meeting.update": NotRequired[MeetingUpdateBody], "member.admit": NotRequired[MemberAdmitBody],
@@ -1706,7 +1722,8 @@ WorkStepInput = TypedDict("WorkStepInput", {"name": str, "kind": Literal["work"]
     "next", "reject"]], "routes": NotRequired[dict[str, str]], "attempts": NotRequired[int]})
 EnactStepInput = TypedDict("EnactStepInput", {"name": str, "kind": Literal["enact"],
     "after": NotRequired[int]})
-TrackMapInput_Elects = TypedDict("TrackMapInput_Elects", {"group": str, "before": int})
+TrackMapInput_Elects = TypedDict("TrackMapInput_Elects", {"group": str, "before": int,
+    "vacancy": NotRequired[Literal["rest", "whole"]]})
 TrackMapInput = TypedDict("TrackMapInput", {"title": NotRequired[str], "for": NotRequired[str],
     "admits": NotRequired[bool], "categories": NotRequired[list[str]],
     "steps": list[Union[ReviewStepInput, DiscussionStepInput, VoteStepInput, WorkStepInput,
@@ -2021,6 +2038,8 @@ class Sign(Protocol):
     @overload
     def __call__(self, kind: Literal["group.add"], body: GroupAddBody) -> bytes: ...
     @overload
+    def __call__(self, kind: Literal["group.call-election"], body: GroupCallElectionBody) -> bytes: ...
+    @overload
     def __call__(self, kind: Literal["group.elect"], body: GroupElectBody) -> bytes: ...
     @overload
     def __call__(self, kind: Literal["group.pause"], body: GroupPauseBody) -> bytes: ...
@@ -2204,6 +2223,8 @@ class Submit(Protocol):
     def __call__(self, kind: Literal["member.leave"], body: MemberLeaveBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["group.add"], body: GroupAddBody) -> Reply[EmptyResult]: ...
+    @overload
+    def __call__(self, kind: Literal["group.call-election"], body: GroupCallElectionBody) -> Reply[EmptyResult]: ...
     @overload
     def __call__(self, kind: Literal["group.elect"], body: GroupElectBody) -> Reply[EmptyResult]: ...
     @overload
