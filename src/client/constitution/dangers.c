@@ -155,6 +155,8 @@ static void check_group(const struct findings *findings, const char *name, struc
     note(findings, refill.power != NULL && votes, "picks-voters", name);
     note(findings, refill.power == NULL && vetoes_own_removal(findings, name), "own-veto", name);
     note(findings, refill.needs == COVER_NONE, "no-refill", name);
+    note(findings, answer_has(group, "cap") && routes_election(findings->planning, name) != NULL,
+         "cap-skips", name);
     note(findings, qualified < seats, "few-qualify",
          with_share(census->scope, name, qualified, seats));
 }

@@ -482,8 +482,8 @@ bool gates_counts_abstentions(const struct gates_step *vote)
     bool counts = answer_is(vote->policy, "base", "cast");
     for (uint32_t i = 0; i < vote->condition_count; i++) {
         const struct condition *condition = &vote->conditions[i].parsed;
-        counts |= condition->outcome != TALLY_NO_QUORUM &&
-                  condition_counts(condition, MEASURE_YES) &&
+        counts |= condition->outcome != TALLY_NO_QUORUM && condition->right.count > 0 &&
+                  !condition_counts(condition, MEASURE_ROLL) &&
                   (condition_counts(condition, MEASURE_ABSTAIN) ||
                    condition_counts(condition, MEASURE_PRESENT));
     }

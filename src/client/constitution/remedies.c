@@ -98,10 +98,11 @@ static bool serves(const struct census *census, struct answer track, enum remedy
         return (routes_changes(track, "members") & ROUTES_REMOVE) != 0;
     }
     uint64_t seats = answer_u64(answer_field(answer_at(census->file, "groups"), group), "seats");
+    unsigned changes = routes_changes(track, group);
     return answer_is(track, "elects.group", group)
                ? answer_has(track, "elects.vacancy") || seats <= 2 ||
                      !census_can_vote(census, group)
-               : (routes_changes(track, group) & (ROUTES_ADD | ROUTES_CALL)) != 0;
+               : (changes & ROUTES_ADD) != 0 || changes == ROUTES_CALL;
 }
 
 static struct remedy on_route(const struct planning *planning, const struct route *route)

@@ -1,0 +1,198 @@
+/* The plan judges adopted templates: those of the release 432eb99b, and the four offered ones. Each
+ * body has ten members. */
+#include <stdlib.h>
+
+#include "clauses/scenario.h"
+#include "client/constitution/planner.h"
+#include "client/words/words.h"
+#include "unit/support/json_source.h"
+
+#define RELEASED(name_) "../life/released/" name_
+
+static json_t *ask_stage(void *context, const char *method, json_t *params)
+{
+    (void)context;
+    return machine_ask(&stage.machine, method, "%s",
+                       (char *)scope_own(&stage.scope, json_dumps(params, 0), free));
+}
+
+static struct answer plan_in_force(void)
+{
+    struct json_source fake;
+    struct source *source = json_source_open(&fake, ask_stage, NULL);
+    struct answer file = answer_at(source_ask(source, "constitution.get"), "file");
+    return answer_own(&stage.scope, json_source_close(&fake, planner_make(source, file, file, "")));
+}
+
+/* Adopts a file. The other arguments are pairs of groups and their holders. */
+#define FOUND(name_, ...) found(name_, (const char *const[]){__VA_ARGS__, NULL})
+
+static void found(const char *name, const char *const *seats)
+{
+    admit("m1..m9");
+    for (; *seats != NULL; seats += 2) {
+        answer_foreach (group, stage_names(seats[0]), "") {
+            seat(answer_text(group, ""), seats[1]);
+        }
+    }
+    write_in("", "reads", "'members'");
+    adopt(name);
+}
+
+/* Expects exactly these codes, in any order. */
+static void expect_dangers(const char *codes)
+{
+    struct answer plan = plan_in_force();
+    struct answer expected = stage_names(codes);
+    stage_note("%s", words_list_join(planner_dangers(plan), "\n"));
+    answer_foreach (danger, plan, "dangers") {
+        assert_true(answer_contains(expected, "", answer_text(danger, "code")));
+        assert_false(answer_is(danger, "amend", ""));
+    }
+    assert_int_equal(answer_count(plan, "dangers"), answer_count(expected, ""));
+}
+
+/* --- The released templates. Only the club can recover a member. --- */
+
+/* Removals and amendments need everybody. If four abstain, m1 admits an applicant alone. */
+STORY(plan_of_released_team)
+{
+    FOUND(RELEASED("team"), "leader", "m1", "reviewer", "m2", "expert:technical", "m1..m3");
+    expect_dangers("no-recovery silent-stay one-blocks few-suffice");
+}
+
+/* One yes and two abstentions carry any vote. */
+STORY(plan_of_released_club)
+{
+    FOUND(RELEASED("club"), "board", "m1..m3");
+    expect_dangers("few-suffice");
+    struct answer plan = plan_in_force();
+    assert_string_equal(
+        answer_format(plan, "{remedies.0.group} {remedies.0.track} {remedies.0.needs}"),
+        "board vacancy 3");
+    assert_int_equal(answer_u64(plan, "remedies.3.time_ms"), (14 + 7) * DAY);
+    /* Nine absent members count as 4, 2, 1 and 0. */
+    assert_int_equal(answer_u64(plan, "remedies.3.longest_ms"), (14 + 7 + 4 * 90) * DAY);
+}
+
+/* No track removes a member, and one member can admit another. */
+STORY(plan_of_released_association)
+{
+    FOUND(RELEASED("association"), "president", "m1", "secretary", "m2", "committee", "m3..m5");
+    expect_dangers("no-recovery silent-stay few-suffice");
+}
+
+/* Likewise. */
+STORY(plan_of_released_debian)
+{
+    FOUND(RELEASED("debian"), "leader", "m1", "secretary", "m2", "committee delegates", "m3..m5");
+    expect_dangers("no-recovery silent-stay few-suffice");
+}
+
+/* Three yes beat four plain noes. A removal needs two thirds of the PMC, and only retires. */
+STORY(plan_of_released_project)
+{
+    FOUND(RELEASED("project"), "pmc committers", "m1..m7", "pmc-chair", "m1");
+    expect_dangers("no-recovery minority-wins silent-stay expelled-read rules-freeze");
+}
+
+/* Amendments have no quorum. An ejection needs four of five, and only retires. */
+STORY(plan_of_released_steering_council)
+{
+    FOUND(RELEASED("steering-council"), "core", "m1..m9", "council", "m1..m5",
+          "returning-officer operators", "m6");
+    expect_dangers("cap-skips no-recovery few-suffice silent-stay expelled-read rules-freeze");
+}
+
+/* Each of the two who ratify can refuse. */
+STORY(plan_of_released_nodejs)
+{
+    FOUND(RELEASED("nodejs"), "voting", "m1..m7", "chairperson operators", "m1", "council",
+          "m8 m9");
+    expect_dangers("no-recovery expelled-read one-blocks rules-freeze");
+}
+
+/* Two of the council amend, and no track fills it. */
+STORY(plan_of_released_rust)
+{
+    FOUND(RELEASED("rust"), "lang compiler moderators", "m1..m4", "council", "m5..m7");
+    expect_dangers("no-recovery silent-stay few-decide no-refill rules-freeze");
+}
+
+/* Two officers admit, each picks the voters, silence amends, and one vacancy begins no election. */
+STORY(plan_of_released_kubernetes)
+{
+    FOUND(RELEASED("kubernetes"), "steering voters", "m1..m7", "election-officers operators",
+          "m8 m9");
+    expect_dangers("no-recovery silent-stay cap-skips few-decide picks-voters few-suffice "
+                   "no-refill rules-freeze");
+}
+
+/* Two maintainers admit, and one vacancy of six begins no election. */
+STORY(plan_of_released_cncf)
+{
+    FOUND(RELEASED("cncf"), "board-seats", "m1..m6", "user-seat", "m7", "own-seats", "m8 m9",
+          "governing-board end-users maintainers collaborators staff", "m1..m3");
+    expect_dangers("no-recovery silent-stay few-decide no-refill rules-freeze");
+    resign("m9", "own-seats");
+    assert_string_equal(answer_format(plan_in_force(), "{tracks.1.track} {tracks.1.voters}"),
+                        "toc 8");
+}
+
+/* The admin rules by hand, one vote makes the quorum, and no track appoints guardians. */
+STORY(plan_of_released_governor)
+{
+    FOUND(RELEASED("governor"), "admin", "m1", "guardian operators", "m2");
+    expect_dangers("no-recovery few-decide few-suffice no-refill");
+}
+
+/* Abstainers make the quorum, and no track changes the generals. Seven members overrule the veto of
+ * three generals, but six do not overrule four. */
+STORY(plan_of_released_hive)
+{
+    FOUND(RELEASED("hive"), "generals", "m1..m4",
+          "final-reviewer operators core-leader security-leader", "m5");
+    expect_dangers("no-recovery silent-stay few-suffice no-refill own-veto");
+    resign("m4", "generals");
+    expect_dangers("no-recovery silent-stay few-suffice no-refill");
+}
+
+/* --- The offered templates --- */
+
+static void expect_no_alarm(const char *on_purpose)
+{
+    expect_dangers(on_purpose);
+    assert_string_equal(words_list_join(answer_at(plan_in_force(), "warnings"), "\n"), "");
+}
+
+STORY(plan_of_team)
+{
+    FOUND("team", "leader", "m1", "reviewer", "m2", "expert:technical", "m3..m5");
+    expect_no_alarm("one-blocks");
+}
+
+STORY(plan_of_club)
+{
+    FOUND("club", "board", "m1..m3");
+    expect_no_alarm("");
+}
+
+STORY(plan_of_association)
+{
+    FOUND("association", "president", "m1", "secretary", "m2", "committee", "m3..m5");
+    expect_no_alarm("");
+}
+
+STORY(plan_of_project)
+{
+    FOUND("project", "pmc committers", "m1..m7", "pmc-chair", "m1", "operators", "m2");
+    expect_no_alarm("");
+}
+
+STORY(plan_counts_who_qualifies)
+{
+    write_in("groups", "elders", "{'initial':['m1','m2']}");
+    write_in("groups.board", "requires", "['elders']");
+    FOUND("club", "board", "m1 m2");
+    expect_dangers("few-qualify");
+}
