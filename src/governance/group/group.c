@@ -1,6 +1,7 @@
 /* Answers who belongs to a group. See group.h. */
 #include "governance/group/group.h"
 
+#include "common/base/state_version.h"
 #include "governance/group/power.h"
 #include "governance/group/seats.h"
 #include "governance/member/invitation.h"
@@ -162,15 +163,55 @@ enum conclave_code groups_sum_seats(struct kv_transaction *transaction, const st
     return CONCLAVE_OK;
 }
 
+struct body_size {
+    bool is_full;
+    bool has_unseated; /* a group without seats has holders */
+};
+
+static enum conclave_code measure_body(struct kv_transaction *transaction,
+                                       const struct labels *groups, uint64_t now_ms,
+                                       struct body_size *body)
+{
+    uint32_t seats = 0;
+    uint32_t filled = 0;
+    *body = (struct body_size){0};
+    for (uint32_t i = 0; i < groups->count; i++) {
+        struct group_size size;
+        TRY(group_size(transaction, groups->items[i], now_ms, &size));
+        seats += size.seats;
+        filled += size.seats > 0 ? size.holders : 0;
+        body->has_unseated |= size.seats == 0 && size.holders > 0;
+    }
+    body->is_full = filled > seats / 2;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code group_has_say(const struct machine_context *context, struct slice name,
+                                 const struct labels *body, bool *has_say)
+{
+    struct group_size size;
+    struct body_size whole = {0};
+    TRY(group_size(context->transaction, name, context->head.time_ms, &size));
+    if (!size.can_vote && context->head.state_version >= STATE_VERSION_6 &&
+        labels_have(body, name)) {
+        TRY(measure_body(context->transaction, body, context->head.time_ms, &whole));
+    }
+    *has_say = size.can_vote || whole.is_full;
+    return CONCLAVE_OK;
+}
+
 enum conclave_code groups_voting(struct kv_transaction *transaction, const struct labels *groups,
-                                 uint64_t now_ms, struct labels *voting)
+                                 uint64_t now_ms, uint32_t state_version, struct labels *voting)
 {
     struct labels kept = {0};
-    enum conclave_code code = CONCLAVE_OK;
+    struct body_size body = {0};
+    bool is_joint = state_version >= STATE_VERSION_6 && groups->count > 1;
+    enum conclave_code code = is_joint ? measure_body(transaction, groups, now_ms, &body)
+                                       : CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
         struct group_size size;
         code = group_size(transaction, groups->items[i], now_ms, &size);
-        if (size.can_vote) {
+        if (is_joint && size.seats > 0 ? body.is_full || body.has_unseated : size.can_vote) {
             kept.items[kept.count++] = groups->items[i];
         }
     }
@@ -179,11 +220,11 @@ enum conclave_code groups_voting(struct kv_transaction *transaction, const struc
 }
 
 enum conclave_code groups_present(struct kv_transaction *transaction, const struct labels *groups,
-                                  uint64_t now_ms, bool *present)
+                                  uint64_t now_ms, uint32_t state_version, bool *present)
 {
     struct labels voting;
     uint32_t joined = 0;
-    enum conclave_code code = groups_voting(transaction, groups, now_ms, &voting);
+    enum conclave_code code = groups_voting(transaction, groups, now_ms, state_version, &voting);
     if (code == CONCLAVE_OK) {
         code = groups_count_joined(transaction, &voting, now_ms, 1, &joined);
     }

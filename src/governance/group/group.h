@@ -57,14 +57,22 @@ enum conclave_code group_size(struct kv_transaction *transaction, struct slice n
 enum conclave_code groups_sum_seats(struct kv_transaction *transaction, const struct slice *names,
                                     uint32_t count, uint64_t now_ms, uint32_t *seats) MUST_USE;
 
-/* Copies to `voting` those groups that can vote and review: they exist, and have holders, in more
- * than half of their seats if they have seats. The slices are those of `groups`. */
+/* Copies to `voting` those groups of a body that can vote and review. A body is the list of groups
+ * that decide together. It is full if more than half of all its seats have holders. All its groups
+ * vote if it is full, or if a group without seats has holders. Before STATE_VERSION_6, each group
+ * is a body of its own. The slices are those of `groups`. */
 enum conclave_code groups_voting(struct kv_transaction *transaction, const struct labels *groups,
-                                 uint64_t now_ms, struct labels *voting) MUST_USE;
+                                 uint64_t now_ms, uint32_t state_version, struct labels *voting)
+    MUST_USE;
+
+/* Sets `has_say` to whether a group counts in the vetoes and conditions of a decision by `body`:
+ * the group can vote on its own, or is part of the body, which is full. */
+enum conclave_code group_has_say(const struct machine_context *context, struct slice name,
+                                 const struct labels *body, bool *has_say) MUST_USE;
 
 /* Sets `present` if one of the groups can vote, and has a holder who has joined. */
 enum conclave_code groups_present(struct kv_transaction *transaction, const struct labels *groups,
-                                  uint64_t now_ms, bool *present) MUST_USE;
+                                  uint64_t now_ms, uint32_t state_version, bool *present) MUST_USE;
 
 /* Counts the members who belong to one of the groups, and stops at `most`. */
 enum conclave_code groups_count(struct kv_transaction *transaction, const struct labels *groups,

@@ -38,6 +38,9 @@ static enum conclave_code shared_key(struct machine_context *context, const stru
         encode_u32(record, poll->constitution);
         encode_u32(record, MUTANT(roll_shared_despite_recusal) ? 0 : poll->recused);
     }
+    if (poll->constitution > 0 && context->head.state_version >= STATE_VERSION_6) {
+        encode_u8(record, STATE_VERSION_6); /* earlier rolls judged each group on its own */
+    }
     if (record->status == CONCLAVE_OK) {
         auth_sha256(buffer_slice(record), hash);
         key_of_id(key, KEY_ROLL_SHARED, slice_of(hash, sizeof hash));

@@ -60,15 +60,14 @@ static enum conclave_code check_lapsed(struct machine_context *context, const st
     return CONCLAVE_OK;
 }
 
-/* Sets a bit of `mask` if the group can vote. */
-static enum conclave_code note_voting(const struct machine_context *context, struct slice name,
-                                      uint32_t bit, uint64_t *mask)
+/* Sets a bit of `mask` if the group has a say in the poll. */
+static enum conclave_code note_voting(const struct machine_context *context,
+                                      const struct poll *poll, struct slice name, uint32_t bit,
+                                      uint64_t *mask)
 {
-    const struct labels group = {.count = 1, .items = {name}};
-    struct labels voting = {0};
-    enum conclave_code code =
-        groups_voting(context->transaction, &group, context->head.time_ms, &voting);
-    *mask |= (uint64_t)voting.count << bit;
+    bool has_say = false;
+    enum conclave_code code = group_has_say(context, name, &poll->electorate, &has_say);
+    *mask |= (uint64_t)has_say << bit;
     return code;
 }
 
@@ -78,8 +77,9 @@ static enum conclave_code narrow_electorate(struct machine_context *context, str
     if (poll->electorate.count == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        groups_voting(context->transaction, &poll->electorate, context->head.time_ms, &voting);
+    enum conclave_code code = groups_voting(context->transaction, &poll->electorate,
+                                            context->head.time_ms, context->head.state_version,
+                                            &voting);
     if (code == CONCLAVE_OK && voting.count == 0 && poll->pool != POLL_POOL_AMENDMENT) {
         return refuse(context, REFUSAL_ROLL_GROUP_CANNOT_VOTE, .group = poll->electorate.items[0]);
     }
@@ -94,11 +94,11 @@ enum conclave_code roll_voting_find(struct machine_context *context, struct poll
     TRY(check_lapsed(context, poll));
     TRY(narrow_electorate(context, poll));
     for (uint32_t i = 0; i < poll->veto_class_count; i++) {
-        TRY(note_voting(context, poll->veto_classes[i], i, &voting->veto_mask));
+        TRY(note_voting(context, poll, poll->veto_classes[i], i, &voting->veto_mask));
     }
     for (uint32_t i = 0; i < poll->domain_count; i++) {
         uint8_t bytes[EXPERT_GROUP_BYTES];
-        TRY(note_voting(context, roll_expert_group(poll->domains[i], bytes), i,
+        TRY(note_voting(context, poll, roll_expert_group(poll->domains[i], bytes), i,
                         &voting->expert_mask));
     }
     return CONCLAVE_OK;

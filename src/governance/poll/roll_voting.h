@@ -1,5 +1,5 @@
 /* The groups whose holders have rights in a poll under a constitution: those of its electorate, of
- * its vetoes and of its experts. A group that cannot vote (groups_voting) gives no rights. */
+ * its vetoes and of its experts. See groups_voting and group_has_say. */
 #ifndef GOVERNANCE_ROLL_VOTING_H
 #define GOVERNANCE_ROLL_VOTING_H
 

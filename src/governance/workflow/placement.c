@@ -62,10 +62,12 @@ void placement_close(struct placement *placement)
     buffer_close(&placement->effects);
 }
 
-enum conclave_code placement_may_submit(struct kv_transaction *transaction,
+enum conclave_code placement_may_submit(const struct machine_context *context,
                                         const struct track *track, const struct member *member,
-                                        uint64_t now_ms, bool *may)
+                                        bool *may)
 {
+    struct kv_transaction *transaction = context->transaction;
+    const uint64_t now_ms = context->head.time_ms;
     enum conclave_code code = groups_include(transaction, &track->from, member, now_ms, may);
     *may = *may && (member->weight >= track->min_weight || MUTANT(light_author_submits));
     if (code != CONCLAVE_OK || *may || !track->amends || member->status != MEMBER_ACTIVE) {
@@ -74,7 +76,7 @@ enum conclave_code placement_may_submit(struct kv_transaction *transaction,
     /* All active members take the place of voters who cannot vote, or have not joined. */
     bool present;
     code = groups_present(transaction, &track->steps[track_find_vote(track)].classes, now_ms,
-                          &present);
+                          context->head.state_version, &present);
     *may = code == CONCLAVE_OK && !present && !MUTANT(amendment_needs_voters);
     return code;
 }
@@ -180,8 +182,7 @@ static enum conclave_code take_if_open(struct search *search, struct slice id, b
     enum conclave_code code = take_track(search, id);
     *takes = false;
     if (code == CONCLAVE_OK && track->category_count == 0 && track->may.count > 0) {
-        code = placement_may_submit(search->context->transaction, track, &search->author,
-                                    search->context->head.time_ms, takes);
+        code = placement_may_submit(search->context, track, &search->author, takes);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -196,8 +197,7 @@ static enum conclave_code choose_default_by_effects(struct search *search)
     enum conclave_code code = search->default_category[0] == '\0' ? CONCLAVE_OK
                                                                   : choose_by_default(search);
     if (code == CONCLAVE_OK && search->placement->category[0] != '\0' && track->may.count > 0) {
-        code = placement_may_submit(context->transaction, track, &search->author,
-                                    context->head.time_ms, &may);
+        code = placement_may_submit(context, track, &search->author, &may);
     }
     if (code == CONCLAVE_OK) {
         code = may ? make_effects(search) : CONCLAVE_NOT_CHAIR;
@@ -278,8 +278,7 @@ static enum conclave_code check_author(struct search *search)
     struct slice id = slice_of_text(search->placement->track);
     char names[PLACEMENT_NAMES_BYTES];
     bool may = false;
-    TRY(placement_may_submit(context->transaction, track, &search->author, context->head.time_ms,
-                             &may));
+    TRY(placement_may_submit(context, track, &search->author, &may));
     if (may) {
         return CONCLAVE_OK;
     }

@@ -65,9 +65,9 @@ enum conclave_code placement_for_revision(struct machine_context *context,
                                           struct placement *placement) MUST_USE;
 
 /* Sets `may` to whether the member may submit proposals on the track. */
-enum conclave_code placement_may_submit(struct kv_transaction *transaction,
+enum conclave_code placement_may_submit(const struct machine_context *context,
                                         const struct track *track, const struct member *member,
-                                        uint64_t now_ms, bool *may) MUST_USE;
+                                        bool *may) MUST_USE;
 
 /* Adds up the versions in force of the policies of all votes on the track, for this category.
  * Versions only grow, so the sum changes whenever one of these policies does. */

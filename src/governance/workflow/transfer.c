@@ -27,8 +27,7 @@ static enum conclave_code check_new_author(const struct workflow *workflow,
     bool may_submit = true;
     TRY(review_given(context->transaction, proposal->number, author->number, &has_reviewed));
     if (track->of_constitution) {
-        TRY(placement_may_submit(context->transaction, track, author, context->head.time_ms,
-                                 &may_submit));
+        TRY(placement_may_submit(context, track, author, &may_submit));
     }
     if (track->effects.size > 0) {
         return refuse(context, REFUSAL_TRANSFER_FIXED, .proposal = proposal->id,

@@ -118,7 +118,7 @@ enum conclave_code workflow_restored(struct machine_context *context)
 
 enum conclave_code workflow_upgraded(struct machine_context *context)
 {
-    return has_constitution(context) ? workflow_sweep_again(context) : CONCLAVE_OK;
+    return has_constitution(context) ? workflow_constitution_changed(context) : CONCLAVE_OK;
 }
 
 /* --- One proposal --- */

@@ -224,6 +224,7 @@ static enum conclave_code process_genesis(struct audit_case *command)
     TRY(code);
     memcpy(audit->cluster_id, cluster_id, sizeof cluster_id);
     audit_links_apply(&audit->links, command->envelope);
+    audit->people.rules = audit->links.rules;
     audit->has_cluster = true;
     audit->founded_index = command->index;
     TRY(audit_policies_upgrade(&audit->policies, audit->links.rules));

@@ -67,7 +67,7 @@ static bool add_circles(struct audit_circles *circles, const struct audit_electo
         circles->groups[circles->count].name = name;
         circles->groups[circles->count].seats = audit_groups_seats(electorate->groups, name);
         circles->groups[circles->count++].votes =
-            audit_groups_can_vote(electorate->groups, name, electorate->now_ms);
+            audit_groups_have_say(electorate->groups, name, electorate->body, electorate->now_ms);
     }
     return true;
 }

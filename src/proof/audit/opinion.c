@@ -201,6 +201,7 @@ enum conclave_code audit_record_command(struct audit_case *command)
     }
     audit_times_apply(&audit->times, envelope, audit->links.rules);
     audit_links_apply(&audit->links, envelope);
+    audit->people.rules = audit->links.rules;
     if (slice_is_text(envelope->kind, "cluster.upgrade")) {
         audit_trustees_follow(audit);
         return audit_policies_upgrade(&audit->policies, audit->links.rules);
@@ -270,6 +271,7 @@ enum conclave_code audit_opinion_restore(const struct audit_case *command)
     const struct audit_person *by = audit_people_find(people, command->envelope->author);
     const uint64_t rules = audit->links.rules;
     audit_links_apply(&audit->links, command->envelope);
+    audit->people.rules = audit->links.rules;
     if (audit->links.rules > rules) {
         audit_trustees_follow(audit);
         TRY(audit_policies_upgrade(&audit->policies, audit->links.rules));

@@ -196,6 +196,7 @@ enum conclave_code audit_people_copy(struct audit_people *people, const struct a
 {
     ASSERT(people->count == 0);
     people->original = from;
+    people->rules = from->rules;
     for (size_t i = 0; i < from->count; i++) {
         const struct audit_person *person = from->all[i];
         struct audit_person *made = paged_allocate(people->heap, 1, sizeof *made);

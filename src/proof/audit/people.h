@@ -118,6 +118,7 @@ struct audit_people {
     struct audit_person **all; /* indexed by number */
     size_t count, capacity;
     struct audit_index by_id;
+    uint64_t rules;       /* the state machine version in force */
     uint32_t revocations; /* number of revoked members */
     uint64_t now_ms;      /* log time of the current entry */
     bool confirm_joins;

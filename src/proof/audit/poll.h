@@ -118,6 +118,7 @@ struct audit_electorate {
     const struct audit_policies *policies;
     const struct audit_groups *groups;
     uint64_t now_ms;
+    const msgpack_object *body;         /* the groups that the step or the opener names, or NULL */
     struct audit_labels voting;         /* the groups that vote; none: all active members */
     const struct audit_person *opener;  /* NULL: it is the vote of a track */
     const struct audit_person *recused; /* or NULL */

@@ -99,7 +99,7 @@ static bool holds_group(const struct audit *audit, const struct audit_step *step
     const msgpack_object *by = audit_file_by(step);
     for (uint32_t i = 0; i < value_names(by); i++) {
         if (audit_groups_include(groups, value_name(by, i), person, audit->times.now_ms) &&
-            audit_groups_can_vote(groups, value_name(by, i), audit->times.now_ms)) {
+            audit_groups_vote_in(groups, value_name(by, i), by, audit->times.now_ms)) {
             return true;
         }
     }

@@ -184,13 +184,13 @@ static void find_gates(const struct audit_poll *poll, const struct audit_elector
         const struct audit_rule *rule = &poll->questions[q].rule;
         memcpy(gates->veto[q], rule->veto_class, sizeof gates->veto[q]);
         (void)snprintf(gates->experts[q], sizeof gates->experts[q], "expert:%s", rule->domain);
-        if (!rule->veto || !audit_groups_can_vote(electorate->groups, slice_of_text(gates->veto[q]),
-                                                  electorate->now_ms)) {
+        if (!rule->veto || !audit_groups_have_say(electorate->groups, slice_of_text(gates->veto[q]),
+                                                  electorate->body, electorate->now_ms)) {
             gates->veto[q][0] = '\0';
         }
         if (!rule->experts ||
-            !audit_groups_can_vote(electorate->groups, slice_of_text(gates->experts[q]),
-                                   electorate->now_ms)) {
+            !audit_groups_have_say(electorate->groups, slice_of_text(gates->experts[q]),
+                                   electorate->body, electorate->now_ms)) {
             gates->experts[q][0] = '\0';
         }
     }

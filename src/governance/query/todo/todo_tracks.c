@@ -95,7 +95,8 @@ static enum conclave_code add_review(const struct todo *todo, const struct workf
     if (!todo_has_room(todo, run->author, due_ms, run->since_ms)) {
         return CONCLAVE_OK;
     }
-    TRY(reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers));
+    TRY(reviewers_find(todo->query->transaction, todo->now_ms, todo->state_version, run, NULL,
+                       &reviewers));
     TRY(reviewers_admit(&reviewers, run, todo->member, &admitted));
     if (!admitted) {
         return CONCLAVE_OK;
@@ -289,7 +290,8 @@ static enum conclave_code add_late_review(const struct todo *todo, const struct 
 {
     struct reviewers reviewers;
     char detail[DETAIL_BYTES];
-    TRY(reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers));
+    TRY(reviewers_find(todo->query->transaction, todo->now_ms, todo->state_version, run, NULL,
+                       &reviewers));
     if (!reviewers.rule.written) {
         return CONCLAVE_OK;
     }

@@ -310,8 +310,7 @@ enum conclave_code option_check_sponsor(const struct workflow *workflow,
         return code == CONCLAVE_OK ? refuse_closed(context, run->main) : code;
     }
     TRY(member_load(context->transaction, command->author, &member));
-    TRY(placement_may_submit(context->transaction, &workflow->version.track, &member,
-                             context->head.time_ms, &may));
+    TRY(placement_may_submit(context, &workflow->version.track, &member, &may));
     return may ? CONCLAVE_OK
                : refuse(context, REFUSAL_OPTION_NOT_FOR_SPONSOR, .member = member.id,
                         .track = run->track);

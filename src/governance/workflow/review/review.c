@@ -74,7 +74,8 @@ static enum conclave_code find_reviewers(const struct workflow *workflow,
                                          struct reviewers *reviewers)
 {
     return reviewers_find(workflow->context->transaction, workflow->context->head.time_ms,
-                          &workflow->run, &workflow->version.track, reviewers);
+                          workflow->context->head.state_version, &workflow->run,
+                          &workflow->version.track, reviewers);
 }
 
 /* --- Counting --- */
@@ -153,8 +154,7 @@ static enum conclave_code count(struct workflow *workflow, bool *can_end)
         code = forget_revoked(workflow, &reviewers.rule);
     }
     if (code == CONCLAVE_OK) {
-        code =
-            reviewers_tally(&reviewers, workflow->context->head.state_version, run, NULL, &tally);
+        code = reviewers_tally(&reviewers, run, NULL, &tally);
     }
     if (code == CONCLAVE_OK) {
         run->by = reviewers.by;

@@ -83,24 +83,24 @@ enum conclave_code review_roll_save(struct machine_context *context, uint32_t pr
 }
 
 /* Makes the row of a member who enters the roll now. As in a vote, the member does not count in a
- * group that has half of its seats empty. */
-static enum conclave_code make_row(struct kv_transaction *transaction, uint64_t now_ms,
+ * group that has no say. */
+static enum conclave_code make_row(const struct machine_context *context,
                                    const struct review_rule *rule, const struct member *member,
                                    uint64_t moment, struct review_row *row)
 {
     struct affiliation affiliation;
-    TRY(affiliation_load(transaction, member->number, moment, &affiliation));
+    TRY(affiliation_load(context->transaction, member->number, moment, &affiliation));
     *row = (struct review_row){
         .member = member->number, .weight = member->weight, .affiliation = affiliation.number};
     for (uint32_t i = 0; i < rule->group_count; i++) {
         const struct labels group = {.count = 1, .items = {rule->groups[i]}};
-        struct group_size size = {.can_vote = false};
+        bool has_say = false;
         bool holds = false;
-        TRY(groups_include(transaction, &group, member, now_ms, &holds));
+        TRY(groups_include(context->transaction, &group, member, context->head.time_ms, &holds));
         if (holds) {
-            TRY(group_size(transaction, rule->groups[i], now_ms, &size));
+            TRY(group_has_say(context, rule->groups[i], rule->body, &has_say));
         }
-        row->groups |= (uint64_t)size.can_vote << i;
+        row->groups |= (uint64_t)has_say << i;
     }
     return CONCLAVE_OK;
 }
@@ -128,7 +128,7 @@ static bool comes_before(const struct review_row *one, const struct review_row *
                                                   : one->member < other->member;
 }
 
-enum conclave_code review_roll_add(struct kv_transaction *transaction, uint64_t now_ms,
+enum conclave_code review_roll_add(const struct machine_context *context,
                                    const struct review_rule *rule, const struct member *member,
                                    struct review_roll *roll)
 {
@@ -136,7 +136,7 @@ enum conclave_code review_roll_add(struct kv_transaction *transaction, uint64_t 
     if (roll->count == REVIEW_ROLL_ROWS) {
         return CONCLAVE_LIMIT_REACHED;
     }
-    TRY(make_row(transaction, now_ms, rule, member, roll->moment, &row));
+    TRY(make_row(context, rule, member, roll->moment, &row));
     uint32_t place = roll->count++;
     for (; place > 0 && comes_before(&row, &roll->rows[place - 1]); place--) {
         roll->rows[place] = roll->rows[place - 1];
@@ -254,7 +254,7 @@ static enum conclave_code mark_open(struct machine_context *context, const struc
     if (code == CONCLAVE_OK) {
         code = review_row_unpack(value, REVIEW_ROLL_VERSION, &row);
     } else if (code == CONCLAVE_NOT_FOUND) {
-        code = make_row(transaction, context->head.time_ms, rule, member, roll->moment, &row);
+        code = make_row(context, rule, member, roll->moment, &row);
     }
     if (code != CONCLAVE_OK || row.verdict == verdict) {
         return code;

@@ -56,7 +56,7 @@ enum conclave_code review_roll_save(struct machine_context *context, uint32_t pr
 struct review_row *review_roll_find(struct review_roll *roll, uint32_t member);
 
 /* Adds a new member to a frozen roll. Returns LIMIT_REACHED if the roll is full. */
-enum conclave_code review_roll_add(struct kv_transaction *transaction, uint64_t now_ms,
+enum conclave_code review_roll_add(const struct machine_context *context,
                                    const struct review_rule *rule, const struct member *member,
                                    struct review_roll *roll) MUST_USE;
 

@@ -45,6 +45,7 @@ enum conclave_code review_rule_of_step(const struct track_step *step, struct rev
     }
     clear(rule);
     rule->written = true;
+    rule->body = &step->classes;
     rule->needs_approval = step->at_least_ms == 0;
     for (; rule->count < step->condition_count; rule->count++) {
         struct condition *condition = &rule->conditions[rule->count];

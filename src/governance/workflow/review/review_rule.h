@@ -12,6 +12,7 @@ struct review_roll;
 
 /* The slices point into the track. */
 struct review_rule {
+    const struct labels *body; /* the groups that review; set only if `written` */
     uint32_t count;
     struct condition conditions[CONDITIONS_MAX];
     bool written;        /* the step has the key `conditions`, not the two numbers */

@@ -25,7 +25,7 @@ static enum conclave_code are_voters_replaced(const struct reviewers *reviewers,
         return CONCLAVE_OK;
     }
     enum conclave_code code = groups_present(reviewers->transaction, &track->steps[vote].classes,
-                                             reviewers->now_ms, &present);
+                                             reviewers->now_ms, reviewers->state_version, &present);
     *replaced = code == CONCLAVE_OK && !present;
     return code;
 }
@@ -46,7 +46,7 @@ static enum conclave_code find_groups(const struct track *track, const struct tr
     }
     if (code == CONCLAVE_OK && step->classes.count > 0 && !replaced) {
         return groups_voting(reviewers->transaction, &step->classes, reviewers->now_ms,
-                             &reviewers->groups);
+                             reviewers->state_version, &reviewers->groups);
     }
     reviewers->by = slice_of_text(GROUP_MEMBERS);
     reviewers->groups = (struct labels){.count = 1, .items = {reviewers->by}};
@@ -54,12 +54,13 @@ static enum conclave_code find_groups(const struct track *track, const struct tr
 }
 
 enum conclave_code reviewers_find(struct kv_transaction *transaction, uint64_t now_ms,
-                                  const struct workflow_run *run, const struct track *track,
-                                  struct reviewers *reviewers)
+                                  uint32_t state_version, const struct workflow_run *run,
+                                  const struct track *track, struct reviewers *reviewers)
 {
     struct track_version version;
     *reviewers = (struct reviewers){.transaction = transaction,
                                     .now_ms = now_ms,
+                                    .state_version = state_version,
                                     .of_constitution = run->constitution != 0,
                                     .by = run->by,
                                     .approvals = run->needed};
@@ -123,6 +124,7 @@ enum conclave_code reviewers_admit(const struct reviewers *reviewers,
 /* --- Freezing a roll --- */
 
 struct enrolment {
+    const struct machine_context *context;
     const struct reviewers *reviewers;
     const struct workflow_run *run;
     struct review_roll *roll;
@@ -138,9 +140,9 @@ static enum conclave_code enrol(const struct enrolment *enrolment, uint32_t numb
     }
     TRY(member_load(reviewers->transaction, number, &member));
     TRY(is_eligible(reviewers, enrolment->run, &member, &eligible));
-    return eligible ? review_roll_add(reviewers->transaction, reviewers->now_ms, &reviewers->rule,
-                                      &member, enrolment->roll)
-                    : CONCLAVE_OK;
+    return eligible
+               ? review_roll_add(enrolment->context, &reviewers->rule, &member, enrolment->roll)
+               : CONCLAVE_OK;
 }
 
 static enum conclave_code enrol_members(const struct enrolment *enrolment)
@@ -188,7 +190,7 @@ enum conclave_code reviewers_enrol(const struct machine_context *context,
                                 &roll->seats[i]);
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
-        code = enrol_group(&(struct enrolment){reviewers, run, roll}, groups->items[i]);
+        code = enrol_group(&(struct enrolment){context, reviewers, run, roll}, groups->items[i]);
     }
     roll->count = code == CONCLAVE_OK ? roll->count : 0;
     return code;
@@ -326,13 +328,12 @@ struct verdicts {
 };
 
 /* Adds one review to `all` if it counts, and also to `final` if its member cannot change it. */
-static enum conclave_code add_review(const struct reviewers *reviewers, uint32_t state_version,
-                                     uint32_t number, uint8_t verdict, struct verdicts *all,
-                                     struct verdicts *final)
+static enum conclave_code add_review(const struct reviewers *reviewers, uint32_t number,
+                                     uint8_t verdict, struct verdicts *all, struct verdicts *final)
 {
     struct member member;
     bool included = true;
-    if (state_version >= STATE_VERSION_5) {
+    if (reviewers->state_version >= STATE_VERSION_5) {
         TRY(member_load(reviewers->transaction, number, &member));
         TRY(reviewers_include(reviewers, &member, &included));
         if (member.status == MEMBER_REVOKED) {
@@ -344,7 +345,7 @@ static enum conclave_code add_review(const struct reviewers *reviewers, uint32_t
     return CONCLAVE_OK;
 }
 
-static enum conclave_code count_round(const struct reviewers *reviewers, uint32_t state_version,
+static enum conclave_code count_round(const struct reviewers *reviewers,
                                       const struct workflow_run *run, struct verdicts *all,
                                       struct verdicts *final)
 {
@@ -368,8 +369,7 @@ static enum conclave_code count_round(const struct reviewers *reviewers, uint32_
         TRY(review_read(value, &review));
         if (load_be32(rest.data) != run->recused &&
             (review.verdict == REVIEW_APPROVE || !reviewers->sponsors)) {
-            TRY(add_review(&checked, state_version, load_be32(rest.data), review.verdict, all,
-                           final));
+            TRY(add_review(&checked, load_be32(rest.data), review.verdict, all, final));
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -431,13 +431,13 @@ static enum conclave_code try_counts(const struct reviewers *reviewers,
     return code;
 }
 
-enum conclave_code reviewers_tally(const struct reviewers *reviewers, uint32_t state_version,
+enum conclave_code reviewers_tally(const struct reviewers *reviewers,
                                    const struct workflow_run *run, struct reviewers_known *known,
                                    struct review_tally *tally)
 {
     struct verdicts all = {0};
     struct verdicts final = {0};
-    enum conclave_code code = count_round(reviewers, state_version, run, &all, &final);
+    enum conclave_code code = count_round(reviewers, run, &all, &final);
     *tally = (struct review_tally){
         .approvals = all.approvals, .objections = all.objections, .needed = reviewers->approvals};
     TRY(code);
@@ -455,9 +455,10 @@ enum conclave_code reviewers_confirm_stuck(struct kv_transaction *transaction, u
     if (run->stuck != STUCK_NO_REVIEWERS) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = reviewers_find(transaction, now_ms, run, NULL, &reviewers);
+    enum conclave_code code =
+        reviewers_find(transaction, now_ms, state_version, run, NULL, &reviewers);
     if (code == CONCLAVE_OK) {
-        code = reviewers_tally(&reviewers, state_version, run, known, &tally);
+        code = reviewers_tally(&reviewers, run, known, &tally);
     }
     *stuck = !tally.can_end || reviewers.timed;
     return code;

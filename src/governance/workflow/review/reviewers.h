@@ -9,6 +9,7 @@
 struct reviewers {
     struct kv_transaction *transaction;
     uint64_t now_ms;
+    uint32_t state_version;
     bool of_constitution;
     struct slice by;      /* their class or role, or the names of their groups */
     struct labels groups; /* under a constitution: those groups that can review now */
@@ -23,8 +24,8 @@ struct reviewers {
 /* Finds the reviewers of a review step. `track` may be NULL: then the function loads the run's
  * track if it needs it, and the slices point into the store. */
 enum conclave_code reviewers_find(struct kv_transaction *transaction, uint64_t now_ms,
-                                  const struct workflow_run *run, const struct track *track,
-                                  struct reviewers *reviewers) MUST_USE;
+                                  uint32_t state_version, const struct workflow_run *run,
+                                  const struct track *track, struct reviewers *reviewers) MUST_USE;
 
 /* Sets `included` to whether the member is active and one of the reviewers. Does not exclude the
  * authors of a proposal, or the recused member. */
@@ -70,7 +71,7 @@ struct review_tally {
  *
  * From STATE_VERSION_5 on, the reviews of revoked members do not count. Other members who have
  * left keep their reviews, and cannot change them. `known` may be NULL. */
-enum conclave_code reviewers_tally(const struct reviewers *reviewers, uint32_t state_version,
+enum conclave_code reviewers_tally(const struct reviewers *reviewers,
                                    const struct workflow_run *run, struct reviewers_known *known,
                                    struct review_tally *tally) MUST_USE;
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "proof/audit/constitution/file.h"
+#include "proof/audit/links.h"
 
 void audit_groups_close(struct audit_groups *groups)
 {
@@ -337,19 +338,67 @@ bool audit_groups_include_any(const struct audit_groups *groups, const msgpack_o
     return false;
 }
 
-bool audit_groups_can_vote(const struct audit_groups *groups, struct slice name, uint64_t now_ms)
+static uint64_t count_acting(const struct audit_group *group, uint64_t now_ms)
 {
-    const struct audit_group *group = audit_groups_find(groups, name);
-    if (group == NULL) {
-        return slice_is_text(name, AUDIT_MEMBERS);
-    }
     uint64_t holders = group->active;
     for (size_t i = 0; is_overdue(group, now_ms) && i < group->seat_count; i++) {
         const struct audit_seat *seat = &group->seats[i];
         holders -= has_lapsed(group, seat, now_ms) && seat->holder->active &&
                    audit_group_has(group, seat->holder);
     }
-    return 2 * holders > group->seat_limit;
+    return holders;
+}
+
+bool audit_groups_can_vote(const struct audit_groups *groups, struct slice name, uint64_t now_ms)
+{
+    const struct audit_group *group = audit_groups_find(groups, name);
+    return group == NULL ? slice_is_text(name, AUDIT_MEMBERS)
+                         : 2 * count_acting(group, now_ms) > group->seat_limit;
+}
+
+/* Returns true if the seats of `name` count together with the other seats of the body. */
+static bool is_pooled(const struct audit_groups *groups, struct slice name,
+                      const msgpack_object *body)
+{
+    return groups->people->rules >= AUDIT_RULES_LIFE && value_lists(body, name) &&
+           !value_lists_text(body, AUDIT_MEMBERS);
+}
+
+static bool is_full(const struct audit_groups *groups, const msgpack_object *body, uint64_t now_ms)
+{
+    uint64_t seats = 0;
+    uint64_t holders = 0;
+    for (uint32_t i = 0; i < value_names(body); i++) {
+        const struct audit_group *group = audit_groups_find(groups, value_name(body, i));
+        if (group != NULL && group->seat_limit > 0) {
+            seats += group->seat_limit;
+            holders += count_acting(group, now_ms);
+        }
+    }
+    return 2 * holders > seats;
+}
+
+bool audit_groups_vote_in(const struct audit_groups *groups, struct slice name,
+                          const msgpack_object *body, uint64_t now_ms)
+{
+    if (!is_pooled(groups, name, body) || audit_groups_seats(groups, name) == 0) {
+        return audit_groups_can_vote(groups, name, now_ms);
+    }
+    for (uint32_t i = 0; i < value_names(body); i++) {
+        struct slice other = value_name(body, i);
+        if (audit_groups_seats(groups, other) == 0 &&
+            audit_groups_can_vote(groups, other, now_ms)) {
+            return true;
+        }
+    }
+    return is_full(groups, body, now_ms);
+}
+
+bool audit_groups_have_say(const struct audit_groups *groups, struct slice name,
+                           const msgpack_object *body, uint64_t now_ms)
+{
+    return audit_groups_can_vote(groups, name, now_ms) ||
+           (is_pooled(groups, name, body) && is_full(groups, body, now_ms));
 }
 
 static bool has_holder_with_key(const struct audit_groups *groups, struct slice name,
@@ -370,7 +419,7 @@ bool audit_groups_are_present(const struct audit_groups *groups, const msgpack_o
 {
     for (uint32_t i = 0; i < value_names(list); i++) {
         struct slice name = value_name(list, i);
-        if (audit_groups_can_vote(groups, name, now_ms) &&
+        if (audit_groups_vote_in(groups, name, list, now_ms) &&
             has_holder_with_key(groups, name, now_ms)) {
             return true;
         }

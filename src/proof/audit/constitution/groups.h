@@ -155,6 +155,14 @@ bool audit_groups_include_any(const struct audit_groups *groups, const msgpack_o
 /* Returns true if `name` is `members`, or a group with holders in more than half of its seats. */
 bool audit_groups_can_vote(const struct audit_groups *groups, struct slice name, uint64_t now_ms);
 
+/* Returns true if the group `name` votes or reviews as one of the groups in the list `body`. */
+bool audit_groups_vote_in(const struct audit_groups *groups, struct slice name,
+                          const msgpack_object *body, uint64_t now_ms);
+
+/* Returns true if the group counts in the vetoes and conditions of a decision by `body`. */
+bool audit_groups_have_say(const struct audit_groups *groups, struct slice name,
+                           const msgpack_object *body, uint64_t now_ms);
+
 /* Returns true if a group in the list can vote, and has a holder who is not just invited. */
 bool audit_groups_are_present(const struct audit_groups *groups, const msgpack_object *list,
                               uint64_t now_ms);

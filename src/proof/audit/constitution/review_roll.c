@@ -78,15 +78,17 @@ static struct audit_note_key key_of(const struct audit_workflow_run *run, uint32
 /* --- Entering the roll --- */
 
 static void describe(const struct audit *audit, const struct demands *demands,
-                     const struct audit_person *person, uint64_t moment, struct reviewer *reviewer)
+                     const struct audit_person *person, const struct audit_workflow_run *run,
+                     struct reviewer *reviewer)
 {
     memset(reviewer, 0, sizeof *reviewer); /* also the padding, which is stored */
     reviewer->weight = person->weight;
-    reviewer->affiliation = audit_affiliation_at(person, moment);
+    reviewer->affiliation = audit_affiliation_at(person, run->review_moment);
     for (uint32_t i = 0; i < demands->places; i++) {
         struct slice group = demands->terms[i].term->group;
         if (group.size == 0 ||
-            (audit_groups_can_vote(&audit->constitution.groups, group, audit->times.now_ms) &&
+            (audit_groups_have_say(&audit->constitution.groups, group, audit_file_by(&run->step),
+                                   audit->times.now_ms) &&
              audit_groups_include(&audit->constitution.groups, group, person,
                                   audit->times.now_ms))) {
             reviewer->places |= UINT64_C(1) << i;
@@ -104,7 +106,7 @@ static uint64_t seats_of_step(const struct audit *audit, const struct audit_auth
         return 0;
     }
     for (uint32_t i = 0; i < value_names(by); i++) {
-        if (audit_groups_can_vote(&audit->constitution.groups, value_name(by, i), now_ms)) {
+        if (audit_groups_vote_in(&audit->constitution.groups, value_name(by, i), by, now_ms)) {
             if (audit_groups_seats(&audit->constitution.groups, value_name(by, i)) == 0) {
                 return 0;
             }
@@ -142,7 +144,7 @@ static enum conclave_code freeze(struct audit *audit, const struct audit_authors
         struct reviewer reviewer;
         paged_enforce_limit(audit->people.heap);
         if (audit_reviews_ask(audit, proposal, person)) {
-            describe(audit, demands, person, run->review_moment, &reviewer);
+            describe(audit, demands, person, run, &reviewer);
             TRY(audit_note_write(audit->replay.kv, key_of(run, person->number),
                                  slice_of(&reviewer, sizeof reviewer)));
         }
@@ -182,7 +184,7 @@ enum conclave_code audit_review_roll_mark(struct audit *audit, const struct audi
         if (!approves && run->step.sponsors) {
             return CONCLAVE_OK;
         }
-        describe(audit, &demands, person, run->review_moment, &reviewer);
+        describe(audit, &demands, person, run, &reviewer);
     } else if (code != CONCLAVE_OK) {
         return code;
     }

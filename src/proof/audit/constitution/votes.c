@@ -13,12 +13,13 @@
 static bool choose_voters(struct audit_electorate *electorate, const msgpack_object *groups)
 {
     struct audit_labels *voting = &electorate->voting;
+    electorate->body = groups;
     if (value_names(groups) == 0 || value_lists_text(groups, AUDIT_MEMBERS)) {
         return true;
     }
     for (uint32_t i = 0; i < value_names(groups) && voting->count < LIMIT_CLASSES; i++) {
         struct slice name = value_name(groups, i);
-        if (audit_groups_can_vote(electorate->groups, name, electorate->now_ms)) {
+        if (audit_groups_vote_in(electorate->groups, name, groups, electorate->now_ms)) {
             memset(voting->items[voting->count], 0, sizeof voting->items[0]);
             memcpy(voting->items[voting->count++], name.data, name.size);
         }
