@@ -96,6 +96,9 @@ static const char *straw_or_call(struct answer poll)
     if (answer_has(poll, "straw") || call <= 1) {
         return answer_has(poll, "straw") ? words_say(poll.scope, "outcome.straw") : "";
     }
+    if (answer_has(poll, "overruled")) {
+        return words_say(poll.scope, "outcome.overruled", "call", words_number(poll, "call"));
+    }
     /* Each further call halves the absent members who count. */
     unsigned long long share = 1ull << (call < 64 ? call - 1 : 63);
     return words_say(poll.scope, "outcome.call", "call", words_number(poll, "call"), "share",

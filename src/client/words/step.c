@@ -82,6 +82,9 @@ const char *words_helper(struct answer step)
 const char *words_stuck(struct answer step)
 {
     const char *stuck = answer_text(step, "stuck");
+    if (answer_is(step, "reason", "vote_blocked")) {
+        return words_say(step.scope, "step.stuck.blocked");
+    }
     if (stuck[0] != '\0' && answer_has(step, "open_ballots") && answer_has(step, "why")) {
         return words_say(step.scope, "step.stuck.hidden");
     }

@@ -5,6 +5,7 @@
 #include "common/base/state_version.h"
 #include "governance/closing/closing.h"
 #include "governance/closing/missed.h"
+#include "governance/closing/overrule.h"
 #include "governance/decision/in_force.h"
 #include "governance/decision/poll_recent.h"
 #include "governance/decision/poll_subjects.h"
@@ -93,6 +94,9 @@ static enum conclave_code decide_all(struct machine_context *context, struct pol
     bool cancelled = end->by == POLL_BY_CANCEL;
     bool reads = !cancelled && end->uncounted == 0 && poll->hidden.hiding.mode != HIDING_SECRET;
     enum conclave_code code = closing_open(context, poll, reads, &closing);
+    if (code == CONCLAVE_OK && reads) {
+        code = overrule_find(context, poll, &closing);
+    }
     if (code == CONCLAVE_OK && end->rankings != NULL) {
         code = closing_add_rankings(&closing, poll, end->rankings, end->ranking_count);
     }

@@ -22,3 +22,17 @@ enum poll_absence poll_absence(const struct poll *poll)
                ? ABSENCE_DECIDED
                : ABSENCE_NONE;
 }
+
+bool poll_may_overrule(struct poll *poll)
+{
+    struct tally_verdict verdict;
+    const uint32_t overruled = poll->overruled;
+    if (poll->isolated == 0) {
+        return false;
+    }
+    poll->overruled = poll->isolated;
+    poll_verdict_if(poll, 0, TALLY_ABSENT_IGNORED, &verdict, NULL);
+    poll->overruled = overruled;
+    /* A veto can settle a poll before its supporters have voted. */
+    return verdict.outcome == TALLY_PASSED || poll->closed_by == POLL_BY_SETTLED;
+}

@@ -15,4 +15,8 @@ enum poll_absence {
 /* Judges the vote of a track that has closed, or is closing. */
 enum poll_absence poll_absence(const struct poll *poll);
 
+/* Returns whether a vote that is closing without success might pass in a further call, because
+ * that overrules a group (closing/overrule.h). Leaves the poll as it was. */
+bool poll_may_overrule(struct poll *poll);
+
 #endif

@@ -15,7 +15,7 @@
  * earliest version that can hold it. */
 #define POLL_HIDDEN_VERSION 6u
 #define POLL_VERSION        6u
-#define PROGRESS_VERSION    3u
+#define PROGRESS_VERSION    4u
 
 const char *poll_state_name(enum poll_state state)
 {
@@ -309,7 +309,11 @@ void poll_encode_progress(struct buffer *buffer, const struct poll *poll)
 {
     bool counts_changes = poll->roll_changes != POLL_CHANGES_ALL;
     bool ended_early = poll->ended_by.size > 0;
-    encode_u8(buffer, ended_early ? PROGRESS_VERSION : counts_changes ? 2 : 1);
+    uint8_t version = poll->overruled != 0 ? PROGRESS_VERSION
+                      : ended_early        ? 3
+                      : counts_changes     ? 2
+                                           : 1;
+    encode_u8(buffer, version);
     encode_u8(buffer, (uint8_t)poll->state);
     encode_u8(buffer, (uint8_t)poll->closed_by);
     encode_u64(buffer, poll->closed_at_ms);
@@ -325,11 +329,14 @@ void poll_encode_progress(struct buffer *buffer, const struct poll *poll)
         encode_u64(buffer, poll->counts[i].veto_heads);
         encode_u64(buffer, poll->counts[i].expert_heads);
     }
-    if (counts_changes || ended_early) {
+    if (version > 1) {
         encode_u32(buffer, poll->roll_changes);
     }
-    if (ended_early) {
+    if (version > 2) {
         encode_slice(buffer, poll->ended_by);
+    }
+    if (version > 3) {
+        encode_u32(buffer, poll->overruled);
     }
 }
 
@@ -359,6 +366,8 @@ static enum conclave_code decode_progress(struct poll *poll, struct slice record
     }
     poll->roll_changes = version == 1 ? POLL_CHANGES_ALL : decode_u32(&decoder);
     poll->ended_by = version < 3 ? slice_of("", 0) : decode_slice(&decoder);
+    poll->overruled = version < 4 ? 0 : decode_u32(&decoder);
+    poll->isolated = 0;
     bool whole = decoder_done(&decoder) && version >= 1 && version <= PROGRESS_VERSION &&
                  poll->state >= POLL_STATE_OPEN && poll->state <= POLL_STATE_CANCELLED &&
                  poll->closed_by <= POLL_BY_CANCEL;
@@ -423,6 +432,7 @@ struct tally_roll poll_question_roll(const struct poll *poll, uint32_t question)
     const struct poll_question *asked = &poll->questions[question];
     struct tally_roll roll = {.heads = poll->roll_heads,
                               .weight = poll->roll_weight,
+                              .overruled = poll->overruled,
                               .absent_halvings = poll->call > 1 ? poll->call - 1 : 0};
     if (asked->veto_label != POLL_NO_LABEL) {
         roll.veto_heads = poll->veto_heads[asked->veto_label];

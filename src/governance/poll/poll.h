@@ -164,6 +164,7 @@ struct poll {
     /* How many of the roll's recorded changes (roll_change.h) happened before the poll ended;
      * POLL_CHANGES_ALL: all of them. */
     uint32_t roll_changes;
+    uint32_t overruled;   /* as in struct tally_roll; 0 while the poll is open */
     uint32_t voters;      /* number of members with a valid ballot */
     uint64_t cast_heads;  /* how many of `voters` are in the electorate */
     uint64_t cast_weight; /* total weight of the voters in `cast_heads` */
@@ -175,7 +176,8 @@ struct poll {
     struct poll_hidden hidden; /* all zeros unless the poll is sealed or secret */
 
     /* Only in memory, not stored. */
-    bool metered; /* a policy or an option has conditions */
+    bool metered;      /* a policy or an option has conditions */
+    uint32_t isolated; /* while it closes: the options on which a further call could overrule */
     uint32_t meter_capacity;
     const struct meter *first_meter; /* replaces `meters` in a copy that shows a first round */
     uint32_t sums_capacity;

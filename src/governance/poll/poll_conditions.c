@@ -26,6 +26,7 @@ static struct meter_reading reading_of(const struct poll *poll, uint32_t questio
                                                                      : &poll->meters[question],
                                   .rule = &poll->questions[question].policy.rule,
                                   .absent_halvings = absent_halvings,
+                                  .overruled = poll->overruled,
                                   .carried_in_quorum = poll->delegation_quorum};
 }
 

@@ -207,15 +207,17 @@ static void decide_gates(const struct contest_parts *parts, const struct contest
                          struct tally_verdict *verdict)
 {
     struct tally cast = *parts->tally.cast;
+    struct tally_roll of_leader = *roll;
     if (result->leader_count > 0 && contest->seats == 1) {
         uint32_t first = result->leaders[0];
+        of_leader.overruled = first < LIMIT_OPTIONS ? roll->overruled >> first : 0;
         cast.veto_heads = parts->cast->vetoes[first];
         cast.approvals = parts->cast->approvals[first];
         cast.objections = parts->cast->objections[first];
     }
     struct tally_parts gated = parts->tally;
     gated.cast = &cast;
-    tally_decide_gates(&gated, contest->rule, roll, verdict);
+    tally_decide_gates(&gated, contest->rule, &of_leader, verdict);
 }
 
 /* Sets verdict.support and support_of for the leading option. The method stv has no such

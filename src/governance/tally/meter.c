@@ -140,6 +140,10 @@ void meter_test(const struct meter_reading *reading, const struct condition *con
     const struct lookup lookup = {reading, reading->carried_in_quorum ||
                                                condition->outcome != TALLY_NO_QUORUM};
     condition_test(condition, measure, &lookup, figures);
+    if ((reading->overruled >> reading->option & 1u) != 0) {
+        figures->met |= condition_names_group(condition) ||
+                        condition_counts(condition, MEASURE_VETO);
+    }
     figures->met = figures->met || (reading->absent_halvings > 0 &&
                                     is_unanimous(reading, condition->unit == CONDITION_WEIGHT));
 }

@@ -82,6 +82,7 @@ struct meter_reading {
     const struct tally_rule *rule;
     uint32_t option;
     uint32_t absent_halvings; /* as in struct tally_roll; also applies to vacant seats */
+    uint32_t overruled;       /* as in struct tally_roll; waives conditions on vetoes and groups */
     bool carried_in_quorum;   /* conditions with `else no_quorum` count carried votes too */
     bool missing_say_no;      /* all missing voters count as a no, or as the lowest score */
 };

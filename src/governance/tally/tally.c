@@ -237,7 +237,7 @@ static void decide_veto(const struct tally *tally, const struct tally_rule *rule
     verdict->veto_have = tally->veto_heads;
     bool of_roll = MUTANT(veto_always_of_roll) || rule->veto_share_of == TALLY_OF_ROLL;
     verdict->veto_of = of_roll ? roll->veto_heads : tally->veto_class_heads;
-    if (!tally_has_veto_shares(rule)) {
+    if (!tally_has_veto_shares(rule) || (roll->overruled & 1u) != 0) {
         return;
     }
     verdict->veto_rejects = tally_share_reaches(verdict->veto_have, verdict->veto_of,

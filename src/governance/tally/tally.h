@@ -109,6 +109,9 @@ struct tally_roll {
     /* In a further call, the quorum and the base count the absent heads and weight only after they
      * were halved this often, rounded down. Only for a question that cannot close early. */
     uint32_t absent_halvings;
+    /* Bit i: vetoes do not stop option i (closing/overrule.h). A question without options has the
+     * bit 0. */
+    uint32_t overruled;
 };
 
 #define TALLY_ABSENT_IGNORED 64u /* so many halvings leave nothing */

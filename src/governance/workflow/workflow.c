@@ -123,12 +123,13 @@ static enum conclave_code cancelled(struct workflow *workflow)
 }
 
 /* Returns whether the poll that is closing is about an amendment, and has failed only because
- * members did not vote, or because its trustees did not open it. */
+ * members did not vote, one group stood alone against it, or its trustees did not open it. */
 static bool earns_call(const struct workflow *workflow, enum tally_outcome outcome)
 {
     return workflow->version.track.amends && workflow->run.state == RUN_ACTIVE &&
            outcome != TALLY_PASSED && outcome != TALLY_CANCELLED &&
-           (outcome == TALLY_NOT_OPENED || poll_absence(workflow->context->poll) != ABSENCE_NONE);
+           (outcome == TALLY_NOT_OPENED || poll_absence(workflow->context->poll) != ABSENCE_NONE ||
+            poll_may_overrule(workflow->context->poll));
 }
 
 static enum conclave_code awaits_call(struct workflow *workflow)
@@ -138,6 +139,9 @@ static enum conclave_code awaits_call(struct workflow *workflow)
     uint32_t least = poll->hidden.hiding.least;
     if (run->call != 0 && poll_absence(poll) == ABSENCE_TOTAL) {
         run->everybody = 1;
+    }
+    if (poll_absence(poll) == ABSENCE_NONE) {
+        refusal_pack(&run->why, REFUSAL_VOTE_BLOCKED, &(struct refusal_details){.poll = poll->id});
     }
     if (poll->cast_heads > 0 && poll->cast_heads < least) {
         run->open_ballots = 1;

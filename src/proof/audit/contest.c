@@ -223,8 +223,8 @@ static void set_support(const struct audit_rule *rule, const struct audit_contes
 
 /* Checks whether vetoes or missing expert reviews stop the option that won the count. Returns the
  * outcome. */
-static const char *pass_gates(const struct audit_rule *rule, const struct audit_contest *contest,
-                              struct audit_result *result)
+static const char *pass_gates(const struct audit_roll *roll, const struct audit_rule *rule,
+                              const struct audit_contest *contest, struct audit_result *result)
 {
     struct audit_figures *figures = &result->figures;
     bool one = contest->seats == 1 && result->leader_count == 1;
@@ -233,6 +233,7 @@ static const char *pass_gates(const struct audit_rule *rule, const struct audit_
     figures->approvals = one ? result->approvals[winner] : 0;
     figures->objections = one ? result->objections[winner] : 0;
     const char *vetoed = audit_count_vetoed(rule, figures);
+    vetoed = one && audit_set_has(roll->overruled, winner) ? NULL : vetoed;
     return vetoed != NULL ? vetoed : audit_count_reviewed(rule, figures) ? PASSED : EXPERTS_MISSING;
 }
 
@@ -259,7 +260,7 @@ static void count(const struct audit_roll *roll, const struct audit_rule *rule,
     }
     set_support(rule, contest, result);
     bool quorate = audit_count_quorate(roll, rule, &result->figures);
-    const char *gates = pass_gates(rule, contest, result);
+    const char *gates = pass_gates(roll, rule, contest, result);
     result->figures.outcome = !quorate              ? NO_QUORUM
                               : result->passes == 0 ? FAILED
                               : result->tied        ? TIED

@@ -166,6 +166,7 @@ static const char *decide(const struct audit_roll *roll, const struct audit_rule
 {
     bool quorate = audit_count_quorate(roll, rule, figures);
     const char *vetoed = audit_count_vetoed(rule, figures);
+    vetoed = roll->overruled != 0 ? NULL : vetoed;
     bool passes = supported(roll, rule, figures);
     if (!quorate) {
         return NO_QUORUM;

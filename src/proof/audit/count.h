@@ -75,6 +75,7 @@ struct audit_roll {
     /* How often the absent heads and weight are halved for the quorum and the base, in a further
      * call of an amendment. */
     uint32_t halvings;
+    uint32_t overruled; /* the options that vetoes and groups cannot stop; without options, 1 */
     struct paged *heap; /* allocator of the voters and their ballots; NULL: ordinary memory */
 };
 

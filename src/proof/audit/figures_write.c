@@ -352,7 +352,8 @@ enum conclave_code audit_figures_write(struct buffer *buffer, const struct audit
     bool options = writing.question->contest.options > 0;
     const struct audit_roll *roll = &sheet->roll;
     struct codec_map map = codec_map_begin(buffer);
-    if (sheet->standings != NULL && (options || writing.question->rule.conditions != NULL)) {
+    if (sheet->standings != NULL && audit_measures_needed(poll) &&
+        (options || writing.question->rule.conditions != NULL)) {
         audit_measures_write(buffer, sheet, poll, question);
     }
     if (options) {

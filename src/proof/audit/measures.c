@@ -7,6 +7,7 @@
 #include "proof/audit/attendance.h"
 #include "proof/audit/condition.h"
 #include "proof/audit/constitution/affiliations.h"
+#include "proof/audit/constitution/file.h"
 
 /* Returns false if `text` is NULL. The conditions of a file are all valid. */
 static bool parse(const msgpack_object *text, struct audit_condition *condition)
@@ -29,15 +30,21 @@ static const struct audit_term *term_at(const struct audit_condition *condition,
                                : &condition->right.terms[index - AUDIT_TERMS];
 }
 
+static bool names_group(const struct audit_condition *condition)
+{
+    bool names = false;
+    for (unsigned i = 0; i < 2 * AUDIT_TERMS; i++) {
+        names = names || term_at(condition, i)->group.size > 0;
+    }
+    return names;
+}
+
 bool audit_measures_name_voters(const struct audit_rule *rule)
 {
     struct audit_condition condition;
     bool names = false;
     for (uint32_t i = 0; condition_at(rule, i, &condition); i++) {
-        for (unsigned j = 0; j < 2 * AUDIT_TERMS; j++) {
-            names = names || term_at(&condition, j)->group.size > 0;
-        }
-        names = names || condition.unit == AUDIT_BY_AFFILIATION;
+        names = names || names_group(&condition) || condition.unit == AUDIT_BY_AFFILIATION;
     }
     return names;
 }
@@ -288,6 +295,57 @@ static uint64_t measure(const void *context, const struct audit_term *term, enum
     return total - (is_missing ? add_up(count, slice_of_text("answered"), term->group, unit) : 0);
 }
 
+/* --- Overruling --- */
+
+/* Returns true if two thirds of the voters who count favour the option, and only one holder of the
+ * circle does not, or a minority with the veto. The circle after the last one is the class of the
+ * veto. */
+static bool outvotes(const struct count *count, unsigned circle, bool is_cut_short)
+{
+    const struct audit_sheet *sheet = count->sheet;
+    const struct audit_rule *rule = &count->poll->questions[0].rule;
+    const bool is_veto = circle == count->poll->circles->count;
+    uint64_t holders = 0;
+    uint64_t ayes = 0;
+    uint64_t rest = 0;
+    for (size_t i = 0; i < sheet->roll.count; i++) {
+        const struct audit_standing *standing = &sheet->standings[i];
+        const struct audit_voter *voter = audit_roll_at(&sheet->roll, standing->place);
+        const struct part part = part_of(count, standing, false);
+        bool holds = ((is_veto ? voter->vetoer : standing->groups >> circle) & 1) != 0;
+        bool favours = part.veto == 0 && (part.yes > 0 || 2 * part.score > rule->min + rule->max);
+        bool dissents = voter->answers != NULL && !favours;
+        if (dissents && !holds) {
+            return false;
+        }
+        holders += holds;
+        ayes += favours;
+        rest += dissents;
+    }
+    struct slice name = is_veto ? slice_of_text(rule->veto_class)
+                                : count->poll->circles->groups[circle].name;
+    uint64_t counted = audit_counted_of(sheet->roll.halvings, sheet->roll.count, ayes + rest);
+    return !slice_is_text(name, AUDIT_MEMBERS) && rest > 0 &&
+           (rest == 1 || (is_veto && 2 * holders < sheet->roll.count)) &&
+           (is_cut_short || 3 * ayes >= 2 * counted);
+}
+
+uint32_t audit_measures_overruled(const struct audit_sheet *sheet, const struct audit_poll *poll,
+                                  bool is_cut_short)
+{
+    struct count count = {.sheet = sheet, .poll = poll};
+    uint32_t options = 0;
+    if (!poll->may_overrule || sheet->standings == NULL || sheet->roll.halvings == 0) {
+        return 0;
+    }
+    for (; count.option == 0 || count.option < poll->questions[0].contest.options; count.option++) {
+        for (unsigned circle = 0; circle <= poll->circles->count; circle++) {
+            options |= outvotes(&count, circle, is_cut_short) ? 1u << count.option : 0;
+        }
+    }
+    return options;
+}
+
 /* --- Testing --- */
 
 static uint64_t total_of(const struct count *count, const char *name, enum audit_unit unit)
@@ -296,7 +354,8 @@ static uint64_t total_of(const struct count *count, const char *name, enum audit
 }
 
 /* Returns true if a further call waives the condition, because all voters who still count are in
- * favour. Voters count by weight if the condition does, and otherwise by heads. */
+ * favour, or have overruled a group. Voters count by weight if the condition does, and otherwise by
+ * heads. */
 static bool is_waived(struct count count, const struct audit_condition *condition)
 {
     const struct audit_rule *rule = &count.poll->questions[count.question].rule;
@@ -304,6 +363,10 @@ static bool is_waived(struct count count, const struct audit_condition *conditio
                                                                     : AUDIT_BY_HEADS;
     if (count.sheet->roll.halvings == 0) {
         return false;
+    }
+    if (audit_set_has(count.sheet->roll.overruled, count.option) &&
+        (names_group(condition) || audit_condition_has(condition, "veto"))) {
+        return true;
     }
     count.with_carried = true;
     uint64_t roll = total_of(&count, "roll", unit);

@@ -70,4 +70,9 @@ bool audit_measures_name_voters(const struct audit_rule *rule);
 void audit_measures_write(struct buffer *buffer, const struct audit_sheet *sheet,
                           const struct audit_poll *poll, unsigned question);
 
+/* Returns the options on which the other voters overrule one group (audit_roll.overruled). A vote
+ * that `is_cut_short` needs no supporters for that. */
+uint32_t audit_measures_overruled(const struct audit_sheet *sheet, const struct audit_poll *poll,
+                                  bool is_cut_short);
+
 #endif

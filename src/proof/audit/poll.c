@@ -3,6 +3,7 @@
 
 #include "proof/audit/figures.h"
 #include "proof/audit/hidden/hidden.h"
+#include "proof/audit/links.h"
 #include "proof/audit/measures.h"
 #include "proof/audit/notes.h"
 #include "proof/audit/roll.h"
@@ -255,7 +256,8 @@ enum conclave_code audit_polls_begin_bound(struct audit_polls *polls,
 
 /* --- Closing --- */
 
-/* Finds out whether the absent members have decided the one question of a vote. */
+/* Finds out whether the absent members, or one group alone, have decided the one question of a
+ * vote. */
 static enum audit_absence find_absence(const struct audit_poll *poll,
                                        const struct audit_sheet *sheet)
 {
@@ -270,6 +272,11 @@ static enum audit_absence find_absence(const struct audit_poll *poll,
                    : AUDIT_ABSENCE_DECISIVE;
     }
     present.roll.halvings = AUDIT_HALVINGS_ALL;
+    if (poll->hidden == NULL && poll->closed_ms <= poll->closes_ms &&
+        audit_measures_overruled(&present, poll, true) != 0) {
+        return AUDIT_ABSENCE_DECISIVE;
+    }
+    present.roll.overruled = audit_measures_overruled(&present, poll, false);
     audit_sheet_count(&present, poll, 0, &result);
     return result.figures.answers == 0                     ? AUDIT_ABSENCE_TOTAL
            : strcmp(result.figures.outcome, "passed") == 0 ? AUDIT_ABSENCE_DECISIVE
@@ -355,6 +362,9 @@ enum conclave_code audit_polls_decide(struct audit_polls *polls, struct audit_po
     poll->state = state;
     poll->closed_index = moment.index;
     poll->closed_ms = moment.time_ms;
+    poll->may_overrule = poll->amends && polls->people->rules >= AUDIT_RULES_LIFE &&
+                         state == AUDIT_POLL_CLOSED && poll->uncounted == NULL &&
+                         poll->roll_heads <= LIMIT_READ_ROLL;
     for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
         code = audit_sheet_load(&sheet, polls, poll, q);
         code = code == CONCLAVE_OK ? decide(polls, poll, &sheet, q, AUDIT_SPACE_COUNT) : code;

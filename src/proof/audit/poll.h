@@ -96,9 +96,10 @@ struct audit_poll {
     const struct audit_person *opener;       /* of a straw poll */
     struct audit_labels groups;              /* those that vote; none: all members */
     uint64_t roll_heads, roll_weight;        /* of the electors */
-    uint32_t call;                           /* from 2 on, a further call of an amendment */
-    struct audit_circles *circles;           /* owned (measures.h) */
-    enum audit_absence absence;              /* set when a vote closes */
+    bool may_overrule;             /* it has closed under rules that can overrule a group */
+    uint32_t call;                 /* from 2 on, a further call of an amendment */
+    struct audit_circles *circles; /* owned (measures.h) */
+    enum audit_absence absence;    /* set when a vote closes */
 
     /* Only for a vote that opened during a meeting (attendance.h): */
     const struct audit_sitting *sitting;

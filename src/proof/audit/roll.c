@@ -428,7 +428,8 @@ static enum conclave_code allocate_sheet(const struct loading *loading,
         heap, NULL, (loading->ballots_max * loading->questions + 1) * sizeof *sheet->answers);
     sheet->marks = paged_resize(
         heap, NULL, (loading->ballots_max * loading->contests + 1) * sizeof *sheet->marks);
-    if (audit_measures_needed(loading->poll)) {
+    if (audit_measures_needed(loading->poll) ||
+        (loading->poll->may_overrule && loading->poll->questions[0].rule.veto)) {
         sheet->standings = paged_resize(heap, NULL, (voter_count + 1) * sizeof *sheet->standings);
         if (sheet->standings == NULL) {
             return CONCLAVE_NO_MEMORY;
@@ -459,6 +460,7 @@ enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audi
     TRY(audit_notes_each(polls->store, AUDIT_SPACE_BALLOT, poll->number, load_ballot, &loading));
     if (sheet->standings != NULL) {
         audit_measures_prepare(sheet, polls, poll);
+        sheet->roll.overruled = audit_measures_overruled(sheet, poll, false);
     }
     if (poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED && poll->uncounted == NULL) {
         follow_delegations(sheet, polls, poll);

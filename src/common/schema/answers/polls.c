@@ -88,6 +88,7 @@ const struct shape shapes_of_polls[] = {
     SHAPE("binding", "Only for polls that opened under a constitution.",
         MAY("constitution", NUMBER, "Its version when the poll opened"),
         MAY("straw", FLAG, "A straw poll is never in force"),
+        MAY("overruled", FLAG, "One group alone was against, so vetoes did not count"),
         MAY("call", NUMBER, "From 2 for a further call, which discounts the absent; otherwise 0")),
     SHAPE("closed_early",
         "A chair closed or cancelled the poll. Not for imported polls, nor before version 4.",

@@ -49,6 +49,9 @@ void query_write_binding(struct buffer *buffer, const struct poll *poll)
         pair_bool(buffer, "straw", poll_is_straw(poll));
         pair_u64(buffer, "call", poll->call);
     }
+    if (poll->overruled != 0) {
+        pair_bool(buffer, "overruled", true);
+    }
 }
 
 static enum conclave_code write_pairs(const struct query *query, struct buffer *buffer,

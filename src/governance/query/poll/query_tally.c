@@ -260,6 +260,7 @@ enum conclave_code query_write_first_tally(const struct query *query, struct buf
     if (code == CONCLAVE_OK) {
         fill_view(view, poll, question);
         view->poll.first_meter = &view->count.meter;
+        view->poll.overruled = 0;
         view->poll.state = POLL_STATE_CLOSED; /* so that the carried votes are shown */
         view->poll.questions[question].withdrawn = view->count.withdrawn;
         code = write_view(query, buffer, view, question);

@@ -195,7 +195,8 @@ static const char *reason_of(const struct workflow_run *run)
     case STUCK_CANCELLED:
         return "its poll was cancelled";
     case STUCK_ABSENT:
-        return "too many members did not vote";
+        return run->why.reason == REFUSAL_VOTE_BLOCKED ? "one group alone has blocked it"
+                                                       : "too many members did not vote";
     case STUCK_LATE:
         return "it is late";
     case STUCK_NOT:

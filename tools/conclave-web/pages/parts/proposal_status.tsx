@@ -183,7 +183,10 @@ function Stuck({ proposal, reader, step }: Props & { step: Api.Step }) {
     no_quorum: t('This is held up, because too few members voted.'),
     tied: t('This is held up, because its vote ended in a tie.'),
     cancelled: t('This is held up, because its vote was cancelled.'),
-    absent: t('This failed only because members did not vote, so it can have another call.'),
+    absent:
+      step.reason === 'vote_blocked'
+        ? t('One group alone has blocked this, so it can have another call.')
+        : t('This failed only because members did not vote, so it can have another call.'),
     late: t('This is held up, because its present step is late.'),
     no_reviewers: t('This is held up, because too few members may review it.'),
   };

@@ -1,0 +1,87 @@
+/* See overrule.h. */
+#include "governance/closing/overrule.h"
+
+#include "common/base/state_version.h"
+#include "governance/closing/closing_voters.h"
+#include "governance/group/group.h"
+#include "governance/poll/ballot.h"
+#include "governance/tally/meter.h"
+
+/* The ballots on one option, or on a question without options. */
+struct sides {
+    uint64_t in_favour, others;
+    uint64_t outside; /* bit i: one of the others does not hold poll.veto_classes[i] */
+};
+
+struct division {
+    const struct closing *closing;
+    struct contest contest;
+    struct sides sides[LIMIT_OPTIONS];
+};
+
+static enum conclave_code take_sides(void *context, uint32_t voter, struct slice record)
+{
+    struct division *division = context;
+    const struct contest *contest = &division->contest;
+    struct ballot ballot;
+    TRY(ballot_decode(record, &ballot));
+    for (uint32_t i = 0; i == 0 || i < contest->options; i++) {
+        const struct meter_marks marks = meter_marks_of(
+            contest, i, &ballot.answers[0], contest->options > 0 ? &ballot.options[0] : NULL);
+        bool scores_high = 2 * marks.of[MEASURE_SCORE] >
+                           contest->rule->score_min + contest->rule->score_max;
+        if ((marks.of[MEASURE_YES] > 0 || scores_high) && marks.of[MEASURE_VETO] == 0) {
+            division->sides[i].in_favour++;
+        } else {
+            division->sides[i].others++;
+            division->sides[i].outside |= ~division->closing->voters[voter].veto_mask;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static bool stands_alone(const struct poll *poll, const struct sides *sides)
+{
+    for (uint32_t i = 0; sides->others > 0 && i < poll->veto_class_count; i++) {
+        if ((sides->outside >> i & 1u) == 0 &&
+            !slice_is_text(poll->veto_classes[i], GROUP_MEMBERS) &&
+            (sides->others == 1 ||
+             (i == poll->questions[0].veto_label && 2 * poll->veto_heads[i] < poll->roll_heads))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum conclave_code overrule_find(struct machine_context *context, struct poll *poll,
+                                 struct closing *closing)
+{
+    if (context->head.state_version < STATE_VERSION_6 || poll->pool != POLL_POOL_AMENDMENT ||
+        poll->veto_class_count == 0 || poll->roll_heads > LIMIT_READ_ROLL) {
+        return CONCLAVE_OK;
+    }
+    const struct poll_question *question = &poll->questions[0];
+    struct division division = {
+        .closing = closing,
+        .contest = {.rule = &question->policy.rule, .options = question->option_count}};
+    if (closing->voters == NULL) {
+        TRY(closing_load_voters(context, poll, closing));
+    }
+    TRY(closing_visit_ballots(context->transaction, poll, closing, take_sides, &division));
+    for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
+        const struct sides *sides = &division.sides[i];
+        if (!stands_alone(poll, sides)) {
+            continue;
+        }
+        if (sides->in_favour >= 2 * sides->others || poll->closed_by == POLL_BY_SETTLED) {
+            poll->isolated |= 1u << i;
+        }
+        if (poll->call > 1 &&
+            3 * sides->in_favour >= 2 * tally_counted_of(poll->roll_heads,
+                                                         sides->in_favour + sides->others,
+                                                         poll->call - 1)) {
+            poll->overruled |= 1u << i;
+        }
+    }
+    return CONCLAVE_OK;
+}
