@@ -41,6 +41,20 @@ void sim_constitution_close(struct sim *sim)
 
 /* --- Members and polls --- */
 
+/* Reads who is out, because no event says whether an officer or a decision has set a status. */
+static void read_out(struct sim *sim)
+{
+    for (unsigned i = 0; i < sim->model->member_count; i++) {
+        struct sim_member *member = &sim->model->members[i];
+        struct sim_answered answer;
+        if (!member->active && !member->applies && !member->revoked) {
+            member->out =
+                unpack_get(sim_replay_get(sim, "member.get", member->id, &answer), "out") != NULL;
+            sim_query_close(&answer);
+        }
+    }
+}
+
 static void follow_member(struct sim *sim, const msgpack_object *event)
 {
     struct sim_model *model = sim->model;
@@ -56,6 +70,7 @@ static void follow_member(struct sim *sim, const msgpack_object *event)
         (void)sim_keys_revoke(sim, number);
     } else {
         sim_model_set_status(&model->members[number], status);
+        read_out(sim);
     }
 }
 
@@ -299,6 +314,7 @@ static void follow(struct sim *sim, const msgpack_object *event)
         follow_step(sim, event);
     } else if (unpack_is(name, "proposal.enacted")) {
         follow_enactment(sim, event);
+        read_out(sim);
     } else if (unpack_is(name, "proposal.changed") || unpack_is(name, "proposal.stuck") ||
                unpack_is(name, "proposal.transferred")) {
         (void)follow_proposal(sim, event);

@@ -209,7 +209,8 @@ static void follow(struct sim *sim, struct sim_poll *poll, struct sim_voter *vot
     }
     in_chain[voter->member] = true;
     while (to != SIM_NOBODY && step <= poll->carrying.steps && may_vote(poll, to) &&
-           !in_chain[to] && sim_model_voter(poll, to)->ballots == 0) {
+           !sim->model->members[to].out && !in_chain[to] &&
+           sim_model_voter(poll, to)->ballots == 0) {
         in_chain[to] = true;
         to = delegate_of(sim, poll, to);
         step++;
@@ -218,7 +219,7 @@ static void follow(struct sim *sim, struct sim_poll *poll, struct sim_voter *vot
         lose(sim, poll, SIM_NO_BALLOT);
     } else if (step > poll->carrying.steps) {
         lose(sim, poll, SIM_TOO_FAR);
-    } else if (!may_vote(poll, to)) {
+    } else if (!may_vote(poll, to) || sim->model->members[to].out) {
         lose(sim, poll, SIM_NOT_ON_ROLL);
     } else if (in_chain[to]) {
         lose(sim, poll, SIM_CYCLE);

@@ -204,6 +204,7 @@ const char *sim_keys_revoke(struct sim *sim, unsigned number)
         return "?";
     }
     member->revoked = true;
+    member->out = false;
     member->active = member->applies = member->historic = false;
     for (unsigned i = 0; i < member->key_count; i++) {
         member->keys[i].in_force = false;

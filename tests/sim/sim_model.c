@@ -152,6 +152,7 @@ void sim_model_set_status(struct sim_member *member, const msgpack_object *statu
     member->was_inactive = member->was_inactive || !member->active;
     member->applies = unpack_is(status, "applicant");
     member->historic = unpack_is(status, "historic");
+    member->out = member->out && !member->active && !member->applies;
 }
 
 static void update(struct sim_member *member, const msgpack_object *body)

@@ -249,6 +249,7 @@ struct sim_member {
     bool applies; /* is an applicant */
     bool historic;
     bool revoked;
+    bool out;          /* by a decision or by leaving, and not revoked: carries no votes */
     bool was_inactive; /* has ever had another status than active or revoked */
 };
 

@@ -6,6 +6,7 @@
 #include "governance/closing/closing_voters.h"
 #include "governance/delegation/delegation.h"
 #include "governance/member/member.h"
+#include "governance/member/out.h"
 
 #define LINES_VERSION 1u
 
@@ -22,6 +23,33 @@ static enum conclave_code note_voted(void *context, uint32_t voter, struct slice
     struct carry_voter *lines = context;
     (void)record;
     lines[voter].voted = true;
+    return CONCLAVE_OK;
+}
+
+/* Sets `revoked` if the keys of the member were revoked. */
+static enum conclave_code is_revoked(struct machine_context *context, uint32_t number,
+                                     bool *revoked)
+{
+    struct member member;
+    enum conclave_code code = member_load(context->transaction, number, &member);
+    *revoked = code == CONCLAVE_OK && member.status == MEMBER_REVOKED;
+    return code;
+}
+
+/* Sets `to` of a line. A delegate who is out counts as one outside the electorate, unless the
+ * delegate is revoked, which is a reason of its own. */
+static enum conclave_code find_delegate(struct machine_context *context,
+                                        const struct closing *closing, uint32_t member,
+                                        uint32_t *to)
+{
+    bool is_out = false;
+    bool revoked = false;
+    TRY(member_is_out(context->transaction, member, &is_out));
+    if (is_out) {
+        TRY(is_revoked(context, member, &revoked));
+    }
+    uint32_t voter = is_out && !revoked ? UINT32_MAX : find_voter(closing, member);
+    *to = member == 0 ? CARRY_TO_NOBODY : voter == UINT32_MAX ? CARRY_TO_OUTSIDE : voter;
     return CONCLAVE_OK;
 }
 
@@ -46,9 +74,7 @@ static enum conclave_code read_scope(struct machine_context *context, const stru
             continue;
         }
         if (delegation_holds(&delegation, at_ms)) {
-            uint32_t to = delegation.to == 0 ? CARRY_TO_NOBODY : find_voter(closing, delegation.to);
-            bool is_outside = delegation.to != 0 && to == UINT32_MAX;
-            lines[voter].to = is_outside ? CARRY_TO_OUTSIDE : to;
+            TRY(find_delegate(context, closing, delegation.to, &lines[voter].to));
         }
         voter++;
     }
@@ -85,16 +111,6 @@ static struct carry_voter *new_lines(const struct closing *closing)
         lines[i] = (struct carry_voter){.to = CARRY_TO_NOBODY};
     }
     return lines;
-}
-
-/* Sets `revoked` if the keys of the member were revoked. */
-static enum conclave_code is_revoked(struct machine_context *context, uint32_t number,
-                                     bool *revoked)
-{
-    struct member member;
-    enum conclave_code code = member_load(context->transaction, number, &member);
-    *revoked = code == CONCLAVE_OK && member.status == MEMBER_REVOKED;
-    return code;
 }
 
 /* --- The record HIDDEN_LINES: each voter who has a delegate, the delegate, and whether the

@@ -3,6 +3,7 @@
 #include "common/schema/departure.h"
 #include "governance/group/group.h"
 #include "governance/group/group_record.h"
+#include "governance/member/out.h"
 #include "governance/membership/member_key_apply.h"
 #include "governance/notice/notice.h"
 #include "governance/recovery/departure.h"
@@ -20,7 +21,8 @@ static enum conclave_code retire(struct machine_context *context, const struct m
     struct member after = *before;
     after.status = MEMBER_RETIRED;
     TRY(member_check_chairs(context, before, &after));
-    return member_replace(context, before, &after);
+    TRY(member_replace(context, before, &after));
+    return member_set_out(context, after.number, true);
 }
 
 /* --- member.leave --- */

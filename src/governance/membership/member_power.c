@@ -2,10 +2,13 @@
 #include "governance/membership/member_power.h"
 
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
+#include "governance/member/out.h"
 #include "governance/roster/holder.h"
 #include "governance/roster/member_change.h"
+#include "governance/run/review_sweep.h"
 #include "governance/run/workflow_run.h"
 #include "governance/state/daily.h"
 #include "governance/trial/trial.h"
@@ -269,6 +272,13 @@ static enum conclave_code write_change(struct machine_context *context, void *ar
         TRY(member_insert(context, &after));
     } else if (!same_fields(before, &after)) {
         TRY(member_replace(context, before, &after));
+    }
+    /* A decision can also confirm a status that an officer has set. */
+    if (context->head.state_version >= STATE_VERSION_6 && before != NULL &&
+        plan->change->command->enactment != NULL && plan->change->sets_status &&
+        !member_contributes(&after)) {
+        TRY(member_set_out(context, after.number, true));
+        TRY(reviews_changed(context));
     }
     for (uint32_t i = 0; i < plan->leaves.count; i++) {
         TRY(group_remove_member(context, plan->leaves.items[i], after.id, plan->is_own));

@@ -8,6 +8,7 @@
 #include "governance/member/invitation.h"
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
+#include "governance/member/out.h"
 #include "governance/query/member_filter.h"
 #include "governance/trustee/trustee.h"
 
@@ -168,7 +169,12 @@ enum conclave_code query_member_get(const struct query *query)
     TRY(member_load(query->transaction, number, &member));
     bool bound;
     TRY(groups_in_force(query->transaction, &bound));
+    bool is_out;
+    TRY(member_is_out(query->transaction, number, &is_out));
     query_begin_shape(query);
+    if (is_out) {
+        pair_bool(query->answer, "out", true);
+    }
     if (member.status == MEMBER_TRUSTEE) {
         struct trustee trustee;
         TRY(trustee_load(query->transaction, number, &trustee));

@@ -5,6 +5,7 @@
 #include "governance/member/author.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
+#include "governance/member/out.h"
 #include "governance/notice/notice.h"
 #include "governance/poll/roll_change.h"
 #include "governance/recovery/departure.h"
@@ -104,6 +105,10 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
     if (before->status != after->status) {
         TRY(task_update_abandoned(context, after->number));
         TRY(departure_end(context, after->id, "lapsed"));
+    }
+    if (before->status != after->status &&
+        (member_contributes(after) || after->status == MEMBER_REVOKED)) {
+        TRY(member_set_out(context, after->number, after->status == MEMBER_REVOKED));
     }
     if (changes.count > 0) {
         TRY(reviews_changed(context));

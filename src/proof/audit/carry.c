@@ -148,6 +148,9 @@ void audit_delegations_revoke(struct audit_delegations *delegations, uint32_t me
 
 /* --- At the close --- */
 
+/* Takes the place of a delegate who is out. No roll has this number. */
+static const struct audit_person OUTSIDER = {.number = UINT32_MAX};
+
 /* Finds the member's delegation with the narrowest scope that is in force for the poll. Returns its
  * delegate, or NULL if nobody may vote for the member. */
 static const struct audit_person *delegate_of(const struct audit_delegations *delegations,
@@ -164,7 +167,8 @@ static const struct audit_person *delegate_of(const struct audit_delegations *de
         }
         const struct audit_delegation *found = find(delegations, &wanted);
         if (found != NULL && !found->ended && !has_expired(found, closing->time_ms)) {
-            return found->to;
+            bool is_out = found->to != NULL && found->to->out && !found->to->revoked;
+            return is_out && !delegations->is_copy ? &OUTSIDER : found->to;
         }
     }
     return NULL;
@@ -174,7 +178,7 @@ enum conclave_code audit_delegations_copy(struct audit_delegations *copy,
                                           const struct audit_delegations *delegations,
                                           const struct audit_closing *closing)
 {
-    *copy = (struct audit_delegations){.heap = delegations->heap};
+    *copy = (struct audit_delegations){.heap = delegations->heap, .is_copy = true};
     for (const struct audit_delegation *head = delegations->first; head != NULL;
          head = head->next) {
         struct audit_delegation chosen = {.member = head->member, .scope = AUDIT_SCOPE_ALL};

@@ -30,6 +30,7 @@ struct audit_delegations {
     struct paged *heap;          /* allocator of the records; NULL: ordinary memory */
     struct audit_index by_scope; /* finds a delegation by member, scope and id */
     struct audit_delegation *first;
+    bool is_copy; /* it has the delegates as they were at a close */
 };
 
 /* Frees the delegations. A zeroed struct is allowed. */

@@ -17,6 +17,7 @@ static enum conclave_code end_membership(struct audit *audit, struct audit_perso
     const struct envelope envelope = {
         .kind = slice_of_text(person->active ? "member.update" : "member.revoke"), .body = &body};
     struct audit_case change = {.audit = audit, .envelope = &envelope, .author = person};
+    audit_people_set_out(&audit->people, person, true);
     return audit->constitution.file != NULL ? audit_holders_apply(&change)
                                             : audit_record_member(&change);
 }

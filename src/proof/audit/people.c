@@ -4,6 +4,7 @@
 #include "common/auth/auth.h"
 #include "common/base/mutant.h"
 #include "proof/audit/constitution/affiliations.h"
+#include "proof/audit/links.h"
 
 #define PEOPLE_FIRST_CAPACITY 64u
 #define OPERATORS_SINCE       5u /* the first state machine version with operators */
@@ -298,7 +299,11 @@ enum conclave_code audit_people_admit_as(struct audit_people *people, struct sli
 enum conclave_code audit_people_update(struct audit_people *people, const msgpack_object *body)
 {
     struct audit_person *person = audit_people_find(people, value_bytes(value_get(body, "id")));
-    return person == NULL ? CONCLAVE_NOT_FOUND : change(people->heap, person, body);
+    TRY(person == NULL ? CONCLAVE_NOT_FOUND : change(people->heap, person, body));
+    if (person->active || person->applies) {
+        audit_people_set_out(people, person, false);
+    }
+    return CONCLAVE_OK;
 }
 
 struct audit_key *audit_people_signer(const struct audit_person *person, struct slice bytes,
@@ -420,10 +425,19 @@ enum conclave_code audit_people_revoke(struct audit_people *people, const msgpac
     }
     person->revocation = person->revoked ? person->revocation : people->revocations++;
     person->revoked = true;
+    audit_people_set_out(people, person, true);
     person->suspended = false;
     person->active = false;
     person->applies = false;
     return CONCLAVE_OK;
+}
+
+void audit_people_set_out(struct audit_people *people, struct audit_person *person, bool out)
+{
+    if (people->rules >= AUDIT_RULES_LIFE && person->out != out) {
+        person->out = out;
+        people->revocations++;
+    }
 }
 
 void audit_people_vote_in(struct audit_person *person)

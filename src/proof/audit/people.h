@@ -87,6 +87,7 @@ struct audit_person {
     struct audit_departure departure;
     bool revoked;
     uint64_t since_ms; /* when the present membership began */
+    bool out;          /* has left, is revoked, or was suspended or retired by a decision */
     uint64_t weight;
     bool active;
     bool applies; /* the member is an applicant */
@@ -119,8 +120,8 @@ struct audit_people {
     size_t count, capacity;
     struct audit_index by_id;
     uint64_t rules;       /* the state machine version in force */
-    uint32_t revocations; /* number of revoked members */
     uint64_t now_ms;      /* log time of the current entry */
+    uint32_t revocations; /* how often a member was revoked, went out or came back */
     bool confirm_joins;
     /* The members that existed when the chair with this number, alone, turned it off. */
     size_t still_confirmed;
@@ -205,6 +206,9 @@ enum conclave_code audit_people_remove_key(const struct audit_people *people,
 /* Applies the body of member.revoke. Errors: NOT_FOUND. */
 enum conclave_code audit_people_revoke(struct audit_people *people, const msgpack_object *body)
     MUST_USE;
+
+/* Sets `out`, if the state machine version has it. */
+void audit_people_set_out(struct audit_people *people, struct audit_person *person, bool out);
 
 /* Makes an applicant an active member, because their application has passed its vote. Does nothing
  * for other members. */

@@ -40,8 +40,9 @@ struct counting {
 static void count_note(void *context, uint32_t member, struct slice note)
 {
     const struct counting *counting = context;
-    if (counting->audit->links.rules < AUDIT_RULES_CORRECTED ||
-        !counting->audit->people.all[member]->revoked) {
+    const struct audit_person *person = counting->audit->people.all[member];
+    bool is_void = person->revoked || (person->out && note.data[0] == VERDICT_OBJECT);
+    if (counting->audit->links.rules < AUDIT_RULES_CORRECTED || !is_void) {
         count(counting->run, note.data[0], 1);
     }
 }

@@ -128,10 +128,13 @@ static enum conclave_code settle(const struct audit_action *action, struct audit
                                  enum audit_comment_state state)
 {
     bool own = comment->author == action->author->number;
+    bool is_orphaned = state == AUDIT_COMMENT_RESOLVED && comment->concerned != NULL &&
+                       action->rights->constitution != NULL && action->author->active &&
+                       action->rights->people->all[comment->author]->out;
     if (!own && state == AUDIT_COMMENT_RESOLVED &&
         audit_action_by_manager(action, comment->concerned)) {
         action->rights->managed = comment->concerned;
-    } else if (!own && !audit_action_by_chair(action)) {
+    } else if (!own && !is_orphaned && !audit_action_by_chair(action)) {
         return audit_action_wrong(action, "the comment was somebody else's");
     }
     if (comment->state == AUDIT_COMMENT_PLAIN) {

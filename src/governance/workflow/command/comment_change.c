@@ -1,6 +1,7 @@
 /* The commands that hide, resolve and acknowledge comments. */
 #include "common/schema/comment.h"
 #include "governance/discussion/waiting.h"
+#include "governance/member/out.h"
 #include "governance/run/manager.h"
 #include "governance/state/body.h"
 #include "governance/workflow/command/comment_command.h"
@@ -13,9 +14,18 @@ enum change {
     CHANGE_REOPEN
 };
 
+static enum conclave_code find_author(const struct machine_context *context,
+                                      const struct comment *comment, uint32_t *author)
+{
+    bool key_ended;
+    enum conclave_code code =
+        member_find(context->transaction, comment->author, author, &key_ended);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
 /* Refuses to resolve or reopen a comment, unless the command comes from its author or a chair.
  * Under a constitution, the managers of a proposal may resolve its concerns instead. Then sets
- * `manages`. */
+ * `manages`. Any active member may resolve the concern of an author who is out. */
 static enum conclave_code check_resolver(struct machine_context *context,
                                          const struct command *command,
                                          const struct comment *comment, enum change change,
@@ -23,6 +33,7 @@ static enum conclave_code check_resolver(struct machine_context *context,
 {
     const struct subject subject = comment_subject(comment);
     struct member member;
+    bool is_orphaned = false;
     bool author = slice_equal(comment->author, command->envelope->author);
     role_set roles = (role_set)(command->author_roles | (author ? ROLE_SET(ROLE_AUTHOR) : 0u));
     if (role_allows(command->rule, roles, false)) {
@@ -32,8 +43,13 @@ static enum conclave_code check_resolver(struct machine_context *context,
         subject.kind == SUBJECT_PROPOSAL) {
         TRY(member_load(context->transaction, command->author, &member));
         TRY(manager_is(context->transaction, subject.id, &member, context->head.time_ms, manages));
+        if (member.status == MEMBER_ACTIVE) {
+            uint32_t critic;
+            TRY(find_author(context, comment, &critic));
+            TRY(member_is_out(context->transaction, critic, &is_orphaned));
+        }
     }
-    if (*manages) {
+    if (*manages || is_orphaned) {
         return CONCLAVE_OK;
     }
     return refuse(
@@ -109,12 +125,7 @@ static enum conclave_code report_concern(struct machine_context *context,
         return CONCLAVE_OK;
     }
     uint32_t author;
-    bool key_ended;
-    enum conclave_code code =
-        member_find(context->transaction, comment->author, &author, &key_ended);
-    if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-    }
+    TRY(find_author(context, comment, &author));
     return workflow_concern_raised(context, proposal, comment->number, author);
 }
 

@@ -5,6 +5,7 @@
 #include "common/base/state_version.h"
 #include "common/schema/track.h"
 #include "governance/group/group.h"
+#include "governance/member/out.h"
 #include "governance/run/authors.h"
 #include "governance/run/review_sweep.h"
 #include "governance/state/body.h"
@@ -92,7 +93,7 @@ enum conclave_code review_test(struct kv_transaction *transaction, const struct 
         TRY(review_rule_of_step(step, rule));
     }
     if (rule->has_roll) {
-        TRY(review_roll_load(transaction, run->number, run->step, &roll));
+        TRY(review_roll_load_counted(transaction, run->number, run->step, &roll));
         counts.roll = &roll;
     }
     review_rule_test(rule, &counts, result);
@@ -111,9 +112,32 @@ static enum conclave_code test(const struct workflow *workflow, struct review_re
                        result);
 }
 
-/* Takes the reviews of revoked members off the roll. These members count as missing. */
-static enum conclave_code forget_revoked(const struct workflow *workflow,
-                                         const struct review_rule *rule)
+/* Takes one review off the roll if its member is revoked, or has objected and is out. Puts the
+ * objection back when the member returns. Sets `marked` if the roll may have changed. */
+static enum conclave_code update_row(const struct workflow *workflow,
+                                     const struct review_rule *rule, uint32_t number,
+                                     struct slice record, struct review_roll *roll, bool *marked)
+{
+    struct machine_context *context = workflow->context;
+    struct member member;
+    struct review review;
+    TRY(review_read(record, &review));
+    TRY(member_load(context->transaction, number, &member));
+    bool is_void = member.status == MEMBER_REVOKED;
+    if (!is_void) {
+        if (context->head.state_version < STATE_VERSION_6 || review.verdict != REVIEW_OBJECT ||
+            step_of(workflow)->sponsors) {
+            return CONCLAVE_OK;
+        }
+        TRY(member_is_out(context->transaction, number, &is_void));
+    }
+    *marked = true;
+    return review_roll_mark(context, &workflow->run, rule, &member, is_void ? 0 : REVIEW_OBJECT,
+                            roll);
+}
+
+static enum conclave_code update_roll(const struct workflow *workflow,
+                                      const struct review_rule *rule)
 {
     struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
@@ -121,26 +145,22 @@ static enum conclave_code forget_revoked(const struct workflow *workflow,
     struct key prefix;
     struct scan scan;
     struct slice rest;
-    bool has_revoked = false;
+    struct slice value;
+    bool marked = false;
     key_of_u32_u32(&prefix, KEY_REVIEW, run->number, run->round);
     scan_begin(&scan, &prefix);
     enum conclave_code code = review_roll_load(context->transaction, run->number, run->step, &roll);
     timer_add_load(context, code == CONCLAVE_OK ? roll.count : 0);
     while (code == CONCLAVE_OK &&
-           (code = scan_next(context->transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
-        struct member member;
+           (code = scan_next(context->transaction, &scan, &rest, &value)) == CONCLAVE_OK) {
         code = rest.size == sizeof(uint32_t)
-                   ? member_load(context->transaction, load_be32(rest.data), &member)
+                   ? update_row(workflow, rule, load_be32(rest.data), value, &roll, &marked)
                    : CONCLAVE_CORRUPT;
-        if (code == CONCLAVE_OK && member.status == MEMBER_REVOKED) {
-            has_revoked = true;
-            code = review_roll_mark(context, run, rule, &member, 0, &roll);
-        }
     }
     if (code != CONCLAVE_NOT_FOUND) {
         return code;
     }
-    return has_revoked ? review_roll_save(context, run->number, run->step, &roll) : CONCLAVE_OK;
+    return marked ? review_roll_save(context, run->number, run->step, &roll) : CONCLAVE_OK;
 }
 
 /* Sets the counts of the run from its reviews, and from the members as they are now. */
@@ -151,7 +171,7 @@ static enum conclave_code count(struct workflow *workflow, bool *can_end)
     struct review_tally tally;
     enum conclave_code code = find_reviewers(workflow, &reviewers);
     if (code == CONCLAVE_OK && reviewers.rule.has_roll) {
-        code = forget_revoked(workflow, &reviewers.rule);
+        code = update_roll(workflow, &reviewers.rule);
     }
     if (code == CONCLAVE_OK) {
         code = reviewers_tally(&reviewers, run, NULL, &tally);
@@ -335,7 +355,9 @@ static enum conclave_code subtract_review(struct workflow *workflow, const struc
     }
     uint32_t *counted = review.verdict == REVIEW_OBJECT ? &run->objections : &run->approvals;
     if (*counted == 0) {
-        return CONCLAVE_CORRUPT;
+        /* The objector may have been out until just now. The pending sweep then causes a new count.
+         */
+        return review.verdict == REVIEW_OBJECT ? CONCLAVE_OK : CONCLAVE_CORRUPT;
     }
     (*counted)--;
     return CONCLAVE_OK;

@@ -3,6 +3,7 @@
 
 #include "governance/group/group.h"
 #include "governance/member/affiliation.h"
+#include "governance/member/out.h"
 #include "governance/run/workflow_run.h"
 #include "governance/workflow/review/review.h"
 
@@ -58,6 +59,24 @@ enum conclave_code review_roll_load(struct kv_transaction *transaction, uint32_t
     }
     bool whole = decoder_done(&decoder) && version == REVIEW_ROLL_VERSION && roll->count == count;
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code review_roll_load_counted(struct kv_transaction *transaction, uint32_t proposal,
+                                            uint8_t step, struct review_roll *roll)
+{
+    uint32_t kept = 0;
+    TRY(review_roll_load(transaction, proposal, step, roll));
+    for (uint32_t i = 0; i < roll->count; i++) {
+        bool is_out = false;
+        if (roll->rows[i].verdict != REVIEW_APPROVE) {
+            TRY(member_is_out(transaction, roll->rows[i].member, &is_out));
+        }
+        if (!is_out) {
+            roll->rows[kept++] = roll->rows[i];
+        }
+    }
+    roll->count = kept;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code review_roll_save(struct machine_context *context, uint32_t proposal,

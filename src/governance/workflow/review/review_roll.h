@@ -5,7 +5,7 @@
  * one of two kinds:
  *
  * - A frozen roll serves conditions that count members who have not reviewed. All reviewers enter
- *   it when the round (review.h) begins, and nobody enters or leaves it later. It is one record.
+ *   it when the round (review.h) begins, and nobody enters it later. It is one record.
  * - An open roll has no limit, so that reviewers cannot shut out others by filling it. Reviewers
  *   enter it with their first review. Its record has only sums, and each row has its own key.
  *
@@ -51,6 +51,11 @@ enum conclave_code review_roll_load(struct kv_transaction *transaction, uint32_t
                                     uint8_t step, struct review_roll *roll) MUST_USE;
 enum conclave_code review_roll_save(struct machine_context *context, uint32_t proposal,
                                     uint8_t step, const struct review_roll *roll) MUST_USE;
+
+/* Loads a roll for counting, without the members who are out (member/out.h) and have not approved.
+ */
+enum conclave_code review_roll_load_counted(struct kv_transaction *transaction, uint32_t proposal,
+                                            uint8_t step, struct review_roll *roll) MUST_USE;
 
 /* Returns the row of a member on a frozen roll, or NULL. */
 struct review_row *review_roll_find(struct review_roll *roll, uint32_t member);

@@ -5,6 +5,7 @@
 #include "common/base/state_version.h"
 #include "governance/group/group.h"
 #include "governance/member/member_table.h"
+#include "governance/member/out.h"
 #include "governance/run/authors.h"
 #include "governance/track/track_store.h"
 #include "governance/workflow/review/review.h"
@@ -333,10 +334,14 @@ static enum conclave_code add_review(const struct reviewers *reviewers, uint32_t
 {
     struct member member;
     bool included = true;
+    bool is_out = false;
     if (reviewers->state_version >= STATE_VERSION_5) {
         TRY(member_load(reviewers->transaction, number, &member));
         TRY(reviewers_include(reviewers, &member, &included));
-        if (member.status == MEMBER_REVOKED) {
+        if (verdict == REVIEW_OBJECT) {
+            TRY(member_is_out(reviewers->transaction, number, &is_out));
+        }
+        if (member.status == MEMBER_REVOKED || is_out) {
             return CONCLAVE_OK;
         }
     }
@@ -384,7 +389,7 @@ static enum conclave_code try_roll(const struct reviewers *reviewers,
     struct review_counts best = {.roll = &roll};
     struct review_result result;
     bool anybody = false;
-    TRY(review_roll_load(reviewers->transaction, run->number, run->step, &roll));
+    TRY(review_roll_load_counted(reviewers->transaction, run->number, run->step, &roll));
     for (uint32_t i = 0; i < roll.count; i++) {
         struct review_row *row = &roll.rows[i];
         struct member member;

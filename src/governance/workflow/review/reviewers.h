@@ -69,8 +69,9 @@ struct review_tally {
  * without the recused member, and without present and former authors unless `self_review` is set.
  * A step with `at_least` cannot end unless at least one of these members has joined.
  *
- * From STATE_VERSION_5 on, the reviews of revoked members do not count. Other members who have
- * left keep their reviews, and cannot change them. `known` may be NULL. */
+ * From STATE_VERSION_5 on, the reviews of revoked members do not count. Nor do the objections of
+ * members who are out (member/out.h). Other reviews stay, even if they cannot be changed. `known`
+ * may be NULL. */
 enum conclave_code reviewers_tally(const struct reviewers *reviewers,
                                    const struct workflow_run *run, struct reviewers_known *known,
                                    struct review_tally *tally) MUST_USE;

@@ -251,13 +251,15 @@ static void visit(void *context, uint32_t member, struct slice note)
         return;
     }
     memcpy(&reviewer, note.data, sizeof reviewer);
-    if ((reviewer.places >> pass->place & 1u) == 0) {
+    const struct audit_person *person = pass->audit->people.all[member];
+    if ((reviewer.places >> pass->place & 1u) == 0 ||
+        (person->out && (person->revoked || !reviewer.approves))) {
         return;
     }
     add(&pass->all, &reviewer, pass->unit);
     bool answered = (reviewer.approves && !slice_is_text(pass->measure, "object")) ||
                     (reviewer.objects && !slice_is_text(pass->measure, "approve"));
-    if (answered && !pass->audit->people.all[member]->revoked) {
+    if (answered && !person->revoked) {
         add(&pass->answered, &reviewer, pass->unit);
     }
 }

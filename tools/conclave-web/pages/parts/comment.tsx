@@ -3,11 +3,12 @@
 import type * as Api from 'conclave-client/answers.ts';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { useLoaded } from '../lib/answer.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { splitMentions, withNames } from '../lib/mention.ts';
 import { useName, useNames } from '../lib/names.ts';
+import { aboutMember } from '../lib/people.ts';
 import { useProblem } from '../lib/problem.ts';
 import { may, useReader, type Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
@@ -234,8 +235,15 @@ function Actions({
   const isMine = author === reader.id;
   // Under a constitution, hiding a concern does not resolve it.
   const isBoundConcern = reader.bound && kind === 'concern' && comment.open;
+  const mayBeOrphaned = isBoundConcern && reader.active && comment.on.startsWith('proposal/');
+  const critic = useAnswer(
+    mayBeOrphaned ? 'members/{id}' : null,
+    { id: author },
+    aboutMember(author),
+  ).value;
   const resolves =
-    (isIssue && !hidden && (isMine || reader.chair)) || (isBoundConcern && (isMine || manages));
+    (isIssue && !hidden && (isMine || reader.chair)) ||
+    (isBoundConcern && (isMine || manages || critic?.out));
   const allVersions = async () =>
     (await get('comments/{comment}', { comment: number, hidden: true })).versions.map(
       ({ body }) => body,

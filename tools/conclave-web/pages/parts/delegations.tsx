@@ -7,6 +7,7 @@ import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { aboutMember } from '../lib/people.ts';
 import { dateTime, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from './act.tsx';
 import { Choice, IdInput, Input } from './input.tsx';
@@ -248,14 +249,25 @@ export const OwnDelegations = ({ member }: { member: Api.Member }) => (
  */
 export function Substitute({ poll, member }: { poll: Api.Poll; member: string }) {
   const own = useDelegations({ member }, member);
-  if (!own.value) return null;
-  const { items } = own.value;
+  const items = own.value?.items ?? [];
   const found =
     items.find((each) => each.poll === poll.id) ??
     items.find(
       (each) => each.category && each.category.toLowerCase() === poll.category?.toLowerCase(),
     ) ??
     items.find((each) => !each.poll && !each.category);
+  const to = found?.to ?? '';
+  const delegate = useAnswer(to ? 'members/{id}' : null, { id: to }, aboutMember(to)).value;
+  const roll = useAnswer(to ? 'polls/{id}/roll' : null, { id: poll.id, member: to }).value;
+  if (!own.value) return null;
+  if (delegate?.out || (roll && !roll.items.at(0)?.elector))
+    return (
+      <p class="note warn">
+        {tx('{name} cannot vote for you here, so only your own ballot counts.', {
+          name: <Name id={to} />,
+        })}
+      </p>
+    );
   return (
     <p class="quiet small">
       {found?.to

@@ -50,7 +50,8 @@ static const char *message_about(struct cli *cli, struct answer poll, const char
     if (roll.json == NULL || member.json == NULL) {
         return NULL;
     }
-    return answer_has(roll, "items.0.elector") && !answer_is(member, "status", "revoked")
+    return answer_has(roll, "items.0.elector") && !answer_is(member, "status", "revoked") &&
+                   !answer_has(member, "out")
                ? "delegation.stands_in"
                : "delegation.cannot_vote";
 }
