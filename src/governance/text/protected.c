@@ -1,9 +1,13 @@
 /* See protected.h. */
 #include "governance/text/protected.h"
 
+#include "common/base/state_version.h"
 #include "governance/member/member.h"
 #include "governance/poll/poll.h"
+#include "governance/proposal/proposal.h"
+#include "governance/run/workflow_run.h"
 #include "governance/state/head.h"
+#include "governance/track/track_store.h"
 
 static bool is(const struct texts_place *place, const char *shape)
 {
@@ -94,10 +98,29 @@ static enum conclave_code removes_group_of(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+/* Sets `shown` if members may be deciding on a submitted proposal, even by silence. They are not
+ * while it is postponed, or in a discussion after which a vote will show it. */
+static enum conclave_code is_being_decided(struct kv_transaction *transaction, struct slice id,
+                                           bool *shown)
+{
+    struct proposal proposal;
+    struct workflow_run run;
+    struct track_version version;
+    TRY(proposal_load(transaction, id, &proposal));
+    TRY(workflow_run_load(transaction, proposal.number, NULL, &run));
+    *shown = run.state != RUN_POSTPONED;
+    if (run.state == RUN_ACTIVE && run.kind == STEP_DISCUSSION) {
+        TRY(track_load(transaction, run.track, run.version, NULL, &version));
+        uint32_t next = track_route(&version.track, run.step, ROUTE_DONE);
+        *shown = next >= version.track.step_count || version.track.steps[next].kind != STEP_VOTE;
+    }
+    return CONCLAVE_OK;
+}
+
 /* Only the newest revision is protected, so that a revision can remove a text. */
 static enum conclave_code is_protected_proposal(struct kv_transaction *transaction,
                                                 const struct texts_place *place, struct slice by,
-                                                bool *shown)
+                                                bool covers_all, bool *shown)
 {
     const msgpack_object *history = texts_field(place->map, "history");
     const msgpack_object *effects = texts_field(place->map, "effects");
@@ -105,7 +128,14 @@ static enum conclave_code is_protected_proposal(struct kv_transaction *transacti
         (history != NULL && history->via.array.size != number_of(place, "revision"))) {
         return CONCLAVE_OK;
     }
-    bool has_effects_ahead = effects != NULL &&
+    if (covers_all && has(place, "stage", "submitted")) {
+        enum conclave_code code =
+            is_being_decided(transaction, texts_bytes(texts_field(place->map, "id")), shown);
+        if (*shown || store_failed(code)) {
+            return code;
+        }
+    }
+    bool has_effects_ahead = effects != NULL && by.size > 0 &&
                              (has(place, "stage", "submitted") || has(place, "stage", "revision"));
     *shown = has(place, "stage", "voting") || (has_effects_ahead && names(effects, by));
     return !*shown && has_effects_ahead ? removes_group_of(transaction, effects, by, shown)
@@ -119,18 +149,19 @@ static bool is_own_name(const struct texts_place *place, struct slice by)
            slice_equal(texts_bytes(texts_field(place->map, "id")), by);
 }
 
-/* Sets `shown` if the texts in a map are protected from the officer `by`. */
+/* Sets `shown` if the texts in a map are protected from the officer `by`, or from a vote if `by` is
+ * empty. */
 static enum conclave_code is_protected_from(struct kv_transaction *transaction,
                                             const struct texts_place *place, struct slice by,
-                                            bool *shown)
+                                            bool covers_all, bool *shown)
 {
     if (is(place, "proposal") || is(place, "proposal.get")) {
-        return is_protected_proposal(transaction, place, by, shown);
+        return is_protected_proposal(transaction, place, by, covers_all, shown);
     }
     if (poll_of(place).size > 0) {
         return is_binding_vote(transaction, poll_of(place), shown);
     }
-    *shown = is_own_name(place, by);
+    *shown = by.size > 0 && is_own_name(place, by);
     return CONCLAVE_OK;
 }
 
@@ -143,8 +174,9 @@ enum conclave_code protected_text(struct kv_transaction *transaction,
     for (; code == CONCLAVE_OK && head.constitution > 0 && !*shown && place != NULL;
          place = place->outer) {
         *shown = is_constitution(place, head.constitution);
-        if (!*shown && by.size > 0) {
-            code = is_protected_from(transaction, place, by, shown);
+        bool covers_all = head.state_version >= STATE_VERSION_6;
+        if (!*shown && (by.size > 0 || covers_all)) {
+            code = is_protected_from(transaction, place, by, covers_all, shown);
         }
     }
     return code;

@@ -10,7 +10,9 @@
 /* Sets `shown` if the text at `place` belongs to the constitution in force. If the officer `by` has
  * withheld it, and not a vote, also if it is that officer's name, or belongs to an open binding
  * vote, or to an undecided proposal whose effects name that officer or empty one of their groups.
- */
+ *
+ * From STATE_VERSION_6 on, the protection covers all texts that members are deciding on, whoever
+ * has withheld them. Holding up such a proposal instead would give moderators a veto. */
 enum conclave_code protected_text(struct kv_transaction *transaction,
                                   const struct texts_place *place, struct slice by, bool *shown)
     MUST_USE;
