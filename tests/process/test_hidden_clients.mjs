@@ -395,12 +395,12 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     assert.deepEqual(lines.map((line) => line.split(':')[0]), ['ok', 'ok', 'proof_needed']);
   });
 
-  await t.test('a voter who cannot read the poll sends answers only to an ordinary one', async () => {
+  await t.test('a suspended voter still hides the answers', async () => {
     await cluster.json(['member', 'update', 'ben', '--status', 'suspended']);
     await cluster.digests(); // each node knows it
     relay.take();
-    await refused('ben', ['vote', 'strict', 'q=no', '--why', `q=${MARK}`], 2, /is sealed, .* only active members may read the poll's key/, { endpoints: relay.endpoint });
-    assert.match((await library('ben', [`vote strict q no ${MARK}`], [relay.endpoint]))[0], /^not_active: .* the poll is hidden/);
+    await ok('ben', ['vote', 'strict', 'q=no', '--why', `q=${MARK}`], { endpoints: relay.endpoint });
+    assert.deepEqual(await library('ben', [`vote strict q no ${MARK}`], [relay.endpoint]), ['ok']);
     assert.deepEqual(relay.take().filter(({ bytes }) => bytes.includes(MARK)), []);
     await ok('ben', ['vote', 'plain', 'q=no', '--no-receipt']);
     assert.deepEqual(await library('ben', ['vote plain q no']), ['ok']);

@@ -111,7 +111,9 @@
                  "become a model only with a `model`.", \
       .example = "{'id': 'bob', 'add_classes': ['general'], 'weight': 2}")
 
-#define MEMBER_GET(F) F(id, ID, REQUIRED, 0, 0, "The member")
+#define MEMBER_GET(F) \
+    F(id, ID, REQUIRED, 0, 0, "The member") \
+    F(votes_on, TEXT, OPTIONAL, 0, 0, "Ask about a vote on poll/ID, proposal/ID or any")
 
 #define MEMBER_FILTER(F) \
     F(invited, FLAG, OPTIONAL, 0, 0, "Only members who have not joined") \

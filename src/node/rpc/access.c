@@ -3,8 +3,11 @@
 
 #include "node/rpc/answer.h"
 #include "node/rpc/session.h"
+#include "node/rpc/rate_limit.h"
+#include "common/auth/voter_reads.h"
 #include "common/base/logger.h"
 #include "common/schema/schema.h"
+#include "common/schema/texts.h"
 
 #define ACCESS_REMEMBERED_MS 1000u
 
@@ -65,6 +68,35 @@ static bool has_in_force(const struct machine_author *author,
     return has;
 }
 
+/* Asks the state whether the member has a vote on the subject. A failed query grants nothing. */
+static bool has_vote(struct rpc *rpc, struct slice member, const char *subject)
+{
+    msgpack_object_kv pairs[] = {
+        {codec_text_object(slice_of_text("id")), codec_text_object(member)},
+        {codec_text_object(slice_of_text("votes_on")), codec_text_object(slice_of_text(subject))}};
+    const msgpack_object params = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, pairs}};
+    struct codec_error error = {.text = ""};
+    struct codec_tree tree;
+    struct buffer answer;
+    bool has = false;
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    if (rpc->operations->query(rpc->replica, slice_of_text("member.get"), &params, &answer,
+                               &error) == CONCLAVE_OK &&
+        codec_parse(&tree, buffer_slice(&answer)) == CONCLAVE_OK) {
+        const msgpack_object *flag = texts_field(&tree.root, "has_vote");
+        has = flag != NULL && flag->via.boolean;
+        codec_tree_close(&tree);
+    }
+    buffer_close(&answer);
+    return has;
+}
+
+bool access_admits(struct rpc *rpc, struct slice member, role_set roles)
+{
+    return (roles & ROLES_OF_SESSIONS) != 0 ||
+           (roles == ROLE_SET(ROLE_SUSPENDED) && has_vote(rpc, member, VOTER_SUBJECT_ANY));
+}
+
 /* Returns the current roles of the session. Ends the session of a member who may no longer have
  * one. */
 static enum conclave_code roles_of(struct rpc *rpc, struct rpc_connection *connection,
@@ -83,7 +115,8 @@ static enum conclave_code roles_of(struct rpc *rpc, struct rpc_connection *conne
             return rv;
         }
         bool has_key = rv == CONCLAVE_OK && has_in_force(&author, connection->member_key);
-        if (!has_key || (author.roles & ROLES_OF_SESSIONS) == 0) {
+        if (!has_key || !access_admits(rpc, slice_of(connection->member, connection->member_size),
+                                       author.roles)) {
             LOG_DEBUG("a member's session ended", FIELD_U64("connection", connection->id));
             connection->member_size = 0;
             return CONCLAVE_OK;
@@ -137,6 +170,23 @@ static enum conclave_code decide(struct rpc *rpc, struct rpc_connection *connect
     return rv;
 }
 
+/* Allows a read that a ballot of the suspended member needs, and refuses any other request. */
+static bool check_suspended(struct rpc_request *request)
+{
+    struct slice member = slice_of(request->connection->member, request->connection->member_size);
+    char subject[VOTER_SUBJECT_BYTES];
+    uint64_t since_us = rpc_now_us(request->rpc);
+    bool allowed =
+        voter_reads_subject(member, request->method->name, &request->params->via.map, subject) &&
+        has_vote(request->rpc, member, subject);
+    rate_limit_charge_answer(request, 0, since_us);
+    if (!allowed) {
+        answer_refuse_code(request, CONCLAVE_NOT_ACTIVE,
+                           "a suspended member reads only the open polls in which they can vote");
+    }
+    return allowed;
+}
+
 bool access_check(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->connection != NULL && request->method != NULL);
@@ -151,6 +201,9 @@ bool access_check(struct rpc_request *request)
     }
     if (rv != CONCLAVE_OK) {
         answer_refuse_code(request, rv, "");
+    } else if (!allowed && connection->member_size > 0 &&
+               connection->roles == ROLE_SET(ROLE_SUSPENDED)) {
+        return check_suspended(request);
     } else if (!allowed) {
         struct answer_error error;
         answer_error_set(&error, CONCLAVE_PROOF_NEEDED,

@@ -33,4 +33,8 @@ void access_event(struct rpc *rpc, struct slice event);
 /* Closes the connections of watchers that may no longer watch. */
 void access_check_watchers(struct rpc *rpc);
 
+/* Returns whether a member with these roles may have a session. A suspended member may as long as
+ * an open poll has them on its roll. */
+bool access_admits(struct rpc *rpc, struct slice member, role_set roles);
+
 #endif

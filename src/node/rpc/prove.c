@@ -98,7 +98,7 @@ void prove_checked(struct rpc_request *request, enum author_key key)
         author_refuse_old_key(request);
         return;
     }
-    if ((request->keys.roles & ROLES_OF_SESSIONS) == 0) {
+    if (!access_admits(request->rpc, request->author, request->keys.roles)) {
         refuse_status(request);
         return;
     }

@@ -11,6 +11,7 @@ const struct shape shapes_of_members[] = {
           "All device keys. Ended ones before the last 256 lack `name` and `reason`"),
         F("spares", LIST(NAMED("spare_key")), "The spare keys in force"),
         MAY("out", FLAG, "The member is [out](SEMANTICS.md#members-who-are-out)"),
+        MAY("has_vote", FLAG, "From version 6 on: an open poll on `votes_on` has this voter"),
         MAY("in_service", FLAG, "Of a trustee: it is named, or a poll still needs it"),
         MAY("affiliation", NULLABLE(TEXT), "Under a constitution: such as the employer"),
         MAY("inactive_in", LIST(TEXT), "Under a constitution: groups, as an inactive holder"),

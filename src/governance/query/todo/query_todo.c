@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "common/base/memory.h"
+#include "common/base/state_version.h"
 #include "common/schema/todo.h"
 #include "governance/member/member.h"
 #include "governance/query/query_member.h"
@@ -246,9 +247,14 @@ static enum conclave_code collect(const struct query *query, uint32_t number,
     todo.state_version = head.state_version;
     todo.has_constitution = head.constitution > 0;
     todo.is_chair = !todo.has_constitution && member_is_active_chair(&member);
+    /* A suspended member reads this list (common/auth/voter_reads.h), and can act on nothing else.
+     */
+    bool is_brief = member.status == MEMBER_SUSPENDED && head.state_version >= STATE_VERSION_6;
     for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++) {
         list->source++;
-        TRY(sources[i](&todo));
+        if (!is_brief || sources[i] == todo_polls || sources[i] == todo_recoveries) {
+            TRY(sources[i](&todo));
+        }
     }
     return CONCLAVE_OK;
 }

@@ -8,10 +8,12 @@
 #include "common/auth/statement.h"
 #include "common/base/clock.h"
 #include "common/base/memory.h"
+#include "common/codec/writer.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 #include "server/api/api.h"
 #include "server/api/job.h"
+#include "server/api/routes.h"
 #include "server/api/signer.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
@@ -25,6 +27,8 @@ struct access_member {
     uint64_t generation, since_ms;
     char id[CONCLAVE_MEMBER_BYTES];
     role_set roles;
+    char subject[VOTER_SUBJECT_BYTES]; /* as in the latest struct signer */
+    bool has_vote;
     bool is_stale; /* the data may be outdated, so only some rules accept it */
     unsigned in_force, key_count, first; /* see struct signer_keys and struct signer in signer.h */
     uint8_t keys[][AUTH_PUBLIC_KEY_BYTES];
@@ -142,10 +146,12 @@ static bool keep_member(struct access *access, const struct signer *signer, uint
     *member = (struct access_member){.generation = generation,
                                      .since_ms = now_ms(),
                                      .roles = keys->roles,
+                                     .has_vote = keys->has_vote,
                                      .is_stale = signer->is_stale,
                                      .in_force = keys->in_force,
                                      .key_count = keys->count};
     memcpy(member->id, signer->member, sizeof member->id);
+    memcpy(member->subject, signer->subject, sizeof member->subject);
     memcpy(member->keys, keys->items, bytes);
     memory_free(*place);
     *place = member;
@@ -282,7 +288,7 @@ static void done(struct upstream_job *job)
 /* Queries the settings and a member ("": only the settings). Verifies the signature of the member's
  * token, if `token` is not NULL. Afterwards the request is passed to api_handle again. */
 static void ask(struct gateway *gateway, struct http_request *request, const char *member,
-                const struct token *token, bool may_be_stale)
+                const char *subject, const struct token *token, bool may_be_stale)
 {
     struct access *access = &gateway->api->access;
     struct waiter *waiter = memory_allocate(sizeof *waiter);
@@ -290,6 +296,7 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
     struct slice bytes = token == NULL ? slice_of("", 0) : token->bytes;
     while (question != NULL &&
            (strcmp(question->signer.member, member) != 0 ||
+            strcmp(question->signer.subject, subject) != 0 ||
             question->signer.is_stale != may_be_stale ||
             !slice_equal(slice_of(question->token, question->token_size), bytes))) {
         question = question->next;
@@ -315,6 +322,7 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
     access_prepare(access, slice_of_text(member), &question->signer);
     question->signer.known = is_usable(access, find_member(access, member), may_be_stale);
     question->signer.is_stale = may_be_stale;
+    (void)snprintf(question->signer.subject, sizeof question->signer.subject, "%s", subject);
     question->token_size = bytes.size;
     memcpy(question->token, bytes.data, bytes.size);
     if (!upstream_start(gateway->upstream, UPSTREAM_QUERIES, &question->job)) {
@@ -375,8 +383,33 @@ static bool accepts_stale_keys(const struct access *access, const struct role_ru
             (strcmp(rule->name, "hello") == 0 || strcmp(rule->name, "member.get") == 0));
 }
 
+/* Like voter_reads_subject, for the query that has this path. */
+static bool find_subject(struct http_request *request, const char *path, struct slice member,
+                         char subject[VOTER_SUBJECT_BYTES])
+{
+    struct route route;
+    struct body params;
+    struct buffer packed;
+    struct codec_tree tree;
+    body_init(&params);
+    buffer_init(&packed, LIMIT_QUERY_BYTES);
+    bool found = routes_find(path, routes_has_parameters(request), &route) &&
+                 routes_params(&route, path, request, &params) == NULL;
+    codec_write_map(&packed, params.count);
+    buffer_append(&packed, params.pairs.data, params.pairs.size);
+    found = found && codec_parse(&tree, buffer_slice(&packed)) == CONCLAVE_OK;
+    if (found) {
+        found = voter_reads_subject(member, route.query->rule.name, &tree.root.via.map, subject);
+        codec_tree_close(&tree);
+    }
+    buffer_close(&packed);
+    body_close(&params);
+    return found;
+}
+
 static bool check_token(struct gateway *gateway, struct http_request *request,
-                        const struct role_rule *rule, const struct token *token)
+                        const struct role_rule *rule, const struct token *token,
+                        const msgpack_object_map *params, const char *path)
 {
     struct access *access = &gateway->api->access;
     uint64_t now = now_ms() + (uint64_t)access->settings.clock_ms;
@@ -392,11 +425,22 @@ static bool check_token(struct gateway *gateway, struct http_request *request,
     const struct access_member *member = find_member(access, token->member);
     bool may_be_stale = accepts_stale_keys(access, rule);
     if (key == NULL || !is_usable(access, member, may_be_stale)) {
-        ask(gateway, request, token->member, key == NULL ? token : NULL, may_be_stale);
+        ask(gateway, request, token->member, "", key == NULL ? token : NULL, may_be_stale);
         return false;
     }
     if (!is_in_force(member, key)) {
         return refuse_signature(request);
+    }
+    char subject[VOTER_SUBJECT_BYTES];
+    struct slice id = slice_of_text(token->member);
+    if (member->roles == ROLE_SET(ROLE_SUSPENDED) &&
+        (params != NULL ? voter_reads_subject(id, rule->name, params, subject)
+                        : path != NULL && find_subject(request, path, id, subject))) {
+        if (strcmp(member->subject, subject) == 0) {
+            return member->has_vote || refuse(request, CONCLAVE_NOT_ACTIVE, NULL);
+        }
+        ask(gateway, request, token->member, subject, NULL, may_be_stale);
+        return false;
     }
     return (member->roles & ROLES_OF_SESSIONS) != 0 &&
                    role_allows(rule, member->roles, access->settings.reads_public)
@@ -414,13 +458,20 @@ static void name_cluster(const struct access *access, struct http_request *reque
 bool access_check(struct gateway *gateway, struct http_request *request,
                   const struct role_rule *rule)
 {
+    return access_check_query(gateway, request, rule, NULL, NULL);
+}
+
+bool access_check_query(struct gateway *gateway, struct http_request *request,
+                        const struct role_rule *rule, const msgpack_object_map *params,
+                        const char *path)
+{
     struct access *access = &gateway->api->access;
     const char *text = find_token(request);
     if (text == NULL && role_allows(rule, ROLE_SET(ROLE_NOBODY), false)) {
         return true;
     }
     if (!is_fresh(access, access->settings.generation, access->settings.since_ms)) {
-        ask(gateway, request, "", NULL, false);
+        ask(gateway, request, "", "", NULL, false);
         return false;
     }
     if (text == NULL) { /* a token names the cluster itself */
@@ -432,7 +483,7 @@ bool access_check(struct gateway *gateway, struct http_request *request,
     struct token token;
     buffer_init(&bytes, TOKEN_BYTES);
     bool allowed = read_token(text, &bytes, &token)
-                       ? check_token(gateway, request, rule, &token)
+                       ? check_token(gateway, request, rule, &token, params, path)
                        : refuse(request, CONCLAVE_PROOF_NEEDED,
                                 "the Authorization header has no token of Conclave");
     buffer_close(&bytes);

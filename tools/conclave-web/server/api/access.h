@@ -14,6 +14,7 @@
 
 #include "common/auth/auth.h"
 #include "common/auth/roles.h"
+#include "common/auth/voter_reads.h"
 #include "server/gateway.h"
 
 #define ACCESS_MEMBERS 16384u /* most members in the cache */
@@ -49,6 +50,12 @@ extern const struct role_rule access_rule_health, access_rule_troubles;
  * or queries the missing data and then passes the request to api_handle again. */
 bool access_check(struct gateway *gateway, struct http_request *request,
                   const struct role_rule *rule) MUST_USE;
+
+/* The same for a query with these params, which a suspended voter may need (voter_reads.h). If
+ * `params` is NULL, they are those of the request's `path`, unless that is NULL too. */
+bool access_check_query(struct gateway *gateway, struct http_request *request,
+                        const struct role_rule *rule, const msgpack_object_map *params,
+                        const char *path) MUST_USE;
 
 /* Sets `member` to the member who signed the token of a request that access_check has allowed.
  * Returns false, and sets it to "", if the request has no token. */

@@ -412,7 +412,8 @@ void reads_answer(struct gateway *gateway, struct http_request *request, const c
         problem_answer(request, CONCLAVE_NOT_FOUND, "the HTTP API has no such path");
         return;
     }
-    if (!access_check(gateway, request, answer == NULL ? source.rule : answer->rule)) {
+    if (!access_check_query(gateway, request, answer == NULL ? source.rule : answer->rule, NULL,
+                            path)) {
         return;
     }
     if (answer != NULL) {

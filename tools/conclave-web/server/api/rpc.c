@@ -23,7 +23,7 @@ static void dispatch(struct gateway *gateway, struct http_request *request,
         rpc_caller_refuse(&caller, code, error.text);
     } else if (call.command.data != NULL) {
         commands_answer_rpc(gateway, &caller, call.command);
-    } else if (access_check(gateway, request, call.rule)) {
+    } else if (access_check_query(gateway, request, call.rule, call.params, NULL)) {
         rpc_read_answer(gateway, &caller, &call);
     }
 }

@@ -23,6 +23,7 @@ static role_set role_of(struct answer member)
     return strcmp(status, "active") == 0      ? ROLE_SET(ROLE_MEMBER)
            : strcmp(status, "applicant") == 0 ? ROLE_SET(ROLE_APPLICANT)
            : strcmp(status, "retired") == 0   ? ROLE_SET(ROLE_RETIRED)
+           : strcmp(status, "suspended") == 0 ? ROLE_SET(ROLE_SUSPENDED)
            : answer_has(member, "in_service") ? ROLES_TRUSTEES
                                               : ROLE_SET(ROLE_NOBODY);
 }
@@ -42,7 +43,9 @@ void signer_read_keys(struct answer member, struct signer_keys *keys)
         }
         dated[at] = (struct dated_key){.until = until, .place = i};
     }
-    *keys = (struct signer_keys){.exists = member.json != NULL, .roles = role_of(member)};
+    *keys = (struct signer_keys){.exists = member.json != NULL,
+                                 .roles = role_of(member),
+                                 .has_vote = answer_has(member, "has_vote")};
     for (size_t i = 0; i < count; i++) {
         struct answer item = answer_item(items, dated[i].place);
         if (convert_hex_parse(answer_text(item, "key"), keys->items[keys->count],
@@ -85,7 +88,9 @@ static struct answer ask(struct signer *signer, struct source source, const char
                          const char *member)
 {
     source.is_stale = signer->is_stale && member != NULL;
-    struct answer answer = source_ask(&source, method, PARAMS(param_text("id", member)));
+    const char *subject = member != NULL && signer->subject[0] != '\0' ? signer->subject : NULL;
+    struct answer answer = source_ask(
+        &source, method, PARAMS(param_text("id", member), param_text("votes_on", subject)));
     signer->code = source.code;
     if (signer->code != CONCLAVE_OK) {
         signer->failure = *conclave_last_failure(source.context);

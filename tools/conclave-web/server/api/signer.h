@@ -16,6 +16,7 @@
 
 #include "common/auth/auth.h"
 #include "common/auth/roles.h"
+#include "common/auth/voter_reads.h"
 
 /* A node tries a member's keys in force, and also the 8 keys that ended most recently, so that a
  * resent command gets its first reply even if its key has ended. */
@@ -25,6 +26,7 @@
 struct signer_keys {
     bool exists; /* there is such a member */
     role_set roles;
+    bool has_vote; /* on signer.subject */
     /* Number of keys in force, and of all keys; 0 for an unknown member. */
     unsigned in_force, count;
     uint8_t items[SIGNER_KEYS][AUTH_PUBLIC_KEY_BYTES];
@@ -49,11 +51,12 @@ struct signer_hello {
 
 struct signer {
     char member[CONCLAVE_MEMBER_BYTES];
-    bool hidden;             /* strangers must not learn who is a member */
-    bool known;              /* `keys` are from the cache */
-    bool is_stale;           /* a query of the keys need not be linearizable */
-    struct signer_keys keys; /* signer_check replaces them if it queries the cluster */
-    unsigned first;          /* index of the key to try first: the one that signed last time */
+    char subject[VOTER_SUBJECT_BYTES]; /* of a suspended member's read, or "" */
+    bool hidden;                       /* strangers must not learn who is a member */
+    bool known;                        /* `keys` are from the cache */
+    bool is_stale;                     /* a query of the keys need not be linearizable */
+    struct signer_keys keys;           /* signer_check replaces them if it queries the cluster */
+    unsigned first; /* index of the key to try first: the one that signed last time */
 
     enum signer_result result;
     unsigned place; /* index in `keys` of the key that verifies the signature */

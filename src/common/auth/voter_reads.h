@@ -1,0 +1,19 @@
+/* The reads of a suspended member, who keeps the vote in polls that are open, and so may read what
+ * these ballots need. Nodes and gateways find the subject of a read here. The parameter `votes_on`
+ * of member.get then tells them whether the member has a vote on that subject. */
+#ifndef AUTH_VOTER_READS_H
+#define AUTH_VOTER_READS_H
+
+#include <conclave/limits.h>
+
+#include "common/codec/object.h"
+
+#define VOTER_SUBJECT_ANY   "any"
+#define VOTER_SUBJECT_BYTES (sizeof "proposal/" + LIMIT_ID_BYTES)
+
+/* Sets `subject` to poll/ID, proposal/ID or VOTER_SUBJECT_ANY. Returns false if no ballot of the
+ * member needs this read. */
+bool voter_reads_subject(struct slice member, const char *method, const msgpack_object_map *params,
+                         char subject[VOTER_SUBJECT_BYTES]);
+
+#endif
