@@ -308,6 +308,8 @@ export interface Queries {
   'members/{id}': {
     /** The member */
     id: string;
+    /** Ask about a vote on poll/ID, proposal/ID or any */
+    votes_on?: string;
   };
   'members': {
     /** Start after this member */
@@ -1552,6 +1554,10 @@ export type MemberGetAnswer = {
   keys: Array<MemberKey>;
   /** The spare keys in force */
   spares: Array<SpareKey>;
+  /** The member is [out](SEMANTICS.md#members-who-are-out) */
+  out?: boolean;
+  /** From version 6 on: an open poll on `votes_on` has this voter */
+  has_vote?: boolean;
   /** Of a trustee: it is named, or a poll still needs it */
   in_service?: boolean;
   /** Under a constitution: such as the employer */
@@ -1686,6 +1692,8 @@ export type DecisionGetAnswer = {
   constitution?: Integer;
   /** A straw poll is never in force */
   straw?: boolean;
+  /** One group alone was against, so vetoes did not count */
+  overruled?: boolean;
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
   /** Under a constitution: it was enacted, and not replaced */
@@ -7805,6 +7813,8 @@ export type Tally = {
   constitution?: Integer;
   /** A straw poll is never in force */
   straw?: boolean;
+  /** One group alone was against, so vetoes did not count */
+  overruled?: boolean;
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
   /** Under a constitution: those of its proposal */
@@ -7929,6 +7939,8 @@ export type Decision = {
   constitution?: Integer;
   /** A straw poll is never in force */
   straw?: boolean;
+  /** One group alone was against, so vetoes did not count */
+  overruled?: boolean;
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
   /** Under a constitution: it was enacted, and not replaced */
@@ -8066,6 +8078,8 @@ export type Poll = {
   constitution?: Integer;
   /** A straw poll is never in force */
   straw?: boolean;
+  /** One group alone was against, so vetoes did not count */
+  overruled?: boolean;
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
   asked: Hex | null;
@@ -8127,6 +8141,8 @@ export type PollSummary = {
   constitution?: Integer;
   /** A straw poll is never in force */
   straw?: boolean;
+  /** One group alone was against, so vetoes did not count */
+  overruled?: boolean;
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
   asked: Hex | null;
@@ -8987,6 +9003,8 @@ export type Binding = {
   constitution?: Integer;
   /** A straw poll is never in force */
   straw?: boolean;
+  /** One group alone was against, so vetoes did not count */
+  overruled?: boolean;
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
 };
