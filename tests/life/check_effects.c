@@ -92,10 +92,25 @@ void check_effects_of_enactment(const struct matter *matter)
     }
 }
 
+/* Two decisions cannot both fill the last seat. The later one fails, and all must be told. */
+static bool has_lost_race_for_seat(const struct matter *matter)
+{
+    if (matter->wish.aim != AIM_APPOINT && matter->wish.aim != AIM_REPLACE) {
+        return false;
+    }
+    const struct group *group = &world.roster.groups[matter->wish.group];
+    const msgpack_object *answer =
+        cluster_ask("group.get", "{'group':'%s'}", world.group_names[matter->wish.group]);
+    return matter->has_failure_notice && matter->seated != 0 &&
+           count_of(group->holders) == number_at(answer, "seats");
+}
+
 void check_effects_of_failure(const struct matter *matter)
 {
-    if (matter->is_adopted && !matter->is_called_off &&
-        (only(matter->wish.subject) & departed()) == 0) {
+    if (matter->is_adopted && has_lost_race_for_seat(matter)) {
+        findings_note("appointed to a seat just filled");
+    } else if (matter->is_adopted && !matter->is_called_off &&
+               (only(matter->wish.subject) & departed()) == 0) {
         EXPECT(has_come_true(matter),
                matter->wish.aim == AIM_AMEND ? AMENDMENT_LOST : ADOPTED_IN_VAIN,
                "%s passed on %s, but: %s", matter->id, matter->track,

@@ -9,7 +9,6 @@
 #include "life/ways.h"
 
 #define TRIES_MAX   3u
-#define ELECTORS    5u
 #define PATIENCE_MS (2 * YEAR)
 
 struct remedy {
@@ -54,6 +53,8 @@ static bool is_achieved(struct wish wish)
         return (world.keyless & only(wish.subject)) == 0;
     case AIM_EXPEL:
         return (world.roster.active & only(wish.subject)) == 0;
+    case AIM_RECALL:
+        return (world.roster.groups[wish.group].holders & only(wish.subject)) == 0;
     case AIM_AMEND:
         return world.drill.has_passed;
     default:
@@ -64,7 +65,7 @@ static bool is_achieved(struct wish wish)
 static bool is_under_way(struct way way)
 {
     matters_foreach (matter) {
-        if (matter->is_drill && matter->track == way.track && matter->wish.aim != AIM_APPOINT) {
+        if (matter->is_drill && matter->track == way.track) {
             return true;
         }
     }
@@ -75,32 +76,16 @@ static bool is_under_way(struct way way)
 static void submit(struct wish wish, struct way way)
 {
     member_set subjects = wish.aim == AIM_REPLACE ? world_taking_part() : only(wish.subject);
+    const member_set opponent = wish.aim == AIM_RECALL ? subjects : 0;
     struct matter *matter;
     do {
         wish.subject = first_of(subjects);
         subjects &= ~only(wish.subject);
-        matter = ways_submit(wish, way, world_taking_part());
+        matter = ways_submit(wish, way, world_taking_part() & ~opponent);
     } while (matter == NULL && subjects != 0);
     if (matter != NULL) {
-        matter->opinion.pro = EVERYBODY;
-    }
-}
-
-/* An election needs electors who take part, so the members appoint some if there are too few. */
-static void appoint_electors(unsigned group)
-{
-    for (unsigned depth = 0; depth < GROUPS_MAX && ways_electors(group) != GROUPS_MAX; depth++) {
-        group = ways_electors(group);
-        member_set electors = world_holders(&world.roster, world.group_names[group]) &
-                              world_taking_part();
-        members_foreach (member, draw_members(world_taking_part() & ~electors,
-                                              count_of(electors) < ELECTORS ? ELECTORS : 0)) {
-            struct wish wish = {AIM_APPOINT, member, group};
-            struct ways ways = ways_find(wish);
-            for (unsigned i = 0; i < ways.count; i++) {
-                submit(wish, ways.items[i]);
-            }
-        }
+        matter->opinion = (struct sides){.pro = ~opponent, .contra = opponent};
+        matter->is_fierce = opponent != 0;
     }
 }
 
@@ -113,12 +98,11 @@ static uint64_t pursue(struct wish wish, struct ways ways, uint64_t patience_ms)
         players_confirm_key(wish.subject);
     } else if (wish.aim == AIM_EXPEL) {
         players_record_departure(wish.subject);
-    } else if (wish.aim == AIM_REPLACE) {
-        appoint_electors(wish.group);
+        players_retire(wish.subject);
     }
     while (!is_achieved(wish)) {
         for (unsigned i = 0; i < ways.count; i++) {
-            if (tries[i] < TRIES_MAX && !is_under_way(ways.items[i])) {
+            if (tries[i] < TRIES_MAX && !world.drill.has_passed && !is_under_way(ways.items[i])) {
                 tries[i]++;
                 submit(wish, ways.items[i]);
             }
@@ -136,7 +120,7 @@ static bool begin_trouble(const struct remedy *remedy, struct wish *wish)
 {
     world_begin_drill(remedy->name);
     players_clear_agenda();
-    if (wish->aim == AIM_REPLACE) {
+    if (remedy->aim == AIM_REPLACE) {
         players_resign(wish->group, world_reachable());
     } else if (wish->aim != AIM_AMEND) {
         member_set members = world.roster.active & ~(wish->aim == AIM_RECOVER ? world.unjoined : 0);
@@ -150,44 +134,85 @@ static bool begin_trouble(const struct remedy *remedy, struct wish *wish)
     return true;
 }
 
-/* Returns whether the group's own election seats somebody in time. */
-static bool elects_in_time(const struct remedy *remedy, struct wish wish, uint64_t limit_ms)
+/* Returns whether the rules in force give the group a new holder in time. Without ways, only the
+ * group's own election can. */
+static bool fills_in_time(const struct remedy *remedy, struct wish wish, struct ways ways,
+                          uint64_t limit_ms)
 {
-    if (at(ask_group(wish.group), "election") == NULL) {
+    if (ways.count == 0 && at(ask_group(wish.group), "election") == NULL) {
         return false;
     }
     begin_trouble(remedy, &wish);
-    const uint64_t end_ms = cluster_now() + limit_ms + HOUR;
-    while (!is_achieved(wish) && players_step(end_ms)) {
-    }
-    bool has_elected = is_achieved(wish);
+    bool is_filled = pursue(wish, ways, limit_ms + HOUR) != NEVER;
     world_end_drill();
-    return has_elected;
+    if (is_filled) {
+        findings_count_check(CANNOT_ELECT);
+        findings_note(ways.count == 0 ? "remedy: an election" : "remedy: an appointment");
+    }
+    return is_filled;
 }
 
-/* `key` names the plan's time that applies. */
-static void drill(const struct remedy *remedy, struct answer plan, const char *key)
+static void drill(const struct remedy *remedy, struct answer plan)
 {
     struct wish wish = {.aim = remedy->aim, .subject = NOBODY, .group = draw(world.group_count)};
-    const uint64_t limit_ms = stated_time(plan, remedy->name, wish.group, key);
-    if (wish.aim == AIM_REPLACE && elects_in_time(remedy, wish, limit_ms)) {
-        findings_count_check(CANNOT_ELECT);
-        findings_note("remedy by an election");
-        return;
+    const uint64_t limit_ms = stated_time(plan, remedy->name, wish.group, "longest_ms");
+    if (wish.aim == AIM_REPLACE) {
+        if (fills_in_time(remedy, wish, (struct ways){0}, limit_ms) ||
+            fills_in_time(remedy, wish, ways_find(wish), limit_ms)) {
+            return;
+        }
+        findings_note("remedy: easier rules");
+        wish.aim = AIM_EASE;
     }
     if (begin_trouble(remedy, &wish)) {
         uint64_t took_ms = pursue(wish, ways_find(wish), PATIENCE_MS);
         bool is_moot = wish.aim == AIM_RECOVER && (world.roster.active & only(wish.subject)) == 0;
         const char *what = text_of("%u of %u members, who agree, try to %s%s%s",
                                    count_of(world_taking_part()), count_of(world.roster.active),
-                                   remedy->name, wish.aim == AIM_REPLACE ? " " : "",
-                                   wish.aim == AIM_REPLACE ? world.group_names[wish.group] : "");
+                                   remedy->name, wish.aim == AIM_EASE ? " " : "",
+                                   wish.aim == AIM_EASE ? world.group_names[wish.group] : "");
         EXPECT(took_ms != NEVER || is_moot, remedy->failure, "%s for two years", what);
         if (took_ms != NEVER) {
             EXPECT(took_ms <= limit_ms + HOUR, REMEDY_LATE,
-                   "%s, and need %u days; the plan's %s is %u days", what,
-                   (unsigned)(took_ms / DAY), key, (unsigned)(limit_ms / DAY));
+                   "%s, and need %u days; the plan says at most %u", what,
+                   (unsigned)(took_ms / DAY), (unsigned)(limit_ms / DAY));
         }
+    }
+    world_end_drill();
+}
+
+/* --- Removals that few resist --- */
+
+void check_remedies_of_count(const struct matter *matter)
+{
+    world.drill.had_four_fifths |= matter->is_drill && matter->cast.pro != matter->roll &&
+                                   5 * count_of(matter->cast.pro) >= 4 * count_of(matter->roll) &&
+                                   5 * world_weight(matter->cast.pro) >=
+                                       4 * world_weight(matter->roll);
+}
+
+/* Everybody takes part, except that two members are silent, or one officer fights a recall. If four
+ * fifths of a roll vote for the removal, it must succeed without a detour. */
+static void drill_removal(enum aim aim, enum finding finding)
+{
+    struct wish wish = {.aim = aim, .group = ways_draw_strong_group()};
+    member_set holders = world_holders(&world.roster, world.group_names[wish.group]);
+    member_set few = aim == AIM_RECALL ? draw_members(holders, 1)
+                                       : draw_members(world.roster.active, 2);
+    if (few == 0 || world.unjoined != 0 || count_of(world.roster.active) < 5) {
+        return;
+    }
+    world_begin_drill("a removal that few resist");
+    players_clear_agenda();
+    world.keyless = 0;
+    world.silent = aim == AIM_EXPEL ? few : 0;
+    wish.subject = first_of(few);
+    struct ways ways = ways_find(wish);
+    ways.count -= ways.items[ways.count - 1].is_detour;
+    bool is_removed = pursue(wish, ways, YEAR) != NEVER;
+    if (is_removed || world.drill.had_four_fifths) {
+        EXPECT(is_removed, finding, "four fifths voted to %s m%u on %s, and %s blocked it",
+               world_aim_name(aim), wish.subject, ways.items[0].track, names_of(few));
     }
     world_end_drill();
 }
@@ -195,50 +220,53 @@ static void drill(const struct remedy *remedy, struct answer plan, const char *k
 void check_remedies_by_drills(struct answer plan)
 {
     for (size_t i = 0; i < REMEDY_COUNT; i++) {
-        drill(&remedies[i], plan, "longest_ms");
+        drill(&remedies[i], plan);
     }
+    drill_removal(AIM_EXPEL, SILENCE_BLOCKS_REMOVAL);
+    drill_removal(AIM_RECALL, SUBJECT_BLOCKS_REMOVAL);
 }
 
-/* In a new group in which all take part, a lost phone must not need the amending track. */
+/* --- A new group --- */
+
+/* Returns the members without any group, or nobody if a group still awaits its first election. */
+static member_set plain_members(void)
+{
+    member_set plain = world.roster.active;
+    for (unsigned i = 0; i < world.group_count; i++) {
+        if (at(ask_group(i), "election") != NULL && !value_true(at(ask_group(i), "can_vote"))) {
+            return 0;
+        }
+        plain &= ~world.roster.groups[i].holders;
+    }
+    return plain;
+}
+
+/* If all take part, the plan's shorter times hold, and a lost phone needs no amending track. */
 void check_remedies_at_founding(void)
 {
-    struct wish wish = {.aim = AIM_RECOVER};
-    if (world.unjoined != 0 || world.member_count < 10) {
+    const struct remedy *remedy = &remedies[1 + draw(REMEDY_COUNT - 1)];
+    struct wish wish = {.aim = remedy->aim, .subject = first_of(plain_members())};
+    if (wish.subject == NOBODY || world.unjoined != 0 || world.member_count < 10) {
         return;
     }
+    struct scope scope = {0};
+    const uint64_t limit_ms = stated_time(cluster_plan(&scope), remedy->name, 0, "time_ms");
+    scope_clear(&scope);
+    world_begin_drill(remedy->name);
+    world.keyless = wish.aim == AIM_AMEND ? 0 : only(wish.subject);
     struct ways ways = ways_find(wish);
-    ways.count--;
-    begin_trouble(&remedies[1], &wish);
-    EXPECT(pursue(wish, ways, YEAR / 4) != NEVER, NO_RECOVERY,
-           "only the amending track can give m%u a new key", wish.subject);
+    ways.count -= wish.aim == AIM_RECOVER;
+    uint64_t took_ms = pursue(wish, ways, YEAR);
+    if (wish.aim == AIM_RECOVER) {
+        EXPECT(took_ms != NEVER, NO_RECOVERY, "only the amending track can give m%u a new key",
+               wish.subject);
+    }
+    if (wish.aim != AIM_RECOVER || took_ms != NEVER) {
+        EXPECT(took_ms <= limit_ms + HOUR, REMEDY_LATE,
+               "all members cannot %s within the plan's %u days", remedy->name,
+               (unsigned)(limit_ms / DAY));
+    }
     world_end_drill();
-}
-
-/* --- Removals in ordinary life --- */
-
-/* A removal must not be lost if four fifths of the roll want it, and the rest is only its subject
- * and those who no longer take part. */
-void check_remedies_of_count(struct matter *matter, bool has_passed)
-{
-    const member_set subject = only(matter->wish.subject);
-    const member_set heard = world_reachable() | matter->cast.contra | matter->cast.abstaining;
-    if ((matter->wish.aim == AIM_EXPEL || matter->wish.aim == AIM_RECALL) && !matter->is_detour &&
-        (matter->roll & heard & ~matter->cast.pro & ~subject) == 0 &&
-        5 * count_of(matter->cast.pro) >= 4 * count_of(matter->roll) &&
-        5 * world_weight(matter->cast.pro) >= 4 * world_weight(matter->roll)) {
-        findings_count_check(matter->cast.contra != 0 ? SUBJECT_BLOCKS_REMOVAL
-                                                      : SILENCE_BLOCKS_REMOVAL);
-        matter->is_blocked_removal = !has_passed;
-    }
-}
-
-void check_remedies_of_failure(const struct matter *matter)
-{
-    if (matter->is_blocked_removal) {
-        findings_add(matter->cast.contra != 0 ? SUBJECT_BLOCKS_REMOVAL : SILENCE_BLOCKS_REMOVAL,
-                     "%s failed on %s, although %u of %u voted for it", matter->id, matter->track,
-                     count_of(matter->cast.pro), count_of(matter->roll));
-    }
 }
 
 /* --- The end of a history --- */

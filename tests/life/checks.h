@@ -35,8 +35,7 @@ void check_votes_by_hand(unsigned group, member_set holder);
 /* 4. There is always a way forward (check_remedies.c). */
 void check_remedies_at_founding(void);
 void check_remedies_by_drills(struct answer plan);
-void check_remedies_of_count(struct matter *matter, bool has_passed);
-void check_remedies_of_failure(const struct matter *matter);
+void check_remedies_of_count(const struct matter *matter);
 void check_remedies_all_end(void);
 
 /* 5. The plan's figures are true (check_figures.c). */

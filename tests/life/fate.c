@@ -45,6 +45,16 @@ static void note(const char *what, member_set members)
     }
 }
 
+/* Before state machine version 6, a member could leave only by revoking all keys. */
+static void let_one_leave(member_set candidates)
+{
+    member_set member = draw_one(candidates & dispensable() & world_taking_part());
+    member_set left = cluster_send(member, "member.leave", "{}");
+    note("left", left);
+    note("revoked own keys",
+         cluster_send(member & ~left, "member.revoke", "{'id':'m%u'}", first_of(member)));
+}
+
 /* --- Proposals --- */
 
 static member_set subjects_for(enum aim aim)
@@ -120,6 +130,9 @@ static void submit(struct wish wish)
         if (chance(10)) {
             withhold_text(matter);
         }
+        if (wish.subject != NOBODY && chance(10)) { /* it is too much for the member concerned */
+            let_one_leave(only(wish.subject));
+        }
     }
 }
 
@@ -168,14 +181,9 @@ static void lose_key(void)
     }
 }
 
-/* Before state machine version 6, a member could leave only by revoking all keys. */
 static void leave(void)
 {
-    member_set member = draw_one(dispensable() & world_taking_part());
-    member_set left = cluster_send(member, "member.leave", "{}");
-    note("left", left);
-    note("revoked own keys",
-         cluster_send(member & ~left, "member.revoke", "{'id':'m%u'}", first_of(member)));
+    let_one_leave(EVERYBODY);
 }
 
 static void record_departure(void)

@@ -5,42 +5,41 @@
 #include <stdio.h>
 
 #define EXPECTATIONS 5u
-#define EXCUSES_MAX  3u
 #define NOTES_MAX    96u
 
 static const struct {
     unsigned expectation;
     const char *name;
-    const char *excuses[EXCUSES_MAX]; /* codes of the plan's dangers */
+    const char *danger; /* the code in the plan that can excuse it, or NULL */
 } kinds[FINDING_COUNT] = {
     [ADOPTED_IN_VAIN] = {1, "adopted-in-vain"},
     [AMENDMENT_LOST] = {1, "amendment-lost"},
     [EFFECT_MISSING] = {1, "effect-missing"},
     [SUCCESSOR_REMOVED] = {1, "successor-removed"},
     [WINNER_UNSEATED] = {1, "winner-unseated"},
-    [WINNER_SKIPPED] = {1, "winner-skipped"},
+    [WINNER_SKIPPED] = {1, "winner-skipped", "cap-skips"},
     [WINNER_WAITS] = {1, "winner-waits"},
-    [MORE_AGAINST] = {2, "more-against", {"minority-wins"}},
+    [MORE_AGAINST] = {2, "more-against", "minority-wins"},
     [TEXT_UNREAD] = {2, "text-unread"},
-    [SMALL_MINORITY] = {2, "small-minority", {"few-suffice"}},
-    [CHANGED_BY_HAND] = {2, "changed-by-hand", {"few-decide"}},
+    [SMALL_MINORITY] = {2, "small-minority", "few-suffice"},
+    [CHANGED_BY_HAND] = {2, "changed-by-hand", "few-decide"},
     [LEFT_OFF_ROLL] = {3, "left-off-roll"},
     [BALLOT_LOST] = {3, "ballot-lost"},
-    [VOTE_TAKEN_BY_HAND] = {3, "vote-taken-by-hand", {"picks-voters"}},
+    [VOTE_TAKEN_BY_HAND] = {3, "vote-taken-by-hand", "picks-voters"},
     [RIVAL_LOST] = {3, "rival-lost"},
     [ABSENT_CARRIES] = {3, "absent-carries"},
     [ABSENT_ACTS] = {3, "absent-acts"},
     [ABSENT_BLOCKS] = {3, "absent-blocks"},
-    [ABSENT_BY_HAND] = {3, "absent-by-hand", {"few-decide"}},
-    [EXPELLED_READS] = {3, "expelled-reads", {"expelled-read"}},
-    [CANNOT_ELECT] = {4, "cannot-elect", {"rules-freeze"}},
-    [CANNOT_RECOVER] = {4, "cannot-recover", {"rules-freeze"}},
-    [CANNOT_REMOVE] = {4, "cannot-remove", {"rules-freeze"}},
-    [CANNOT_AMEND] = {4, "cannot-amend", {"rules-freeze"}},
+    [ABSENT_BY_HAND] = {3, "absent-by-hand", "few-decide"},
+    [EXPELLED_READS] = {3, "expelled-reads", "expelled-read"},
+    [CANNOT_ELECT] = {4, "cannot-elect", "rules-freeze"},
+    [CANNOT_RECOVER] = {4, "cannot-recover", "rules-freeze"},
+    [CANNOT_REMOVE] = {4, "cannot-remove", "rules-freeze"},
+    [CANNOT_AMEND] = {4, "cannot-amend", "rules-freeze"},
     [REMEDY_LATE] = {4, "remedy-late"},
-    [NO_RECOVERY] = {4, "no-recovery", {"no-recovery"}},
-    [SILENCE_BLOCKS_REMOVAL] = {4, "silence-blocks-removal", {"silent-stay"}},
-    [SUBJECT_BLOCKS_REMOVAL] = {4, "subject-blocks-removal", {"own-veto"}},
+    [NO_RECOVERY] = {4, "no-recovery", "no-recovery"},
+    [SILENCE_BLOCKS_REMOVAL] = {4, "silence-blocks-removal", "silent-stay"},
+    [SUBJECT_BLOCKS_REMOVAL] = {4, "subject-blocks-removal", "own-veto"},
     [NEVER_ENDS] = {4, "never-ends"},
     [FEWER_THAN_PASS] = {5, "fewer-than-pass"},
     [FEWER_THAN_UNOPPOSED] = {5, "fewer-than-unopposed"},
@@ -92,10 +91,9 @@ static bool plan_warns_of(const char *code)
 
 static bool is_excused(enum finding finding)
 {
-    for (unsigned i = 0; i < EXCUSES_MAX && !was_warned[finding]; i++) {
-        const char *code = kinds[finding].excuses[i];
-        was_warned[finding] = code != NULL &&
-                              strstr(current.template_text, text_of("# On purpose (%s):", code)) !=
+    const char *code = kinds[finding].danger;
+    if (code != NULL && !was_warned[finding]) {
+        was_warned[finding] = strstr(current.template_text, text_of("# On purpose (%s):", code)) !=
                                   NULL &&
                               plan_warns_of(code);
     }

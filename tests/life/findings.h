@@ -1,7 +1,7 @@
 /* Counts how often each check was made and failed, and prints the table.
  *
  * A finding is excused only if the template has a line "# On purpose (CODE): ..." and the plan has
- * the danger CODE. findings.c says which codes can excuse which finding. */
+ * the danger CODE. findings.c says which code can excuse which finding. */
 #ifndef TESTS_LIFE_FINDINGS_H
 #define TESTS_LIFE_FINDINGS_H
 

@@ -407,3 +407,8 @@ member_set players_record_departure(unsigned member)
 {
     return act_as_officers("depart", "departure.record", member, "'reason':'Moved away'");
 }
+
+member_set players_retire(unsigned member)
+{
+    return act_as_officers("membership", "member.update", member, "'status':'retired'");
+}

@@ -17,8 +17,10 @@ void players_clear_agenda(void);
 /* Lets those of these members who hold the group resign from it. */
 void players_resign(unsigned group, member_set members);
 
-/* Let the officers confirm a member's new key, or record a departure. Return those who did. */
+/* Let the officers confirm a member's new key, record a departure, or retire a member by hand.
+ * Return those who did. */
 member_set players_confirm_key(unsigned member);
 member_set players_record_departure(unsigned member);
+member_set players_retire(unsigned member);
 
 #endif

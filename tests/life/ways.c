@@ -50,20 +50,6 @@ unsigned ways_influence(const char *track, unsigned member)
     return influence;
 }
 
-unsigned ways_electors(unsigned group)
-{
-    answer_foreach_field (name, track, rules, "tracks") {
-        answer_foreach (step, track, "steps") {
-            if (answer_is(track, "elects.group", world.group_names[group]) &&
-                answer_is(step, "kind", "vote")) {
-                bool is_all = !answer_has(step, "by") || answer_contains(step, "by", "members");
-                return is_all ? GROUPS_MAX : world_group(answer_text(step, "by.0"));
-            }
-        }
-    }
-    return GROUPS_MAX;
-}
-
 const char *ways_step_after(const char *track, uint64_t number)
 {
     return answer_text(answer_item(answer_at(track_named(track), "steps"), number), "name");
@@ -82,6 +68,7 @@ static const struct {
     [AIM_WEIGH] = {"member.update", "membership"},
     [AIM_RECOVER] = {"member.replace-keys", "recover"},
     [AIM_AMEND] = {"constitution.apply", "rules"},
+    [AIM_EASE] = {"constitution.apply", "rules"},
     [AIM_APPOINT] = {"group.add"},
     [AIM_REPLACE] = {"group.add"},
     [AIM_RECALL] = {"group.remove"},
@@ -142,7 +129,7 @@ static bool track_serves(struct answer track, struct wish wish)
 struct ways ways_find(struct wish wish)
 {
     struct ways ways = {0};
-    struct way amending = {.is_amending = true};
+    struct way amending = {0};
     answer_foreach_field (name, track, rules, "tracks") {
         if (answer_contains(track, "may", "rules")) {
             amending.track = name;
@@ -181,6 +168,17 @@ const char *ways_draw_track(void)
     return NULL;
 }
 
+unsigned ways_draw_strong_group(void)
+{
+    answer_foreach_field (name, policy, rules, "policies") {
+        if (answer_has(policy, "veto") && !answer_is(policy, "veto.class", "members") &&
+            chance(30)) {
+            return world_group(answer_text(policy, "veto.class"));
+        }
+    }
+    return draw(world.group_count);
+}
+
 /* --- Proposals --- */
 
 static json_t *amendment_of(const struct matter *matter)
@@ -194,6 +192,45 @@ static json_t *amendment_of(const struct matter *matter)
     return json_pack("[{s:o}]", "constitution.apply", body);
 }
 
+/* Lets all members nominate and elect, without sponsors or a quorum. */
+static void ease_election(struct answer file, struct answer track)
+{
+    json_t *nomination =
+        answer_field(answer_at(file, "tracks"), answer_text(track, "steps.0.takes.0")).json;
+    json_object_del(nomination, "from");
+    json_object_set_new(nomination, "steps", json_array());
+    json_object_set_new(answer_at(file, "policies").json, "easy",
+                        machine_json("{'method':'approval','pass':[0,1,'>=']}"));
+    json_object_set_new(
+        track.json, "steps",
+        json_pack(
+            "[O,o]", answer_at(track, "steps.0").json,
+            machine_json("{'name':'vote','kind':'vote','policy':'easy','open_for':604800000}")));
+}
+
+static json_t *easing_of(const char *group)
+{
+    static const char *const conditions[] = {"requires", "excludes", "max_terms", "member_for"};
+    json_t *body = cluster_copy_file();
+    struct answer file = answer_borrow(rules.scope, json_object_get(body, "file"));
+    json_t *effects = machine_json("[{'group.remove':{'group':'%s','all':true}},{'group.add':{'"
+                                   "group':'%s','members':['m%u']}}]",
+                                   group, group, first_of(world_taking_part()));
+    answer_foreach_field (name, map, file, "groups") {
+        for (size_t i = 0; i < sizeof conditions / sizeof conditions[0]; i++) {
+            json_object_del(map.json, conditions[i]);
+        }
+    }
+    answer_foreach_field (name, track, file, "tracks") {
+        if (answer_is(track, "elects.group", group)) {
+            ease_election(file, track);
+            json_array_remove(effects, 1);
+        }
+    }
+    json_array_insert_new(effects, 0, json_pack("{s:o}", "constitution.apply", body));
+    return effects;
+}
+
 static json_t *effects_of(const struct matter *matter)
 {
     const struct wish *wish = &matter->wish;
@@ -202,6 +239,8 @@ static json_t *effects_of(const struct matter *matter)
     switch (wish->aim) {
     case AIM_AMEND:
         return amendment_of(matter);
+    case AIM_EASE:
+        return easing_of(group);
     case AIM_EXPEL:
         return machine_json("[{'%s':{'id':'m%u'}}]", command, wish->subject);
     case AIM_WEIGH:
@@ -249,7 +288,6 @@ struct matter *ways_submit(struct wish wish, struct way way, member_set authors)
     }
     struct matter *matter = world_add_matter(NULL, wish);
     matter->track = way.track;
-    matter->is_detour = way.is_detour;
     matter->is_drill = world.drill.is_running;
     matter->author = author;
     matter->supporters = author & world.roster.active;

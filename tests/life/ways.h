@@ -10,8 +10,7 @@
 struct way {
     const char *track;
     const char *category; /* or NULL */
-    bool is_amending;
-    bool is_detour; /* see struct matter */
+    bool is_detour;       /* it is the amending track, and another track serves too */
 };
 
 /* The amending track comes last. */
@@ -20,7 +19,7 @@ struct ways {
     unsigned count;
 };
 
-/* Amendments change only titles, so one file serves a whole history. */
+/* Outside of drills, amendments change only titles, so one file serves a whole history. */
 void ways_use_file(struct answer file);
 
 struct ways ways_find(struct wish wish);
@@ -29,14 +28,14 @@ struct ways ways_find(struct wish wish);
 bool ways_draw(struct wish wish, struct way *way);
 const char *ways_draw_track(void);
 
+/* Draws a group, and prefers those with a veto. */
+unsigned ways_draw_strong_group(void);
+
 /* Lets one of `authors`, or the applicant, submit a proposal. Returns NULL if it was refused. */
 struct matter *ways_submit(struct wish wish, struct way way, member_set authors);
 
 /* Returns the holders of a power, including suspended ones. */
 member_set ways_officers(const char *power);
-
-/* Returns the group that elects this one, or GROUPS_MAX if there is none, or all members do. */
-unsigned ways_electors(unsigned group);
 
 /* Returns how often a track names one of the member's groups. */
 unsigned ways_influence(const char *track, unsigned member);

@@ -92,7 +92,6 @@ static void step_began(struct matter *matter, const msgpack_object *event)
     if (!is_at(event, "kind", "")) { /* so a passed vote was not the last word */
         matter->is_adopted = false;
         matter->is_qualified = false;
-        matter->is_blocked_removal = false;
     }
     call_members(matter, number_at(event, "due"));
 }
@@ -129,7 +128,6 @@ static void poll_opened(const msgpack_object *event)
 static void poll_counted(struct matter *matter, const msgpack_object *decision)
 {
     const msgpack_object *roll = ask_roll(matter->poll);
-    bool has_passed = is_at(decision, "outcome", "passed");
     struct sides counted = matter->cast;
     items_foreach (voter, roll) {
         member_set delegate = member_at(voter, "carried_by");
@@ -143,7 +141,7 @@ static void poll_counted(struct matter *matter, const msgpack_object *decision)
         check_majority_of_count(matter, counted, roll);
     }
     check_votes_of_count(matter, at(decision, "tally"), roll);
-    check_remedies_of_count(matter, has_passed);
+    check_remedies_of_count(matter);
 }
 
 static void poll_closed(const msgpack_object *event)
@@ -187,7 +185,6 @@ static void stage_changed(struct matter *matter, const msgpack_object *event)
         enacted(matter);
     } else {
         check_effects_of_failure(matter);
-        check_remedies_of_failure(matter);
     }
     if (matter->wish.aim == AIM_ELECTION) {
         unsigned *vain = &world.vain_elections[matter->wish.group];
@@ -197,13 +194,19 @@ static void stage_changed(struct matter *matter, const msgpack_object *event)
         check_votes_of_rival(matter, is_at(event, "stage", "withdrawn"));
     }
     matter->is_adopted = false;
-    matter->is_blocked_removal = false;
     if (is_at(event, "stage", "revision")) {
         call_members(matter, 0);
     } else {
         findings_count_check(NEVER_ENDS);
         matter->id[0] = '\0';
     }
+}
+
+static void failure_announced(const msgpack_object *notice)
+{
+    struct matter *matter = world_find_matter(text_at(notice, "proposal"));
+    ASSERT(matter != NULL);
+    matter->has_failure_notice = true;
 }
 
 static void election_began(const char *id)
@@ -227,8 +230,6 @@ static void proposal_event(const msgpack_object *event)
     } else if (is_at(event, "type", "proposal.step")) {
         step_began(matter, event);
     } else if (is_at(event, "type", "proposal.stuck")) {
-        matter->is_blocked_removal = false; /* the author can call the vote again */
-
         call_members(matter, 0);
     } else if (is_at(event, "type", "proposal.late") && is_at(event, "kind", "review")) {
         check_votes_of_late_review(matter);
@@ -255,6 +256,8 @@ void witness_entry(const msgpack_object *events)
             has_changed = true;
         } else if (value_is(type, "recovery.changed")) {
             recovery_changed(event);
+        } else if (value_is(type, "notice.added") && is_at(event, "kind", "not_enacted")) {
+            failure_announced(event);
         } else if (value_is(type, "poll.closed")) {
             poll_closed(event);
         }

@@ -9,9 +9,9 @@ static struct world before_drill;
 const char *world_aim_name(enum aim aim)
 {
     static const char *const names[AIM_COUNT] = {
-        "text",          "admit",    "suspend",    "reinstate", "expel",     "weigh",
-        "recover",       "amend",    "appoint",    "replace",   "recall",    "dissolve",
-        "call-election", "election", "nomination", "rival",     "subsidiary"};
+        "text",     "admit",         "suspend",  "reinstate",  "expel",   "weigh",
+        "recover",  "amend",         "ease",     "appoint",    "replace", "recall",
+        "dissolve", "call-election", "election", "nomination", "rival",   "subsidiary"};
     return names[aim];
 }
 

@@ -25,6 +25,7 @@ enum aim {
     AIM_WEIGH,
     AIM_RECOVER,
     AIM_AMEND,
+    AIM_EASE, /* lifts all conditions on the seats of a group, and has them filled anew */
     AIM_APPOINT,
     AIM_REPLACE, /* empties a group, and appoints the subject */
     AIM_RECALL,
@@ -62,7 +63,6 @@ struct matter {
     struct sides opinion;
     uint64_t look_ms;  /* when they next attend to it */
     bool is_drill;     /* they act at once, and never give up */
-    bool is_detour;    /* it takes the amending track, although another track serves its aim */
     bool is_fierce;    /* opponents also use vetoes, concerns and a manager's rights */
     bool is_abandoned; /* it was under way when the history ended */
     bool has_attached; /* they have had their chance to attach proposals */
@@ -87,7 +87,7 @@ struct matter {
     member_set elected;    /* the announced winners of an election */
     member_set seated, appointed; /* in wish.group: in any way, and without an election */
 
-    bool has_vote, has_broad_support, is_adopted, is_qualified, is_blocked_removal;
+    bool has_vote, has_broad_support, is_adopted, is_qualified, has_failure_notice;
 };
 
 struct group {
@@ -127,6 +127,8 @@ struct world {
     struct {
         bool is_running;
         bool has_passed;
+        bool had_four_fifths; /* of a roll in favour, but not all */
+
         member_set supporters; /* of the proposal that has passed */
         member_set seated[GROUPS_MAX];
     } drill;
