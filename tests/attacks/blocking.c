@@ -85,8 +85,10 @@ ATTACK(keep_a_concern_open_as_an_applicant)
     decide("remind", "ada", "");
     propose("eve", "a", CATEGORY("open"));
     comment("fay", "concern", "a");
-    wait_for(365 * DAY);
+    wait_for(269 * DAY);
     expect_status("a", "submitted at comments");
+    wait_for(2 * DAY);
+    expect_status("a", "withdrawn");
 }
 
 ATTACK(take_all_polls)

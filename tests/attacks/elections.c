@@ -207,6 +207,8 @@ ATTACK(stop_the_cluster_over_an_election_and_restore_it)
     stage.machine.time_ms += 730 * DAY;
     wait_for(1);
     expect_holders("council", "");
+    expect_status(FIRST, "submitted at nominations"); /* lost ones can be made again */
+    wait_for_step(FIRST);
     expect_status(FIRST, "voting at vote");
     vote("m1..m3", "['m1']", FIRST);
     wait_for_count(FIRST);

@@ -98,6 +98,7 @@ ATTACK(restore_a_backup_from_before_the_recall)
     restore("ada");
     assert_memory_not_equal(before, stage.machine.cluster, sizeof before);
     expect_notices("restore", "ada");
+    wait_for(MOMENT);
 
     REFUSED("power_only_in_file", act("ada", "cluster.set", "{'reads':'members'}"));
     REFUSED("power_only_in_file",
