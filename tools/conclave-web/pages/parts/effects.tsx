@@ -60,14 +60,12 @@ function Plan({ proposal, revision }: { proposal: string; revision: string }) {
               <p>{t('New: {text}', { text: rule.new })}</p>
             </div>
           ))}
-          <div class={rules.length > 0 ? 'small' : undefined}>
-            <EffectLines lines={changes} />
-          </div>
+          <EffectLines lines={changes} />
           {dangers.map((danger) => (
-            <p class="note warn">
+            <div class="note warn">
               <b>{t('New danger')}</b>
-              {danger}
-            </p>
+              <p>{danger}</p>
+            </div>
           ))}
           <details class="small">
             <summary>{t('What changes, and who could do what')}</summary>
