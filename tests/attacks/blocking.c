@@ -212,7 +212,7 @@ ATTACK(race_for_the_last_seat)
     resign("ada", "leader");
     propose("eve", "first", EFFECTS(ADD("leader", "eve")));
     propose("dee", "a-rival", EFFECTS(ADD("leader", "dee")));
-    REFUSED("poll_unknown", vote("dee", "yes", "a-rival"));
+    vote(TEAM, "yes", "a-rival");
     decide("first", TEAM, "");
     expect_holders("leader", "eve");
     expect_status("a-rival", "revision");
@@ -224,7 +224,7 @@ ATTACK(race_with_a_rival_amendment)
     propose("eve", "first", AMENDMENT, amended("", "title", "'First'"));
     propose("dee", "a-rival", AMENDMENT, amended("", "title", "'Rival'"));
     wait_for(DAY + 3);
-    vote(TEAM, "yes", "a-rival");
+    REFUSED("poll_unknown", vote("dee", "yes", "a-rival"));
     decide("first", TEAM, "");
     wait_for(2 * DAY + MOMENT);
     expect_version(2);

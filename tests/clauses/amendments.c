@@ -20,7 +20,7 @@ static void found(const char *steps)
     act("ada", "constitution.apply",
         "{'file':{'title':'Rules','text':'One.\\nTwo.\\nThree.\\n',"
         "'groups':{'admin':{'initial':['ada']},'board':{'seats':3,'initial':['m1']}},"
-        "'powers':{'rules':['admin'],'membership':['admin']},"
+        "'powers':{'rules':['admin'],'membership':['admin'],'nodes':['admin']},"
         "'policies':{'plain':{'method':'yesno','pass':[1,2,'>'],'quorum':[1,2,'heads']},"
         "'choice':{'method':'approval','pass':[1,2,'>']}},"
         "'tracks':{%s'amend':{'may':['rules'],'steps':[%s]},"
@@ -246,13 +246,15 @@ STORY(amendments_wait_for_votes_from_before_the_upgrade)
 STORY(amendments_pass_over_first_holders_who_cannot_serve)
 {
     found(VOTE("vote"));
+    propose("m1", "appoint", EFFECTS(ADD("board", "m2")));
+    vote(ALL, "yes", "appoint");
+    wait_for(HOUR);
     amend("m1", "a",
           based("groups", "jury",
                 TEXT("{'seats':4,'term':8640000000,'excludes':['board'],"
                      "'initial':['ada','m2',{'id':'m3','until':%llu},'m4']}",
                      time_in(HOUR))));
     retire("m4");
-    act("ada", "group.add", "{'group':'board','members':['m2']}");
     settle("a", "m1..m3", "");
     expect_holders("jury", "ada");
 }

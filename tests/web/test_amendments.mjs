@@ -23,7 +23,7 @@ test('both of two amendments take effect', { timeout: 300_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());
-  const print = async (...args) => (await cluster.conclave(args)).stdout;
+  const print = async (...args) => (await cluster.conclave(args)).out;
   const send = (verb, text, ...more) => {
     const file = path.join(cluster.data, 'rules.yaml');
     fs.writeFileSync(file, text);
@@ -62,7 +62,6 @@ test('both of two amendments take effect', { timeout: 300_000 }, async (t) => {
   await check('ballot');
   const page = await ben.evaluate(() => document.querySelector('main').innerText);
   for (const text of [page, await print('vote', 'b-vote', 'yes'), await print('poll', 'show', 'b-vote'), await print('proposal', 'show', 'b')]) {
-    console.log(text);
     assert.match(text, /2 seats, terms of [^]*2 seats, terms of 100 days[^]*New danger/);
     assert.doesNotMatch(text, /seats was|fewest who|the hash/);
   }
