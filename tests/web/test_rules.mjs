@@ -122,7 +122,7 @@ test('rules are edited as sentences', { timeout: 600_000 }, async (t) => {
   });
 
   await t.test('the rules in force are judged with the members of today', async () => {
-    await team.submit('ada', 'group.resign', { group: 'board' });
+    await team.submit('ada', 'group.remove', { group: 'board', members: ['ada'] });
     await ben.goto(`${site}/rules`);
     await sees(ben, 'Where our rules can fail us');
     await sees(ben, 'cannot vote until its election has ended');

@@ -2,6 +2,7 @@
  * or are outnumbered. Each danger has a stable code, which is also the id of its two messages. See
  * planning.h. */
 #include "client/constitution/planning.h"
+#include "client/words/words.h"
 
 #define FEW_OF_MEMBERS 3u  /* under a third are too few to decide against all others */
 #define FEW_OF_VOTERS  10u /* under a tenth are too few to decide at all */
@@ -181,12 +182,11 @@ struct answer dangers_rows(const struct planning *planning)
     }
     note(&findings, planning->census.is_version_5, "old-version", "");
     answer_foreach_field (code, subjects, findings.subjects, "") {
+        const char *id = words_id(scope, "plan.danger.", code);
         (void)json_array_append_new(
-            rows.json,
-            json_pack("{s:s, s:O, s:s, s:s}", "code", code, "subjects", subjects.json, "text",
-                      words_say(scope, words_id(scope, "plan.danger.", code), "names",
-                                words_and(subjects)),
-                      "amend", words_lookup(scope, "plan.mend.", code, "")));
+            rows.json, json_pack("{s:s, s:O, s:s, s:s}", "code", code, "subjects", subjects.json,
+                                 "text", words_say(scope, id, "names", words_and(subjects)),
+                                 "amend", words_lookup(scope, "plan.mend.", code, "")));
     }
     return rows;
 }

@@ -213,8 +213,9 @@ struct answer remedies_rows(const struct planning *planning, struct answer sente
                   words_say(scope, "plan.remedy.elect", "names", words_and(names), "way", way));
     }
     for (enum remedy_kind kind = REMEDY_RECOVER; kind <= REMEDY_AMEND; kind++) {
-        words_add(sentences, words_say(scope, words_id(scope, "plan.remedy.", kind_names[kind]),
-                                       "way", add_row(planning, rows, kind, "", longest_ms)));
+        const char *id = words_id(scope, "plan.remedy.", kind_names[kind]);
+        words_add(sentences,
+                  words_say(scope, id, "way", add_row(planning, rows, kind, "", longest_ms)));
     }
     words_add(sentences, words_say(scope, "plan.remedy.longest", "track", amendment->name, "time",
                                    words_length(scope, longest_ms)));

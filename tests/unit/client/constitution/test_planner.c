@@ -1,167 +1,5 @@
 /* Tests the plan of a constitution against a source with generated members. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
-#include <stdlib.h>
-#include <string.h>
-
-#include "client/constitution/drawing.h"
-#include "client/constitution/planner.h"
-#include "client/words/words.h"
-#include "common/codec/writer.h"
-#include "common/json/convert.h"
-
-#define DAY      "86400000"
-#define MAJORITY "'majority':{'method':'yesno','pass':[1,2,'>']}"
-#define VOTE(by_, ms_) \
-    "{'name':'vote','kind':'vote','by':['" by_ "'],'policy':'majority','open_for':" ms_ "}"
-#define AMEND "'amend':{'may':['rules'],'steps':[" VOTE("members", DAY "0") "]}"
-
-#define TRUSTEES                                                                           \
-    "{'trustees':[{'id':'tr1','operator':'m0','named':true},"                              \
-    "{'id':'tr2','operator':'m0','named':true},{'id':'tr3','operator':'m1','named':true}," \
-    "{'id':'tr4','operator':'m2','named':false}]}"
-
-/* Its members are m0, m1 and so on. Member n has the classes g(n % 256) and g(n / 256 % 256). */
-struct node {
-    struct source source;
-    struct scope scope;
-    struct buffer packed;
-    unsigned member_count;
-    unsigned invitees;     /* the first members have not joined */
-    bool has_weights;      /* member n has the weight n + 1 */
-    const char *proposals; /* the answer of proposal.list */
-    const char *in_force;  /* the answer of constitution.get */
-    const char *fails;     /* a method, or "" */
-};
-
-static struct node node;
-
-/* Parses JSON with ' for ". */
-static json_t *parse(const char *text)
-{
-    struct builder copy = builder_begin(&node.scope);
-    builder_add(&copy, text);
-    for (char *quote = copy.memory; (quote = strchr(quote, '\'')) != NULL;) {
-        *quote = '"';
-    }
-    json_t *json = json_loads(copy.text, 0, NULL);
-    assert_non_null(json);
-    return scope_json(&node.scope, json);
-}
-
-static struct answer file_of(const char *text)
-{
-    const char *what;
-    struct buffer *packed = scope_buffer(&node.scope, 1u << 20);
-    assert_true(convert_to_msgpack(packed, parse(text), &what));
-    return answer_own(&node.scope, convert_packed_to_json(buffer_slice(packed)));
-}
-
-static void write_numbered(char letter, unsigned number)
-{
-    char text[16];
-    (void)snprintf(text, sizeof text, "%c%u", letter, number);
-    codec_write_text(&node.packed, text);
-}
-
-static void write_members(struct slice packed)
-{
-    struct answer params = answer_own(&node.scope, convert_packed_to_json(packed));
-    const char *after = answer_text(params, "after");
-    unsigned first = after[0] == '\0' ? 0 : (unsigned)strtoul(after + 1, NULL, 10) + 1;
-    unsigned end = first + 1000 < node.member_count ? first + 1000 : node.member_count;
-    codec_write_map(&node.packed, 2);
-    codec_write_text(&node.packed, "more");
-    codec_write_bool(&node.packed, end < node.member_count);
-    codec_write_text(&node.packed, "items");
-    codec_write_array(&node.packed, end - first);
-    for (unsigned n = first; n < end; n++) {
-        codec_write_map(&node.packed, 5);
-        codec_write_text(&node.packed, "joined");
-        codec_write_bool(&node.packed, n >= node.invitees);
-        codec_write_text(&node.packed, "id");
-        write_numbered('m', n);
-        codec_write_text(&node.packed, "status");
-        codec_write_text(&node.packed, "active");
-        codec_write_text(&node.packed, "weight");
-        codec_write_u64(&node.packed, node.has_weights ? n + 1 : 1);
-        codec_write_text(&node.packed, "classes");
-        codec_write_array(&node.packed, 2);
-        write_numbered('g', n % 256);
-        write_numbered('g', n / 256 % 256);
-    }
-}
-
-static enum conclave_code send_query(void *context, const char *method, struct slice params,
-                                     struct slice *answer)
-{
-    (void)context;
-    const char *what;
-    buffer_clear(&node.packed);
-    if (strcmp(method, "member.list") == 0) {
-        write_members(params);
-    } else if (strcmp(method, "trustee.list") == 0) {
-        assert_true(convert_to_msgpack(&node.packed, parse(TRUSTEES), &what));
-    } else {
-        assert_true(convert_to_msgpack(&node.packed,
-                                       parse(strcmp(method, "proposal.list") == 0 ? node.proposals
-                                             : strcmp(method, "constitution.get") == 0
-                                                 ? node.in_force
-                                                 : "{'items':[],'reads':'members'}"),
-                                       &what));
-    }
-    *answer = buffer_slice(&node.packed);
-    return strcmp(method, node.fails) == 0 ? CONCLAVE_UNREACHABLE : CONCLAVE_OK;
-}
-
-static void ignore_failure(void *context, enum conclave_code code, const char *problem)
-{
-    (void)context;
-    (void)problem;
-    assert_int_equal(code, CONCLAVE_UNREACHABLE);
-}
-
-static int open_node(void **state)
-{
-    (void)state;
-    node = (struct node){
-        .source = {.send = send_query, .report = ignore_failure, .scope = &node.scope},
-        .member_count = 9,
-        .proposals = "{'items':[]}",
-        .fails = ""};
-    buffer_init(&node.packed, 1u << 20);
-    return 0;
-}
-
-static int close_node(void **state)
-{
-    (void)state;
-    scope_clear(&node.scope);
-    buffer_close(&node.packed);
-    return 0;
-}
-
-static struct answer first_plan(const char *file)
-{
-    return planner_make(&node.source, answer_borrow(&node.scope, NULL), file_of(file), "");
-}
-
-static bool says(struct answer answer, const char *path, const char *part)
-{
-    return strstr(words_list_join(answer_at(answer, path), "\n"), part) != NULL;
-}
-
-#define assert_says(answer_, path_, part_)                                                   \
-    do {                                                                                     \
-        if (!says(answer_, path_, part_)) {                                                  \
-            fail_msg("not found in:\n%s", words_list_join(answer_at(answer_, path_), "\n")); \
-        }                                                                                    \
-    } while (0)
+#include "unit/client/constitution/planner_node.h"
 
 /* A council of three expels members, and all members recall it in 10 days. */
 #define COUNCIL(enact_)                                                                           \
@@ -317,10 +155,6 @@ static void an_amendment_says_what_happens_to_proposals_and_labels(void **state)
     assert_says(plan, "warnings", "The group g2 exists, so its new `initial` changes nothing.");
 }
 
-/* A board of three (m1, m2 and m3), and a track `t` with these steps. */
-#define BOARD(policies_, steps_)                                                                 \
-    "{'groups':{'board':{'seats':3,'initial':['m1','m2','m3']}},'policies':{" MAJORITY policies_ \
-    "},'tracks':{'t':{'categories':['t'],'steps':[" steps_ "]}," AMEND "}}"
 #define LAZY(ms_)                                                                   \
     "{'name':'lazy','kind':'review','by':['members'],'approvals':0,'at_least':" ms_ \
     ",'routes':{'done':'enact','objected':'vote'}}," VOTE("members", DAY)
@@ -359,13 +193,8 @@ static void the_figures_follow_routes_and_conditions(void **state)
     "'ab':{'initial':['m3','m4','m5']},'four':{'initial':['m1','m2','m3','m4']},"   \
     "'head':{'initial':['m7']}},'policies':{" MAJORITY policies_                    \
     "},'tracks':{'t':{'from':['applicants'],'steps':[" steps_ "]}," AMEND "}}"
-#define STEP(name_, by_, rest_) "{'name':'" name_ "','by':['" by_ "']," rest_ "}"
-#define REVIEW_OF_A(rest_)      STEP("r", "a", "'kind':'review','within':1," rest_) ","
-#define FIRST_VOTE(by_, routes_)                                                              \
-    STEP("first", by_,                                                                        \
-         "'kind':'vote','policy':'own','open_for':1,'routes':{'passed':'enact'," routes_ "}") \
-    ","
-#define OWN(rest_) ",'own':{'method':'yesno','pass':[1,2,'>']" rest_ "}"
+#define REVIEW_OF_A(rest_) STEP("r", "a", "'kind':'review','within':1," rest_) ","
+#define OWN(rest_)         ",'own':{'method':'yesno','pass':[1,2,'>']" rest_ "}"
 
 static void expect_block(const char *file, const char *expected)
 {
@@ -424,69 +253,6 @@ static void unequal_weights_of_a_second_body_give_no_figure(void **state)
     node.has_weights = true;
     expect_block(BODIES(OWN(""), FIRST_VOTE("head", "'failed':'vote'") VOTE("b", DAY)),
                  "?: voting no");
-}
-
-/* Nine members vote by the policy `own`, and after the end `end_` by a majority. */
-#define FALLBACK(own_, end_)                    \
-    BOARD(",'own':{'method':'yesno'," own_ "}", \
-          FIRST_VOTE("members", "'" end_ "':'vote'") VOTE("members", DAY))
-#define ONE_VOTE(own_, step_) \
-    BOARD(",'own':{" own_ "}", "{'name':'v','kind':'vote','policy':'own','open_for':1" step_ "}")
-
-static void expect_passing(const char *file, const char *expected)
-{
-    assert_string_equal(
-        answer_format(answer_at(first_plan(file), "tracks.0.words"), "{pass} {unopposed} {least}"),
-        expected);
-}
-
-static void passing_takes_the_easiest_route(void **state)
-{
-    (void)state;
-    expect_passing(FALLBACK("'conditions':['no < 1 else to_revision','yes >= 7']", "to_revision"),
-                   "5 7 1");
-    expect_passing(FALLBACK("'pass':[1,1,'>='],'base':'eligible'", "failed"), "5 1 1");
-    expect_passing(
-        FALLBACK("'pass':[1,1,'>='],'veto':{'class':'board','reject':[1,3]}", "rejected_by_veto"),
-        "5 1 1");
-    /* Seven stay away, so that the two others miss the quorum of three. */
-    expect_passing(FALLBACK("'pass':[1,1,'>='],'quorum':[1,3,'heads']", "no_quorum"), "7 1 1");
-    /* Opponents and abstainers fill a quorum. */
-    expect_passing(ONE_VOTE("'method':'yesno','pass':[1,2,'>'],'quorum':[1,1,'heads']", ""),
-                   "5 9 1");
-}
-
-static void what_the_plan_cannot_know_has_no_figure(void **state)
-{
-    (void)state;
-    expect_passing(ONE_VOTE("'method':'yesno','conditions':['yes >= 5']", ",'delegation':{}"),
-                   "5 5 ?");
-    expect_passing(ONE_VOTE("'method':'stv'", ""), "? 1 1");
-    expect_passing(ONE_VOTE("'method':'yesno','conditions':['yes > no by affiliation']", ""),
-                   "? ? ?");
-    assert_true(json_is_null(answer_at(first_plan(COUNCIL("")), "tracks.0.least").json));
-}
-
-static void invitees_who_block_a_quorum_are_a_danger(void **state)
-{
-    (void)state;
-    const char *file = ONE_VOTE("'method':'yesno','pass':[1,2,'>'],'quorum':[1,3,'heads']", "");
-    node.invitees = 6;
-    assert_false(says(planner_dangers(first_plan(file)), "", "Invitees"));
-    expect_passing(file, "2 3 1"); /* invitees cannot vote no */
-    node.invitees = 7;
-    assert_says(planner_dangers(first_plan(file)), "", "the others are too few to decide on: t.");
-}
-
-static void only_a_danger_that_the_old_file_lacks_is_new(void **state)
-{
-    (void)state;
-    struct answer before = file_of(ONE_VOTE("'method':'yesno','conditions':['yes > no']", ""));
-    struct answer after = file_of(ONE_VOTE("'method':'yesno','conditions':['yes >= 3']", ""));
-    struct answer added =
-        planner_new_dangers(&node.source, before, planner_make(&node.source, before, after, ""));
-    assert_int_equal(answer_count(added, ""), 1);
-    assert_says(added, "", "more votes against than for: t. Require a majority");
 }
 
 static void a_silence_of_less_than_72_hours_is_a_warning(void **state)
@@ -706,8 +472,6 @@ static void the_least_ballots_of_a_secret_vote_act_as_a_quorum(void **state)
     assert_int_equal(answer_u64(plan_secret("", ""), "tracks.0.unopposed"), 3);
 }
 
-#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_node, close_node)
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -728,10 +492,6 @@ int main(void)
         TEST(blockers_must_close_every_path),
         TEST(an_outcome_with_a_route_does_not_block),
         TEST(unequal_weights_of_a_second_body_give_no_figure),
-        TEST(passing_takes_the_easiest_route),
-        TEST(what_the_plan_cannot_know_has_no_figure),
-        TEST(invitees_who_block_a_quorum_are_a_danger),
-        TEST(only_a_danger_that_the_old_file_lacks_is_new),
         TEST(a_silence_of_less_than_72_hours_is_a_warning),
         TEST(a_review_after_an_unwritten_enact_is_a_warning),
         TEST(an_override_of_objections_needs_no_reviewer),

@@ -1,0 +1,77 @@
+/* Tests that nothing passes with fewer members than the plan says, and its dangers. */
+#include "unit/client/constitution/planner_node.h"
+
+/* Nine members vote by the policy `own`, and after the end `end_` by a majority. */
+#define FALLBACK(own_, end_)                    \
+    BOARD(",'own':{'method':'yesno'," own_ "}", \
+          FIRST_VOTE("members", "'" end_ "':'vote'") VOTE("members", DAY))
+#define ONE_VOTE(own_, step_) \
+    BOARD(",'own':{" own_ "}", "{'name':'v','kind':'vote','policy':'own','open_for':1" step_ "}")
+
+static void expect_passing(const char *file, const char *expected)
+{
+    assert_string_equal(
+        answer_format(answer_at(first_plan(file), "tracks.0.words"), "{pass} {unopposed} {least}"),
+        expected);
+}
+
+static void passing_takes_the_easiest_route(void **state)
+{
+    (void)state;
+    expect_passing(FALLBACK("'conditions':['no < 1 else to_revision','yes >= 7']", "to_revision"),
+                   "5 7 1");
+    expect_passing(FALLBACK("'pass':[1,1,'>='],'base':'eligible'", "failed"), "5 1 1");
+    expect_passing(
+        FALLBACK("'pass':[1,1,'>='],'veto':{'class':'board','reject':[1,3]}", "rejected_by_veto"),
+        "5 1 1");
+    /* Seven stay away, so that the two others miss the quorum of three. */
+    expect_passing(FALLBACK("'pass':[1,1,'>='],'quorum':[1,3,'heads']", "no_quorum"), "7 1 1");
+    /* Opponents and abstainers fill a quorum. */
+    expect_passing(ONE_VOTE("'method':'yesno','pass':[1,2,'>'],'quorum':[1,1,'heads']", ""),
+                   "5 9 1");
+}
+
+static void what_the_plan_cannot_know_has_no_figure(void **state)
+{
+    (void)state;
+    expect_passing(ONE_VOTE("'method':'yesno','conditions':['yes >= 5']", ",'delegation':{}"),
+                   "5 5 ?");
+    expect_passing(ONE_VOTE("'method':'stv'", ""), "? 1 1");
+    expect_passing(ONE_VOTE("'method':'yesno','conditions':['yes > no by affiliation']", ""),
+                   "? ? ?");
+    assert_true(json_is_null(
+        answer_at(first_plan(BOARD("", VOTE("members", DAY))), "tracks.1.least").json));
+}
+
+static void invitees_who_block_a_quorum_are_a_danger(void **state)
+{
+    (void)state;
+    const char *file = ONE_VOTE("'method':'yesno','pass':[1,2,'>'],'quorum':[1,3,'heads']", "");
+    node.invitees = 6;
+    assert_false(says(planner_dangers(first_plan(file)), "", "Invitees"));
+    expect_passing(file, "2 3 1"); /* invitees cannot vote no */
+    node.invitees = 7;
+    assert_says(planner_dangers(first_plan(file)), "", "the others are too few to decide on: t.");
+}
+
+static void only_a_danger_that_the_old_file_lacks_is_new(void **state)
+{
+    (void)state;
+    struct answer before = file_of(ONE_VOTE("'method':'yesno','conditions':['yes > no']", ""));
+    struct answer after = file_of(ONE_VOTE("'method':'yesno','conditions':['yes >= 3']", ""));
+    struct answer added =
+        planner_new_dangers(&node.source, before, planner_make(&node.source, before, after, ""));
+    assert_int_equal(answer_count(added, ""), 1);
+    assert_says(added, "", "more votes against than for: t. Require a majority");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(passing_takes_the_easiest_route),
+        TEST(what_the_plan_cannot_know_has_no_figure),
+        TEST(invitees_who_block_a_quorum_are_a_danger),
+        TEST(only_a_danger_that_the_old_file_lacks_is_new),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
