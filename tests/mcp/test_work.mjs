@@ -217,6 +217,15 @@ test('agents work unattended', { timeout: 600_000 }, async (t) => {
     assert.deepEqual(subjects(await woken), ['failover']);
   });
 
+  await t.test('an agent leaves only if its person agrees', async (t) => {
+    const answers = [false, true];
+    const cyd = await startAgentFor(t, cluster, 'cyd', { person: () => ({ action: 'accept', content: { cast: answers.shift() } }) });
+    assert.match(await cyd.refusal('departure', { action: 'leave', id: 'bob' }), /your own/);
+    assert.match(await cyd.refusal('departure', { action: 'leave', id: 'cyd' }), /said no/);
+    await cyd.call('departure', { action: 'leave', id: 'cyd' });
+    assert.equal((await cluster.json(['member', 'show', 'cyd'])).status, 'retired');
+  });
+
   await t.test('a wait outlasts the whole cluster, or ends with the reason', async (t) => {
     const ada = await startAgent(t, cluster, 'ada', '--polls', 'outage');
     const { woken } = await startWaiting(ada);

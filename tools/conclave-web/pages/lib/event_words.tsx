@@ -355,8 +355,9 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
   'departure.changed': ({ member, change }) =>
     change === 'objected' || change === 'lapsed'
       ? tx('The departure of {name} was stopped.', { name: person(member) })
-      : change === 'departed' ? tx('{name} has left the group.', { name: person(member) })
-      : tx('The departure of {name} was recorded.', { name: person(member) }),
+      : change === 'departed'
+        ? tx('{name} has left the group.', { name: person(member) })
+        : tx('The departure of {name} was recorded.', { name: person(member) }),
   'link.changed': ({ by, change }) =>
     change === 'opened'
       ? tx('{name} made an open link for asking to join.', { name: person(by) })

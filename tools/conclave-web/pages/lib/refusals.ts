@@ -59,7 +59,9 @@ export function adviceFor(code: string, reason?: string) {
     case 'wrong_cluster':
       return t('Our records were restored from a backup meanwhile. Please do this again.');
     case 'last_chair':
-      return reason === 'leave_last' ? t('You are the last member. Let a successor join first, or have our servers stopped.') : t('We need at least one chair. Make somebody else a chair first.');
+      return reason === 'leave_last'
+        ? t('You are the last member. Let a successor join first, or have our servers stopped.')
+        : t('We need at least one chair. Make somebody else a chair first.');
     case 'empty_roll':
       return t('Nobody could take part in this vote. Choose other voters, or invite people first.');
     case 'unknown_poll':

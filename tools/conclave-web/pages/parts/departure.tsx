@@ -12,10 +12,17 @@ import { Status } from './parts.tsx';
 import { Name } from './person.tsx';
 
 export const Leave = ({ isActive, onDone }: { isActive: boolean; onDone: () => void }) => (
-  <Act label={t('End my membership')} danger command={() => ({ kind: 'member.leave', body: {} })} onDone={onDone}>
+  <Act
+    label={t('End my membership')}
+    danger
+    command={() => ({ kind: 'member.leave', body: {} })}
+    onDone={onDone}
+  >
     <p>
       {isActive
-        ? t('You lose your offices and all later votes, but can still read. Only the group can take you back.')
+        ? t(
+            'You lose your offices and all later votes, but can still read. Only the group can take you back.',
+          )
         : t('Your account is closed for good. You can return only by a new invitation.')}{' '}
       {t('Votes that you have cast stay valid.')}
     </p>
@@ -32,9 +39,19 @@ function RecordDeparture({ id, open }: { id: string; open: boolean }) {
     <details open={open}>
       <summary>{t('Has this member left?')}</summary>
       <div class="stack tight">
-        <Input label={t('Reason')} help={t('Everybody can read it.')} value={reason} change={setReason} maxlength={120} />
+        <Input
+          label={t('Reason')}
+          help={t('Everybody can read it.')}
+          value={reason}
+          change={setReason}
+          maxlength={120}
+        />
         <Act key={reason} label={t('Record the departure')} danger command={command}>
-          <p>{t('It takes two officers. The membership ends 14 days later, unless a member objects.')}</p>
+          <p>
+            {t(
+              'It takes two officers. The membership ends 14 days later, unless a member objects.',
+            )}
+          </p>
         </Act>
       </div>
     </details>
@@ -46,17 +63,24 @@ function stateWords({ id, state, officer, second, objector, until }: Api.Departu
   const values = { name, one, other, time: dateTime(Number(until)) };
   return {
     confirming: tx('{one} says that {name} has left. A second officer must confirm it.', values),
-    waiting: tx('{one} and {other} say that {name} has left. The membership ends on {time}, unless a member objects.', values),
+    waiting: tx(
+      '{one} and {other} say that {name} has left. The membership ends on {time}, unless a member objects.',
+      values,
+    ),
     objected: tx('{one} objected to the departure, so only a vote can remove {name}.', values),
   }[state];
 }
 
+/** The first state machine version with departures. */
+const DEPARTURES_FROM = 6;
 const concerns = ({ type }: ClusterEvent) => type === 'departure.changed';
 
 /** Shows the departure of an active member, with what the reader can do about it. */
 export function Departure({ id }: { id: string }) {
   const reader = useReader();
-  const path = useConstitution().value?.constitution ? 'departures' : null;
+  const cluster = useConstitution().value;
+  const path =
+    cluster?.constitution && Number(cluster.rules) >= DEPARTURES_FROM ? 'departures' : null;
   const departure = useAnswer(path, { member: id }, concerns).value?.items.at(0);
   const isObjected = departure?.state === 'objected';
   const seconds = departure?.state === 'confirming' && departure.officer !== reader.id;
@@ -65,11 +89,18 @@ export function Departure({ id }: { id: string }) {
       {departure && (
         <Status tone="warn" icon="shield">
           {stateWords(departure)}{' '}
-          {isObjected ? <a href="/submit">{t('Make a proposal')}</a> : <a href="/notices">{t('Reason')}</a>}
+          {isObjected ? (
+            <a href="/submit">{t('Make a proposal')}</a>
+          ) : (
+            <a href="/notices">{t('Reason')}</a>
+          )}
         </Status>
       )}
       {departure && !isObjected && reader.active && (
-        <Act label={t('Object to the departure')} command={() => ({ kind: 'departure.object', body: { id } })}>
+        <Act
+          label={t('Object to the departure')}
+          command={() => ({ kind: 'departure.object', body: { id } })}
+        >
           <p>{t('The membership goes on, unless a vote ends it.')}</p>
         </Act>
       )}

@@ -249,7 +249,11 @@ const LockedOut = ({ who, isRevoked }: { who: Identity; isRevoked: boolean }) =>
 function SignedIn({ who }: { who: Identity }) {
   const concerns = aboutMember(who.member);
   const answer = useAnswer('members/{id}', { id: who.member }, concerns);
-  const { value: found, reload } = useLoaded(`whose ${keyText(who.publicKey)}`, () => whose(who), concerns);
+  const { value: found, reload } = useLoaded(
+    `whose ${keyText(who.publicKey)}`,
+    () => whose(who),
+    concerns,
+  );
   if (found === null || (found && found.state !== 'valid'))
     return <LockedOut who={who} isRevoked={found?.status === 'revoked'} />;
   const name = answer.value?.name || found?.name || who.member;
@@ -262,7 +266,9 @@ function SignedIn({ who }: { who: Identity }) {
           {t('You are suspended. You can vote only in polls that were open before.')}
         </p>
       )}
-      {status === 'retired' && <p class="note">{t('You have left the group. To return, ask a member or an officer.')}</p>}
+      {status === 'retired' && (
+        <p class="note">{t('You have left the group. To return, ask a member or an officer.')}</p>
+      )}
       {status === 'active' && <Departure id={who.member} />}
       <Loaded from={answer}>
         {(member) => <Settings member={member} who={who} reload={answer.reload} />}

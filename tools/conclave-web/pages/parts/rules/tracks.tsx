@@ -212,7 +212,9 @@ function Allowed({ track: { may = [] }, path }: { track: Track; path: Path }) {
         editor={(chosen, set) => (
           <Several
             label={question}
-            choices={[...new Set([...powersOf(rules), ...may])].filter((each) => each !== 'depart').map(named)}
+            choices={[...new Set([...powersOf(rules), ...may])]
+              .filter((each) => each !== 'depart')
+              .map(named)}
             chosen={chosen}
             set={set}
           />
