@@ -165,6 +165,8 @@ static void vote(struct campaign *campaign, const char *poll_id)
     queries_close(&answer);
 }
 
+static bool advance(struct campaign *campaign);
+
 /* Does what the step needs. Returns false if the members can do nothing for it. */
 static bool work_on(struct campaign *campaign, const msgpack_object *step)
 {
@@ -176,6 +178,14 @@ static bool work_on(struct campaign *campaign, const msgpack_object *step)
     if (value_bytes(value_get(step, "stuck")).size > 0 && !value_is(kind, "review")) {
         begin_body(campaign, 1, campaign->id);
         return send_as_members(campaign, "proposal.repeat", 1);
+    }
+    char first[LIMIT_ID_BYTES + 1]; /* the amendment whose turn it is */
+    if (value_copy_id(first, value_bytes(value_get(step, "waits_for")))) {
+        const char *own = campaign->id;
+        campaign->id = first;
+        bool advanced = advance(campaign);
+        campaign->id = own;
+        return advanced;
     }
     if (value_get(meeting, "id") != NULL) {
         meet(campaign, meeting);

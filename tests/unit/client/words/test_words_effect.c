@@ -83,8 +83,11 @@ static void every_field_of_every_command_is_shown(void **state)
         for (const struct schema_field *field = commands[i].fields(); field->name; field++) {
             const char *value = scope_format(&scope, "=%s=", field->name);
             bool is_file = strcmp(field->name, "file") == 0;
-            if (strcmp(field->name, "all") != 0 && strcmp(field->name, "source") != 0 &&
-                strcmp(field->name, "proof") != 0) {
+            bool is_in_plan =
+                strcmp(commands[i].rule.name, "constitution.apply") == 0 &&
+                (strcmp(field->name, "replaces") == 0 || strcmp(field->name, "base") == 0);
+            if (!is_in_plan && strcmp(field->name, "all") != 0 &&
+                strcmp(field->name, "source") != 0 && strcmp(field->name, "proof") != 0) {
                 builder_add_item(&body, ", ",
                                  scope_format(&scope, "'%s': %s'%s'%s", field->name,
                                               is_file ? "{'title': " : "", value,
