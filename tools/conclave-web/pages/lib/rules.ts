@@ -72,6 +72,10 @@ export type Group = {
   cap?: number | string;
   pause?: boolean;
   inactive_after?: number;
+  requires?: string[];
+  excludes?: string[];
+  max_terms?: number;
+  member_for?: number;
   initial?: (string | { id: string })[];
 };
 /** The file of a constitution. A group without one has only policies and tracks. */

@@ -248,7 +248,7 @@ export function GroupsValue({
   value,
   also = ['members'],
   ...place
-}: Place & { value: string[]; also?: string[] }) {
+}: Place & { value: string[]; also?: string[]; words?: string }) {
   const { rules, isFile } = useEditing();
   const named = (name: string): [string, string] => [name, groupWords(rules, name)];
   const words = value.length > 0 ? anyOf(value.map((name) => named(name)[1])) : t('nobody');
@@ -260,7 +260,7 @@ export function GroupsValue({
   return (
     <Value
       {...place}
-      words={words}
+      words={place.words ?? words}
       start={value}
       apply={(chosen) => withValue(rules, place.path, stored(chosen))}
       editor={(chosen, set) => (

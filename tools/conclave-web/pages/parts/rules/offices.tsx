@@ -12,6 +12,7 @@ import {
 import { Input } from '../input.tsx';
 import { Listed } from '../listed.tsx';
 import { ChoiceValue, DurationValue, GroupsValue, NumberValue, Several } from './editors.tsx';
+import { Eligibility } from './eligibility.tsx';
 import { FirstHolders } from './holders.tsx';
 import { Add, Rule, RuleSection } from './row.tsx';
 import { useEditing, Value } from './value.tsx';
@@ -152,8 +153,8 @@ function Office({ name, group, isNew }: { name: string; group: Group; isNew: boo
     <Rule title={titleOf(name, group)} path={path}>
       <div class="rule-text">
         {tx('It has {seats}, held for {term}.', { seats, term })}{' '}
-        <Limits group={group} path={path} /> <Powers name={name} />{' '}
-        {isNew && <FirstHolders name={name} group={group} />}
+        <Eligibility group={group} path={path} /> <Limits group={group} path={path} />{' '}
+        <Powers name={name} /> {isNew && <FirstHolders name={name} group={group} />}
       </div>
     </Rule>
   );
