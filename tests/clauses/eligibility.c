@@ -1,6 +1,7 @@
 /* Who may hold a seat, under further/seats.yaml. Terms last 100 days. At first m1 is the head, m2
  * the auditor, m3 sits on the panel, and the guild is m1, m3 and m4. ada does anything by hand. */
 #include "clauses/elections.h"
+#include "unit/support/machine_audit.h"
 
 #define HEAD(number_) "election.head." #number_
 #define AUDITOR       "election.auditor.1"
@@ -216,4 +217,28 @@ STORY(seat_rules_give_no_officer_a_gate)
     amend("powers", "group:panel", "['clerk']");
     amend("groups.panel", "requires", "['guild']");
     REFUSED("amending_power_voters", amend("tracks.amend.steps.0", "by", "['panel']"));
+}
+
+STORY(seat_rules_come_with_version_6)
+{
+    machine_close(&stage.machine);
+    machine_audit_open(&stage.machine, NULL, 5);
+    machine_ok(&stage.machine, "chair", "member.admit", "{'id':'ada','key':'%s','roles':['chair']}",
+               machine_real_key("ada"));
+    found("head", "title", "'Head'");
+    amend("powers", "nodes", "['root']");
+    register_applicant("ada", "early");
+    wait_for(90 * DAY + MOMENT);
+    update("early", "'status':'active'");
+    admit("new");
+    stand("m2 m5", HEAD(1));
+    REFUSED("field_unknown", amend("groups.head", "max_terms", "1"));
+    act("ada", "cluster.upgrade", "{'rules':6}");
+    amend("groups.head", "member_for", "864000000");
+    amend("groups.head", "excludes", "['auditor']");
+    REFUSED("seat_member_new", stand("new", HEAD(1)));
+    REFUSED("seat_excluded", stand("m5", AUDITOR));
+    stand("early", HEAD(1)); /* version 5 has recorded only the registration */
+    win("early", HEAD(1));
+    expect_status("m2." HEAD(1), "withdrawn");
 }

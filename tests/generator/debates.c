@@ -1,6 +1,7 @@
 /* See debates.h. */
 #include "generator/debates.h"
 
+#include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
@@ -23,7 +24,8 @@
 /* This vote is long enough to make an absent guest inactive. */
 #define ASSENT \
     "{'name':'assent','kind':'vote','by':['guests'],'policy':'simple','open_for':2592000000}"
-#define VARIANTS 4u
+#define VARIANTS   4u
+#define RESTRICTED "restricted" /* a group whose keys need STATE_VERSION_6 */
 
 /* The groups, policies and tracks that are added to a file. Each file has one variant of each. */
 static const struct entry {
@@ -39,6 +41,10 @@ static const struct entry {
      "elected",
      {"{'seats':1,'term':360000000}", "{'seats':2,'term':360000000,'holdover':3600000,'cap':1}",
       "{'seats':3,'term':720000000,'cap':'1/3','pause':true}", "{'seats':3,'cap':2}"}},
+    {"file groups",
+     RESTRICTED,
+     {"{'requires':['guests']}", "{'excludes':['elected']}", "{'member_for':3600000}",
+      "{'seats':2,'term':7200000,'max_terms':1,'initial':[{'id':'@'}]}"}},
     {"file policies", "simple", {"{'method':'yesno','pass':[1,2,'>']}"}},
     {"file policies",
      "counted",
@@ -133,7 +139,8 @@ uint32_t debates_write_entries(const struct draft *draft, struct buffer *pairs)
         if (same(entry->key, "election") && draft->history->version < STATE_VERSION_6) {
             variant = 0; /* without `vacancy` */
         }
-        if (same(entry->owner, draft->owner)) {
+        if (same(entry->owner, draft->owner) &&
+            (draft->history->version >= STATE_VERSION_6 || !same(entry->key, RESTRICTED))) {
             struct sim_random other = random;
             const char *member = people_pick(&draft->history->people, ROLES_MEMBERS, &other)->id;
             codec_write_text(pairs, entry->key);

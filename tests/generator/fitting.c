@@ -118,6 +118,8 @@ static const struct range ranges[] = {
     {NULL, "holdover", 0, 600 * MINUTE_MS},
     {"cap", "most", 1, 2},
     {NULL, "inactive_after", 1, 2},
+    {NULL, "max_terms", 1, 2},
+    {NULL, "member_for", MINUTE_MS, 600 * MINUTE_MS},
     {NULL, "max_open", 1, 8},
 };
 

@@ -84,7 +84,8 @@ static void write_groups(struct draft *draft)
     number(draft, ",'officers':{'seats':", 3, 3);
     end_group(draft, 3, false);
     number(draft, ",'board':{'cap':1,'seats':", 2, 2);
-    ONE_OF(draft, "", "}", ",'term':8000}");
+    ONE_OF(draft, "", "}", ",'term':8000}", ",'term':8000,'max_terms':1}",
+           ",'excludes':['operators'],'member_for':3000}", ",'requires':['general']}");
     number(draft, ",'panel':{'pause':true,'inactive_after':2,'seats':", 3, 3);
     end_group(draft, 3, false);
     fputs("},'powers':{'nodes':['operators'],'register':['officers'],'moderate':['officers'],"

@@ -292,14 +292,17 @@ static void groups_are_listed_with_their_powers(void **state)
 {
     (void)state;
     adopt(",'board':{'title':'Board','seats':2,'term':5000,'holdover':100,'initial':['ann']}");
-    offices_expect("group.list", "{'limit':1}", "items",
-                   "[{'id':'board','title':'Board','holders':1,'seats':2,'term':5000,"
-                   "'holdover':100,'cap':null,'most_alike':null,'over_cap':false,'pause':false,"
-                   "'inactive_after':null,'election':null,'can_vote':false,'powers':[]}]");
+    offices_expect(
+        "group.list", "{'limit':1}", "items",
+        "[{'id':'board','title':'Board','holders':1,'seats':2,'term':5000,"
+        "'holdover':100,'cap':null,'most_alike':null,'over_cap':false,'pause':false,"
+        "'inactive_after':null,'requires':[],'excludes':[],'max_terms':null,"
+        "'member_for':null,'waived':false,'election':null,'can_vote':false,'powers':[]}]");
     offices_expect("group.list", "{'after':'board'}", "items",
                    "[{'id':'root','title':'','holders':1,'seats':null,'term':null,'holdover':null,"
                    "'cap':null,'most_alike':null,'over_cap':false,'pause':false,"
-                   "'inactive_after':null,'election':null,"
+                   "'inactive_after':null,'requires':[],'excludes':[],'max_terms':null,"
+                   "'member_for':null,'waived':false,'election':null,"
                    "'can_vote':true,'powers':['group:board','membership','rules']}]");
 }
 

@@ -152,6 +152,9 @@ static void groups_and_tracks(void **state)
 {
     (void)state;
     assert_string_equal(
+        words_group(parse("{'requires': ['a', 'b'], 'excludes': ['c'], 'max_terms': '2'}")),
+        "only for holders of a and b, at most 2 terms in a row, closed to holders of c");
+    assert_string_equal(
         words_group(parse("{'holders': '1', 'seats': '3', 'term': 86400000, 'can_vote': false}")),
         "1 of 3 seats filled, terms of 1 day, too few to vote or review");
     assert_string_equal(words_power(&scope, "group:expert:technical"),

@@ -115,6 +115,23 @@ static json_t *random_file(bool has_election)
     return file;
 }
 
+/* Amends the file with rules on who may hold a seat. They may contradict each other. */
+static void restrict_seats(void)
+{
+    char name[16];
+    json_t *answer = machine_ask(&fixture, "constitution.get", "{}");
+    json_t *file = json_incref(json_object_get(answer, "file"));
+    json_decref(answer);
+    (void)snprintf(name, sizeof name, "g%u", group_number);
+    json_t *group = json_object_get(json_object_get(file, "groups"), name);
+    json_object_update_new(group,
+                           machine_json("{%s}", PICK("'requires':['core']", "'excludes':['root']",
+                                                     "'excludes':['core']", "'max_terms':1",
+                                                     "'max_terms':2", "'member_for':" DAYS_24)));
+    (void)machine_submit(&fixture, "chair", "constitution.apply", "%s",
+                         constitution_body(&fixture, file));
+}
+
 /* --- Acts --- */
 
 /* Copies the id of the running election. Returns false if there is none. */
@@ -347,6 +364,9 @@ static void the_auditor_accepts_random_histories(void **state)
             if (i == seed % 4 * ACTS / 3) { /* every fourth history stays at version 5 */
                 machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules':6}");
                 is_upgraded = true;
+            }
+            if (seed % 3 == 0 && i % 40 == 0) {
+                restrict_seats();
             }
             act();
         }
