@@ -74,9 +74,7 @@ CLAUSE(M4)
     found();
     resign("m1", "directors");
     expect_holders("directors", "m2..m7");
-    propose("m1", "goodbye", TRACK("resign"));
-    approve("m1", "goodbye");
-    wait_for(MOMENT);
+    act("m1", "member.leave", "{}");
     expect_member("m1", "status", "'retired'");
 }
 
@@ -164,6 +162,23 @@ CLAUSE(M13)
     expect_holders("wardens", "m8");
 }
 
+CLAUSE(M14)
+{
+    found();
+    register_applicant("bob", "cy");
+    wait_for(220 * DAY);
+    propose("cy", "cy", TRACK("join"));
+    approve("m7", "cy");
+    wait_for(89 * DAY);
+    REFUSED("seat_member_new", stand("cy", ELECTION));
+    wait_for(2 * DAY);
+    stand("cy", ELECTION);
+    wait_for(28 * DAY);
+    REFUSED("seat_member_new", propose("m1", "w", CATEGORY("board") EFFECTS(ADD("wardens", "cy"))));
+    wait_for(2 * DAY);
+    propose("m1", "w", CATEGORY("board") EFFECTS(ADD("wardens", "cy")));
+}
+
 CLAUSE(M15)
 {
     found_and_meet();
@@ -228,6 +243,16 @@ CLAUSE(M24)
     expect_holders("directors", "m1..m7");
     wait_for(DAY);
     expect_holders("directors", "m3..m9");
+}
+
+CLAUSE(M25)
+{
+    write_in("groups.directors", "excludes", "['president','secretary']");
+    write_in("groups.president", "excludes", "['secretary']");
+    found_and_begin_elections();
+    REFUSED("seat_excluded", stand("ada", ELECTION));
+    stand("m20", "election.secretary.1");
+    REFUSED("seat_excluded", stand("m20", "election.president.1"));
 }
 
 CLAUSE(M26)

@@ -4,6 +4,13 @@
 
 #define ELECTION "election.steering.1"
 
+static void name_employers(void)
+{
+    affiliate("m17", "One");
+    affiliate("m18", "Two");
+    affiliate("m19", "Three");
+}
+
 static void found_with_board(const char *board)
 {
     admit("bob cy dee officer m1..m20");
@@ -13,9 +20,7 @@ static void found_with_board(const char *board)
     seat("election-committee", "officer");
     seat("voters", "m1..m20");
     adopt("further/nix");
-    affiliate("m17", "One");
-    affiliate("m18", "Two");
-    affiliate("m19", "Three");
+    name_employers();
 }
 
 static void found(void)
@@ -171,6 +176,16 @@ CLAUSE(X12)
     expect_holders("election-committee", "officer dee");
 }
 
+CLAUSE(X14)
+{
+    found_and_begin_election();
+    act("officer", "group.add", "{'group':'voters','members':['officer']}");
+    REFUSED("seat_excluded", propose("officer", "officer", MAIN(ELECTION)));
+    endorse("m8", "m17..m19");
+    REFUSED("seat_excluded", propose("m1", "candidate", EFFECTS(ADD("election-committee", "m8"))));
+    REFUSED("seat_excluded", propose("m1", "holder", EFFECTS(ADD("election-committee", "m4"))));
+}
+
 CLAUSE(X16)
 {
     found();
@@ -217,6 +232,22 @@ CLAUSE(X19)
     expect_election("election.steering.2", "seats", "4");
 }
 
+CLAUSE(X20)
+{
+    admit("m1..m20");
+    seat("steering", "m1..m7");
+    seat("voters", "m1..m20");
+    adopt("further/nix");
+    wait_for(2 * YEAR - 42 * DAY + 10);
+    name_employers();
+    endorse("m1..m6 m8", "m17..m19");
+    wait_for(21 * DAY);
+    vote("m1..m20", "['m1','m2','m3','m4','m5','m6','m8','none']", ELECTION);
+    wait_for(2 * YEAR - 21 * DAY);
+    REFUSED("seat_terms_served", propose("m1", "third", MAIN("election.steering.2")));
+    propose("m8", "second", MAIN("election.steering.2"));
+}
+
 CLAUSE(X22)
 {
     found_and_begin_election();
@@ -239,6 +270,21 @@ CLAUSE(X25)
     expect_election(ELECTION, "seats", "4");
 }
 
+CLAUSE(X26)
+{
+    found();
+    resign("m3", "steering");
+    expect_needs(TRACK("special-election"), "m4..m6", "m4..m7");
+    wait_for(MOMENT);
+    endorse("m8", "m17..m19");
+    wait_for(21 * DAY);
+    vote("m1..m20", "['m8','none']", ELECTION);
+    wait_for(YEAR - 36 * DAY); /* a day before the term of m3 would have ended */
+    expect_holders("steering", "m1 m2 m4..m8");
+    wait_for(2 * DAY);
+    expect_holders("steering", "m4..m7");
+}
+
 CLAUSE(X27)
 {
     found();
@@ -246,6 +292,14 @@ CLAUSE(X27)
     expect_needs(TRACK("reelection"), "m1", "m1 m2"); /* with the two vacant seats, four */
     wait_for(1);
     expect_election(ELECTION, "seats", "7");
+    endorse("m8..m14", "m17..m19");
+    wait_for(21 * DAY + MOMENT);
+    vote("m1..m20", "['m8','m9','m10','m11','m12','m13','m14','none']", ELECTION);
+    expect_holders("steering", "m1..m5");
+    wait_for(15 * DAY);
+    expect_holders("steering", "m8..m14");
+    wait_for(YEAR - 80 * DAY);
+    expect_election("election.steering.2", "seats", "3");
 }
 
 CLAUSE(X28)

@@ -6,10 +6,10 @@ reads: members
 default_category: motion
 
 groups:
-  directors: {seats: 7, term: 365d, holdover: 365d, initial: []}
-  president: {seats: 1, term: 365d, holdover: 365d, initial: []}
-  secretary: {seats: 1, term: 365d, holdover: 365d, initial: []}
-  wardens: {initial: []}
+  directors: {seats: 7, term: 365d, holdover: 365d, member_for: 90d, initial: []}
+  president: {seats: 1, term: 365d, holdover: 365d, member_for: 90d, initial: []}
+  secretary: {seats: 1, term: 365d, holdover: 365d, member_for: 90d, initial: []}
+  wardens: {member_for: 120d, initial: []}
   visitors: {initial: []} # those who have used their badge in the last 90 days
 
 powers:
@@ -68,12 +68,6 @@ tracks:
     steps:
       - &leader {name: signature, kind: review, by: *leaders, approvals: 1, objections: ignore,
                  within: 30d}
-
-  resign:
-    effects: [{member.update: {id: $author, status: retired}}]
-    steps:
-      - {name: confirm, kind: review, by: [members], approvals: 1, objections: ignore,
-         self_review: true, within: 30d}
 
   expel-by-leaders:
     from: *leaders

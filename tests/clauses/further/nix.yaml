@@ -5,9 +5,9 @@ reads: public
 default_category: decision
 
 groups:
-  steering: {seats: 7, term: 730d, cap: 1, initial: []}
+  steering: {seats: 7, term: 730d, cap: 1, max_terms: 2, initial: []}
   board: {seats: 5, term: 730d, initial: []}
-  election-committee: {initial: []}
+  election-committee: {excludes: [steering], initial: []}
   voters: {initial: []}
   moderators: {initial: []} # stands for the teams to which the committee delegates
 
@@ -111,9 +111,14 @@ tracks:
       - {name: conduct, kind: review, by: [steering], conditions: ["object < 2/3 of roll"],
          at_least: 3d, routes: {objected: reject}}
 
-  reelection: # an empty committee is elected at once
+  special-election:
     from: [steering]
-    effects: [{group.remove: {group: steering, members: all}}]
+    effects: [{group.call-election: {group: steering, seats: vacant, term: rest}}]
+    steps: [{name: vote, kind: vote, by: [steering], policy: majority, open_for: 7d}]
+
+  reelection:
+    from: [steering]
+    effects: [{group.call-election: {group: steering, seats: all, term: rest}}]
     steps: [{name: vote, kind: vote, by: [steering], policy: reelection, open_for: 7d}]
 
   amend:
