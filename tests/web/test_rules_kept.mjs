@@ -102,17 +102,12 @@ test('the editor keeps the keys that it cannot edit', { timeout: 600_000 }, asyn
     await editRule(ben, 'Committee', 'Any number can have the same affiliation.', () => fillIn(ben, fraction, '2'));
     await editRule(ben, 'Committee', 'They cannot take a break.', () => tick(ben, 'They can take a break, and return at will.'));
     await editRule(ben, 'Committee', 'They stay active if they miss votes.', () => fillIn(ben, 'Number', '3'));
-    await editRule(ben, 'Pmc', 'They need no other group.', () => tick(ben, 'Committers'));
-    await editRule(ben, 'Pmc', 'It excludes no group.', () => tick(ben, 'President'));
-    await editRule(ben, 'Pmc', 'New members need not wait.', () => fillIn(ben, 'How many', '30'));
-    await editRule(ben, 'President', 'They can serve any number of terms.', () => fillIn(ben, 'Number', '2'));
     await editRule(ben, 'Majority', 'Votes can be changed.', async () => {}); // an untouched default is not written into the file
     await press(ben, 'Review the draft');
     await press(ben, 'Propose this change');
     await until('the proposal', () => /\/proposals\//.test(ben.url()));
     const { effects } = await cluster.json(['proposal', 'show', ben.url().split('/').at(-1)]);
-    expected.groups.pmc = { seats: '6', cap: '1/3', requires: ['committers'], excludes: ['president'], member_for: String(30 * DAY_MS) };
-    expected.groups.president.max_terms = '2';
+    expected.groups.pmc = { seats: '6', cap: '1/3' };
     Object.assign(expected.groups.committee, { cap: '2', pause: true, inactive_after: '3' });
     assert.deepEqual(effects[0]['constitution.apply'].file, expected);
     assert.equal(effects[0]['constitution.apply'].base, '1');

@@ -34,7 +34,7 @@ export function Eligibility({ group, path }: { group: Group; path: Path }) {
           words={
             excludes.length > 0
               ? t('It cannot be combined with {groups}.', named(excludes))
-              : t('It excludes no group.')
+              : t('It excludes no further group.')
           }
         />
       )}{' '}
