@@ -250,7 +250,9 @@ enum conclave_code holder_add(struct holders *holders, const struct member *memb
         return holder_return(holders, member);
     }
     TRY(holder_check_status(holders, member));
-    TRY(eligibility_check(context, group, member, ELIGIBILITY_SEAT));
+    if (!MUTANT(ineligible_added)) {
+        TRY(eligibility_check(context, group, member, ELIGIBILITY_SEAT));
+    }
     TRY(holders_check_room(holders));
     TRY(cap_check_addition(holders, member));
     TRY(check_kept_places(holders, member));
