@@ -387,9 +387,9 @@ static void append_key(const struct draft *draft, struct buffer *text)
     } else if (is_in(draft, FILES_POWERS)) {
         /* Some files begin after `rules` and `membership`, and so give these powers to nobody. */
         uint32_t first = draft->history->file.sizes[FILES_POWERS] % 3 == 0 ? 2 : 0;
-        uint32_t number = first + entry;
-        if (draft->history->version >= STATE_VERSION_6 &&
-            entry + 1 == draft->history->file.sizes[FILES_POWERS]) {
+        uint32_t depart = draft->history->version >= STATE_VERSION_6 ? 5 : UINT32_MAX;
+        uint32_t number = first + entry - (entry > depart ? 1 : 0);
+        if (entry == depart) {
             fitting_append(text, "depart");
         } else if (number < COUNT_OF(powers)) {
             fitting_append(text, "%s", powers[number]);
