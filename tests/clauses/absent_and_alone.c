@@ -319,6 +319,9 @@ STORY(a_suspended_member_has_a_vote_on_open_polls_only)
     expect_vote_on("poll/later-vote", "false");
     expect_vote_on("proposal/later", "false");
     expect_vote_on("proposal/", "false");
+    expect_vote_on("2.0", "false"); /* the admission of ada */
+    expect_vote_on("2.1", "false");
+    expect_vote_on("99999.0", "false");
     wait_for_count("idea");
     expect_vote_on("any", "false");
 }

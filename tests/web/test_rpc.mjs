@@ -180,7 +180,8 @@ test('the nodes\' protocol through a gateway', { timeout: 600_000 }, async (t) =
     const bob = token('bob');
     assert.equal((await read(bob)).error, null);
     await call(site, 'submit', { command: signed('chair', 'member.update', { id: 'bob', status: 'suspended' }).command });
-    assert.deepEqual(await read(bob), { status: 403, code: 'not_active' });
+    assert.equal((await read(bob)).error, null, 'he is on the roll');
+    assert.deepEqual(await call(site, 'poll.list', {}, bob), { status: 403, code: 'not_active' });
     assert.deepEqual(await call(`http://127.0.0.1:${cluster.portBase + 255}`, 'poll.list', {}, token('ada')), { status: 403, code: 'unauthorised' });
     await team.submit('chair', 'cluster.set', { reads: 'public' });
   });

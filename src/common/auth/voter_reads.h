@@ -11,8 +11,8 @@
 #define VOTER_SUBJECT_ANY   "any"
 #define VOTER_SUBJECT_BYTES (sizeof "proposal/" + LIMIT_ID_BYTES)
 
-/* Sets `subject` to poll/ID, proposal/ID or VOTER_SUBJECT_ANY. Returns false if no ballot of the
- * member needs this read. */
+/* Sets `subject` to poll/ID, proposal/ID, VOTER_SUBJECT_ANY, or the INDEX.POSITION of a command.
+ * Returns false if no ballot of the member needs this read. */
 bool voter_reads_subject(struct slice member, const char *method, const msgpack_object_map *params,
                          char subject[VOTER_SUBJECT_BYTES]);
 

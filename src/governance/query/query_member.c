@@ -1,7 +1,6 @@
 /* member.get and member.list. */
 #include "governance/query/query_member.h"
 
-#include "common/base/state_version.h"
 #include "governance/group/absence.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
@@ -11,7 +10,7 @@
 #include "governance/member/member_spelling.h"
 #include "governance/member/out.h"
 #include "governance/query/member_filter.h"
-#include "governance/query/poll/open_polls.h"
+#include "governance/query/poll/has_vote.h"
 #include "governance/state/head.h"
 #include "governance/trustee/trustee.h"
 
@@ -162,19 +161,6 @@ static enum conclave_code write_held(const struct query *query, const struct mem
     return powers_write_held(query->transaction, member, now_ms, query->answer);
 }
 
-static enum conclave_code write_has_vote(const struct query *query, const struct member *member,
-                                         struct slice subject)
-{
-    struct machine_head head;
-    bool has_vote;
-    TRY(head_load(query->transaction, &head));
-    if (head.state_version >= STATE_VERSION_6) {
-        TRY(open_polls_have_voter(query->transaction, member, subject, &has_vote));
-        pair_bool(query->answer, "has_vote", has_vote);
-    }
-    return CONCLAVE_OK;
-}
-
 enum conclave_code query_member_get(const struct query *query)
 {
     struct member_get_params params;
@@ -189,7 +175,7 @@ enum conclave_code query_member_get(const struct query *query)
     TRY(member_is_out(query->transaction, number, &is_out));
     query_begin_shape(query);
     if (params.votes_on.size > 0) {
-        TRY(write_has_vote(query, &member, params.votes_on));
+        TRY(has_vote_write(query, &member, params.votes_on));
     }
     if (is_out) {
         pair_bool(query->answer, "out", true);

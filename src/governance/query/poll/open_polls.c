@@ -1,11 +1,7 @@
 /* See open_polls.h. */
 #include "governance/query/poll/open_polls.h"
 
-#include "common/auth/voter_reads.h"
 #include "governance/poll/roll.h"
-#include "governance/proposal/proposal.h"
-#include "governance/run/workflow_run.h"
-#include "governance/state/subject.h"
 
 enum conclave_code open_polls_begin(struct open_polls *polls, struct kv_transaction *transaction,
                                     const struct member *member)
@@ -73,42 +69,4 @@ enum conclave_code open_polls_waits(struct open_polls *polls, bool *waits)
     code = store_has(polls->transaction, &key, &has_revised);
     *waits = has_voted && !has_revised;
     return code;
-}
-
-/* Finds the id of the poll that decides a proposal. For an option, it is its main proposal's. */
-static enum conclave_code find_poll_of(struct kv_transaction *transaction, struct slice id,
-                                       struct slice *poll)
-{
-    struct proposal proposal;
-    struct workflow_run run;
-    TRY(proposal_load(transaction, id, &proposal));
-    *poll = proposal.poll;
-    if (proposal.stage == PROPOSAL_VOTING) {
-        return CONCLAVE_OK;
-    }
-    TRY(workflow_run_load(transaction, proposal.number, NULL, &run));
-    TRY(workflow_run_load(transaction, run.main, NULL, &run));
-    *poll = run.poll;
-    return CONCLAVE_OK;
-}
-
-enum conclave_code open_polls_have_voter(struct kv_transaction *transaction,
-                                         const struct member *member, struct slice subject,
-                                         bool *has_vote)
-{
-    struct open_polls polls;
-    struct subject parsed = {0};
-    bool is_any = slice_is_text(subject, VOTER_SUBJECT_ANY);
-    enum conclave_code code = open_polls_begin(&polls, transaction, member);
-    if (code == CONCLAVE_OK && subject_parse(subject, &parsed) && parsed.kind == SUBJECT_PROPOSAL) {
-        code = find_poll_of(transaction, parsed.id, &parsed.id);
-    }
-    while (code == CONCLAVE_OK && !polls.on_roll &&
-           (code = open_polls_next(&polls)) == CONCLAVE_OK) {
-        code = is_any || slice_equal(polls.poll->id, parsed.id) ? find_on_roll(&polls)
-                                                                : CONCLAVE_OK;
-    }
-    *has_vote = polls.on_roll && polls.may_vote;
-    poll_free(polls.poll);
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

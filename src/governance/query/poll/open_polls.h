@@ -33,10 +33,4 @@ enum conclave_code open_polls_next(struct open_polls *polls) MUST_USE;
  * a first ballot and no second one. */
 enum conclave_code open_polls_waits(struct open_polls *polls, bool *waits) MUST_USE;
 
-/* Sets `has_vote` to whether the member is on the roll of an open poll about the subject
- * (common/auth/voter_reads.h). */
-enum conclave_code open_polls_have_voter(struct kv_transaction *transaction,
-                                         const struct member *member, struct slice subject,
-                                         bool *has_vote) MUST_USE;
-
 #endif

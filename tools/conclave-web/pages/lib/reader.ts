@@ -44,6 +44,12 @@ export function useReader(): Reader {
   };
 }
 
+/** Returns whether the reader is suspended, and so can read only their open votes. */
+export function useReadsOnlyVotes() {
+  const hello = useAnswer('', {}).value;
+  return useReader().member?.status === 'suspended' && hello?.reads === 'members';
+}
+
 /** Returns whether the reader holds a power, perhaps only over `group`. Chairs hold all powers. */
 export const may = ({ chair, powers }: Reader, power: string, group?: string | null) =>
   chair === true ||

@@ -8,7 +8,7 @@ import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useLosses } from '../lib/own_proofs.ts';
 import { onlyOperates } from '../lib/people.ts';
-import { useReader, type Reader } from '../lib/reader.ts';
+import { useReader, useReadsOnlyVotes, type Reader } from '../lib/reader.ts';
 import { needsAction } from '../lib/todo.ts';
 import { useHello } from '../parts/brand.tsx';
 import { lazy } from '../parts/lazy.tsx';
@@ -98,6 +98,7 @@ function ForMember({ member }: { member: string }) {
   const losses = useLosses(useHello()?.restored ? member : '');
   const unlisted = losses.value?.filter(({ fate }) => fate !== 'open') ?? [];
   const count = waiting.length + troubles.length + restores.length + unlisted.length;
+  const readsLittle = useReadsOnlyVotes();
   // The list of first steps says what to do.
   const isStarting = count === 0 && reader.chair && !readKept('first steps hidden');
   return (
@@ -144,9 +145,11 @@ function ForMember({ member }: { member: string }) {
           )}
           <SpareOffer />
           <MailOffer />
-          {(todo.value || todo.problem) && <UnderWay reader={reader} todo={items} />}
+          {!readsLittle && (todo.value || todo.problem) && (
+            <UnderWay reader={reader} todo={items} />
+          )}
         </div>
-        <Aside />
+        {!readsLittle && <Aside />}
       </div>
     </>
   );

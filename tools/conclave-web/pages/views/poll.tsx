@@ -10,7 +10,7 @@ import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useOwnBallot } from '../lib/own_ballot.ts';
 import { isOpening, isSecondRound } from '../lib/phase.ts';
-import { useReader } from '../lib/reader.ts';
+import { useReader, useReadsOnlyVotes } from '../lib/reader.ts';
 import { nameWords } from '../lib/steps.ts';
 import { deadlineOf } from '../lib/time.tsx';
 import { Answers } from '../parts/answer.tsx';
@@ -211,6 +211,7 @@ function State({ poll }: Props) {
 }
 
 function Open({ poll }: Props) {
+  const readsLittle = useReadsOnlyVotes();
   const [first, second] = poll.questions;
   return (
     <div class="beside">
@@ -242,9 +243,7 @@ function Open({ poll }: Props) {
         <PollRules poll={poll} />
         <Tools poll={poll} />
       </div>
-      <div class="stack wide">
-        <Rest poll={poll} />
-      </div>
+      <div class="stack wide">{!readsLittle && <Rest poll={poll} />}</div>
     </div>
   );
 }
