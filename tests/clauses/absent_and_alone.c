@@ -6,14 +6,16 @@
 #define STATUS(member_, status_) "{'id':'" member_ "','status':'" status_ "'}"
 #define VOTING(keys_)            "{'name':'vote','kind':'vote','open_for':604800000," keys_ "}"
 #define REVIEWING(keys_)         "{'name':'review','kind':'review','within':604800000," keys_ "}"
-#define TALKING                  "{'name':'talk','kind':'discussion','at_least':60000,'at_most':604800000}"
-#define PLAIN                    "'policy':'majority'"
-#define SPECIAL                  "'policy':'special'"
-#define COMMITTEE                "'by':['large','small','officer']"
-#define VETO                     "'veto':{'class':'officer','trigger':'explicit'"
-#define SHARES                   VETO ",'share_of':'roll','revise':[1,2],'reject':[1,1]}"
-#define YESNO                    "'method':'yesno','pass':[1,2,'>']"
-#define RECALL                   EFFECTS(REMOVE("officer", "ada"))
+
+#define TALKING "{'name':'talk','kind':'discussion','at_least':60000,'at_most':604800000}"
+
+#define PLAIN     "'policy':'majority'"
+#define SPECIAL   "'policy':'special'"
+#define COMMITTEE "'by':['large','small','officer']"
+#define VETO      "'veto':{'class':'officer','trigger':'explicit'"
+#define SHARES    VETO ",'share_of':'roll','revise':[1,2],'reject':[1,1]}"
+#define YESNO     "'method':'yesno','pass':[1,2,'>']"
+#define RECALL    EFFECTS(REMOVE("officer", "ada"))
 
 /* Adopts a file with these steps for motions and for amendments, and this policy `special`. */
 static void found(const char *motion, const char *amend, const char *special)

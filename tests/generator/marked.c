@@ -2,7 +2,9 @@
 #include "generator/marked.h"
 
 #include "common/base/sha256.h"
+#include "common/base/state_version.h"
 #include "generator/sweep.h"
+#include "governance/poll/poll.h"
 #include "governance/state/encoding.h"
 #include "governance/state/head.h"
 #include "governance/state/store.h"
@@ -140,21 +142,47 @@ void marked_check(struct history *history)
     *history->counts = before;
 }
 
-/* Returns whether the value has a mark outside of the constitution in force. */
-static bool leaks(const msgpack_object *value, uint64_t in_force)
+/* Returns whether a map shows an undecided proposal, or an open binding vote but no ballot. */
+static bool is_being_decided(const struct history *history, const msgpack_object *map)
+{
+    const msgpack_object *stage = value_get(map, "stage");
+    const msgpack_object *id = value_get(map, value_get(map, "poll") != NULL ? "poll" : "id");
+    uint32_t number;
+    if (stage != NULL) {
+        return value_is(stage, "submitted") || value_is(stage, "voting");
+    }
+    if (value_get(map, "member") != NULL ||
+        poll_find(history->reading, value_bytes(id), &number) != CONCLAVE_OK) {
+        return false;
+    }
+    struct poll *poll = poll_new();
+    ASSERT(poll != NULL);
+    history_expect(history, poll_load(history->reading, number, poll), "reading a poll");
+    bool is_binding = poll->state == POLL_STATE_OPEN && !poll_is_straw(poll);
+    poll_free(poll);
+    return is_binding;
+}
+
+/* Returns whether the value has a mark outside of the texts that a constitution protects. */
+static bool leaks(const struct history *history, const msgpack_object *value,
+                  const struct machine_head *head)
 {
     bool found = has_mark(value_bytes(value));
     if (value->type == MSGPACK_OBJECT_MAP && value_get(value, "sha256") != NULL &&
-        value_u64(value_get(value, "version"), UINT64_MAX) == in_force) {
+        value_u64(value_get(value, "version"), UINT64_MAX) == head->constitution) {
+        return false;
+    }
+    if (value->type == MSGPACK_OBJECT_MAP && head->constitution > 0 &&
+        head->state_version >= STATE_VERSION_6 && is_being_decided(history, value)) {
         return false;
     }
     for (uint32_t i = 0; !found && value->type == MSGPACK_OBJECT_MAP && i < value->via.map.size;
          i++) {
-        found = leaks(&value->via.map.ptr[i].val, in_force);
+        found = leaks(history, &value->via.map.ptr[i].val, head);
     }
     for (uint32_t i = 0; !found && value->type == MSGPACK_OBJECT_ARRAY && i < value->via.array.size;
          i++) {
-        found = leaks(&value->via.array.ptr[i], in_force);
+        found = leaks(history, &value->via.array.ptr[i], head);
     }
     return found;
 }
@@ -167,7 +195,7 @@ void marked_check_answer(const struct history *history, const char *method,
         return;
     }
     history_expect(history, head_load(history->reading, &head), "reading the head");
-    if (leaks(answer, head.constitution)) {
+    if (leaks(history, answer, &head)) {
         history_show(method, packed);
         history_fail(history,
                      "the answer to %s has a withheld text: see src/governance/text/withheld.h",
