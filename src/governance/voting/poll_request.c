@@ -54,6 +54,12 @@ static enum conclave_code draft(struct machine_context *context, const struct po
                                                  .choice = request->choice};
     TRY(poll_draft_times(context, poll, request->open_for_ms));
     TRY(poll_draft_question(context, poll, &question));
+    /* With `unranked: skip` a ballot must rank two options, so nobody could vote for a sole one. */
+    struct tally_rule *rule = &poll->questions[0].policy.rule;
+    if (poll->questions[0].option_count == 1 && !rule->has_none &&
+        context->head.state_version >= STATE_VERSION_6) {
+        rule->unranked = TALLY_UNRANKED_LAST;
+    }
     if (!request->rivals_only) {
         TRY(replace_check(context, poll));
     }

@@ -229,6 +229,9 @@ enum conclave_code audit_slate_open(struct audit *audit, struct audit_authorship
         return CONCLAVE_OK;
     }
     struct audit_question *question = &proposal->run.poll->questions[0];
+    if (slate.running == 1 && !question->rule.none && audit->links.rules >= AUDIT_RULES_LIFE) {
+        question->rule.skips_unranked = false; /* a sole option can be ranked alone */
+    }
     for (uint32_t i = 0; !slate.is_casting && i < slate.running; i++) {
         question->options[i].conditions =
             value_get(audit_steps_track(slate.options[i]), "conditions");
