@@ -202,11 +202,11 @@ enum conclave_code holder_elect(struct holders *holders, const struct member *me
     TRY(eligibility_check(context, &holders->group, member, ELIGIBILITY_SEAT));
     TRY(cap_check_election(holders, member, &stake, AFFILIATION_NOW, 0));
     TRY(take_with_term(holders, member, &stake));
-    /* During an election of the cluster, the member is a caretaker like any appointee. */
+    /* If the cluster elects this group, the member gives way to its winners as appointees do. */
     struct election_plan plan;
     enum conclave_code code =
         election_plan_load(context->transaction, holders->group.number, &plan);
-    return store_failed(code) || plan.running != 0 ? code : note_elected(holders, member);
+    return store_failed(code) || plan.track[0] != '\0' ? code : note_elected(holders, member);
 }
 
 /* --- The timer --- */
@@ -248,17 +248,15 @@ static enum conclave_code hand_over(struct holders *holders, struct seat *seat)
     return seat->successor != 0 ? seat_successor(holders, seat, false) : CONCLAVE_OK;
 }
 
-/* Gives a vacant seat to its successor for the rest of the term, before the successor's own. */
+/* Gives a vacant seat to its successor for the rest of the term, before the successor's own. A
+ * lower `seats` does not prevent this, or a loser could resign to keep the winner out. */
 static enum conclave_code step_in(struct holders *holders, struct seat *seat)
 {
     struct member successor;
-    struct group_counts counts;
     bool has_place;
-    struct kv_transaction *transaction = holders->context->transaction;
     TRY(holders_load(holders, seat->successor, &successor));
-    TRY(group_has_place(transaction, &holders->group, &successor, &has_place));
-    TRY(group_counts_load(transaction, &holders->group, &counts));
-    if (has_place || counts.taken >= holders->group.seats) {
+    TRY(group_has_place(holders->context->transaction, &holders->group, &successor, &has_place));
+    if (has_place) {
         return CONCLAVE_OK;
     }
     TRY(occupy(holders, seat, &successor, seat->until_ms));

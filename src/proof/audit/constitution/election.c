@@ -129,8 +129,8 @@ static const char *object_to_start(const struct audit *audit, struct audit_group
     return vacant || term_ends(audit, group, track, now_ms) ? NULL : "no term was about to end";
 }
 
-static const msgpack_object *track_of(const struct audit_file *file,
-                                      const struct audit_group *group)
+const msgpack_object *audit_election_track(const struct audit_file *file,
+                                           const struct audit_group *group)
 {
     const msgpack_object *tracks = value_get(file->map, "tracks");
     for (uint32_t i = 0; group != NULL && i < value_pairs(tracks); i++) {
@@ -149,7 +149,7 @@ enum conclave_code audit_election_call(struct audit *audit, struct audit_group *
         (struct audit_call){.index = audit->summary.last_index,
                             .rest = value_is(value_get(body, "term"), "rest"),
                             .owed = file};
-    return track_of(file, group) != NULL
+    return audit_election_track(file, group) != NULL
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_SEATS,
                              "an election of \"%s\" was called, which no track elects",
@@ -162,7 +162,7 @@ static enum conclave_code begin(struct audit *audit, const char *id, const msgpa
 {
     struct audit_group *group =
         audit_groups_find(&audit->constitution.groups, value_bytes(value_get(shown, "group")));
-    const msgpack_object *track = track_of(audit->constitution.file, group);
+    const msgpack_object *track = audit_election_track(audit->constitution.file, group);
     bool all = value_is(value_get(shown, "called"), "all");
     const struct audit_call *call =
         track != NULL && value_get(shown, "called") != NULL ? &group->calls[all] : NULL;

@@ -39,6 +39,10 @@ bool audit_election_is_stalled(const struct audit *audit, const struct audit_aut
 enum conclave_code audit_election_enact(struct audit *audit, struct audit_authorship *election)
     MUST_USE;
 
+/* Returns the track of the file that elects the group, or NULL. */
+const msgpack_object *audit_election_track(const struct audit_file *file,
+                                           const struct audit_group *group);
+
 /* Records the effect group.call-election. */
 enum conclave_code audit_election_call(struct audit *audit, struct audit_group *group,
                                        const msgpack_object *body) MUST_USE;

@@ -178,7 +178,7 @@ static enum conclave_code elect(struct audit *audit, struct audit_group *group,
     TRY(audit_eligibility_check(audit, group, person));
     TRY(audit_cap_check(audit, group, person, &stake));
     TRY(audit_terms_seat(audit, group, person, &stake));
-    return group->election != NULL && audit_is_undecided(&audit->rights, group->election)
+    return audit_election_track(audit->constitution.file, group) != NULL
                ? CONCLAVE_OK
                : audit_mandate_note(audit, group, person, AUDIT_IS_ELECTED);
 }
@@ -233,8 +233,8 @@ static enum conclave_code hand_over(struct audit *audit, struct audit_group *gro
     }
     if (strcmp(event->word, "seated") == 0 && promised != NULL && promised->holder == NULL &&
         held == NULL && !is_due(audit, group, promised) && audit->links.rules >= AUDIT_RULES_LIFE) {
-        promised->holder = person; /* the successor steps in early */
-        TRY(audit_holder_join(audit, group, person));
+        TRY(begin_term(audit, group, &(struct audit_seat){0}, person, 0, true));
+        promised->holder = person; /* the successor steps in early, and the term goes on */
         return expect_notice(audit);
     }
     *caused = (ends || strcmp(event->word, "seated") == 0) && is_due(audit, group, promised) &&
