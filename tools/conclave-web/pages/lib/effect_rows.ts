@@ -35,6 +35,20 @@ export function offers(may: string[], groups: Api.Group[]): [string, string][] {
         ['group.remove', power, `empty ${group}`, t('Remove everybody from {group}', values)],
       ];
     }),
+    ...groups.flatMap(({ id, title, election }): Offer[] => {
+      const values = { group: title || nameWords(id) };
+      const calls = {
+        'vacant rest': t('Elect the vacant seats of {group}, for the rest of the term', values),
+        'all rest': t('Elect all of {group} anew, for the rest of the term', values),
+        'all whole': t('Elect all of {group} anew, for a whole term', values),
+      };
+      return Object.entries<string>(election ? calls : {}).map(([how, label]) => [
+        'group.call-election',
+        'rules',
+        `elect ${id} ${how}`,
+        label,
+      ]);
+    }),
     ['member.update', 'membership', 'status active', t('Make a member active')],
     ['member.update', 'membership', 'status suspended', t('Suspend a member')],
     ['member.update', 'membership', 'status retired', t('Retire a member')],
@@ -94,6 +108,11 @@ export function effectOf(row: Row): Api.EffectInput {
       return { 'group.remove': { group, members: [id()] } };
     case 'empty':
       return { 'group.remove': { group, all: true } };
+    case 'elect': {
+      const seats = row.what.endsWith(' vacant rest') ? 'vacant' : 'all';
+      const term = row.what.endsWith(' whole') ? 'whole' : 'rest';
+      return { 'group.call-election': { group, seats, term } };
+    }
     case 'status': {
       const status = STATUSES.find((each) => row.what === `status ${each}`);
       return { 'member.update': { id: id(), status } };

@@ -19,9 +19,12 @@ export const titleOf = ({ options, none }: OptionTally, id: string): string =>
 export const faceOf = ({ options }: OptionTally, id: string) =>
   options.find((option) => option.id === id)?.member ?? id;
 
-/** Returns the members who got the seats, if an election has skipped one of its winners. */
-export const seatedOf = ({ election, verdict }: Api.Tally) =>
-  verdict.outcome === 'passed' && election?.skipped.length ? election.seated : undefined;
+/** Returns the members who got the seats, if an election has skipped a winner or had a tie. */
+export const seatedOf = ({ election, verdict: { outcome }, result }: Api.Tally) =>
+  (outcome === 'passed' && election?.skipped.length) ||
+  (outcome === 'tied' && result?.sure.length && election?.seated.length)
+    ? election.seated
+    : undefined;
 
 /** Returns true if the options are likely to be people, whom the pages show with initials. */
 export const isElection = ({ method, none, options }: OptionTally) =>

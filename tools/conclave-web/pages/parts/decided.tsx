@@ -37,7 +37,8 @@ const Winners = ({ tally }: { tally: OptionTally }) => (
 );
 
 function Picture({ tally }: { tally: Api.Tally }) {
-  if (hasOptions(tally)) return tally.result.winners.length > 0 && <Winners tally={tally} />;
+  if (hasOptions(tally))
+    return (seatedOf(tally) ?? tally.result.winners).length > 0 && <Winners tally={tally} />;
   if (tally.method !== 'score')
     return (
       <>
@@ -61,6 +62,7 @@ function summaryOf(tally: Api.Tally) {
     tally.method === 'stv' &&
     tally.verdict.outcome === 'passed' &&
     tally.result?.winners.length === Number(tally.seats) &&
+    !seatedOf(tally) &&
     !tally.tiebreaks?.length;
   return isPlain
     ? t('{count} of {of} answered.', { count: Number(tally.answers), of: Number(tally.roll.heads) })

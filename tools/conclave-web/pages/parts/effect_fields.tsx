@@ -91,6 +91,7 @@ export function EffectFields(props: Props) {
   const field = valueField(props);
   switch (props.row.what.split(' ')[0]) {
     case '':
+    case 'elect':
     case 'empty':
       return null;
     case 'weight':

@@ -21,7 +21,7 @@ const winnersOf = (tally: Api.Tally) =>
 /** Returns the outcome and the count in a few words: "Adopted, 31 to 8". */
 export function outcomeText({ outcome, tally, straw, words }: Api.Decision) {
   const winners = winnersOf(tally);
-  if (outcome === 'passed' && winners.length > 0)
+  if (winners.length > 0)
     return t('Chosen: {winners}', { winners: new Intl.ListFormat(locale).format(winners) });
   const { yes, no } = votesOn(tally);
   const count = { yes: yes.weight, no: no.weight };
@@ -38,7 +38,7 @@ export function outcomeText({ outcome, tally, straw, words }: Api.Decision) {
 /** Like `outcomeText`, but the title of each winner keeps its own direction. */
 export function outcomeOf(decision: Api.Decision) {
   const winners = winnersOf(decision.tally);
-  if (decision.outcome !== 'passed' || winners.length === 0) return outcomeText(decision);
+  if (winners.length === 0) return outcomeText(decision);
   const parts = new Intl.ListFormat(locale).formatToParts(winners);
   return tx('Chosen: {winners}', {
     winners: parts.map(({ type, value }) => (type === 'element' ? <bdi>{value}</bdi> : value)),

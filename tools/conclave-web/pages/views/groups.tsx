@@ -199,7 +199,13 @@ function Proposing({ group, reader }: { group: string; reader: Reader }) {
   const changesGroup = ({ track: { effects = [], from } }: Api.Track) =>
     isAmong(reader, from) &&
     effects.some(
-      (each) => (each['group.elect'] ?? each['group.add'] ?? each['group.remove'])?.group === group,
+      (each) =>
+        (
+          each['group.elect'] ??
+          each['group.add'] ??
+          each['group.remove'] ??
+          each['group.call-election']
+        )?.group === group,
     );
   const fitting = tracks.filter(changesGroup);
   const elects = fitting.some(({ track }) => track.effects?.some((each) => each['group.elect']));

@@ -4,6 +4,7 @@ import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { t } from '../lib/language.tsx';
+import { seatedOf } from '../lib/options.ts';
 import { useCloseProofs } from '../lib/own_proofs.ts';
 import { dayAndMonth, DateTile, dayAndTime } from '../lib/time.tsx';
 import { Icon } from '../parts/icon.tsx';
@@ -27,9 +28,9 @@ async function loadDecisions() {
   return (await decisionsOf(latest)).flat().slice(0, SHOWN);
 }
 
-function Elected({ tally: { result, options = [] } }: { tally: Api.Tally }) {
-  const ids = (result?.winners ?? []).flatMap(
-    (winner) => options.find(({ id }) => id === winner)?.member ?? [],
+function Elected({ tally }: { tally: Api.Tally }) {
+  const ids = (seatedOf(tally) ?? tally.result?.winners ?? []).flatMap(
+    (winner) => tally.options?.find(({ id }) => id === winner)?.member ?? [],
   );
   return ids.length > 0 && <Faces ids={ids.slice(0, FACES)} size="" />;
 }
