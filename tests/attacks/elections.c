@@ -191,9 +191,8 @@ ATTACK(amend_the_rules_in_the_middle_of_an_election)
     vote("m1..m10", "['m1']", SECOND);
     wait_for_count(SECOND);
     wait_for(5);
-    expect_status(SECOND, "rejected");
-    wait_for(10 * DAY);
-    expect_holders("council", COUNCIL);
+    expect_status(SECOND, "accepted");
+    expect_election(SECOND, "seated", "['m1']");
 }
 
 /* After an outage of two years all terms are over, and one election begins. */

@@ -109,6 +109,28 @@ STORY(winners_are_too_few_so_an_appointee_stays)
     expect_running("board", "null");
 }
 
+#define RANKED "{'method':'ranked','unranked':'skip','none':false}"
+
+STORY(winners_can_be_ranked_alone)
+{
+    write_in("policies", "election", RANKED);
+    found("");
+    elect(FIRST, "m1");
+    expect_holders("board", "m1");
+}
+
+STORY(winners_can_be_ranked_alone_in_secret)
+{
+    write_in("policies", "election", RANKED);
+    admit("m1..m7");
+    hide("tracks.election.steps.1", "secret");
+    adopt("further/board");
+    open_vote(FIRST, "m1");
+    vote_hidden("m1..m5", "['m1']", FIRST);
+    wait_for_opening(FIRST);
+    expect_holders("board", "m1");
+}
+
 /* --- Ties --- */
 
 static void tie_for_the_third_seat(void)
@@ -207,6 +229,7 @@ STORY(winners_step_in_when_holders_resign_or_leave)
     found("m1..m3");
     wait_for(80 * DAY);
     elect(FIRST, "m4..m6");
+    amend("groups.board", "seats", "2");
     resign("m1", "board");
     act("ada", "member.update", "{'id':'m2','status':'retired'}");
     wait_for(MOMENT);

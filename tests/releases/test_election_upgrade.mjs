@@ -34,16 +34,29 @@ test('an election outlasts the upgrade to version 6', async (t) => {
   for (const id of ['ada', 'ben', 'cy']) keys[id] = await cluster.admit(id);
   const as = (id, ...args) => cluster.json(args, { key: keys[id], programs }); // members keep the released command line
   const vote = (id) => as(id, 'vote', `${ELECTION}-vote`, 'ada,ben', '--yes');
-  const reach = (stage) => until(`the election is ${stage}`, async () =>
-    (await cluster.json(['proposal', 'list'])).items.some((each) => each.id === ELECTION && each.stage === stage));
+  const reach = (stage) =>
+    until(`the election is ${stage}`, async () =>
+      (await cluster.json(['proposal', 'list'])).items.some(
+        (each) => each.id === ELECTION && each.stage === stage,
+      ),
+    );
 
   const file = path.join(cluster.directory, 'rules.yaml');
   fs.writeFileSync(file, RULES);
   await as('chair', 'constitution', 'apply', file, '--yes');
   await reach('submitted');
-  await as('chair', 'comment', 'add', `proposal/${ELECTION}`, 'Wait for the candidates', '--kind', 'concern');
+  await as(
+    'chair',
+    'comment',
+    'add',
+    `proposal/${ELECTION}`,
+    'Wait for the candidates',
+    '--kind',
+    'concern',
+  );
   await as('chair', 'proposal', 'review', ELECTION, '--approve');
-  for (const id of ['ada', 'ben', 'cy']) await as(id, 'proposal', 'nominate', ELECTION, id);
+  for (const id of ['ada', 'ben', 'cy'])
+    await as(id, 'proposal', 'nominate', ELECTION, id, '--yes');
   await as('chair', 'comment', 'resolve', '1');
   await reach('voting');
   await vote('ada');
@@ -55,19 +68,25 @@ test('an election outlasts the upgrade to version 6', async (t) => {
     await cluster.is('healthy');
     if (node === '2') await vote('ben');
   }
-  await until('the upgrade is accepted', async () => (await cluster.conclave(['cluster', 'upgrade'])).status === 0);
+  await until(
+    'the upgrade is accepted',
+    async () => (await cluster.conclave(['cluster', 'upgrade'])).status === 0,
+  );
   assert.equal(Number((await cluster.json(['cluster', 'show'])).rules), 6);
 
   await as('chair', 'group', 'add', 'board', 'cy'); // under version 5, this would cost ben the seat
   await vote('chair'); // three of four, so each ballot was needed
   await reach('accepted');
   const { items } = await cluster.json(['group', 'holders', 'board']);
-  assert.deepEqual(items.map(({ id }) => id), ['ada', 'ben']);
+  assert.deepEqual(
+    items.map(({ id }) => id),
+    ['ada', 'ben'],
+  );
   assert.equal(new Set(await cluster.digests()).size, 1);
 
   const log = path.join(cluster.directory, 'log.jsonl');
   await cluster.json(['export', '--out', log]);
   const verified = await cluster.conclave(['verify', '--export', log]);
-  assert.equal(verified.status, 0, verified.stdout + verified.stderr);
-  assert.match(verified.stdout, /the constitution was kept/);
+  assert.equal(verified.status, 0, verified.out + verified.error);
+  assert.match(verified.out, /the constitution was kept/);
 });

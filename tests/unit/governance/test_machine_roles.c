@@ -270,6 +270,8 @@ static const struct {
     const char *body;
 } bound_commands[] = {
     {"group.add", "ukaaccccYaakaa", "{'group': 'architects', 'members': ['victim']}"},
+    {"group.call-election", "ukaacccccaakaa",
+     "{'group': 'architects', 'seats': 'all', 'term': 'rest'}"},
     {"group.elect", "ukaacccccaakaa", "{'group': 'architects', 'members': ['victim']}"},
     {"group.pause", "ukaaYYYYYaakaa", "{'group': 'core'}"},
     {"group.remove", "ukaaccccYaakaa", "{'group': 'architects', 'members': ['bob']}"},
@@ -542,7 +544,7 @@ static void commands_of_constitutions_by_everybody(void **state)
     (void)state;
     for (size_t i = 0; i < BOUND_COMMANDS; i++) {
         (void)try_all(bound_commands[i].kind, bound_commands[i].expected, bound_commands[i].body,
-                      5);
+                      schema_find_command(slice_of_text(bound_commands[i].kind))->since);
     }
 }
 
