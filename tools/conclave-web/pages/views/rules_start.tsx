@@ -109,9 +109,9 @@ function Templates() {
 /** The state machine version that brought the power `depart` and other keys of the templates. */
 const TEMPLATES_FROM = 6;
 
-function UpgradeFirst() {
+function UpgradeFirst({ rules }: { rules: Rules }) {
   const cluster = useAnswer('cluster', {}, (event) => event.type === 'cluster.upgraded').value;
-  if (!cluster || Number(cluster.rules) >= TEMPLATES_FROM) return null;
+  if (!rules.powers?.depart || !cluster || Number(cluster.rules) >= TEMPLATES_FROM) return null;
   return (
     <p class="note bad" role="alert">
       {t('These rules need newer servers. Ask whoever runs ours for an upgrade.')}
@@ -134,7 +134,7 @@ function Adapting({ name, isReview }: { name: string; isReview: boolean }) {
         <Heading title={t('Adopt the constitution')}>
           <a href={addressOf(name)}>{t('Back to the draft')}</a>
         </Heading>
-        <UpgradeFirst />
+        <UpgradeFirst rules={rules} />
         <ReviewAdoption rules={rules} done={() => change(null)} />
       </div>
     );
@@ -149,7 +149,7 @@ function Adapting({ name, isReview }: { name: string; isReview: boolean }) {
         {t('Tap a marked word to change it. First say who holds each office.')}
       </Heading>
       <div class="narrow-rules">
-        <UpgradeFirst />
+        <UpgradeFirst rules={rules} />
         <Sheet words={words} existing={[]} />
       </div>
       <DraftBar review={`${addressOf(name)}&review`} />

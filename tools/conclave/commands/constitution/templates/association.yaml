@@ -193,7 +193,7 @@ tracks:
     may: [rules]
     steps:
       - {name: second, kind: review, by: [members], approvals: 1, objections: ignore, within: 30d,
-         late: reject}
+         late: next} # even without a second, because all others may be gone
       - {name: notice, kind: discussion, at_least: 30d, at_most: 30d, late: next}
       - {name: vote, kind: vote, by: [members], policy: two-thirds-by-mail, open_for: 14d}
 

@@ -132,6 +132,7 @@ tracks:
          open_for: 7d}
 
   # Any member may propose, because a silent TOC could otherwise freeze this file.
+  # So vote an unwanted amendment down: if its second call gets no ballot, all members decide.
   amend:
     may: [rules]
     steps:

@@ -25,7 +25,7 @@ powers:
   # On purpose (picks-voters): the election officers alone keep the list of voters.
   group:voters: [election-officers]
   meetings: [steering]
-  recover: [steering]
+  recover: [steering, election-officers, operators]
   depart: [steering]
   moderate: [steering]
   nodes: [operators]
@@ -63,7 +63,7 @@ tracks:
       - {name: nominations, kind: discussion, at_least: 21d, at_most: 21d, late: next,
          takes: [nominate]}
       - {name: vote, kind: vote, by: [voters], policy: condorcet, open_for: 21d,
-         routes: {unopposed: enact, tied: vote}} # a sole candidate cannot be ranked
+         routes: {unopposed: enact, tied: vote}}
 
   nominate: # a candidate stands with the endorsements of voters from three employers
     effects: [{option.add: {member: $member}}]
@@ -85,6 +85,7 @@ tracks:
     steps: [{name: vote, kind: vote, by: [steering], policy: three-quarters, open_for: 14d}]
 
   # Any member may propose, because a silent committee could otherwise freeze this file.
+  # So vote an unwanted amendment down: if its second call gets no ballot, all members decide.
   # On purpose (few-suffice): four weeks of silence adopt a change that one committee member
   # sponsors. `routes` sends it to a vote if it has no sponsor, or if somebody objects.
   amend:

@@ -83,6 +83,7 @@ tracks:
     steps: [{name: vote, kind: vote, by: [council], policy: majority, open_for: 7d}]
 
   # Any member may propose, because a silent committee could otherwise freeze this file.
+  # So vote an unwanted amendment down: if its second call gets no ballot, all members decide.
   amend: # both bodies must agree, one after the other
     may: [rules]
     steps:

@@ -106,6 +106,7 @@ tracks:
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 14d}]
 
   # Any member may propose, because a silent PMC could otherwise freeze this file.
+  # So vote an unwanted amendment down: if its second call gets no ballot, all members decide.
   amend: # the only way to change this file:  conclave constitution propose FILE
     may: [rules]
     steps: [{name: vote, kind: vote, by: [pmc], policy: two-thirds, open_for: 14d}]

@@ -139,6 +139,7 @@ tracks: # without managers, only the member who raised a concern can resolve it
     steps: [{name: vote, kind: vote, by: [council], policy: two-thirds, open_for: 14d}]
 
   # Any member may propose, because a silent council could otherwise freeze this file.
+  # So vote an unwanted amendment down: if its second call gets no ballot, all members decide.
   amend:
     may: [rules]
     steps:

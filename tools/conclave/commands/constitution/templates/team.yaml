@@ -60,6 +60,9 @@ policies:
   appointment: # `base: cast` counts abstentions against, so that one yes among them is not enough
     {method: yesno, base: cast, pass: [1, 2, ">"], quorum: [1, 2, heads],
      rationale: {mode: required}}
+  expert-appointment:
+    {method: yesno, base: cast, pass: [4, 5, ">="], quorum: [1, 2, heads],
+     rationale: {mode: required}}
   expulsion: # nobody votes no, and more than half of all voters (the `roll`) vote yes
     method: yesno
     pass: [1, 1, ">="]
@@ -121,7 +124,7 @@ tracks:
 
   experts: # appoints experts by vote, because they must be independent of the leader
     may: ["group:expert:technical"]
-    steps: [{name: vote, kind: vote, by: [members], policy: four-fifths, open_for: 7d}]
+    steps: [{name: vote, kind: vote, by: [members], policy: expert-appointment, open_for: 7d}]
 
   # Expels the member whom the author names with `--member`. One no defeats this, because a
   # majority could otherwise bypass the policy `unanimous` by expelling its opponents.
