@@ -121,10 +121,9 @@ function Bound({
           mayEdit={active && !outdated}
           words={words}
           lead={tx('{title}: these rules bind our officers too.', { title: inForce.file.title })}
-          status={outdated}
+          status={outdated || <Dangers />}
           aside={
             <>
-              {!outdated && <Dangers />}
               <Hurdle rules={inForce.file} />
               <Versions shown={version} latest={latest} />
             </>

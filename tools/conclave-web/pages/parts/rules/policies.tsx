@@ -51,6 +51,8 @@ function Passing({ path, policy }: { path: Path; policy: Policy }) {
 
 /** Shows the conditions as they are written in the file. "In full" explains them in words. */
 function Conditions({ policy: { conditions, close_when } }: { policy: Policy }) {
+  // Just after an adoption, the page may still show listed policies, whose conditions are maps.
+  if (!useEditing().isFile) return null;
   return (
     <>
       {conditions?.map((text) => (
