@@ -69,7 +69,15 @@ const WORDED = [
 ];
 
 /** These documents always have sentences. */
-const WORDED_DOCUMENTS = ['calendar', 'dangers', 'insights', 'minutes', 'plan', 'reports', 'troubles'];
+const WORDED_DOCUMENTS = [
+  'calendar',
+  'dangers',
+  'insights',
+  'minutes',
+  'plan',
+  'reports',
+  'troubles',
+];
 
 /**
  * Sends a query: get('polls/{id}', { id: 'lunch' }), get('comments', { on: 'poll/lunch' }). It asks
