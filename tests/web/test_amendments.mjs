@@ -30,10 +30,21 @@ test('both of two amendments take effect', { timeout: 300_000 }, async (t) => {
     return cluster.json(['constitution', verb, file, '--yes', ...more]);
   };
   const pass = async (id) => {
-    for (const voter of ['ben', 'cy']) await team.submit(voter, 'ballot.cast', { poll: `${id}-vote`, answers: [{ q: id, a: 'yes' }] });
-    await until(`${id} is enacted`, async () => (await cluster.json(['proposal', 'show', id])).stage === 'accepted');
+    for (const voter of ['ben', 'cy'])
+      await team.submit(voter, 'ballot.cast', {
+        poll: `${id}-vote`,
+        answers: [{ q: id, a: 'yes' }],
+      });
+    await until(
+      `${id} is enacted`,
+      async () => (await cluster.json(['proposal', 'show', id])).stage === 'accepted',
+    );
   };
-  const opened = (id) => until(`the vote on ${id}`, async () => (await cluster.json(['proposal', 'show', id])).stage === 'voting');
+  const opened = (id) =>
+    until(
+      `the vote on ${id}`,
+      async () => (await cluster.json(['proposal', 'show', id])).stage === 'voting',
+    );
   const second = RULES.replace('365d', '100d').replace('[1, 2, ">"]', '[3, 4, ">="]');
   await team.admit('ben');
   await team.admit('cy');
@@ -46,7 +57,8 @@ test('both of two amendments take effect', { timeout: 300_000 }, async (t) => {
   const ben = await open(await launch(t), site, { width: 390 });
   const check = async (name) => {
     const folder = process.env.CONCLAVE_SCREENSHOTS;
-    if (folder) await ben.screenshot({ path: path.join(folder, `amendment-${name}.png`), fullPage: true });
+    if (folder)
+      await ben.screenshot({ path: path.join(folder, `amendment-${name}.png`), fullPage: true });
     assert.deepEqual(await inspect(ben), []);
   };
   await signIn(ben, site, team.keyFile('ben'));
@@ -61,11 +73,19 @@ test('both of two amendments take effect', { timeout: 300_000 }, async (t) => {
   await sees(ben, 'New danger');
   await check('ballot');
   const page = await ben.evaluate(() => document.querySelector('main').innerText);
-  for (const text of [page, await print('vote', 'b-vote', 'yes'), await print('poll', 'show', 'b-vote'), await print('proposal', 'show', 'b')]) {
+  for (const text of [
+    page,
+    await print('vote', 'b-vote', 'yes'),
+    await print('poll', 'show', 'b-vote'),
+    await print('proposal', 'show', 'b'),
+  ]) {
     assert.match(text, /2 seats, terms of [^]*2 seats, terms of 100 days[^]*New danger/);
     assert.doesNotMatch(text, /seats was|fewest who|the hash/);
   }
-  assert.match(await print('proposal', 'show', 'b', '--plan'), /fewest who[^]*version 2, which has the hash/);
+  assert.match(
+    await print('proposal', 'show', 'b', '--plan'),
+    /fewest who[^]*version 2, which has the hash/,
+  );
 
   await pass('b');
   assert.equal(await print('constitution', 'show'), second.replace('seats: 3', 'seats: 2'));
