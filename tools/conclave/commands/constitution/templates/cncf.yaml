@@ -12,9 +12,8 @@ title: Charter of the technical oversight committee # EDIT
 groups:
   # The TOC is these three groups together, because three bodies elect its nine members. To stagger
   # the terms, end some of the first ones sooner: `initial: [ada, {id: bob, until: 2027-06-30}]`.
-  board-seats: {seats: 6, term: 730d, holdover: 90d, initial: [], # EDIT
-                excludes: [user-seat, own-seats]}
-  user-seat: {seats: 1, term: 730d, holdover: 90d, excludes: [own-seats], initial: []} # EDIT
+  board-seats: {seats: 6, term: 730d, holdover: 90d, initial: []} # EDIT
+  user-seat: {seats: 1, term: 730d, holdover: 90d, initial: []} # EDIT
   own-seats: {seats: 2, term: 730d, holdover: 90d, initial: []} # EDIT
   governing-board: {initial: []} # EDIT
   end-users: {initial: []} # EDIT
@@ -110,8 +109,8 @@ tracks:
       - {name: vote, kind: vote, by: [board-seats, user-seat], policy: election, open_for: 14d,
          routes: {unopposed: enact, tied: vote}}
 
-  nominate: # candidates name themselves, because standing for one group bars them from the others
-    effects: [{option.add: {member: $author}}]
+  nominate:
+    effects: [{option.add: {member: $member}}]
     steps: []
 
   remove:

@@ -35,6 +35,7 @@ policies: # `seats` counts vacant ones too, so a majority is always four
   in-meeting: {method: yesno, conditions: ["present >= 5 else no_quorum", "yes > 1/2 of present"]}
   three-quarters: {method: yesno, conditions: ["yes >= 3/4 of seats"]}
   six-of-seven: {method: yesno, conditions: ["yes >= 6"]}
+  membership: {method: yesno, conditions: ["yes > 1/2 of seats", "yes >= 3/4 of present"]}
   officers: {method: yesno, base: eligible, pass: [1, 2, ">"]} # of all election officers
   condorcet: {method: ranked, unranked: skip, none: false} # omitting a candidate is neutral
 
@@ -82,7 +83,7 @@ tracks:
   membership: # expels several members at once, or replaces lost or stolen keys
     from: [steering]
     may: [member.revoke, recover]
-    steps: [{name: vote, kind: vote, by: [steering], policy: three-quarters, open_for: 14d}]
+    steps: [{name: vote, kind: vote, by: [steering], policy: membership, open_for: 14d}]
 
   # Any member may propose, because a silent committee could otherwise freeze this file.
   # So vote an unwanted amendment down: if its second call gets no ballot, all members decide.
