@@ -16,10 +16,11 @@ import { Face, Name } from './person.tsx';
 import { Quoting } from './quoting.tsx';
 import { VoteKey, VoteSeats } from './seats.tsx';
 
-function outcomeWords({ straw, verdict, options }: Api.Tally, date: string) {
+function outcomeWords(tally: Api.Tally, date: string) {
+  const { straw, verdict, options } = tally;
   if (verdict.outcome === 'cancelled') return t('Cancelled on {date}', { date });
   if (straw) return t('Straw poll of {date}', { date });
-  if (verdict.outcome === 'passed') return t('We decided on {date}', { date });
+  if (verdict.outcome === 'passed' || seatedOf(tally)) return t('We decided on {date}', { date });
   return options || ['no_quorum', 'tied', 'not_opened'].includes(verdict.outcome)
     ? t('Nothing was decided on {date}', { date })
     : t('Not adopted on {date}', { date });

@@ -326,7 +326,9 @@ function Stages({ tally }: { tally: OptionTally }) {
                     ) : (
                       <>
                         {votesOf(votes[id])}
-                        {elected.includes(id) && <span class="hidden"> {t('elected')}</span>}
+                        {elected.includes(id) && !tally.election?.skipped.includes(id) && (
+                          <span class="hidden"> {t('elected')}</span>
+                        )}
                       </>
                     )}
                   </td>

@@ -81,7 +81,9 @@ const char *standing_of_decision(struct answer decision)
     size_t upheld = answer_count(upheld_by, "");
     const char *tie = words_tie_note(answer_at(decision, "tally"));
     builder_add(&text, words_outcome(decision.scope, answer_text(decision, "outcome")));
-    add_winners(&text, words_chosen(answer_at(decision, "tally")));
+    if (answer_is(decision, "outcome", "passed")) {
+        add_winners(&text, words_chosen(answer_at(decision, "tally")));
+    }
     if (tie[0] != '\0') {
         builder_format(&text, " (%s)", tie);
     }
