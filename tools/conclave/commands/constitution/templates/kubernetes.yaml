@@ -81,7 +81,6 @@ tracks:
       - {name: vote, kind: vote, by: [steering], policy: six-of-seven, open_for: 7d}
 
   membership: # expels several members at once, or replaces lost or stolen keys
-    from: [steering]
     may: [member.revoke, recover]
     steps: [{name: vote, kind: vote, by: [steering], policy: membership, open_for: 14d}]
 
