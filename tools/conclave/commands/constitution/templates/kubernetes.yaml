@@ -34,7 +34,8 @@ policies: # `seats` counts vacant ones too, so a majority is always four
   majority: {method: yesno, conditions: ["yes > 1/2 of seats"]}
   in-meeting: {method: yesno, conditions: ["present >= 5 else no_quorum", "yes > 1/2 of present"]}
   three-quarters: {method: yesno, conditions: ["yes >= 3/4 of seats"]}
-  six-of-seven: {method: yesno, conditions: ["yes >= 6"]}
+  # Fewer suffice while seats are vacant, or a member could block their own removal.
+  six-of-seven: {method: yesno, conditions: ["yes >= 4/5 of roll"]}
   membership: {method: yesno, conditions: ["yes > 1/2 of seats", "yes >= 3/4 of present"]}
   officers: {method: yesno, base: eligible, pass: [1, 2, ">"]} # of all election officers
   condorcet: {method: ranked, unranked: skip, none: false} # omitting a candidate is neutral
