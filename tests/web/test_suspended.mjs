@@ -1,7 +1,10 @@
 // Where only members read, a suspended member votes in the polls that were open, and reads nothing else. A revoked member reads nothing.
 // CONCLAVE_SCREENSHOTS=DIR saves pictures of the pages.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
 import test from 'node:test';
+import { askAgent, call } from '../mcp/support/ask.mjs';
 import { Cluster } from '../process/support/cluster.mjs';
 import { fieldOf, launch, open, press, sees, signIn } from './support/browser.mjs';
 import { HiddenPolls } from './support/hidden.mjs';
@@ -44,8 +47,8 @@ test('a suspended voter', { timeout: 300_000 }, async (t) => {
       for (const words of ['poll show later', 'poll list', 'poll roll mower', 'ballot show lunch chair', 'member show chair', 'calendar']) {
         await assert.rejects(as(...words.split(' ')), /not_active/, words);
       }
-      await team.submit('chair', 'member.revoke', { id: member });
-      for (const words of ['poll show mower', 'calendar']) await assert.rejects(as(...words.split(' ')), /key_revoked|proof_needed/, words);
+      await cluster.json(['member', 'revoke', member], { endpoints });
+      for (const words of ['poll show mower', 'calendar']) await assert.rejects(as(...words.split(' ')), /key_revoked|bad_signature/, words);
     });
   }
 
@@ -65,5 +68,29 @@ test('a suspended voter', { timeout: 300_000 }, async (t) => {
     const page = await pageOf('chair');
     await page.goto(`${site}/polls/lunch`);
     await looks(page, 'delegate-out', 'cannot vote for you here, so only your own ballot counts.');
+  });
+
+  await t.test('sees what an amendment changes, and votes on it', async () => {
+    const file = path.join(cluster.directory, 'rules.yaml');
+    const write = (days) => fs.writeFileSync(file, `title: Rules
+groups: {board: {initial: [chair]}}
+powers: {rules: [board], membership: [board], nodes: [board]}
+policies: {majority: {method: yesno, pass: [1, 2, ">"]}}
+tracks: {amend: {may: [rules], steps: [{name: vote, kind: vote, policy: majority, open_for: ${days}d}]}}`);
+    await team.admit('dee', { kind: 'person' });
+    write(7);
+    await cluster.json(['constitution', 'apply', file, '--yes']);
+    write(9);
+    await cluster.json(['constitution', 'propose', file, '--title', 'More time', '--yes']);
+    await team.submit('chair', 'member.update', { id: 'dee', status: 'suspended' });
+    const id = 'amendment-1-vote';
+    const page = await pageOf('dee');
+    await page.goto(`${site}/polls/${id}`);
+    await (await fieldOf(page, 'No')).evaluate((field) => field.click());
+    await looks(page, 'suspended-amendment', '9 days');
+    await press(page, 'Cast my vote: No');
+    await sees(page, 'Your vote is in.');
+    await cluster.json(['vote', id, 'yes', '--yes', '--key', team.keyFile('dee')]);
+    assert.match((await askAgent(cluster, team.keyFile('dee'), [call('poll_get', { id })])).out, /9 days.*"seen"/);
   });
 });

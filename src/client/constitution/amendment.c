@@ -86,6 +86,13 @@ struct answer planner_amendment(struct source *source, struct answer body, bool 
         }
         file = carried;
     }
+    /* A plan needs the list of members, which a suspended voter may not read. */
+    (void)!source_ask(source, "member.list", PARAMS(param_number("limit", 1)), .is_quiet = true)
+        .json;
+    if (source->code == CONCLAVE_NOT_ACTIVE) {
+        struct answer changes = planner_differences(before, file);
+        return view_of(planner_rewordings(before, file), changes, words_list(file.scope), changes);
+    }
     struct answer plan = planner_make(source, before, file, "");
     struct answer dangers = plan.json == NULL ? plan : planner_new_dangers(source, before, plan);
     if (dangers.json == NULL) {

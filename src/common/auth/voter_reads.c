@@ -14,6 +14,8 @@ static const struct voter_read {
 } reads[] = {
     {"hello", NULL, VOTER_SUBJECT_ANY, NULL},
     {"cluster.get", NULL, VOTER_SUBJECT_ANY, NULL}, /* has the ids from before a restore */
+    {"constitution.get", NULL, VOTER_SUBJECT_ANY, NULL},
+    {"constitution.list", NULL, VOTER_SUBJECT_ANY, NULL},
     {"member.get", "id", VOTER_SUBJECT_ANY, NULL},
     {"todo", "member", VOTER_SUBJECT_ANY, NULL},
     {"poll.waiting", "member", VOTER_SUBJECT_ANY, NULL},

@@ -8,6 +8,7 @@
 #include "common/auth/statement.h"
 #include "common/base/clock.h"
 #include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
@@ -383,10 +384,15 @@ static bool accepts_stale_keys(const struct access *access, const struct role_ru
             (strcmp(rule->name, "hello") == 0 || strcmp(rule->name, "member.get") == 0));
 }
 
-/* Like voter_reads_subject, for the query that has this path. */
+/* Like voter_reads_subject, for the query that has this path, or the plan of an amendment. */
 static bool find_subject(struct http_request *request, const char *path, struct slice member,
                          char subject[VOTER_SUBJECT_BYTES])
 {
+    const char *proposal = http_parameter(request, "proposal");
+    if (strcmp(path, "plan") == 0 && proposal != NULL) {
+        (void)snprintf(subject, VOTER_SUBJECT_BYTES, "proposal/%s", proposal);
+        return envelope_id_valid(slice_of_text(proposal));
+    }
     struct route route;
     struct body params;
     struct buffer packed;
