@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include "common/schema/texts.h"
 
 struct fake_replica *fake_replica_open(void)
 {
@@ -75,7 +76,8 @@ static enum conclave_code fake_query(struct replica *replica, struct slice metho
     (void)snprintf(fake->query_method, sizeof fake->query_method, "%.*s", (int)method.size,
                    (const char *)method.data);
     fake->query_param_count = params->via.map.size;
-    fake->query_count++;
+    /* The node itself asks whether a suspended member has a vote. */
+    fake->query_count += texts_field(params, "votes_on") == NULL;
     if (fake->query_code != CONCLAVE_OK) {
         if (fake->query_error != NULL) {
             codec_error_set(error, "%s", fake->query_error);

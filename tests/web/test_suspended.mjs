@@ -30,7 +30,8 @@ test('a suspended voter', { timeout: 300_000 }, async (t) => {
   await polls.ready('mower');
   await team.submit('chair', 'delegation.set', { to: 'ben' });
   await team.submit('chair', 'cluster.set', { reads: 'members' });
-  for (const id of suspended) await team.submit('chair', 'member.update', { id, status: 'suspended' });
+  for (const id of suspended)
+    await team.submit('chair', 'member.update', { id, status: 'suspended' });
   await polls.open('later', 'A new fence?');
   const browser = await launch(t);
   const pageOf = async (member) => {
@@ -39,16 +40,27 @@ test('a suspended voter', { timeout: 300_000 }, async (t) => {
     return page;
   };
 
-  for (const [member, endpoints] of [['ben', cluster.endpoint(1)], ['cy', site]]) {
+  for (const [member, endpoints] of [
+    ['ben', cluster.endpoint(1)],
+    ['cy', site],
+  ]) {
     const as = (...words) => cluster.json([...words, '--key', team.keyFile(member)], { endpoints });
     await t.test(`votes at a ${endpoints === site ? 'gateway' : 'node'}`, async () => {
       assert.deepEqual((await as('todo')).items.map(({ id }) => id).sort(), ['lunch', 'mower']);
       await as('vote', 'mower', 'q=no');
-      for (const words of ['poll show later', 'poll list', 'poll roll mower', 'ballot show lunch chair', 'member show chair', 'calendar']) {
+      for (const words of [
+        'poll show later',
+        'poll list',
+        'poll roll mower',
+        'ballot show lunch chair',
+        'member show chair',
+        'calendar',
+      ]) {
         await assert.rejects(as(...words.split(' ')), /not_active/, words);
       }
       await cluster.json(['member', 'revoke', member], { endpoints });
-      for (const words of ['poll show mower', 'calendar']) await assert.rejects(as(...words.split(' ')), /key_revoked|bad_signature/, words);
+      for (const words of ['poll show mower', 'calendar'])
+        await assert.rejects(as(...words.split(' ')), /key_revoked|bad_signature/, words);
     });
   }
 
@@ -72,11 +84,15 @@ test('a suspended voter', { timeout: 300_000 }, async (t) => {
 
   await t.test('sees what an amendment changes, and votes on it', async () => {
     const file = path.join(cluster.directory, 'rules.yaml');
-    const write = (days) => fs.writeFileSync(file, `title: Rules
+    const write = (days) =>
+      fs.writeFileSync(
+        file,
+        `title: Rules
 groups: {board: {initial: [chair]}}
 powers: {rules: [board], membership: [board], nodes: [board]}
 policies: {majority: {method: yesno, pass: [1, 2, ">"]}}
-tracks: {amend: {may: [rules], steps: [{name: vote, kind: vote, policy: majority, open_for: ${days}d}]}}`);
+tracks: {amend: {may: [rules], steps: [{name: vote, kind: vote, policy: majority, open_for: ${days}d}]}}`,
+      );
     await team.admit('dee', { kind: 'person' });
     write(7);
     await cluster.json(['constitution', 'apply', file, '--yes']);
@@ -91,6 +107,9 @@ tracks: {amend: {may: [rules], steps: [{name: vote, kind: vote, policy: majority
     await press(page, 'Cast my vote: No');
     await sees(page, 'Your vote is in.');
     await cluster.json(['vote', id, 'yes', '--yes', '--key', team.keyFile('dee')]);
-    assert.match((await askAgent(cluster, team.keyFile('dee'), [call('poll_get', { id })])).out, /9 days.*"seen"/);
+    assert.match(
+      (await askAgent(cluster, team.keyFile('dee'), [call('poll_get', { id })])).out,
+      /9 days.*"seen"/,
+    );
   });
 });
