@@ -92,8 +92,9 @@ void check_effects_of_enactment(const struct matter *matter)
     }
 }
 
-/* Two decisions cannot both fill the last seat. The later one fails, and all must be told. */
-static bool has_lost_race_for_seat(const struct matter *matter)
+/* Two decisions cannot both fill the last seat, and a member cannot take two seats that exclude
+ * each other. The appointment then fails, and all must be told. */
+static bool is_overtaken(const struct matter *matter)
 {
     if (matter->wish.aim != AIM_APPOINT && matter->wish.aim != AIM_REPLACE) {
         return false;
@@ -101,14 +102,16 @@ static bool has_lost_race_for_seat(const struct matter *matter)
     const struct group *group = &world.roster.groups[matter->wish.group];
     const msgpack_object *answer =
         cluster_ask("group.get", "{'group':'%s'}", world.group_names[matter->wish.group]);
-    return matter->has_failure_notice && matter->seated != 0 &&
-           count_of(group->holders) == number_at(answer, "seats");
+    bool is_filled = matter->seated != 0 && count_of(group->holders) == number_at(answer, "seats");
+    const msgpack_object *reason = at(cluster_proposal(matter->id), "step.reason");
+    return matter->has_failure_notice && (is_filled || value_is(reason, "group_needs_election") ||
+                                          value_is(reason, "seat_excluded"));
 }
 
 void check_effects_of_failure(const struct matter *matter)
 {
-    if (matter->is_adopted && has_lost_race_for_seat(matter)) {
-        findings_note("appointed to a seat just filled");
+    if (matter->is_adopted && is_overtaken(matter)) {
+        findings_note("appointment overtaken");
     } else if (matter->is_adopted && !matter->is_called_off &&
                (only(matter->wish.subject) & departed()) == 0) {
         EXPECT(has_come_true(matter),

@@ -8,8 +8,7 @@
 #include "life/players.h"
 #include "life/ways.h"
 
-#define TRIES_MAX   3u
-#define PATIENCE_MS (2 * YEAR)
+#define TRIES_MAX 3u
 
 struct remedy {
     const char *name; /* in the plan */
@@ -75,13 +74,13 @@ static bool is_under_way(struct way way)
 /* An appointment is tried with one candidate after the other, because not all may qualify. */
 static void submit(struct wish wish, struct way way)
 {
-    member_set subjects = wish.aim == AIM_REPLACE ? world_taking_part() : only(wish.subject);
+    member_set subjects = wish.aim == AIM_REPLACE ? world_staying() : only(wish.subject);
     const member_set opponent = wish.aim == AIM_RECALL ? subjects : 0;
     struct matter *matter;
     do {
         wish.subject = first_of(subjects);
         subjects &= ~only(wish.subject);
-        matter = ways_submit(wish, way, world_taking_part() & ~opponent);
+        matter = ways_submit(wish, way, world_staying() & ~opponent);
     } while (matter == NULL && subjects != 0);
     if (matter != NULL) {
         matter->opinion = (struct sides){.pro = ~opponent, .contra = opponent};
@@ -99,6 +98,8 @@ static uint64_t pursue(struct wish wish, struct ways ways, uint64_t patience_ms)
     } else if (wish.aim == AIM_EXPEL) {
         players_record_departure(wish.subject);
         players_retire(wish.subject);
+    } else if (wish.aim == AIM_RECALL) {
+        players_dismiss(wish.group, wish.subject);
     }
     while (!is_achieved(wish)) {
         for (unsigned i = 0; i < ways.count; i++) {
@@ -114,12 +115,33 @@ static uint64_t pursue(struct wish wish, struct ways ways, uint64_t patience_ms)
     return cluster_now() - start_ms;
 }
 
+static bool has_amendment_in_vote(void)
+{
+    matters_foreach (matter) {
+        if (matter->wish.aim == AIM_AMEND && (matter->poll[0] != '\0' || matter->is_adopted)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The plan says that other amendments add time. So a vote on one is finished first. */
+static void await_turn(void)
+{
+    const uint64_t end_ms = cluster_now() + YEAR;
+    while (has_amendment_in_vote() && players_step(end_ms)) {
+    }
+}
+
 /* Begins a drill with the trouble that needs the remedy: the officers resign, or a member is silent
  * or has no key. Returns false if too few members are left for that. */
 static bool begin_trouble(const struct remedy *remedy, struct wish *wish)
 {
     world_begin_drill(remedy->name);
     players_clear_agenda();
+    if (wish->aim == AIM_AMEND || wish->aim == AIM_EASE) {
+        await_turn();
+    }
     if (remedy->aim == AIM_REPLACE) {
         players_resign(wish->group, world_reachable());
     } else if (wish->aim != AIM_AMEND) {
@@ -165,13 +187,13 @@ static void drill(const struct remedy *remedy, struct answer plan)
         wish.aim = AIM_EASE;
     }
     if (begin_trouble(remedy, &wish)) {
-        uint64_t took_ms = pursue(wish, ways_find(wish), PATIENCE_MS);
+        uint64_t took_ms = pursue(wish, ways_find(wish), limit_ms + YEAR);
         bool is_moot = wish.aim == AIM_RECOVER && (world.roster.active & only(wish.subject)) == 0;
         const char *what = text_of("%u of %u members, who agree, try to %s%s%s",
                                    count_of(world_taking_part()), count_of(world.roster.active),
                                    remedy->name, wish.aim == AIM_EASE ? " " : "",
                                    wish.aim == AIM_EASE ? world.group_names[wish.group] : "");
-        EXPECT(took_ms != NEVER || is_moot, remedy->failure, "%s for two years", what);
+        EXPECT(took_ms != NEVER || is_moot, remedy->failure, "%s, in vain", what);
         if (took_ms != NEVER) {
             EXPECT(took_ms <= limit_ms + HOUR, REMEDY_LATE,
                    "%s, and need %u days; the plan says at most %u", what,
@@ -185,10 +207,10 @@ static void drill(const struct remedy *remedy, struct answer plan)
 
 void check_remedies_of_count(const struct matter *matter)
 {
-    world.drill.had_four_fifths |= matter->is_drill && matter->cast.pro != matter->roll &&
-                                   5 * count_of(matter->cast.pro) >= 4 * count_of(matter->roll) &&
-                                   5 * world_weight(matter->cast.pro) >=
-                                       4 * world_weight(matter->roll);
+    world.drill.had_four_fifths |=
+        matter->is_drill && matter->wish.aim != AIM_ELECTION && matter->cast.pro != matter->roll &&
+        5 * count_of(matter->cast.pro) >= 4 * count_of(matter->roll) &&
+        5 * world_weight(matter->cast.pro) >= 4 * world_weight(matter->roll);
 }
 
 /* Everybody takes part, except that two members are silent, or one officer fights a recall. If four

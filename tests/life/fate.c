@@ -28,12 +28,7 @@ static member_set focus_holders(void)
 /* Returns the members who can drop out, so that enough others will still take part. */
 static member_set dispensable(void)
 {
-    member_set staying = world_taking_part();
-    matters_foreach (matter) {
-        if (matter->wish.aim == AIM_SUSPEND || matter->wish.aim == AIM_EXPEL) {
-            staying &= ~only(matter->wish.subject);
-        }
-    }
+    member_set staying = world_staying();
     return world.roster.active & ~(count_of(staying) > TAKING_PART_MIN ? 0 : staying);
 }
 

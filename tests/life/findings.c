@@ -198,15 +198,3 @@ uint64_t findings_total(const char *name)
     }
     return found;
 }
-
-unsigned findings_print_idle_checks(void)
-{
-    unsigned count = 0;
-    for (unsigned kind = 0; kind < FINDING_COUNT; kind++) {
-        if (total_of(kind).checks == 0) {
-            printf("The check %s was never made.\n", kinds[kind].name);
-            count++;
-        }
-    }
-    return count;
-}

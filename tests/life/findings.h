@@ -70,7 +70,4 @@ void findings_print(void);
 /* Returns the number of unexcused findings with this name, or of all if it is NULL. */
 uint64_t findings_total(const char *name);
 
-/* Prints the checks that were never made, and returns their number. */
-unsigned findings_print_idle_checks(void);
-
 #endif

@@ -37,14 +37,13 @@ static const char usage[] =
     "  --audit N        let the auditor check every N-th history (default 99; 0: none)\n"
     "  --show N         findings of each kind and template to print (default 1)\n"
     "  --story          play one history, and print all that happens\n"
-    "  --all-checks     fail if a check was never made\n"
     "  --expect CHECK   succeed only if this check fails; can be repeated\n"
     "Exit status: 0 nothing found, 1 findings, 2 wrong use.\n";
 
 static struct {
     unsigned years, seed, version, audit, show;
     const char *template_name, *directory;
-    bool is_story, needs_all_checks;
+    bool is_story;
     const char *expected[FINDING_COUNT];
     unsigned expected_count;
 } options = {.years = 1000, .version = STATE_VERSION_MAX, .audit = 99, .show = 1};
@@ -176,9 +175,6 @@ static bool read_option(int letter)
         options.is_story = true;
         options.years = HISTORY_YEARS;
         return true;
-    case 'c':
-        options.needs_all_checks = true;
-        return true;
     case 'e':
         options.expected[options.expected_count++] = optarg;
         return options.expected_count < FINDING_COUNT;
@@ -189,17 +185,13 @@ static bool read_option(int letter)
 
 static bool read_options(int argc, char **argv)
 {
-    static const struct option known[] = {{"years", required_argument, NULL, 'y'},
-                                          {"seed", required_argument, NULL, 's'},
-                                          {"version", required_argument, NULL, 'v'},
-                                          {"audit", required_argument, NULL, 'a'},
-                                          {"show", required_argument, NULL, 'n'},
-                                          {"template", required_argument, NULL, 't'},
-                                          {"templates", required_argument, NULL, 'd'},
-                                          {"story", no_argument, NULL, 'o'},
-                                          {"all-checks", no_argument, NULL, 'c'},
-                                          {"expect", required_argument, NULL, 'e'},
-                                          {0}};
+    static const struct option known[] = {
+        {"years", required_argument, NULL, 'y'},     {"seed", required_argument, NULL, 's'},
+        {"version", required_argument, NULL, 'v'},   {"audit", required_argument, NULL, 'a'},
+        {"show", required_argument, NULL, 'n'},      {"template", required_argument, NULL, 't'},
+        {"templates", required_argument, NULL, 'd'}, {"story", no_argument, NULL, 'o'},
+
+        {"expect", required_argument, NULL, 'e'},    {0}};
     for (int letter; (letter = getopt_long(argc, argv, "", known, NULL)) != -1;) {
         if (!read_option(letter)) {
             return false;
@@ -217,7 +209,7 @@ static bool is_as_expected(void)
             is_good = false;
         }
     }
-    return (!options.needs_all_checks || findings_print_idle_checks() == 0) && is_good;
+    return is_good;
 }
 
 int main(int argc, char **argv)

@@ -388,6 +388,15 @@ void players_resign(unsigned group, member_set members)
     }
 }
 
+void players_dismiss(unsigned group, unsigned holder)
+{
+    const char *name = world.group_names[group];
+    member_set officers = ways_officers(text_of("group:%s", name)) & world_taking_part() &
+                          ~only(holder);
+    cluster_send(only(first_of(officers)), "group.remove", "{'group':'%s','members':['m%u']}", name,
+                 holder);
+}
+
 static member_set act_as_officers(const char *power, const char *kind, unsigned member,
                                   const char *fields)
 {

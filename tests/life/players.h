@@ -17,6 +17,9 @@ void players_clear_agenda(void);
 /* Lets those of these members who hold the group resign from it. */
 void players_resign(unsigned group, member_set members);
 
+/* Lets another member who has the power remove a holder by hand. */
+void players_dismiss(unsigned group, unsigned holder);
+
 /* Let the officers confirm a member's new key, record a departure, or retire a member by hand.
  * Return those who did. */
 member_set players_confirm_key(unsigned member);

@@ -215,7 +215,7 @@ static json_t *easing_of(const char *group)
     struct answer file = answer_borrow(rules.scope, json_object_get(body, "file"));
     json_t *effects = machine_json("[{'group.remove':{'group':'%s','all':true}},{'group.add':{'"
                                    "group':'%s','members':['m%u']}}]",
-                                   group, group, first_of(world_taking_part()));
+                                   group, group, first_of(world_staying()));
     answer_foreach_field (name, map, file, "groups") {
         for (size_t i = 0; i < sizeof conditions / sizeof conditions[0]; i++) {
             json_object_del(map.json, conditions[i]);

@@ -61,6 +61,17 @@ member_set world_taking_part(void)
     return world_reachable() & world.roster.active;
 }
 
+member_set world_staying(void)
+{
+    member_set staying = world_taking_part();
+    matters_foreach (matter) {
+        if (matter->wish.aim == AIM_SUSPEND || matter->wish.aim == AIM_EXPEL) {
+            staying &= ~only(matter->wish.subject);
+        }
+    }
+    return staying;
+}
+
 unsigned world_group(const char *name)
 {
     unsigned group = 0;

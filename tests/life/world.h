@@ -13,7 +13,7 @@
 #define HIGH_WEIGHT 1000u
 
 #define TAKING_PART_MIN 2u  /* fate leaves at least so many */
-#define REPEATS_MAX     12u /* of one proposal, by its author */
+#define REPEATS_MAX     32u /* of one proposal, by its author */
 
 /* What a proposal is for. */
 enum aim {
@@ -154,6 +154,9 @@ const char *world_aim_name(enum aim aim);
  * gone silent or left. The second function leaves out applicants and the suspended. */
 member_set world_reachable(void);
 member_set world_taking_part(void);
+
+/* Returns those who take part, and face no proposal to suspend or expel them. */
+member_set world_staying(void);
 
 unsigned world_group(const char *name);
 
