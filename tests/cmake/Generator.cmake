@@ -21,3 +21,8 @@ target_link_options(conclave_life INTERFACE ${TEST_LINKER})
 wrap_sodium(conclave_life)
 add_executable(conclave-life)
 target_link_libraries(conclave-life PRIVATE conclave_life)
+
+add_test(NAME life COMMAND conclave-life --years 15 --audit 1)
+add_test(NAME life-table COMMAND conclave-life)
+add_test(NAME life-known-faults COMMAND "${PROJECT_SOURCE_DIR}/tests/life/known_faults.sh")
+set_tests_properties(life life-table life-known-faults PROPERTIES TIMEOUT 900 LABELS process PROCESSORS 2 ENVIRONMENT "${TEST_ENVIRONMENT}")

@@ -16,7 +16,7 @@ set(LONG_TESTS
     "hosts/test_(acme|ansible|assemblies|last_copy|mail_programs|offsite|old_cluster|upgrade_settings)" "journeys/test_(restore_release|upgrade)"
     "containers/test_.*" agents/test_real_clients chaos/test_ends clients/test_lost_host
     "process/test_(acme_orders|auto_replace|hive|release_client_3|sim_seeds|upgrade_release_[34])" "releases/test_new_histories_.*"
-    "(process|web)/test_trouble" hosts/test_backup_trouble bench/hidden generator-all-kinds)
+    "(process|web)/test_trouble" hosts/test_backup_trouble bench/hidden generator-all-kinds life-table)
 # The slowest unit tests, which only the long tier repeats under sanitizers.
 if(CONCLAVE_SANITIZE)
     list(APPEND LONG_TESTS "test_audit_(elections|hidden|receipt|workflow|.*random)" "test_(replica_soak|report_memory|secret_count|sim)"

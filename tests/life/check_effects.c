@@ -92,8 +92,8 @@ void check_effects_of_enactment(const struct matter *matter)
     }
 }
 
-/* Two decisions cannot both fill the last seat, and a member cannot take two seats that exclude
- * each other. The appointment then fails, and all must be told. */
+/* An appointment is overtaken if, during its vote, the last seat is filled, the term that it would
+ * complete ends, or the member seeks a seat that excludes it. It then fails, and all are told. */
 static bool is_overtaken(const struct matter *matter)
 {
     if (matter->wish.aim != AIM_APPOINT && matter->wish.aim != AIM_REPLACE) {

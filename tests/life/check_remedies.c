@@ -213,6 +213,19 @@ void check_remedies_of_count(const struct matter *matter)
         5 * world_weight(matter->cast.pro) >= 4 * world_weight(matter->roll);
 }
 
+/* If an officer staffs the group, but nobody else holds that office, the members first fill it. */
+static void appoint_superior(unsigned group, member_set holder)
+{
+    const char *office = ways_staffing_office(group);
+    if (office[0] != '\0' && (world_holders(&world.roster, office) & ~holder) == 0) {
+        struct wish wish = {AIM_REPLACE, NOBODY, world_group(office)};
+        world.silent = holder;
+        pursue(wish, ways_find(wish), YEAR);
+        world.silent = 0;
+        world.drill.has_passed = world.drill.had_four_fifths = false;
+    }
+}
+
 /* Everybody takes part, except that two members are silent, or one officer fights a recall. If four
  * fifths of a roll vote for the removal, it must succeed without a detour. */
 static void drill_removal(enum aim aim, enum finding finding)
@@ -228,6 +241,9 @@ static void drill_removal(enum aim aim, enum finding finding)
     players_clear_agenda();
     world.keyless = 0;
     world.silent = aim == AIM_EXPEL ? few : 0;
+    if (aim == AIM_RECALL) {
+        appoint_superior(wish.group, few);
+    }
     wish.subject = first_of(few);
     struct ways ways = ways_find(wish);
     ways.count -= ways.items[ways.count - 1].is_detour;

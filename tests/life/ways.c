@@ -34,6 +34,11 @@ member_set ways_officers(const char *power)
     return holders_of(&roster, answer_field(answer_at(rules, "powers"), power));
 }
 
+const char *ways_staffing_office(unsigned group)
+{
+    return answer_text(rules, text_of("powers.group:%s.0", world.group_names[group]));
+}
+
 static bool is_named(struct answer map, const char *key, unsigned member)
 {
     return (holders_of(&world.roster, answer_field(map, key)) & only(member)) != 0;

@@ -37,6 +37,9 @@ struct matter *ways_submit(struct wish wish, struct way way, member_set authors)
 /* Returns the holders of a power, including suspended ones. */
 member_set ways_officers(const char *power);
 
+/* Returns the first group whose holders staff this one by hand, or "". */
+const char *ways_staffing_office(unsigned group);
+
 /* Returns how often a track names one of the member's groups. */
 unsigned ways_influence(const char *track, unsigned member);
 
