@@ -213,17 +213,17 @@ void check_remedies_of_count(const struct matter *matter)
         5 * world_weight(matter->cast.pro) >= 4 * world_weight(matter->roll);
 }
 
-/* If an officer staffs the group, but nobody else holds that office, the members first fill it. */
-static void appoint_superior(unsigned group, member_set holder)
+/* If an officer staffs the group, the members appoint one who dismisses the holder. */
+static bool recalls_by_new_officer(struct wish recall)
 {
-    const char *office = ways_staffing_office(group);
-    if (office[0] != '\0' && (world_holders(&world.roster, office) & ~holder) == 0) {
+    const char *office = ways_staffing_office(recall.group);
+    if (recall.aim == AIM_RECALL && office[0] != '\0') {
         struct wish wish = {AIM_REPLACE, NOBODY, world_group(office)};
-        world.silent = holder;
+        world.silent = only(recall.subject);
         pursue(wish, ways_find(wish), YEAR);
-        world.silent = 0;
-        world.drill.has_passed = world.drill.had_four_fifths = false;
+        players_dismiss(recall.group, recall.subject);
     }
+    return is_achieved(recall);
 }
 
 /* Everybody takes part, except that two members are silent, or one officer fights a recall. If four
@@ -241,16 +241,14 @@ static void drill_removal(enum aim aim, enum finding finding)
     players_clear_agenda();
     world.keyless = 0;
     world.silent = aim == AIM_EXPEL ? few : 0;
-    if (aim == AIM_RECALL) {
-        appoint_superior(wish.group, few);
-    }
     wish.subject = first_of(few);
     struct ways ways = ways_find(wish);
     ways.count -= ways.items[ways.count - 1].is_detour;
     bool is_removed = pursue(wish, ways, YEAR) != NEVER;
     if (is_removed || world.drill.had_four_fifths) {
-        EXPECT(is_removed, finding, "four fifths voted to %s m%u on %s, and %s blocked it",
-               world_aim_name(aim), wish.subject, ways.items[0].track, names_of(few));
+        EXPECT(is_removed || recalls_by_new_officer(wish), finding,
+               "four fifths voted to %s m%u on %s, and %s blocked it", world_aim_name(aim),
+               wish.subject, ways.items[0].track, names_of(few));
     }
     world_end_drill();
 }

@@ -16,12 +16,12 @@ adopted-in-vain club 11
 amendment-lost club 7
 successor-removed steering-council 73
 winner-unseated club 7
-winner-unseated club 9
+winner-unseated club 176
 winner-skipped kubernetes 32
 winner-waits club 21
 more-against project 32
 text-unread project 5
-small-minority governor 2
+small-minority governor 52
 small-minority cncf 103
 changed-by-hand governor 3
 left-off-roll cncf 0

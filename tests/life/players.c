@@ -202,6 +202,7 @@ static void vote_on_candidates(struct matter *matter, const msgpack_object *ques
     items_foreach (option, at(question, "options")) {
         candidates |= member_at(option, "id");
     }
+    const member_set slate = candidates;
     if (matter->is_drill && (candidates & world_taking_part()) != 0) {
         candidates &= world_taking_part();
     }
@@ -217,8 +218,7 @@ static void vote_on_candidates(struct matter *matter, const msgpack_object *ques
         members_foreach (candidate, list) {
             text = text_of("%s,'m%u'", text, candidate);
         }
-        members_foreach (candidate,
-                         is_at(question, "rule.unranked", "skip") ? candidates & ~list : 0) {
+        members_foreach (candidate, is_at(question, "rule.unranked", "skip") ? slate & ~list : 0) {
             text = text_of("%s,'m%u'", text, candidate);
         }
         matter->cast.pro |= cast(matter, faction, text_of("[%s]", text + 1));

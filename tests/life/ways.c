@@ -36,7 +36,8 @@ member_set ways_officers(const char *power)
 
 const char *ways_staffing_office(unsigned group)
 {
-    return answer_text(rules, text_of("powers.group:%s.0", world.group_names[group]));
+    const char *power = text_of("group:%s", world.group_names[group]);
+    return answer_text(answer_field(answer_at(rules, "powers"), power), "0");
 }
 
 static bool is_named(struct answer map, const char *key, unsigned member)
