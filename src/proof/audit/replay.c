@@ -187,15 +187,27 @@ static enum conclave_code note_ended_step(struct audit_replay *replay, uint32_t 
     return CONCLAVE_OK;
 }
 
+/* Returns true for a notice that names no proposal. */
+static bool is_general_notice(struct slice event)
+{
+    struct codec_tree tree;
+    if (!audit_event_is(event, "notice.added") || codec_parse(&tree, event) != CONCLAVE_OK) {
+        return false; /* audit_events_add reports an event that cannot be parsed */
+    }
+    bool is_general = value_bytes(value_get(&tree.root, "proposal")).size == 0;
+    codec_tree_close(&tree);
+    return is_general;
+}
+
 /* Returns the part that has sent an event. Two things run outside of their parts: what makes up for
- * a timer that was set aside, which sends no notice, and a restore, which sends one. */
+ * a timer that was set aside, and a restore. Only the restore sends a general notice. */
 static struct part part_of(const struct replaying *replaying, struct slice event)
 {
     const struct parts *parts = &replaying->replay->parts;
     const struct part timer = {PART_TIMER, parts->timer_count - 1};
     enum part_kind kind = parts->current.kind;
     if ((kind == PART_ENTRY || kind == PART_INTERNAL) && parts->timer_count > 0 &&
-        parts_is_aside(parts, timer) && !audit_event_is(event, "notice.added")) {
+        parts_is_aside(parts, timer) && !is_general_notice(event)) {
         return timer;
     }
     return kind == PART_ENTRY ? (struct part){PART_COMMAND, replaying->decided} : parts->current;

@@ -27,7 +27,7 @@ static void an_enactment_right_after_its_vote_is_set_aside(void **state)
     audited_vote("p-vote", "p", 3);
     pass_without("timer:0", DAY + 1);
     tracks_expect(&audited, "p", "revision: enact 2 returned");
-    audited_expect_totals(0, 0, 1);
+    audited_expect_totals(0, 0, 2);
 }
 
 static void an_enactment_after_a_wait_is_set_aside(void **state)
@@ -39,7 +39,7 @@ static void an_enactment_after_a_wait_is_set_aside(void **state)
     tracks_pass(&audited, DAY + 1);
     pass_without("timer:0", 5001);
     tracks_expect(&audited, "p", "revision: wait 2 returned");
-    audited_expect_totals(0, 0, 1);
+    audited_expect_totals(0, 0, 2);
 }
 
 static void the_timer_of_a_step_is_set_aside(void **state)
