@@ -256,8 +256,9 @@ enum conclave_code workflow_place_again(const struct workflow *workflow, bool co
  * (workflow_sweep.c) may still change the options for its ballot. */
 enum conclave_code workflow_sweep_holds_vote(const struct workflow *workflow, bool *holds) MUST_USE;
 
-/* Sets `sweeps` to whether the sweep is running. */
-enum conclave_code workflow_is_sweeping(struct kv_transaction *transaction, bool *sweeps) MUST_USE;
+/* Sets `upgrades` to whether the sweep has yet to reach all proposals since an upgrade. */
+enum conclave_code workflow_is_upgrading(struct kv_transaction *transaction, bool *upgrades)
+    MUST_USE;
 
 /* Starts the sweep from its beginning. */
 enum conclave_code workflow_sweep_again(struct machine_context *context) MUST_USE;

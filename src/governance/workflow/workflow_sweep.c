@@ -57,6 +57,13 @@ static enum conclave_code sweep_load(struct kv_transaction *transaction, struct 
     return sweep->after_size <= sizeof sweep->after ? code : CONCLAVE_CORRUPT;
 }
 
+/* This key exists from an upgrade until the sweep is over. */
+static void upgrade_key(struct key *key)
+{
+    key_begin(key, KEY_SWEEP);
+    key_u8(key, 0);
+}
+
 /* Saves the sweep, and sets its timer. If the sweep is over, wakes the votes instead. */
 static enum conclave_code sweep_save(struct machine_context *context, const struct sweep *sweep)
 {
@@ -64,22 +71,27 @@ static enum conclave_code sweep_save(struct machine_context *context, const stru
     key_begin(&key, KEY_SWEEP);
     sweep_encode(record_begin(context, SWEEP_VERSION), sweep);
     TRY(store_put(context->transaction, &key, &context->record));
-    return sweep->stage < SWEPT_STAGES ? timer_set(context, context->head.time_ms, TIMER_SWEEP, 0)
-                                       : workflow_votes_wake(context);
+    if (sweep->stage < SWEPT_STAGES) {
+        return timer_set(context, context->head.time_ms, TIMER_SWEEP, 0);
+    }
+    upgrade_key(&key);
+    TRY(store_remove_if_present(context->transaction, &key));
+    return workflow_votes_wake(context);
 }
 
-enum conclave_code workflow_is_sweeping(struct kv_transaction *transaction, bool *sweeps)
+enum conclave_code workflow_is_upgrading(struct kv_transaction *transaction, bool *upgrades)
 {
-    struct sweep sweep;
-    TRY(sweep_load(transaction, &sweep));
-    *sweeps = sweep.stage < SWEPT_STAGES;
-    return CONCLAVE_OK;
+    struct key key;
+    upgrade_key(&key);
+    return store_has(transaction, &key, upgrades);
 }
 
 enum conclave_code workflow_sweep_holds_vote(const struct workflow *workflow, bool *holds)
 {
     struct kv_transaction *transaction = workflow->context->transaction;
-    TRY(workflow_is_sweeping(transaction, holds));
+    struct sweep sweep;
+    TRY(sweep_load(transaction, &sweep));
+    *holds = sweep.stage < SWEPT_STAGES;
     return *holds ? attached_any(transaction, workflow->run.number, ATTACHED_OPTIONS, holds)
                   : CONCLAVE_OK;
 }
@@ -118,7 +130,13 @@ enum conclave_code workflow_restored(struct machine_context *context)
 
 enum conclave_code workflow_upgraded(struct machine_context *context)
 {
-    return has_constitution(context) ? workflow_constitution_changed(context) : CONCLAVE_OK;
+    struct key key;
+    if (!has_constitution(context)) {
+        return CONCLAVE_OK;
+    }
+    upgrade_key(&key);
+    TRY(store_put_empty(context->transaction, &key));
+    return workflow_constitution_changed(context);
 }
 
 /* --- One proposal --- */

@@ -162,7 +162,7 @@ enum conclave_code workflow_awaits_turn(const struct workflow *workflow, bool *w
     if (workflow->run.has_turn != 0) {
         return CONCLAVE_OK;
     }
-    TRY(workflow_is_sweeping(transaction, waits)); /* the sweep may still call turn_inherit */
+    TRY(workflow_is_upgrading(transaction, waits)); /* the sweep may still call turn_inherit */
     TRY(turn_load(transaction, &last));
     enum conclave_code code = queue_first(transaction, TURN_QUEUE, last.author, &next);
     bool is_taken = turn_is_held(&last) && last.number != workflow->run.number;
