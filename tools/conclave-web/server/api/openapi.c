@@ -62,7 +62,10 @@ const struct openapi_route openapi_own_routes[] = {
      .parameters = {{"proposal", "The proposal", true},
                     {"revision", "By default the newest", false}},
      .shape = "plan"},
-    {.path = "dangers", .summary = "Judge the constitution in force", .shape = "dangers"},
+    {.path = "dangers",
+     .summary = "Judge the constitution in force",
+     .details = "What `conclave constitution plan` warns of.",
+     .shape = "dangers"},
     {.path = "packed",
      .summary = "Get the rules as MessagePack, to edit and sign them",
      .details = "The node's answer to `constitution.get`, `policy.list` or `track.list`. In JSON, "
@@ -192,7 +195,7 @@ static json_t *add(json_t *paths, const char *method, const char *path, const ch
     json_t *item = json_object();
     (void)json_object_set_new(item, method, operation);
     (void)json_object_set_new(paths, scope_format(&scope, "/%s", path), item);
-    ASSERT(!scope.failed);
+    ASSERT(operation != NULL && !scope.failed);
     scope_clear(&scope);
     return operation;
 }
