@@ -2,7 +2,9 @@
 #include "clauses/scenario.h"
 
 #define VOTE(policy_) "{'name':'vote','kind':'vote','policy':'" policy_ "','open_for':86400000"
-#define REVIEW        "{'name':'check','kind':'review','by':['members'],'approvals':1,'within':86400000"
+#define REVIEW                                          \
+    "{'name':'check','kind':'review','by':['members']," \
+    "'approvals':1,'within':86400000"
 #define TALK                                                                                     \
     "{'name':'talk','kind':'discussion','at_least':864000000,'at_most':864000000,'late':'next'," \
     "'takes':['rival']}"

@@ -28,7 +28,7 @@ static void a_proposal_without_a_member_does_not_fit(void **state)
     json_t *proposal = machine_ask(&audited, "proposal.get", "{'id':'p'}");
     machine_expect_at(proposal, "stage", "'revision'");
     json_decref(proposal);
-    audited_expect_totals(0, 0, 2);
+    audited_expect_totals(0, 0, 3);
 }
 
 int main(void)

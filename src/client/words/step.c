@@ -115,7 +115,7 @@ const char *words_step_why(struct answer step)
     return words_say(
         scope, id, "proposal", words_name(scope, WORDS_PROPOSAL, answer_text(details, "proposal")),
         "step", words_of_name(scope, words_label(answer_text(details, "step"))), "field",
-        words_label(answer_text(details, "field")), "track",
+        words_label(answer_text(step, "details.field")), "track",
         words_label(answer_text(details, "track")), "expected", detail_number(details, "expected"),
         "entry", detail_number(details, "entry"), "got", detail_number(details, "got"), "least",
         detail_number(details, "least"), "limit", detail_number(details, "limit"));

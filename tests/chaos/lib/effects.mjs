@@ -71,11 +71,11 @@ function checkEffects(proposals, state) {
       stage: stored.get(id)?.stage,
       groups: members.get(id)?.classes,
       meeting: meetings.has(id) ? [meetings.get(id).title, meetings.get(id).sequence] : undefined,
-      notices: notices.map(({ effect }) => Object.keys(effect)[0]),
+      notices: notices.map(({ kind, effect }) => (effect ? Object.keys(effect)[0] : kind)),
       entries: new Set(notices.map(({ index }) => index)).size,
     };
     const all = { stage: 'accepted', groups: ['crew'], meeting: ['Changed', 1], notices: effects.map((effect) => Object.keys(effect)[0]), entries: 1 };
-    const none = { stage: 'revision', groups: undefined, meeting: undefined, notices: [], entries: 0 };
+    const none = { stage: 'revision', groups: undefined, meeting: undefined, notices: ['not_enacted'], entries: 1 };
     const expected = members.get(prize)?.name === id ? all : none;
     if (!members.has(prize)) problems.push(`neither ${id} nor its rival was enacted`);
     if (!isDeepStrictEqual(found, expected)) problems.push(`${id} has ${JSON.stringify(found)}, and not ${JSON.stringify(expected)}`);

@@ -41,8 +41,9 @@ static void a_condition_says_what_it_needs_and_has(void **state)
     static const char *const cases[][2] = {
         {THREE_YES FIGURES(2, 3, 3, false), "needs 3 yes, has 2"},
         {THREE_YES "}", "yes must be at least 3"},
-        {THREE_YES FIGURES(2, 3, 3, true), "needs 3 yes, has 2; that is enough in a further call, "
-                                           "because all counted votes are in favour"},
+        {THREE_YES FIGURES(2, 3, 3, true),
+         "needs 3 yes, has 2; that is enough in a further call, "
+         "because all counted votes are in favour, or all outside one group"},
         {TWO_THIRDS FIGURES(4, 7, 5, false),
          "needs 5 yes (at least two thirds of 7 yes and no), has 4"},
         {TWO_THIRDS FIGURES(0, 0, 0, false),
