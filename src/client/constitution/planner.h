@@ -34,7 +34,8 @@ struct answer planner_differences(struct answer before, struct answer after) MUS
  *                sponsors. Both presume no tie, and no other amendment that is waiting
  *     times      the remedies as sentences
  *
- * coalition.h defines the figures. A figure is null if it is unknown, or no members can do it. */
+ * coalition.h defines the figures. A figure is null if no members can do it, and `least` also if
+ * it is unknown. Without `exact`, fewer members than the other figures may be enough. */
 struct answer planner_make(struct source *source, struct answer before, struct answer after,
                            const char *proposal) MUST_USE;
 

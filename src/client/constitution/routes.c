@@ -227,12 +227,13 @@ unsigned routes_changes(struct answer track, const char *group)
 
 /* --- Rows --- */
 
+/* An unknown figure stays in the JSON as an upper bound, because null means "impossible" there. */
 static void put_figure(struct answer row, const char *key, uint32_t figure, bool is_known)
 {
     struct scope *scope = row.scope;
-    (void)json_object_set_new(
-        row.json, key,
-        figure == COVER_NONE || !is_known ? json_null() : json_string(scope_number(scope, figure)));
+    (void)json_object_set_new(row.json, key,
+                              figure == COVER_NONE ? json_null()
+                                                   : json_string(scope_number(scope, figure)));
     const char *text = !is_known              ? "?"
                        : figure == COVER_NONE ? words_say(scope, "plan.figure.none")
                                               : words_number(row, key);
@@ -241,9 +242,10 @@ static void put_figure(struct answer row, const char *key, uint32_t figure, bool
 
 void routes_write_figures(struct answer row, const struct coalition *figures)
 {
-    put_figure(row, "pass", figures->pass, figures->is_exact && !figures->is_pass_open);
+    bool is_exact = figures->is_exact && !figures->is_pass_open;
+    put_figure(row, "pass", figures->pass, is_exact);
     put_figure(row, "block", figures->block, figures->is_exact || figures->block == 1);
-    (void)json_object_set_new(row.json, "exact", json_boolean(figures->is_exact));
+    (void)json_object_set_new(row.json, "exact", json_boolean(is_exact));
 }
 
 static const char *ways_text(struct scope *scope, unsigned ways)
@@ -277,7 +279,8 @@ struct answer routes_rows(const struct planning *planning)
                              route->label, "blocked_by", ways_text(scope, figures->ways)));
         put_figure(row, "voters", figures->voters, true);
         put_figure(row, "unopposed", figures->unopposed, figures->is_exact);
-        put_figure(row, "least", figures->least, figures->is_exact && !figures->is_least_open);
+        bool has_least = figures->is_exact && !figures->is_least_open;
+        put_figure(row, "least", has_least ? figures->least : COVER_NONE, has_least);
         routes_write_figures(row, figures);
         (void)json_array_append(rows.json, row.json);
     }

@@ -65,6 +65,14 @@ static void only_a_danger_that_the_old_file_lacks_is_new(void **state)
     assert_says(added, "", "more votes against than for: t. Require a majority");
 }
 
+static void an_unknown_figure_does_not_read_as_impossible(void **state)
+{
+    (void)state;
+    struct answer plan = first_plan(ONE_VOTE("'method':'stv'", ""));
+    assert_int_equal(answer_u64(plan, "tracks.0.pass"), 5);
+    assert_true(json_is_false(answer_at(plan, "tracks.0.exact").json));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -72,6 +80,7 @@ int main(void)
         TEST(what_the_plan_cannot_know_has_no_figure),
         TEST(invitees_who_block_a_quorum_are_a_danger),
         TEST(only_a_danger_that_the_old_file_lacks_is_new),
+        TEST(an_unknown_figure_does_not_read_as_impossible),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
