@@ -196,3 +196,11 @@ STORY(plan_counts_who_qualifies)
     FOUND("club", "board", "m1 m2");
     expect_dangers("few-qualify");
 }
+
+/* Two thirds of five are four. Three are enough only if the member concerned is one of the five. */
+STORY(plan_needs_enough_whoever_is_recused)
+{
+    FOUND(RELEASED("project"), "pmc committers", "m1..m5", "pmc-chair", "m1");
+    assert_string_equal(answer_format(plan_in_force(), "{remedies.4.track} {remedies.4.needs}"),
+                        "remove 4");
+}

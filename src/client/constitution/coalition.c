@@ -423,18 +423,25 @@ static void count_for_authors(struct counting *counting)
 static void count_for_recused(struct counting *counting)
 {
     struct cover *cover = &counting->cover;
+    struct coalition *result = &counting->result;
+    uint32_t fewest = COVER_NONE;
     for (struct cover_kind *kind = cover->kinds; kind < cover->kinds + cover->kind_count; kind++) {
         uint64_t tried_weight = 0;
         for (uint32_t k = 0; k < kind->count && (k == 0 || cover->is_exact); k++) {
             uint64_t weight = kind->sums[k + 1] - kind->sums[k];
             if (weight != tried_weight && goes_on(counting)) {
                 kind->absent = k;
+                result->unopposed = COVER_NONE;
                 count_for_authors(counting);
+                fewest = result->unopposed < fewest ? result->unopposed : fewest;
+                result->enough = result->unopposed > result->enough ? result->unopposed
+                                                                    : result->enough;
             }
             tried_weight = weight;
         }
         kind->absent = COVER_NONE;
     }
+    result->unopposed = fewest;
 }
 
 struct coalition coalition_count(const struct census *census,
@@ -457,6 +464,7 @@ struct coalition coalition_count(const struct census *census,
             count_for_recused(&counting);
         } else {
             count_for_authors(&counting);
+            counting.result.enough = counting.result.unopposed;
         }
         counting.result.is_exact = (counting.cover.is_exact && counting.gates.is_exact) ||
                                    counting.result.voters == 0;

@@ -41,6 +41,7 @@ struct coalition_question {
 struct coalition {
     uint32_t voters;
     uint32_t pass, unopposed, least, block; /* COVER_NONE: impossible */
+    uint32_t enough;                        /* like `unopposed`, whoever is recused */
     unsigned ways;                          /* in which `block` members can block */
     bool is_exact;                          /* otherwise fewer members may be enough */
     bool minority_wins;                     /* a vote can pass with more against than for */

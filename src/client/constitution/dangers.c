@@ -90,8 +90,9 @@ static void check_membership(const struct findings *findings)
         answer_is(answer_has(file, "reads") ? file : planning->cluster, "reads", "members");
     /* Half of the voters must be enough. */
     bool needs_most = removal.route != NULL &&
-                      2 * removal.needs > removal.route->figures.voters +
-                                              !answer_has(removal.route->question.track, "recuse");
+                      2 * removal.route->figures.unopposed >
+                          removal.route->figures.voters +
+                              !answer_has(removal.route->question.track, "recuse");
     note(findings, is_held(findings, "rules"), "few-decide", "`powers.rules`");
     note(findings, is_held(findings, "membership"), "few-decide", "`powers.membership`");
     note(findings, remedies_find(planning, REMEDY_RECOVER, "").needs == COVER_NONE, "no-recovery",

@@ -109,7 +109,7 @@ static struct remedy on_route(const struct planning *planning, const struct rout
 {
     return (struct remedy){.route = route,
                            .needs = route == NULL ? COVER_NONE
-                                                  : (uint32_t)longer(route->figures.unopposed, 1),
+                                                  : (uint32_t)longer(route->figures.enough, 1),
                            .time_ms = route == NULL ? TIME_UNKNOWN : full_time(planning, route, 0)};
 }
 
