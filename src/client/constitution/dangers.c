@@ -54,8 +54,9 @@ static void check_route(const struct findings *findings, const struct route *rou
         return;
     }
     uint32_t members = census->count - census->invitee_count;
-    /* If abstentions count against a proposal, `least` may be out of reach. */
-    uint64_t fewest = figures->counts_abstentions ? figures->unopposed : figures->least;
+    /* If abstentions count against a proposal, they can fill only about half of its quorum. */
+    uint64_t majority = figures->counts_abstentions ? figures->unopposed / 2 + 1 : 0;
+    uint64_t fewest = majority > figures->least ? majority : figures->least;
     note(findings, (uint64_t)figures->pass * FEW_OF_MEMBERS < members, "few-decide",
          with_share(census->scope, route->label, figures->pass, members));
     note(findings,

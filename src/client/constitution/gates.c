@@ -366,6 +366,14 @@ static void list_vote(const struct listing *listing)
         need_vetoers(listing, veto_revises, "veto.revise");
     }
     need_vote_conditions(listing);
+    if (listing->mode == GATES_HELPED && answer_is(policy, "base", "cast") &&
+        answer_is(policy, "method", "yesno") &&
+        listing->gates->lightest[own->set] == listing->gates->heaviest[own->set] &&
+        !answer_has(listing->step, "meeting")) {
+        /* All who fill the quorum count in the base. */
+        need_heads(listing, outvoted, own->set,
+                   share_of(answer_at(policy, "pass"), quorum_needed(policy, "heads", voters)));
+    }
     bool needs_none = listing->mode != GATES_UNOPPOSED && listing->mode != GATES_BLOCKED &&
                       support_needed(policy, weight, weight) == 0;
     need_weight(listing, outvoted, own->set,

@@ -73,6 +73,18 @@ static void an_unknown_figure_does_not_read_as_impossible(void **state)
     assert_true(json_is_false(answer_at(plan, "tracks.0.exact").json));
 }
 
+static void abstentions_that_count_fill_half_of_a_quorum(void **state)
+{
+    (void)state;
+    node.member_count = 90; /* five yes and four abstentions */
+    struct answer plan =
+        first_plan("{'policies':{'majority':{'method':'yesno','base':'cast',"
+                   "'pass':[1,2,'>'],'quorum':[1,10,'heads']}},'tracks':{" AMEND ","
+                   "'t':{'categories':['t'],'steps':[" VOTE("members", DAY) "]}}}");
+    assert_says(planner_dangers(plan), "", "amend (5 of 90)");
+    assert_int_equal(answer_u64(plan, "tracks.1.least"), 5);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -81,6 +93,7 @@ int main(void)
         TEST(invitees_who_block_a_quorum_are_a_danger),
         TEST(only_a_danger_that_the_old_file_lacks_is_new),
         TEST(an_unknown_figure_does_not_read_as_impossible),
+        TEST(abstentions_that_count_fill_half_of_a_quorum),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
