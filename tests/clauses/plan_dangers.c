@@ -147,14 +147,14 @@ STORY(plan_of_released_governor)
 }
 
 /* Abstainers make the quorum, and no track changes the generals. Seven members overrule the veto of
- * three generals, but six do not overrule four. */
+ * three generals, but six do not overrule four. Two generals and a friend stop any amendment. */
 STORY(plan_of_released_hive)
 {
     FOUND(RELEASED("hive"), "generals", "m1..m4",
           "final-reviewer operators core-leader security-leader", "m5");
-    expect_dangers("no-recovery silent-stay few-suffice no-refill own-veto");
+    expect_dangers("no-recovery silent-stay few-suffice no-refill own-veto few-block");
     resign("m4", "generals");
-    expect_dangers("no-recovery silent-stay few-suffice no-refill");
+    expect_dangers("no-recovery silent-stay few-suffice no-refill few-block");
 }
 
 /* --- The offered templates --- */
@@ -203,4 +203,49 @@ STORY(plan_needs_enough_whoever_is_recused)
     FOUND(RELEASED("project"), "pmc committers", "m1..m5", "pmc-chair", "m1");
     assert_string_equal(answer_format(plan_in_force(), "{remedies.4.track} {remedies.4.needs}"),
                         "remove 4");
+}
+
+/* --- Other files --- */
+
+static void expect_danger(const char *part)
+{
+    const char *text = words_list_join(planner_dangers(plan_in_force()), "\n");
+    stage_note("%s", text);
+    assert_non_null(strstr(text, part));
+}
+
+/* Five must vote. */
+STORY(plan_of_hive_with_three)
+{
+    admit("m1 m2");
+    seat("final-reviewer", "m1 m2");
+    adopt("hive");
+    expect_danger("nothing can pass on: improvement.");
+}
+
+/* A resolution needs five sponsors. */
+STORY(plan_of_debian_with_three)
+{
+    admit("m1 m2");
+    seat("leader", "m1");
+    adopt("debian");
+    expect_danger("nothing can pass on: resolution.");
+}
+
+#define BOARD_VOTES \
+    "[{'name':'v','kind':'vote','by':['board'],'policy':'majority','open_for':86400000}]"
+
+STORY(plan_of_a_board_that_calls_its_election)
+{
+    write_in("tracks.early-election", "steps", BOARD_VOTES);
+    FOUND("club", "board", "m1..m3");
+    expect_dangers("own-election");
+}
+
+/* With the keys of the others, two of the board would have all votes. */
+STORY(plan_of_a_board_that_replaces_keys)
+{
+    write_in("tracks", "help", "{'may':['recover'],'steps':" BOARD_VOTES "}");
+    FOUND("club", "board", "m1..m3");
+    expect_danger("against all others: help (2 of 10).");
 }

@@ -6,6 +6,7 @@
 
 #define FEW_OF_MEMBERS 3u  /* under a third are too few to decide against all others */
 #define FEW_OF_VOTERS  10u /* under a tenth are too few to decide at all */
+#define FEW_TO_BLOCK   4u  /* up to a quarter are too few to stop every amendment */
 #define ALONE_AMONG    4u  /* so is one of this many voters, or more */
 
 struct findings {
@@ -50,7 +51,14 @@ static void check_route(const struct findings *findings, const struct route *rou
          "invitees-block", route->label);
     note(findings, figures->minority_wins && !answer_has(track, "elects"), "minority-wins",
          route->label);
-    if (!answer_contains(track, "may", "rules") && routes_changes(track, "members") == 0) {
+    bool is_daily = answer_count(track, "categories") > 0 ||
+                    (routes_changes(track, "members") & ROUTES_ADD) != 0;
+    note(findings,
+         is_daily && route->is_easiest && roll > 0 && figures->pass == COVER_NONE &&
+             figures->is_exact,
+         "cannot-pass", route->name);
+    if (!answer_contains(track, "may", "rules") && routes_changes(track, "members") == 0 &&
+        !routes_recovers(track)) {
         return;
     }
     uint32_t members = census->count - census->invitee_count;
@@ -69,12 +77,16 @@ static void check_amendment(const struct findings *findings, const struct route 
 {
     const struct coalition *figures = &route->figures;
     struct answer authors = coalition_authors(route->question.track);
-    /* Further calls overcome absence, and from version 6 on the veto of a group. */
+    /* Further calls overcome absence, and from version 6 on a veto that no other voter joins. */
     bool is_veto_final = findings->census->is_version_5 ||
                          answer_is(route->question.policy, "veto.class", "members");
     unsigned overcome = COALITION_QUORUM | (is_veto_final ? 0 : COALITION_VETO);
-    note(findings, figures->block == 1 && figures->voters >= 3 && (figures->ways & ~overcome) != 0,
-         "one-blocks", route->name);
+    uint64_t blockers = (uint64_t)figures->block + ((figures->ways & ~overcome) == 0);
+    note(findings, blockers == 1 && figures->voters >= 3, "one-blocks", route->name);
+    note(findings,
+         blockers > 1 && figures->ways != COALITION_QUORUM &&
+             (uint64_t)figures->block * FEW_TO_BLOCK <= figures->voters,
+         "few-block", with_share(findings->census->scope, route->name, blockers, figures->voters));
     note(findings, !answer_contains(authors, "", "members"), "rules-freeze", words_and(authors));
 }
 
@@ -142,14 +154,29 @@ static uint32_t count_qualified(const struct census *census, const char *name, s
     return census_count(census, qualified);
 }
 
+/* Returns whether a group decides on calling the election of all its seats for a new term. */
+static bool calls_own_election(struct answer track, const char *group)
+{
+    bool calls = answer_contains(track, "may", "group.call-election");
+    answer_foreach (effect, track, "effects") {
+        struct answer call = answer_field(effect, "group.call-election");
+        calls = calls || (answer_is(call, "group", group) && answer_is(call, "seats", "all") &&
+                          answer_is(call, "term", "whole"));
+    }
+    return calls && answer_contains(coalition_step_groups(coalition_vote_step(track)), "", group);
+}
+
 static void check_group(const struct findings *findings, const char *name, struct answer group)
 {
     const struct census *census = findings->census;
     struct remedy refill = remedies_find(findings->planning, REMEDY_ELECT, name);
     uint32_t qualified = count_qualified(census, name, group);
     uint64_t seats = answer_u64(group, "seats");
+    bool is_elected = routes_election(findings->planning, name) != NULL;
     bool votes = false;
+    bool calls = false;
     planning_foreach_route (route, findings->planning) {
+        calls = calls || calls_own_election(route->question.track, name);
         answer_foreach (step, route->question.track, "steps") {
             votes = votes || (answer_is(step, "kind", "vote") &&
                               (answer_is(step, "by", name) || answer_contains(step, "by", name)));
@@ -158,8 +185,8 @@ static void check_group(const struct findings *findings, const char *name, struc
     note(findings, refill.power != NULL && votes, "picks-voters", name);
     note(findings, refill.power == NULL && vetoes_own_removal(findings, name), "own-veto", name);
     note(findings, refill.needs == COVER_NONE, "no-refill", name);
-    note(findings, answer_has(group, "cap") && routes_election(findings->planning, name) != NULL,
-         "cap-skips", name);
+    note(findings, is_elected && calls, "own-election", name);
+    note(findings, is_elected && answer_has(group, "cap"), "cap-skips", name);
     note(findings, qualified < seats, "few-qualify",
          with_share(census->scope, name, qualified, seats));
 }

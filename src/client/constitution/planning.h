@@ -86,6 +86,9 @@ unsigned routes_changes(struct answer track, const char *group);
 bool routes_can_name(struct answer track);
 bool routes_names_member(struct answer track);
 
+/* Returns whether a track's effects can replace the keys of members. */
+bool routes_recovers(struct answer track);
+
 /* Returns the route that elects a group, or NULL. */
 const struct route *routes_election(const struct planning *planning, const char *group);
 

@@ -91,8 +91,7 @@ static bool serves(const struct census *census, struct answer track, enum remedy
         return kind == REMEDY_AMEND && answer_contains(track, "may", "rules");
     }
     if (kind == REMEDY_RECOVER) {
-        return answer_contains(track, "may", "recover") ||
-               answer_contains(track, "may", "member.replace-keys");
+        return routes_recovers(track);
     }
     if (kind == REMEDY_REMOVE) {
         return (routes_changes(track, "members") & ROUTES_REMOVE) != 0;

@@ -169,6 +169,12 @@ bool routes_names_member(struct answer track)
     return names;
 }
 
+bool routes_recovers(struct answer track)
+{
+    return answer_contains(track, "may", "recover") ||
+           answer_contains(track, "may", "member.replace-keys");
+}
+
 static unsigned changes_members(struct answer track)
 {
     bool has_all = answer_contains(track, "may", "membership");
