@@ -93,6 +93,7 @@ void census_add(struct census *census, struct answer member)
     struct census_member record = {
         .id = scope_copy(census->scope, slice_of_text(answer_text(member, "id"))),
         .weight = answer_u64(member, "weight"),
+        .admitted_ms = answer_u64(member, "time"),
         .is_chair = answer_contains(member, "roles", "chair"),
         .is_invitee = json_is_false(answer_at(member, "joined").json)};
     size_t i;

@@ -15,6 +15,7 @@
 struct census_member {
     const char *id;
     uint64_t weight;
+    uint64_t admitted_ms;
     bool is_chair;
     bool is_invitee;                                              /* has not joined */
     uint64_t groups[LIMIT_CONSTITUTION_ITEMS / CENSUS_WORD_BITS]; /* a bitmap over the groups */

@@ -2,7 +2,7 @@
  * or are outnumbered. Each danger has a stable code, which is also the id of its two messages. See
  * planning.h. */
 #include "client/constitution/planning.h"
-#include "client/words/words.h"
+#include "common/base/clock.h"
 
 #define FEW_OF_MEMBERS 3u  /* under a third are too few to decide against all others */
 #define FEW_OF_VOTERS  10u /* under a tenth are too few to decide at all */
@@ -139,10 +139,21 @@ static bool vetoes_own_removal(const struct findings *findings, const char *grou
     return true;
 }
 
-/* Counts the members whom `requires` and `excludes` allow. The other limits pass with time. */
-static uint32_t count_qualified(const struct census *census, const char *name, struct answer group)
+/* Counts the members whom `member_for`, `requires` and `excludes` allow. Time as an applicant
+ * counts here, because member.list does not tell it apart. */
+static uint32_t count_qualified(const struct planning *planning, const char *name,
+                                struct answer group)
 {
-    uint64_t *qualified = census_group(census, census->scope, "members", CENSUS_ACTING);
+    const struct census *census = &planning->census;
+    const uint64_t wait_ms = planning->founded_ms == 0 ? 0 : answer_u64(group, "member_for");
+    const uint64_t now_ms = clock_wall_ms(&clock_system);
+    uint64_t *qualified = census_nobody(census, census->scope);
+    for (uint32_t rank = 0; rank < census->count; rank++) {
+        uint64_t since_ms = census->members[rank].admitted_ms;
+        if (wait_ms == 0 || since_ms <= planning->founded_ms || since_ms + wait_ms <= now_ms) {
+            census_put(qualified, rank);
+        }
+    }
     answer_foreach_field (other, rules, census->file, "groups") {
         if (answer_contains(group, "requires", other)) {
             census_keep(census, qualified, census_holders(census, other));
@@ -170,8 +181,11 @@ static void check_group(const struct findings *findings, const char *name, struc
 {
     const struct census *census = findings->census;
     struct remedy refill = remedies_find(findings->planning, REMEDY_ELECT, name);
-    uint32_t qualified = count_qualified(census, name, group);
+    uint32_t qualified = count_qualified(findings->planning, name, group);
     uint64_t seats = answer_u64(group, "seats");
+    uint64_t terms = answer_u64(group, "max_terms");
+    /* Others must serve while holders sit out a term, even if these take turns. */
+    uint64_t needed = seats + (terms == 0 ? 0 : (seats + terms - 1) / terms);
     bool is_elected = routes_election(findings->planning, name) != NULL;
     bool votes = false;
     bool calls = false;
@@ -187,8 +201,8 @@ static void check_group(const struct findings *findings, const char *name, struc
     note(findings, refill.needs == COVER_NONE, "no-refill", name);
     note(findings, is_elected && calls, "own-election", name);
     note(findings, is_elected && answer_has(group, "cap"), "cap-skips", name);
-    note(findings, qualified < seats, "few-qualify",
-         with_share(census->scope, name, qualified, seats));
+    note(findings, qualified < needed, "few-qualify",
+         with_share(census->scope, name, qualified, needed));
 }
 
 struct answer dangers_rows(const struct planning *planning)

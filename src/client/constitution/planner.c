@@ -36,6 +36,20 @@ static bool read_members(struct census *census, struct source *source)
     return members.code == CONCLAVE_OK && census_finish(census);
 }
 
+/* Sets `founded_ms`. Returns false after a failed query. */
+static bool read_founding(struct planning *planning, struct source *source)
+{
+    answer_foreach_field (name, group, planning->census.file, "groups") {
+        if (answer_has(group, "member_for") && planning->census.before.json != NULL) {
+            struct answer first =
+                source_ask(source, "constitution.get", PARAMS(param_number("version", 1)));
+            planning->founded_ms = answer_u64(first, "time");
+            return first.json != NULL;
+        }
+    }
+    return true;
+}
+
 static const char *summary_text(const struct census *census, size_t change_count)
 {
     struct scope *scope = census->scope;
@@ -69,7 +83,8 @@ static json_t *make(struct planning *planning, struct source *source)
     planning->cluster = source_ask(source, "cluster.get");
     planning->census.is_version_5 = answer_u64(planning->cluster, "rules") == STATE_VERSION_5;
     if (planning->cluster.json == NULL || !read_members(&planning->census, source) ||
-        !planning_find_routes(planning) || !planning_read_trustees(planning, source)) {
+        !read_founding(planning, source) || !planning_find_routes(planning) ||
+        !planning_read_trustees(planning, source)) {
         return NULL;
     }
     size_t main_count = 0;

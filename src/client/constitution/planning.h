@@ -43,6 +43,7 @@ struct planning {
     struct answer cluster;         /* of cluster.get */
     struct answer trustees; /* under the new file, as in trustee.list; empty if it needs none */
     bool trustees_follow_nodes;
+    uint64_t founded_ms; /* of the first constitution; 0 if there is none, or no `member_for` */
 };
 
 #define planning_foreach_route(route_, planning_)          \

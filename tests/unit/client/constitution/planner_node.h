@@ -84,7 +84,9 @@ static void write_members(struct slice packed)
     codec_write_text(&node.packed, "items");
     codec_write_array(&node.packed, end - first);
     for (unsigned n = first; n < end; n++) {
-        codec_write_map(&node.packed, 5);
+        codec_write_map(&node.packed, 6);
+        codec_write_text(&node.packed, "time");
+        codec_write_u64(&node.packed, n);
         codec_write_text(&node.packed, "joined");
         codec_write_bool(&node.packed, n >= node.invitees);
         codec_write_text(&node.packed, "id");

@@ -8,6 +8,10 @@
 #define ONE_VOTE(own_, step_) \
     BOARD(",'own':{" own_ "}", "{'name':'v','kind':'vote','policy':'own','open_for':1" step_ "}")
 
+#define LIMITED(limits_)                                                             \
+    "{'groups':{'g0':{" limits_ "}},'powers':{'polls':['g0']},'policies':{" MAJORITY \
+    "},'tracks':{" AMEND "}}"
+
 static void expect_passing(const char *file, const char *expected)
 {
     assert_string_equal(
@@ -85,6 +89,20 @@ static void abstentions_that_count_fill_half_of_a_quorum(void **state)
     assert_int_equal(answer_u64(plan, "tracks.1.least"), 5);
 }
 
+static void limits_on_terms_and_newcomers_leave_too_few(void **state)
+{
+    (void)state;
+    assert_false(
+        says(planner_dangers(first_plan(LIMITED("'seats':4,'max_terms':1"))), "", "qualify"));
+    assert_says(planner_dangers(first_plan(LIMITED("'seats':5,'max_terms':1"))), "",
+                "g0 (9 of 10)");
+    node.in_force = "{'time':1}"; /* m0 and m1 are founders, and the others came in 1970 */
+    struct answer brief = file_of(LIMITED("'seats':3,'member_for':" DAY));
+    struct answer endless = file_of(LIMITED("'seats':3,'member_for':" DAY "000000"));
+    assert_false(says(planner_judge(&node.source, brief), "dangers", "qualify"));
+    assert_says(planner_judge(&node.source, endless), "dangers", "g0 (2 of 3)");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -94,6 +112,7 @@ int main(void)
         TEST(only_a_danger_that_the_old_file_lacks_is_new),
         TEST(an_unknown_figure_does_not_read_as_impossible),
         TEST(abstentions_that_count_fill_half_of_a_quorum),
+        TEST(limits_on_terms_and_newcomers_leave_too_few),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

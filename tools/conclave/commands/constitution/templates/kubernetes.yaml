@@ -3,7 +3,7 @@
 # For private ballots, add `hidden: secret` to the policy `condorcet`. The cluster then needs
 # trustees.
 # On purpose (few-decide): the committee changes the rules, and election officers admit members.
-# On purpose (few-qualify): the charter needs seven members, and endorsers from three employers.
+# On purpose (few-qualify): the charter needs eleven members, and endorsers from three employers.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
