@@ -48,6 +48,7 @@ static void expect_dangers(const char *codes)
     answer_foreach (danger, plan, "dangers") {
         assert_true(answer_contains(expected, "", answer_text(danger, "code")));
         assert_false(answer_is(danger, "amend", ""));
+        assert_null(strchr(answer_text(danger, "amend"), '`')); /* members read it on the pages */
     }
     assert_int_equal(answer_count(plan, "dangers"), answer_count(expected, ""));
 }

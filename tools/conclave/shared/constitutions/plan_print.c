@@ -2,7 +2,6 @@
 #include "shared/constitutions/plan_print.h"
 
 #include "client/constitution/drawing.h"
-#include "client/constitution/planner.h"
 #include "client/words/words.h"
 #include "shared/session/listing.h"
 
@@ -35,6 +34,34 @@ static void print_texts(const struct output *output, const char *heading, struct
         }
     }
     print_omitted(output, answer_count(texts, ""), most);
+}
+
+/* Adds what to type to each danger's advice, which the pages show too. */
+static struct answer danger_texts(struct answer plan)
+{
+    static const char *const hints[][2] = {
+        {"minority-wins", "conditions: [yes > no]"},
+        {"few-decide", "by: [members]"},
+        {"few-suffice", "conditions: [yes >= 1/10 of roll, yes >= 2]"},
+        {"rules-freeze", "from: [members]"},
+        {"no-recovery", "powers.recover, may: [recover]"},
+        {"silent-stay", "powers.depart, may: [member.revoke]"},
+        {"expelled-read", "member.revoke"},
+        {"no-refill", "may: [group:NAME], elects.vacancy"},
+        {"own-election", "term: rest"},
+        {"cap-skips", "cap"},
+        {"old-version", "conclave cluster upgrade"}};
+    struct answer texts = words_list(plan.scope);
+    answer_foreach (danger, plan, "dangers") {
+        const char *text = answer_format(danger, "{text} {amend}");
+        for (size_t i = 0; i < sizeof hints / sizeof hints[0]; i++) {
+            if (answer_is(danger, "code", hints[i][0])) {
+                text = words_note(plan.scope, text, hints[i][1]);
+            }
+        }
+        words_add(texts, text);
+    }
+    return texts;
 }
 
 static void print_table(const struct output *output, const char *heading, struct answer rows,
@@ -90,7 +117,7 @@ void plan_print(const struct output *output, struct answer plan, bool is_whole)
                                                    {NULL}};
     size_t most = is_whole ? SIZE_MAX : SHORT_ROWS;
     output_styled_words(output, OUTPUT_BOLD, 0, answer_text(plan, "summary"));
-    print_texts(output, "Dangers", planner_dangers(plan), OUTPUT_NOTICE, SIZE_MAX);
+    print_texts(output, "Dangers", danger_texts(plan), OUTPUT_NOTICE, SIZE_MAX);
     print_texts(output, "Warnings", answer_at(plan, "warnings"), OUTPUT_NOTICE, most);
     size_t main_count = is_whole ? 0 : answer_u64(plan, "main_consequences");
     if (main_count == 0) {
