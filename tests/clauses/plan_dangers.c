@@ -250,3 +250,16 @@ STORY(plan_of_a_board_that_replaces_keys)
     FOUND("club", "board", "m1..m3");
     expect_danger("against all others: help (2 of 10).");
 }
+
+/* A script for the release may give both offices to one member, or the chair to an outsider. */
+STORY(debian_takes_the_holders_that_its_release_took)
+{
+    FOUND("debian", "leader secretary", "m1");
+    expect_holders("secretary", "m1");
+}
+
+STORY(project_takes_the_holders_that_its_release_took)
+{
+    FOUND("project", "pmc", "m1..m3", "pmc-chair", "m4");
+    expect_holders("pmc-chair", "m4");
+}

@@ -14,7 +14,7 @@ groups:
   # EDIT. Without a first leader, an election begins at once. A leader stays for up to 60 days
   # after the term, if the election must be repeated.
   leader: {seats: 1, term: 365d, holdover: 60d, initial: []}
-  secretary: {seats: 1, excludes: [leader], initial: []} # EDIT
+  secretary: {seats: 1, initial: []} # EDIT: `excludes: [leader]` keeps the two offices apart
   committee: {initial: []} # EDIT: the technical committee
   delegates: {initial: []} # EDIT: they run the servers, and keep order
 

@@ -16,7 +16,7 @@ groups:
   # declare as their affiliation. Whoever misses three votes in a row becomes inactive, and so is
   # like a regular member until `make-voting` passes.
   voting: {cap: 1/4, inactive_after: 3, initial: []}
-  chairperson: {seats: 1, term: 365d, holdover: 60d, requires: [voting], initial: []} # EDIT
+  chairperson: {seats: 1, term: 365d, holdover: 60d, initial: []} # EDIT: a voting member
   council: {initial: []} # EDIT: the second body, which approves changes of this charter
   operators: {initial: []} # EDIT: they run the servers
 

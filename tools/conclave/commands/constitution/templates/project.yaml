@@ -15,7 +15,7 @@ groups:
   # do not count as absent.
   pmc: {pause: true, initial: []} # EDIT: at least three, or no release can pass
   committers: {initial: []} # EDIT: also list the members of the PMC
-  pmc-chair: {requires: [pmc], seats: 1, initial: []} # EDIT: a member of the PMC
+  pmc-chair: {seats: 1, initial: []} # EDIT: a member of the PMC. `requires: [pmc]` enforces that
   operators: {initial: []} # EDIT: they run the servers with the chair
 
 powers: # each holder of these groups can act alone. Other actions need a proposal
