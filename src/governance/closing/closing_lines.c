@@ -49,7 +49,7 @@ static enum conclave_code find_delegate(struct machine_context *context,
         TRY(is_revoked(context, member, &revoked));
     }
     uint32_t voter = is_out && !revoked ? UINT32_MAX : find_voter(closing, member);
-    *to = member == 0 ? CARRY_TO_NOBODY : voter == UINT32_MAX ? CARRY_TO_OUTSIDE : voter;
+    *to = voter == UINT32_MAX ? CARRY_TO_OUTSIDE : voter;
     return CONCLAVE_OK;
 }
 
@@ -74,7 +74,10 @@ static enum conclave_code read_scope(struct machine_context *context, const stru
             continue;
         }
         if (delegation_holds(&delegation, at_ms)) {
-            TRY(find_delegate(context, closing, delegation.to, &lines[voter].to));
+            lines[voter].to = CARRY_TO_NOBODY;
+            if (delegation.to != 0) {
+                TRY(find_delegate(context, closing, delegation.to, &lines[voter].to));
+            }
         }
         voter++;
     }

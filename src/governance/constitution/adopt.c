@@ -17,6 +17,7 @@
 #include "governance/group/power.h"
 #include "governance/meeting/meeting_adopt.h"
 #include "governance/member/invitation.h"
+#include "governance/member/out.h"
 #include "governance/notice/notice.h"
 #include "governance/policy/policy_feasibility.h"
 #include "governance/policy/policy_store.h"
@@ -267,6 +268,7 @@ static enum conclave_code publish(struct machine_context *context, struct adopti
     TRY(constitution_save(context, constitution, packed, adoption->source));
     TRY(event_emit(context, "constitution.adopted", &event));
     TRY(notice_add(context, &notice));
+    TRY(member_set_out(context, MEMBER_ALL_INACTIVE, true));
     return workflow_constitution_changed(context);
 }
 

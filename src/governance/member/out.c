@@ -2,13 +2,24 @@
 #include "governance/member/out.h"
 
 #include "common/base/state_version.h"
+#include "governance/member/member.h"
 #include "governance/state/store.h"
 
 enum conclave_code member_is_out(struct kv_transaction *transaction, uint32_t member, bool *is_out)
 {
     struct key key;
-    key_of_u32(&key, KEY_MEMBER_OUT, member);
-    return store_has(transaction, &key, is_out);
+    struct member found;
+    bool goes_by_status = false;
+    key_of_u32(&key, KEY_MEMBER_OUT, MEMBER_ALL_INACTIVE);
+    TRY(store_has(transaction, &key, &goes_by_status));
+    if (!goes_by_status) {
+        key_of_u32(&key, KEY_MEMBER_OUT, member);
+        return store_has(transaction, &key, is_out);
+    }
+    TRY(member_load(transaction, member, &found));
+    *is_out = found.status == MEMBER_SUSPENDED || found.status == MEMBER_RETIRED ||
+              found.status == MEMBER_REVOKED;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code member_set_out(struct machine_context *context, uint32_t member, bool is_out)

@@ -1,12 +1,15 @@
-/* A member is out after leaving, a revocation, or a decision that suspends or retires them. Such a
- * member keeps their own ballots and approvals, but blocks nothing and votes for nobody else.
+/* Members who are out keep their own ballots and approvals, but block nothing and vote for nobody
+ * else. Once a file has been adopted under STATE_VERSION_6, these are all suspended, retired and
+ * revoked members.
  *
- * A status that an officer sets by hand puts nobody out. Otherwise that officer could void
- * delegated votes, objections and concerns. Nobody is out before STATE_VERSION_6. */
+ * Until then, only leaving, a revocation or a vote under that version puts a member out. Otherwise
+ * the upgrade would let an officer void delegated votes, objections and concerns. */
 #ifndef GOVERNANCE_OUT_H
 #define GOVERNANCE_OUT_H
 
 #include "governance/state/context.h"
+
+#define MEMBER_ALL_INACTIVE 0u /* for member_set_out: all who are or become inactive */
 
 enum conclave_code member_is_out(struct kv_transaction *transaction, uint32_t member, bool *is_out)
     MUST_USE;

@@ -273,10 +273,10 @@ static enum conclave_code write_change(struct machine_context *context, void *ar
     } else if (!same_fields(before, &after)) {
         TRY(member_replace(context, before, &after));
     }
-    /* A decision can also confirm a status that an officer has set. */
-    if (context->head.state_version >= STATE_VERSION_6 && before != NULL &&
-        plan->change->command->enactment != NULL && plan->change->sets_status &&
-        !member_contributes(&after)) {
+    /* A vote can also confirm a status that an officer has set. */
+    const struct enactment *enactment = plan->change->command->enactment;
+    if (context->head.state_version >= STATE_VERSION_6 && before != NULL && enactment != NULL &&
+        enactment->decision.size > 0 && plan->change->sets_status && !member_contributes(&after)) {
         TRY(member_set_out(context, after.number, true));
         TRY(reviews_changed(context));
     }

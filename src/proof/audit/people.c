@@ -296,13 +296,16 @@ enum conclave_code audit_people_admit_as(struct audit_people *people, struct sli
     return CONCLAVE_OK;
 }
 
+static bool is_gone(const struct audit_person *person)
+{
+    return !person->active && !person->applies && !person->historic;
+}
+
 enum conclave_code audit_people_update(struct audit_people *people, const msgpack_object *body)
 {
     struct audit_person *person = audit_people_find(people, value_bytes(value_get(body, "id")));
     TRY(person == NULL ? CONCLAVE_NOT_FOUND : change(people->heap, person, body));
-    if (person->active || person->applies) {
-        audit_people_set_out(people, person, false);
-    }
+    audit_people_set_out(people, person, is_gone(person) && (person->out || people->out_by_status));
     return CONCLAVE_OK;
 }
 
@@ -438,6 +441,15 @@ void audit_people_set_out(struct audit_people *people, struct audit_person *pers
         person->out = out;
         people->revocations++;
     }
+}
+
+void audit_people_adopt(struct audit_people *people)
+{
+    for (size_t i = 0; !people->out_by_status && i < people->count; i++) {
+        paged_enforce_limit(people->heap);
+        audit_people_set_out(people, people->all[i], is_gone(people->all[i]));
+    }
+    people->out_by_status = people->rules >= AUDIT_RULES_LIFE;
 }
 
 void audit_people_vote_in(struct audit_person *person)

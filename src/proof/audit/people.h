@@ -87,7 +87,7 @@ struct audit_person {
     struct audit_departure departure;
     bool revoked;
     uint64_t since_ms; /* when the present membership began */
-    bool out;          /* has left, is revoked, or was suspended or retired by a decision */
+    bool out;          /* blocks nothing, and votes for nobody else */
     uint64_t weight;
     bool active;
     bool applies; /* the member is an applicant */
@@ -122,6 +122,7 @@ struct audit_people {
     uint64_t rules;       /* the state machine version in force */
     uint64_t now_ms;      /* log time of the current entry */
     uint32_t revocations; /* how often a member was revoked, went out or came back */
+    bool out_by_status;   /* even members whom an officer suspends or retires are out */
     bool confirm_joins;
     /* The members that existed when the chair with this number, alone, turned it off. */
     size_t still_confirmed;
@@ -209,6 +210,9 @@ enum conclave_code audit_people_revoke(struct audit_people *people, const msgpac
 
 /* Sets `out`, if the state machine version has it. */
 void audit_people_set_out(struct audit_people *people, struct audit_person *person, bool out);
+
+/* Follows the adoption of a file: sets `out_by_status`, if the state machine version has it. */
+void audit_people_adopt(struct audit_people *people);
 
 /* Makes an applicant an active member, because their application has passed its vote. Does nothing
  * for other members. */

@@ -269,6 +269,7 @@ static void put_in_force(const struct audit_case *command, struct audit_file *fi
     *(file->earlier == NULL ? &constitution->first : &file->earlier->later) = file;
     constitution->file = file;
     constitution->adoptions++;
+    audit_people_adopt(&command->audit->people);
     command->audit->rights.constitution = constitution;
 }
 

@@ -446,7 +446,8 @@ enum conclave_code audit_holders_apply(struct audit_case *command)
     TRY(by_effect && admits ? admit_again(audit, person, envelope->body)
                             : audit_record_member(command));
     TRY(find_person(audit, id, &person));
-    if (by_effect && value_get(envelope->body, "status") != NULL) {
+    if (by_effect && command->enacted->run.passed != NULL &&
+        value_get(envelope->body, "status") != NULL) {
         audit_people_set_out(&audit->people, person, !person->active && !person->applies);
     }
     audit_touch(audit, person);
