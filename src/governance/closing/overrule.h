@@ -5,7 +5,9 @@
  * favour is from one of its holders. There must be only one such ballot, unless the group is a
  * minority with the veto. So a second chamber can still refuse its consent. A further call then
  * ignores vetoes, and conditions on vetoes or groups, if two thirds of the voters who count are in
- * favour. */
+ * favour, also in each named group without a dissenter. Otherwise an officer could get past an
+ * absent chamber by dissenting. The waived conditions may be all that asks for a majority, so the
+ * text must have one by heads and by weight, with delegated votes. */
 #ifndef GOVERNANCE_OVERRULE_H
 #define GOVERNANCE_OVERRULE_H
 

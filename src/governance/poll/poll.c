@@ -11,8 +11,8 @@
 /* Versions of the stored records. POLL: 2 adds the roll, which polls may share, 3 the options,
  * delegations and the hash of the questions, 4 the fields for a constitution, 5 extensions and
  * withdrawals. 6 is like 5, and tells that the poll has a record HIDDEN. PROGRESS: 2 adds the
- * number of roll changes, 3 the chair who ended the poll early. Each record is written in the
- * earliest version that can hold it. */
+ * number of roll changes, 3 the chair who ended the poll early, 4 `overruled`. Each record is
+ * written in the earliest version that can hold it. */
 #define POLL_HIDDEN_VERSION 6u
 #define POLL_VERSION        6u
 #define PROGRESS_VERSION    4u
@@ -309,10 +309,10 @@ void poll_encode_progress(struct buffer *buffer, const struct poll *poll)
 {
     bool counts_changes = poll->roll_changes != POLL_CHANGES_ALL;
     bool ended_early = poll->ended_by.size > 0;
-    uint8_t version = poll->overruled != 0 ? PROGRESS_VERSION
-                      : ended_early        ? 3
-                      : counts_changes     ? 2
-                                           : 1;
+    uint8_t version = poll->can_overrule ? PROGRESS_VERSION
+                      : ended_early      ? 3
+                      : counts_changes   ? 2
+                                         : 1;
     encode_u8(buffer, version);
     encode_u8(buffer, (uint8_t)poll->state);
     encode_u8(buffer, (uint8_t)poll->closed_by);
@@ -366,7 +366,8 @@ static enum conclave_code decode_progress(struct poll *poll, struct slice record
     }
     poll->roll_changes = version == 1 ? POLL_CHANGES_ALL : decode_u32(&decoder);
     poll->ended_by = version < 3 ? slice_of("", 0) : decode_slice(&decoder);
-    poll->overruled = version < 4 ? 0 : decode_u32(&decoder);
+    poll->can_overrule = version > 3;
+    poll->overruled = poll->can_overrule ? decode_u32(&decoder) : 0;
     poll->isolated = 0;
     bool whole = decoder_done(&decoder) && version >= 1 && version <= PROGRESS_VERSION &&
                  poll->state >= POLL_STATE_OPEN && poll->state <= POLL_STATE_CANCELLED &&

@@ -164,6 +164,7 @@ struct poll {
     /* How many of the roll's recorded changes (roll_change.h) happened before the poll ended;
      * POLL_CHANGES_ALL: all of them. */
     uint32_t roll_changes;
+    bool can_overrule;    /* it is a further call that opened under STATE_VERSION_6 */
     uint32_t overruled;   /* as in struct tally_roll; 0 while the poll is open */
     uint32_t voters;      /* number of members with a valid ballot */
     uint64_t cast_heads;  /* how many of `voters` are in the electorate */

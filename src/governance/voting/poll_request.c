@@ -75,6 +75,7 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     poll->recused = request->recused;
     poll->extend_ms = request->extend_ms;
     poll->call = request->call > 1 ? request->call : 0;
+    poll->can_overrule = poll->call > 1 && context->head.state_version >= STATE_VERSION_6;
     poll->early_close = poll->early_close && poll->call == 0;
     if (request->open_ballots) {
         poll->questions[0].policy.hidden = HIDING_NONE;

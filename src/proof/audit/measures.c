@@ -297,37 +297,61 @@ static uint64_t measure(const void *context, const struct audit_term *term, enum
 
 /* --- Overruling --- */
 
-/* Returns true if two thirds of the voters who count favour the option, and only one holder of the
- * circle does not, or a minority with the veto. The circle after the last one is the class of the
- * veto. */
-static bool outvotes(const struct count *count, unsigned circle, bool is_cut_short)
+/* How a part of the voters stands to an option. */
+struct camp {
+    uint64_t voters, ayes, dissenters;
+    uint64_t heads[2], weight[2]; /* [1]: supporters, [0]: others, both with carried votes */
+};
+
+/* Counts a circle. The one after the last is the class of the veto, and the next has all voters. */
+static struct camp count_camp(const struct count *count, unsigned circle)
 {
     const struct audit_sheet *sheet = count->sheet;
     const struct audit_rule *rule = &count->poll->questions[0].rule;
-    const bool is_veto = circle == count->poll->circles->count;
-    uint64_t holders = 0;
-    uint64_t ayes = 0;
-    uint64_t rest = 0;
+    const unsigned veto = count->poll->circles->count;
+    struct camp camp = {0};
     for (size_t i = 0; i < sheet->roll.count; i++) {
         const struct audit_standing *standing = &sheet->standings[i];
         const struct audit_voter *voter = audit_roll_at(&sheet->roll, standing->place);
-        const struct part part = part_of(count, standing, false);
-        bool holds = ((is_veto ? voter->vetoer : standing->groups >> circle) & 1) != 0;
-        bool favours = part.veto == 0 && (part.yes > 0 || 2 * part.score > rule->min + rule->max);
-        bool dissents = voter->answers != NULL && !favours;
-        if (dissents && !holds) {
-            return false;
+        if (circle <= veto &&
+            ((circle == veto ? voter->vetoer : standing->groups >> circle) & 1) == 0) {
+            continue;
         }
-        holders += holds;
-        ayes += favours;
-        rest += dissents;
+        const struct part part = part_of(count, standing, true);
+        bool supports = part.yes > 0 || 2 * part.score > rule->min + rule->max;
+        camp.voters++;
+        *(supports && part.veto == 0 ? &camp.ayes : &camp.dissenters) += voter->answers != NULL;
+        camp.heads[supports] += part.present;
+        camp.weight[supports] += part.present * voter->weight;
     }
-    struct slice name = is_veto ? slice_of_text(rule->veto_class)
-                                : count->poll->circles->groups[circle].name;
-    uint64_t counted = audit_counted_of(sheet->roll.halvings, sheet->roll.count, ayes + rest);
-    return !slice_is_text(name, AUDIT_MEMBERS) && rest > 0 &&
-           (rest == 1 || (is_veto && 2 * holders < sheet->roll.count)) &&
-           (is_cut_short || 3 * ayes >= 2 * counted);
+    return camp;
+}
+
+static bool has_two_thirds(const struct count *count, const struct camp *camp)
+{
+    return 3 * camp->ayes >= 2 * audit_counted_of(count->sheet->roll.halvings, camp->voters,
+                                                  camp->ayes + camp->dissenters);
+}
+
+/* Returns true if only one holder of a circle, or a minority with the veto, is against the option,
+ * and the others are enough to overrule them. */
+static bool outvotes(const struct count *count, bool is_cut_short)
+{
+    const struct audit_circles *circles = count->poll->circles;
+    const struct camp all = count_camp(count, circles->count + 1);
+    bool is_alone = false;
+    bool suffices = has_two_thirds(count, &all) && all.heads[1] > all.heads[0] &&
+                    all.weight[1] > all.weight[0];
+    for (unsigned i = 0; all.dissenters > 0 && i <= circles->count; i++) {
+        const struct camp camp = count_camp(count, i);
+        const bool is_veto = i == circles->count;
+        struct slice name = is_veto ? slice_of_text(count->poll->questions[0].rule.veto_class)
+                                    : circles->groups[i].name;
+        suffices &= camp.dissenters > 0 || has_two_thirds(count, &camp);
+        is_alone |= camp.dissenters == all.dissenters && !slice_is_text(name, AUDIT_MEMBERS) &&
+                    (camp.dissenters == 1 || (is_veto && 2 * camp.voters < all.voters));
+    }
+    return is_alone && (suffices || is_cut_short);
 }
 
 uint32_t audit_measures_overruled(const struct audit_sheet *sheet, const struct audit_poll *poll,
@@ -339,9 +363,7 @@ uint32_t audit_measures_overruled(const struct audit_sheet *sheet, const struct 
         return 0;
     }
     for (; count.option == 0 || count.option < poll->questions[0].contest.options; count.option++) {
-        for (unsigned circle = 0; circle <= poll->circles->count; circle++) {
-            options |= outvotes(&count, circle, is_cut_short) ? 1u << count.option : 0;
-        }
+        options |= outvotes(&count, is_cut_short) ? 1u << count.option : 0;
     }
     return options;
 }

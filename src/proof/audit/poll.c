@@ -272,7 +272,7 @@ static enum audit_absence find_absence(const struct audit_poll *poll,
                    : AUDIT_ABSENCE_DECISIVE;
     }
     present.roll.halvings = AUDIT_HALVINGS_ALL;
-    if (poll->hidden == NULL && poll->closed_ms <= poll->closes_ms &&
+    if (poll->hidden == NULL && poll->closed_ms <= poll->closes_ms && poll->ended_by[0] == '\0' &&
         audit_measures_overruled(&present, poll, true) != 0) {
         return AUDIT_ABSENCE_DECISIVE;
     }

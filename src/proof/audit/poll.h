@@ -96,6 +96,7 @@ struct audit_poll {
     const struct audit_person *opener;       /* of a straw poll */
     struct audit_labels groups;              /* those that vote; none: all members */
     uint64_t roll_heads, roll_weight;        /* of the electors */
+    bool keeps_vetoes;             /* it opened under rules that cannot overrule a group */
     bool may_overrule;             /* it has closed under rules that can overrule a group */
     uint32_t call;                 /* from 2 on, a further call of an amendment */
     struct audit_circles *circles; /* owned (measures.h) */

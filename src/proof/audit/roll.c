@@ -460,11 +460,11 @@ enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audi
     TRY(audit_notes_each(polls->store, AUDIT_SPACE_BALLOT, poll->number, load_ballot, &loading));
     if (sheet->standings != NULL) {
         audit_measures_prepare(sheet, polls, poll);
-        sheet->roll.overruled = audit_measures_overruled(sheet, poll, false);
     }
     if (poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED && poll->uncounted == NULL) {
         follow_delegations(sheet, polls, poll);
     }
+    sheet->roll.overruled = poll->keeps_vetoes ? 0 : audit_measures_overruled(sheet, poll, false);
     return CONCLAVE_OK;
 }
 
