@@ -17,27 +17,30 @@
 #define YESNO     "'method':'yesno','pass':[1,2,'>']"
 #define RECALL    EFFECTS(REMOVE("officer", "ada"))
 
+#define SEALED    ",'hidden':'sealed'"
+#define DELEGATED ",'delegation':{'steps':2}"
+
 /* Adopts a file with these steps for motions and for amendments, and this policy `special`. */
 static void found(const char *motion, const char *amend, const char *special)
 {
     admit("m1..m8");
+    hide("", "sealed"); /* only adds the trustees, because no template is used */
     act("ada", "constitution.apply",
         "{'file':{'title':'Rules','groups':{'officer':{'seats':1,'initial':['ada']},"
         "'large':{'seats':4,'initial':['m1','m2','m3','m4']},"
-        "'small':{'seats':2,'initial':['m5','m6']}},"
+        "'small':{'seats':2,'initial':['m5','m6']}},'trustees':['tr1','tr2','tr3'],"
         "'powers':{'rules':['officer'],'membership':['officer'],'moderate':['officer'],"
-        "'nodes':['officer']},"
-        "'policies':{'majority':{" YESNO "},'special':{%s}},'default_category':'general',"
+        "'nodes':['officer']},'default_category':'general',"
+        "'policies':{'majority':{" YESNO "},'special':{%s},"
+        "'approval':{'method':'approval','pass':[1,2,'>']}},"
         "'tracks':{'motion':{'categories':['general'],'steps':[%s]},"
         "'rival':{'effects':[{'option.add':{}}],'steps':[]},"
         "'choice':{'categories':['choice'],'steps':[{'name':'talk','kind':'discussion',"
-        "'at_least':60000,'at_most':60000,'takes':['rival']}," VOTING(
-            "'policy':'approval'") "]},"
-                                   "'quick':{'may':['membership','moderate'],'steps':[" REVIEWING(
-                                       "'by':['members'],'approvals':1") "]},"
-                                                                         "'amend':{'may':['rules'],"
-                                                                         "'steps':[%s]}}}}",
-        TEXT("%s},'approval':{'method':'approval','pass':[1,2,'>']", special), motion, amend);
+        "'at_least':60000,'at_most':60000,'takes':['rival']},%s]},"
+        "'quick':{'may':['membership','moderate'],'steps':[%s]},"
+        "'amend':{'may':['rules'],'steps':[%s]}}}}",
+        special, motion, VOTING("'policy':'approval'"), REVIEWING("'by':['members'],'approvals':1"),
+        amend);
     wait_for(MOMENT);
 }
 
@@ -77,6 +80,19 @@ STORY(resignations_leave_the_others_their_votes)
     approve("m5", "three");
     settle("three", "ada m1 m5", "");
     expect_status("three", "rejected"); /* the body has seven seats */
+}
+
+STORY(a_body_votes_in_secret_despite_resignations)
+{
+    found(VOTING(COMMITTEE "," SPECIAL ",'hidden':'secret'"), VOTING(PLAIN),
+          YESNO ",'conditions':['yes > 1/2 of seats']");
+    resign("m6", "small");
+    propose("m7", "idea", TEXT_ONLY);
+    vote_hidden("m1..m3 m5", "yes", "idea");
+    vote_hidden("ada", "no", "idea");
+    act("m5", "member.leave", "{}");
+    wait_for_opening("idea");
+    expect_result("idea", "passed 4/5");
 }
 
 STORY(one_full_group_is_not_the_body)
@@ -149,6 +165,67 @@ STORY(a_veto_from_before_the_upgrade_is_overruled)
     expect_overruled("yes", NO_WITH_VETO);
 }
 
+/* Opponents may have stayed away from the second call, because a veto was enough. */
+STORY(an_upgrade_does_not_void_a_veto_in_an_open_call)
+{
+    stage_restart_at(5);
+    propose_recall(YESNO "," SHARES);
+    wait_for_count("recall");
+    call_again();
+    vote("m1..m5", "yes", "recall");
+    upgrade();
+    outvote("m6", "yes", NO_WITH_VETO);
+    call_again();
+    outvote("m1..m6", "yes", NO_WITH_VETO);
+    expect_holders("officer", "");
+}
+
+STORY(a_sealed_refusal_is_overruled)
+{
+    propose_recall(YESNO ",'conditions':['yes in officer >= 1']" SEALED);
+    for (int call = 1; call <= 2; call++) {
+        if (call > 1) {
+            call_again();
+        }
+        vote_hidden("m1..m6", "yes", "recall");
+        vote_void("m7", "recall");
+        vote_hidden("ada", "no", "recall");
+        wait_for_opening("recall");
+        wait_for(MOMENT);
+    }
+    expect_holders("officer", "");
+}
+
+STORY(a_minority_by_weight_overrules_nobody)
+{
+    weigh("ada", 9);
+    propose_recall("'method':'yesno'," VETO "},'conditions':['yes > no + veto by weight']");
+    outvote("m1..m8", "yes", "'a':'no'");
+    expect_status("recall", "rejected");
+}
+
+STORY(a_minority_does_not_overrule_the_delegate_of_the_majority)
+{
+    found(VOTING(PLAIN), VOTING(SPECIAL DELEGATED),
+          "'method':'yesno','conditions':['yes in large > no in large']");
+    act("ada m2..m6", "delegation.set", "{'to':'m1'}");
+    propose("m7", "recall", RECALL);
+    settle("recall", "m7 m8", "m1");
+    expect_status("recall", "rejected");
+}
+
+/* With the officer's yes, the second call would fail too. */
+STORY(an_officer_cannot_bypass_an_absent_chamber_by_dissenting)
+{
+    propose_recall(YESNO "," SHARES ",'conditions':['yes in small >= 1']");
+    outvote("m1..m4 m7 m8", "yes", "'a':'abstain'");
+    call_again();
+    outvote("m1..m4 m7 m8", "yes", "'a':'abstain'");
+    call_again();
+    outvote("m1..m4 m7 m8", "yes", "'a':'abstain'");
+    expect_holders("officer", "");
+}
+
 STORY(a_low_score_is_overruled)
 {
     propose_recall("'method':'score','min':1,'max':10,'pass':[1,2,'>'],'veto':{'class':'officer',"
@@ -204,7 +281,7 @@ STORY(a_veto_stands_with_an_ally_and_on_other_tracks)
 
 static void delegate_and_propose(void)
 {
-    found_motions(VOTING(PLAIN ",'delegation':{'steps':2}"));
+    found_motions(VOTING(PLAIN DELEGATED));
     act("m1", "delegation.set", "{'to':'m2'}");
     act("m3", "delegation.set", "{'to':'m4'}");
     act("m4", "delegation.set", "{'to':'m5'}");
@@ -221,25 +298,79 @@ STORY(a_suspended_delegate_votes_for_nobody_else)
     expect_result("idea", "failed 3/7"); /* m5 still votes for m4 */
 }
 
-STORY(an_officer_voids_no_delegation)
+STORY(a_delegate_who_is_suspended_by_hand_votes_for_nobody_else)
 {
     delegate_and_propose();
     act("ada", "member.update", STATUS("m2", "suspended"));
     act("ada", "member.update", STATUS("m4", "retired"));
+    act("ada", "member.update", STATUS("m4", "active"));
+    settle("idea", "m2 m5", "ada m6..m8");
+    expect_result("idea", "failed 4/8");
+}
+
+STORY(an_upgrade_lets_no_officer_void_a_delegation)
+{
+    stage_restart_at(5);
+    delegate_and_propose();
+    act("ada", "member.update", STATUS("m2", "suspended"));
+    upgrade();
+    act("ada", "member.update", STATUS("m4", "retired"));
+    decide_on("unvoted", "member.update", STATUS("m5", "suspended"));
     settle("idea", "m2 m5", "ada m6..m8");
     expect_result("idea", "passed 5/9");
 }
 
-STORY(only_a_decision_shortens_a_fixed_roll)
+static void leave_before_the_upgrade(void)
 {
+    stage_restart_at(5);
     found_motions(REVIEWING("'by':['large'],'conditions':['missing < 1']"));
     propose("m7", "idea", TEXT_ONLY);
     approve("m1..m3", "idea");
-    act("ada", "member.update", STATUS("m4", "suspended"));
+    act("ada", "member.update", STATUS("m4", "retired"));
+    upgrade();
+    expect_status("idea", "submitted at review, stuck: no_reviewers");
+}
+
+STORY(a_vote_puts_a_member_out_under_an_earlier_file)
+{
+    leave_before_the_upgrade();
+    propose("m7", "out", TRACK("amend") EFFECTS("{'member.update':%s}"), STATUS("m4", "retired"));
+    settle("out", "m1..m3", "");
+    expect_status("idea", "accepted");
+}
+
+STORY(any_amendment_puts_out_those_who_left_before_the_upgrade)
+{
+    leave_before_the_upgrade();
+    propose("m7", "title", AMENDMENT, amended("", "title", "'New rules'"));
+    settle("title", "m1..m3", "");
+    expect_status("idea", "accepted");
+}
+
+STORY(a_review_does_not_pass_because_all_reviewers_leave)
+{
+    found_motions(REVIEWING("'by':['small'],'conditions':['missing < 1']"));
+    propose("m7", "idea", TEXT_ONLY);
+    act("m5 m6", "member.leave", "{}");
     wait_for(MOMENT);
     expect_status("idea", "submitted at review, stuck: no_reviewers");
-    decide_on("confirm", "member.update", STATUS("m4", "suspended"));
-    expect_status("idea", "accepted");
+}
+
+STORY(sealed_delegations_count_as_they_were_at_the_close)
+{
+    found_motions(VOTING(PLAIN DELEGATED SEALED));
+    act("m1", "delegation.set", "{'to':'m2'}");
+    act("m3 m4", "delegation.set", "{'to':'m5'}");
+    propose("m7", "idea", TEXT_ONLY);
+    vote_hidden("m2 m5", "yes", "idea");
+    vote_hidden("m6..m8", "no", "idea");
+    decide_on("out", "member.update", STATUS("m2", "suspended"));
+    wait_for_count("idea");
+    act("ada", "member.update", STATUS("m2", "active"));
+    act("m5", "member.leave", "{}");
+    trustees_work("tr1 tr3", "idea");
+    wait_for(MOMENT);
+    expect_result("idea", "passed 4/7");
 }
 
 STORY(an_objection_rests_while_its_member_is_out)
@@ -265,10 +396,10 @@ STORY(anybody_resolves_the_concern_of_a_member_who_is_out)
     found_motions(TALKING "," VOTING(PLAIN));
     propose("m7", "idea", TEXT_ONLY);
     comment("m1", "concern", "idea");
-    act("ada", "member.update", STATUS("m1", "suspended"));
     REFUSED("comment_not_managed", act("ada", "comment.resolve", "{'comment':1}"));
-    decide_on("out", "member.revoke", "{'id':'m1'}");
-    act("m2", "comment.resolve", "{'comment':1}");
+    act("ada", "member.update", STATUS("m1", "suspended"));
+    act("m7", "comment.resolve", "{'comment':1}");
+    REFUSED("author_not_active", act("m1", "comment.reopen", "{'comment':1}"));
     wait_for(HOUR);
     expect_status("idea", "voting at vote");
 }

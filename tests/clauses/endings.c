@@ -38,6 +38,16 @@ STORY(a_stuck_proposal_lapses_180_days_after_its_last_try)
     expect_lapse("submitted at vote, stuck: no_quorum");
 }
 
+STORY(a_vote_that_was_never_opened_lapses)
+{
+    hide("policies.majority", "sealed");
+    found(VOTE("majority") "}");
+    propose("m3", "idea", CATEGORY("own"));
+    vote_hidden("m1..m5", "yes", "idea");
+    wait_for(YEAR);
+    expect_proposal("idea", "step.reason", "'proposal_lapsed'");
+}
+
 STORY(a_late_review_lapses)
 {
     found(REVIEW "}");
@@ -76,7 +86,7 @@ STORY(an_accepted_proposal_with_late_work_stays_in_force)
 }
 
 /* While `idea` and its rival are discussed, `quick` replaces the decision that `idea` would. */
-STORY(a_rival_is_voted_on_without_a_void_main_text)
+static void make_main_text_void(void)
 {
     write_in("tracks", "rival", "{'effects':[{'option.add':{}}],'steps':[]}");
     found(TALK "," VOTE("election") ",'routes':{'passed':'enact','unopposed':'alone'}},"
@@ -93,6 +103,21 @@ STORY(a_rival_is_voted_on_without_a_void_main_text)
     settle("quick", "m1..m8", "");
     wait_for(4 * DAY + HOUR);
     expect_status("idea", "voting at vote");
+}
+
+STORY(a_lone_rival_is_voted_on_in_secret)
+{
+    hide("policies.election", "secret");
+    make_main_text_void();
+    vote_hidden("m1..m5", "['other']", "idea");
+    wait_for_opening("idea");
+    wait_for(MOMENT);
+    expect_status("other", "accepted");
+}
+
+STORY(a_rival_is_voted_on_without_a_void_main_text)
+{
+    make_main_text_void();
     REFUSED("option_unknown", vote("m4", "['idea']", "idea"));
     vote("m1..m8", "['other']", "idea");
     wait_for(DAY);
