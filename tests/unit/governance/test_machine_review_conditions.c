@@ -185,15 +185,15 @@ static void heads_alone_need_no_roll(void **state)
     expect_step("conditions.0.have", "1");
 }
 
-static void a_revoked_reviewer_is_missing(void **state)
+static void a_revoked_reviewer_leaves_the_roll(void **state)
 {
     (void)state;
-    adopt(TEAM, CHECK("'conditions':['missing <= 3']"));
+    adopt(TEAM, CHECK("'conditions':['missing <= 2']"));
     submit("ada");
     review("bob", "approve");
     machine_ok(&assembly, "bob", "member.revoke", "{'id':'bob','reason':'Stolen'}");
     review("cy", "approve");
-    expect_step("conditions.0.have", "4");
+    expect_step("conditions.0.have", "3");
     review("dee", "approve");
     expect(IN_VOTE);
 }
@@ -589,7 +589,7 @@ int main(void)
         TEST(conditions_need_an_approval),
         TEST(a_roll_is_frozen),
         TEST(heads_alone_need_no_roll),
-        TEST(a_revoked_reviewer_is_missing),
+        TEST(a_revoked_reviewer_leaves_the_roll),
         TEST(seats_include_vacant_ones),
         TEST(a_group_with_half_its_seats_empty_has_no_reviewers),
         TEST(weights_and_groups_are_those_of_the_roll),

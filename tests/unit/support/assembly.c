@@ -16,7 +16,7 @@ struct machine_fixture assembly;
 void assembly_open_in(const char *directory)
 {
     static const char *const members[] = {"ada", "bob", "cy", "dee"};
-    machine_open_rules(&assembly, directory, 5);
+    machine_open_rules(&assembly, directory, 6);
     for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
         machine_ok(&assembly, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
                    machine_key(members[i]));
@@ -43,7 +43,7 @@ int assembly_open_audited(void **state)
 {
     static const char *const members[] = {"ada", "bob", "cy", "dee"};
     (void)state;
-    machine_audit_open(&assembly, NULL, 5);
+    machine_audit_open(&assembly, NULL, 6);
     for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
         machine_audit_admit(&assembly, members[i]);
     }
