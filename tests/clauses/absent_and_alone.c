@@ -2,6 +2,7 @@
  * members are ada, who is the officer, and m1 to m8. */
 #include "clauses/scenario.h"
 #include "common/base/sha256.h"
+#include "unit/support/machine_audit.h"
 
 #define STATUS(member_, status_) "{'id':'" member_ "','status':'" status_ "'}"
 #define VOTING(keys_)            "{'name':'vote','kind':'vote','open_for':604800000," keys_ "}"
@@ -177,6 +178,21 @@ STORY(an_upgrade_does_not_void_a_veto_in_an_open_call)
     outvote("m6", "yes", NO_WITH_VETO);
     call_again();
     outvote("m1..m6", "yes", NO_WITH_VETO);
+    expect_holders("officer", "");
+}
+
+STORY(a_further_call_survives_an_outage_in_which_an_idle_proposal_lapses)
+{
+    propose_recall(YESNO "," SHARES);
+    propose("m2", "idle", RECALL);
+    outvote("m1..m8", "yes", NO_WITH_VETO);
+    call_again();
+    stage_sign_as("ada");
+    machine_audit_restore(&stage.machine, "ada");
+    stage.machine.time_ms += YEAR;
+    wait_for(MOMENT);
+    expect_proposal("idle", "step.reason", "'proposal_lapsed'");
+    outvote("m1..m8", "yes", NO_WITH_VETO);
     expect_holders("officer", "");
 }
 
