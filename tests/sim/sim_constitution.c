@@ -372,24 +372,27 @@ const char *sim_constitution_decide(struct sim *sim, const msgpack_object *kind,
     return is_modelled ? NULL : code;
 }
 
-void sim_constitution_plan_leap(struct sim *sim, uint64_t until_ms)
+void sim_constitution_plan_leap(struct sim *sim, uint64_t until_ms, uint64_t step_ms)
 {
     struct sim_constitution *constitution = sim->constitution;
     if (constitution->wait_ends_ms == 0) {
         constitution->wait_ends_ms = until_ms;
+        constitution->wait_step_ms = step_ms;
         constitution->wait_leap_at_ms = sim->now_ms + sim_random_below(&constitution->random, 2500);
     }
 }
 
-/* Lets the clocks leap to half a second before the end of a recovery's wait. */
+/* Lets the clocks leap to half a second before the end of a wait. */
 static void leap_over_wait(struct sim *sim)
 {
-    const struct sim_constitution *constitution = sim->constitution;
+    struct sim_constitution *constitution = sim->constitution;
     uint64_t early_ms = sim_wall_ms(sim) + 500;
     if (early_ms < constitution->wait_ends_ms && sim->now_ms >= constitution->wait_leap_at_ms &&
         !sim->faults_over) {
-        sim->leap_ms += constitution->wait_ends_ms - early_ms;
-        sim_say(sim, "all clocks leap to the end of a recovery's wait");
+        uint64_t left_ms = constitution->wait_ends_ms - early_ms;
+        sim->leap_ms += left_ms < constitution->wait_step_ms ? left_ms : constitution->wait_step_ms;
+        constitution->wait_leap_at_ms = sim->now_ms + 400;
+        sim_say(sim, "all clocks leap towards the end of a wait");
     }
 }
 

@@ -53,6 +53,7 @@ struct sim_constitution {
     uint64_t leap_at_ms;
     unsigned leaps;
     bool skips_month;      /* the clocks will leap after a vote of the panel */
+    uint64_t wait_step_ms; /* the longest leap that does not look like an outage */
     uint64_t wait_ends_ms; /* the end of the run's first wait of a recovery; 0: there was none */
     uint64_t wait_leap_at_ms;
     /* The motions whose `enact` step has ended, in the order of the log. */
@@ -88,7 +89,7 @@ const char *sim_constitution_decide(struct sim *sim, const msgpack_object *kind,
 const char *sim_constitution_code(const struct sim *sim);
 
 /* Plans a leap to the end of a recovery's wait, if that is the first of the run. */
-void sim_constitution_plan_leap(struct sim *sim, uint64_t until_ms);
+void sim_constitution_plan_leap(struct sim *sim, uint64_t until_ms, uint64_t step_ms);
 
 /* Lets the clocks leap, and checks new enactments. Called after each step. */
 void sim_constitution_run(struct sim *sim);

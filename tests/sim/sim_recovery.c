@@ -241,7 +241,7 @@ void sim_recovery_follow(struct sim *sim, const msgpack_object *event)
     if (unpack_is(change, "confirmed") && sim_joining_find(member, key) == NULL) {
         (void)reserve(member, key, SIM_CONFIRMED);
     } else if (unpack_is(change, "waiting")) {
-        sim_constitution_plan_leap(sim, until_ms);
+        sim_constitution_plan_leap(sim, until_ms, UINT64_MAX);
     } else if (unpack_is(change, "granted")) {
         grant(sim, member, key);
     } else if (unpack_is(change, "replaced")) {
@@ -257,7 +257,8 @@ void sim_recovery_follow_departure(struct sim *sim, const msgpack_object *event)
     const msgpack_object *change = unpack_get(event, "change");
     SOMETIMES(sim, unpack_is(change, "departed"), member_departed);
     if (unpack_is(change, "waiting")) {
-        sim_constitution_plan_leap(sim, unpack_u64(unpack_get(event, "until"), 0));
+        sim_constitution_plan_leap(sim, unpack_u64(unpack_get(event, "until"), 0),
+                                   UINT64_C(47) * 3600 * 1000);
     }
 }
 

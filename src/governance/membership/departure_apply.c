@@ -159,26 +159,29 @@ enum conclave_code departure_apply_object(struct machine_context *context,
     return notice_add_act(context, command->envelope);
 }
 
-/* --- The end of the wait --- */
+/* --- The wait --- */
 
-static enum conclave_code end_wait(struct machine_context *context, const struct member *member)
+static enum conclave_code follow_wait(struct machine_context *context, const struct member *member)
 {
     struct departure_record departure;
     bool counts[2] = {false, false};
     bool is_void = false;
     TRY(departure_load(context->transaction, member->id, context->head.time_ms, &departure));
-    if (departure.state != DEPARTURE_WAITING || context->head.time_ms <= departure.until_ms) {
+    if (departure.state != DEPARTURE_WAITING || context->head.time_ms <= departure.timer_ms) {
         return CONCLAVE_OK; /* the timer had been set aside */
     }
     timer_add_load(context, 1);
+    TRY(recovery_wait_is_void(context, departure.index, departure.until_ms, &is_void));
+    if (is_void || context->head.time_ms > departure.timer_ms + RECOVERY_DAY_MS) {
+        return departure_enter(context, member->id, &departure, DEPARTURE_WAITING);
+    }
+    if (context->head.time_ms <= departure.until_ms) {
+        return departure_save(context, member->id, &departure);
+    }
     TRY(officer_counts(context, departure.officer, &counts[0]));
     TRY(officer_counts(context, departure.second, &counts[1]));
     if (!counts[0] || !counts[1]) {
         return departure_end(context, member->id, "lapsed");
-    }
-    TRY(recovery_wait_is_void(context, departure.index, departure.until_ms, &is_void));
-    if (is_void) {
-        return departure_enter(context, member->id, &departure, DEPARTURE_WAITING);
     }
     TRY(departure_end(context, member->id, "departed"));
     return retire(context, member);
@@ -190,7 +193,7 @@ enum conclave_code departure_timer(struct machine_context *context, uint32_t num
     struct member member;
     buffer_init(&copy, KV_VALUE_BYTES);
     enum conclave_code code = member_load_copy(context->transaction, number, &copy, &member);
-    code = code == CONCLAVE_OK ? end_wait(context, &member) : code;
+    code = code == CONCLAVE_OK ? follow_wait(context, &member) : code;
     buffer_close(&copy);
     return code;
 }

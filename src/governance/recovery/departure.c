@@ -12,6 +12,7 @@
     FIELD(U64, index)           \
     FIELD(U64, since_ms)        \
     FIELD(U64, until_ms)        \
+    FIELD(U64, timer_ms)        \
     FIELD(U32, member)          \
     FIELD(U32, officer)         \
     FIELD(U32, second)          \
@@ -62,21 +63,29 @@ static enum conclave_code emit(struct machine_context *context, struct slice id,
     return event_emit(context, "departure.changed", &event);
 }
 
+enum conclave_code departure_save(struct machine_context *context, struct slice id,
+                                  struct departure_record *departure)
+{
+    struct key key;
+    const uint64_t tomorrow_ms = context->head.time_ms + RECOVERY_DAY_MS;
+    TRY(timer_clear(context, departure->timer_ms, TIMER_DEPART, departure->member));
+    if (departure->state == DEPARTURE_WAITING) {
+        departure->timer_ms = tomorrow_ms < departure->until_ms ? tomorrow_ms : departure->until_ms;
+        TRY(timer_set(context, departure->timer_ms, TIMER_DEPART, departure->member));
+    }
+    key_of_id(&key, KEY_DEPARTURE, id);
+    departure_record_encode(record_begin(context, DEPARTURE_VERSION), departure);
+    return store_put(context->transaction, &key, &context->record);
+}
+
 enum conclave_code departure_enter(struct machine_context *context, struct slice id,
                                    struct departure_record *departure, enum departure_state state)
 {
-    struct key key;
-    TRY(timer_clear(context, departure->until_ms, TIMER_DEPART, departure->member));
     departure->state = (uint8_t)state;
     departure->index = context->index;
     departure->since_ms = context->head.time_ms;
     departure->until_ms = context->head.time_ms + STATES[state].length_ms;
-    if (state == DEPARTURE_WAITING) {
-        TRY(timer_set(context, departure->until_ms, TIMER_DEPART, departure->member));
-    }
-    key_of_id(&key, KEY_DEPARTURE, id);
-    departure_record_encode(record_begin(context, DEPARTURE_VERSION), departure);
-    TRY(store_put(context->transaction, &key, &context->record));
+    TRY(departure_save(context, id, departure));
     return emit(context, id, STATES[state].name, departure->until_ms);
 }
 
@@ -92,6 +101,6 @@ enum conclave_code departure_end(struct machine_context *context, struct slice i
     }
     key_of_id(&key, KEY_DEPARTURE, id);
     TRY(store_remove(context->transaction, &key));
-    TRY(timer_clear(context, departure.until_ms, TIMER_DEPART, departure.member));
+    TRY(timer_clear(context, departure.timer_ms, TIMER_DEPART, departure.member));
     return departure.state == DEPARTURE_WAITING ? emit(context, id, change, 0) : CONCLAVE_OK;
 }

@@ -2,7 +2,10 @@
  * it waits in public as a recovery does (recovery.h). Any member's objection leaves it to a vote.
  *
  * A member has one record. Only the wait has a timer: in the other states the record stops counting
- * after `until_ms`. membership/departure_apply.c has the commands and the timer. */
+ * after `until_ms`. The timer runs daily, because only a late timer reveals an outage. A recovery
+ * can do without that, because it can still be stopped after its wait.
+ *
+ * membership/departure_apply.c has the commands and the timer. */
 #ifndef GOVERNANCE_DEPARTURE_H
 #define GOVERNANCE_DEPARTURE_H
 
@@ -18,7 +21,7 @@ enum departure_state {
 struct departure_record {
     uint8_t state;  /* enum departure_state */
     uint64_t index; /* of the log entry in which this state began */
-    uint64_t since_ms, until_ms;
+    uint64_t since_ms, until_ms, timer_ms;
     uint32_t member, officer, second, objector; /* member numbers; 0: nobody */
 };
 
@@ -35,7 +38,11 @@ enum conclave_code departure_read(struct slice value, uint64_t now_ms,
 enum conclave_code departure_load(struct kv_transaction *transaction, struct slice id,
                                   uint64_t now_ms, struct departure_record *departure) MUST_USE;
 
-/* Begins a state now: saves the record, moves the timer and sends the event. */
+/* Saves the record, and moves its timer to the next day of the wait. */
+enum conclave_code departure_save(struct machine_context *context, struct slice id,
+                                  struct departure_record *departure) MUST_USE;
+
+/* Begins a state now: saves the record and sends the event. */
 enum conclave_code departure_enter(struct machine_context *context, struct slice id,
                                    struct departure_record *departure, enum departure_state state)
     MUST_USE;

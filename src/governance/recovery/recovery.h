@@ -136,7 +136,7 @@ enum conclave_code recovery_check_officer(struct machine_context *context, uint3
     MUST_USE;
 
 /* Sets `is_void` if a restore or an outage may have kept members from acting during a wait that
- * began in the entry `index`, and is over. */
+ * began in the entry `index`. It sees only an outage at the end of the wait. */
 enum conclave_code recovery_wait_is_void(struct machine_context *context, uint64_t index,
                                          uint64_t until_ms, bool *is_void) MUST_USE;
 

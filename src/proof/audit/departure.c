@@ -1,7 +1,9 @@
 /* The auditor's own rules for leaving and for departures. See recovery.h. */
 #include "proof/audit/recovery.h"
 
-#define DAY_MS UINT64_C(86400000)
+#define DAY_MS     UINT64_C(86400000)
+#define WAIT_MS    (14 * DAY_MS)
+#define QUOTA_MOST 100u
 
 static msgpack_object text_of(const char *text)
 {
@@ -32,7 +34,55 @@ static bool is_officer(const struct audit *audit, const struct audit_person *per
 static void begin_wait(const struct audit *audit, struct audit_departure *departure)
 {
     departure->index = audit->summary.last_index;
-    departure->until_ms = audit->times.now_ms + 14 * DAY_MS;
+    departure->until_ms = audit->times.now_ms + WAIT_MS;
+}
+
+/* Counts a record towards its author's quota: in 30 days a tenth of the active members, or 3. */
+static enum conclave_code take_quota(const struct audit_case *command, bool *fits)
+{
+    const struct audit_people *people = &command->audit->people;
+    struct audit_person *officer = command->author;
+    uint32_t count = 0;
+    uint32_t active = 0;
+    uint64_t *times_ms = paged_resize(people->heap, officer->recorded_ms,
+                                      (officer->recorded_count + 1u) * sizeof *times_ms);
+    if (times_ms == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    for (uint32_t i = 0; i < officer->recorded_count; i++) {
+        if (times_ms[i] + 30 * DAY_MS > people->now_ms) {
+            times_ms[count++] = times_ms[i];
+        }
+    }
+    times_ms[count++] = people->now_ms;
+    officer->recorded_ms = times_ms;
+    officer->recorded_count = count;
+    for (size_t i = 0; i < people->count && active < 10 * QUOTA_MOST; i++) {
+        active += people->all[i]->active ? 1 : 0;
+    }
+    *fits = count <= 3 || 10 * count <= active;
+    return CONCLAVE_OK;
+}
+
+/* Returns the rule that keeps a member from leaving, or NULL. */
+static const char *object_to_leave(const struct audit *audit, const struct audit_person *person)
+{
+    if (audit_recovery_guards(person, audit->times.now_ms)) {
+        return "older keys could still stop the author's recovery";
+    }
+    if (!person->active) {
+        return person->applies || person->suspended ? NULL : "its author had left already";
+    }
+    for (size_t i = 0; i < audit->people.count; i++) {
+        const struct audit_person *other = audit->people.all[i];
+        if (other != person && other->active &&
+            (audit->constitution.file != NULL
+                 ? other->key_count > 0
+                 : audit_labels_have(&other->roles, "", slice_of_text("chair")))) {
+            return NULL;
+        }
+    }
+    return "nobody else could run the group";
 }
 
 /* Applies departure.record or departure.object. Returns the rule that it breaks, or NULL. */
@@ -73,43 +123,44 @@ enum conclave_code audit_departure_apply(struct audit_case *command)
     const bool is_noticed = audit->constitution.file != NULL && command->author->active;
     struct audit_person *person =
         audit_people_find(&audit->people, value_bytes(value_get(action.body, "id")));
-    const char *objection = NULL;
-    if (!audit_action_is(&action, "member.leave")) {
-        objection = person != NULL && person->active ? apply(command, person)
-                                                     : "it names no active member";
-    } else if (audit_recovery_guards(command->author, audit->times.now_ms)) {
-        objection = "older keys could still stop the author's recovery";
-    } else {
-        TRY(end_membership(audit, command->author));
-    }
+    const bool leaves = audit_action_is(&action, "member.leave");
+    bool fits = true;
+    TRY(audit_action_is(&action, "departure.record") ? take_quota(command, &fits) : CONCLAVE_OK);
+    const char *objection = leaves  ? object_to_leave(audit, command->author)
+                            : !fits ? "its author had recorded too many departures"
+                            : person == NULL || !person->active ? "it names no active member"
+                                                                : apply(command, person);
     if (objection != NULL) {
         return audit_action_wrong(&action, "%s", objection);
     }
+    TRY(leaves ? end_membership(audit, command->author) : CONCLAVE_OK);
     const struct audit_notice notice = {
         .kind = "act", .by = command->author->id, .command = action.kind};
     return is_noticed ? audit_expect_notice(audit, notice) : CONCLAVE_OK;
 }
 
-/* Returns what the timer must do with a departure now, in the words of its event. */
-static const char *due_change(const struct audit *audit, const struct audit_departure *departure)
+/* Returns whether a timer may make this change now. Any wait may begin again, because the daily
+ * timers that were in time send no event. After log time was set back, days can pass without one.
+ */
+static bool is_due(const struct audit *audit, const struct audit_departure *departure,
+                   const char *change)
 {
-    if (departure->second == NULL) {
-        return "lapsed"; /* an effect has changed the member's status */
+    const struct audit_times *times = &audit->times;
+    if (departure->second == NULL) { /* an effect has changed the member's status */
+        return strcmp(change, "lapsed") == 0;
     }
-    if (audit->times.now_ms <= departure->until_ms) {
-        return "unchanged";
-    }
-    if (!is_officer(audit, departure->first) || !is_officer(audit, departure->second)) {
-        return "lapsed";
-    }
-    return audit_wait_was_interrupted(audit, departure->index, departure->until_ms) ? "waiting"
-                                                                                    : "departed";
+    const bool was_down = !times->was_set && times->woke_ms + WAIT_MS > departure->until_ms;
+    const bool is_over = times->now_ms > departure->until_ms && !was_down &&
+                         !audit_wait_was_interrupted(audit, departure->index, departure->until_ms);
+    const bool holds = is_officer(audit, departure->first) && is_officer(audit, departure->second);
+    return strcmp(change, "waiting") == 0 ||
+           (is_over && strcmp(change, holds ? "departed" : "lapsed") == 0);
 }
 
 enum conclave_code audit_departure_follow(struct audit *audit, const struct audit_event *event)
 {
     struct audit_person *person = audit_people_find(&audit->people, slice_of_text(event->member));
-    if (person == NULL || strcmp(event->word, due_change(audit, &person->departure)) != 0) {
+    if (person == NULL || !is_due(audit, &person->departure, event->word)) {
         return audit_break(
             audit, AUDIT_INVARIANT_CAUSE,
             "the departure of \"%s\" is `%s`, which its officers and its wait rule out",

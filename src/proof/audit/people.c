@@ -20,6 +20,7 @@ static void person_free(struct paged *heap, struct audit_person *person)
     paged_free(heap, person->roles.items);
     paged_free(heap, person->groups.items);
     paged_free(heap, person->model);
+    paged_free(heap, person->recorded_ms);
     paged_free(heap, person);
 }
 
@@ -207,6 +208,8 @@ enum conclave_code audit_people_copy(struct audit_people *people, const struct a
         *made = *person;
         made->classes = made->roles = (struct audit_labels){0};
         made->model = NULL;
+        made->recorded_ms = NULL;
+        made->recorded_count = 0;
         made->recovery.confirmations = NULL;
         made->recovery.count = 0;
         made->touched = false;

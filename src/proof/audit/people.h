@@ -85,6 +85,8 @@ struct audit_person {
     struct audit_invitation invitation;
     struct audit_recovery recovery;
     struct audit_departure departure;
+    uint64_t *recorded_ms; /* owned: when this officer has lately recorded departures */
+    uint32_t recorded_count;
     bool revoked;
     uint64_t since_ms; /* when the present membership began */
     bool out;          /* blocks nothing, and votes for nobody else */

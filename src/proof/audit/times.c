@@ -20,6 +20,7 @@ void audit_times_enter(struct audit_times *times, uint64_t stamp_ms)
         times->latest_ms = stamp_ms;
     }
     times->now_ms = times->next_ms;
+    times->woke_ms = times->now_ms > times->before_ms + 2 * DAY_MS ? times->now_ms : times->woke_ms;
 }
 
 /* Computes the next epoch as state machine version 5 does. `hash` is that of the envelope. */

@@ -13,6 +13,7 @@
 struct audit_times {
     uint64_t before_ms;    /* log time after the previous entry */
     uint64_t lost_from_ms; /* until the entry after a restore: when the backup ends; otherwise 0 */
+    uint64_t woke_ms;      /* of the latest entry that followed over two days without any */
     uint64_t now_ms;       /* log time of the current entry */
     uint64_t latest_ms;    /* latest timestamp of an entry so far */
     uint64_t next_ms; /* log time at `latest_ms`, after any cluster.time in the current entry */

@@ -234,10 +234,11 @@ static void a_departure_waits_again_as_a_recovery_does(void **state)
     EXPECT("ok", "chair", "member.leave", "{}");
     RECORD("ok", "ann");
     RECORD("ok", "bob");
-    pass(14 * DAY + HOUR + 1);
+    tracks_run_until(&audited, audited.time_ms + 14 * DAY);
+    pass(HOUR + 1);
     machine_audit_restore(&audited, "ann");
-    pass(14 * DAY + 1);
-    pass(14 * DAY);
+    pass(DAY + 1);
+    tracks_run_until(&audited, audited.time_ms + 14 * DAY);
     keys_expect("member.get", "{'id':'cy'}", "status", "'active'");
     pass(1);
     keys_expect("member.get", "{'id':'cy'}", "status", "'retired'");

@@ -529,10 +529,12 @@ static void the_end_of_a_departure_is_listed(void **state)
     machine_ok(&assembly, "ada", "departure.record", DEPARTURE);
     machine_ok(&assembly, "chair", "departure.record", DEPARTURE);
     begin();
-    assembly_pass(13 * 24 * REPORT_HOUR_MS);
+    for (unsigned day = 0; day < 13; day++) {
+        assembly_pass(24 * REPORT_HOUR_MS);
+    }
     make();
     expect_written("bob has left, because", false);
-    assembly_pass(24 * REPORT_HOUR_MS);
+    assembly_pass(23 * REPORT_HOUR_MS); /* begin() took an hour */
     make();
     expect_written("bob has left, because nobody objected", true);
 }

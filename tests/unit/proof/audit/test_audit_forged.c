@@ -363,11 +363,41 @@ static void a_departure_needs_two_officers_the_wait_and_no_objection(void **stat
 
     begin_departure();
     OK(RECORD("bob"));
-    forge_timer(14 * DAY, "departed", "its wait rule out");
+    tracks_run_until(&audited, audited.time_ms + 14 * DAY);
+    forge_timer(0, "departed", "its wait rule out");
 
     begin_departure();
     OK(RECORD("bob"));
-    forge_timer(14 * DAY + HOUR + 1, "departed", "its wait rule out");
+    tracks_run_until(&audited, audited.time_ms + 14 * DAY);
+    forge_timer(HOUR + 1, "departed", "its wait rule out");
+
+    begin_departure();
+    OK(RECORD("bob"));
+    forge_timer(14 * DAY + 1, "departed", "its wait rule out"); /* the cluster was down */
+}
+
+static void departures_have_a_quota_and_somebody_stays(void **state)
+{
+    static const char *const others[] = {"bob", "cy", "dee", "ann"};
+    (void)state;
+    audited_adopt("'powers':{'depart':['board']}");
+    for (size_t i = 0; i < 3; i++) {
+        OK(SEND("ann", "departure.record", "{'id':'%s','reason':'Gone'}", others[i]));
+    }
+    pass(30 * DAY - 1);
+    FORGE("too many departures", RECORD("ann"));
+
+    FORGE("nobody else could run", SEND("chair", "member.leave", "{}"));
+
+    OK(SEND("cy", "member.leave", "{}"));
+    FORGE("had left already", SEND("cy", "member.leave", "{}"));
+
+    invite_mira("link");
+    audited_adopt(POWERS);
+    for (size_t i = 0; i < 4; i++) {
+        OK(SEND(others[i], "member.leave", "{}"));
+    }
+    FORGE("nobody else could run", SEND("chair", "member.leave", "{}"));
 }
 
 /* --- Open links --- */
@@ -502,6 +532,7 @@ int main(void)
         AUDITED_TEST(a_key_needs_enough_officers_and_the_whole_wait),
         AUDITED_TEST(a_recovery_is_not_denied),
         AUDITED_TEST(a_departure_needs_two_officers_the_wait_and_no_objection),
+        AUDITED_TEST(departures_have_a_quota_and_somebody_stays),
         AUDITED_TEST(an_open_link_keeps_its_limits),
         AUDITED_TEST(an_answer_needs_a_request_and_its_power),
         AUDITED_TEST(a_vote_on_texts_outranks_officers),
