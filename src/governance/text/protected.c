@@ -99,7 +99,7 @@ static enum conclave_code removes_group_of(struct kv_transaction *transaction,
 }
 
 /* Sets `shown` if members may be deciding on a submitted proposal, even by silence. They are not
- * while it is postponed, or in a discussion after which a vote will show it. */
+ * while it is postponed, or waits for a vote that will show it. */
 static enum conclave_code is_being_decided(struct kv_transaction *transaction, struct slice id,
                                            bool *shown)
 {
@@ -108,7 +108,8 @@ static enum conclave_code is_being_decided(struct kv_transaction *transaction, s
     struct track_version version;
     TRY(proposal_load(transaction, id, &proposal));
     TRY(workflow_run_load(transaction, proposal.number, NULL, &run));
-    *shown = run.state != RUN_POSTPONED;
+    bool waits = run.stuck != STUCK_NOT || run.waits != 0 || run.awaits_meeting != 0;
+    *shown = run.state != RUN_POSTPONED && !(run.kind == STEP_VOTE && waits);
     if (run.state == RUN_ACTIVE && run.kind == STEP_DISCUSSION) {
         TRY(track_load(transaction, run.track, run.version, NULL, &version));
         uint32_t next = track_route(&version.track, run.step, ROUTE_DONE);
