@@ -14,8 +14,8 @@ static const struct voter_read {
 } reads[] = {
     {"hello", NULL, VOTER_SUBJECT_ANY, NULL},
     {"cluster.get", NULL, VOTER_SUBJECT_ANY, NULL}, /* has the ids from before a restore */
-    {"constitution.get", NULL, VOTER_SUBJECT_ANY, NULL},
-    {"constitution.list", NULL, VOTER_SUBJECT_ANY, NULL},
+    {"constitution.get", NULL, VOTER_SUBJECT_RULES, NULL},
+    {"constitution.list", NULL, VOTER_SUBJECT_RULES, NULL},
     {"member.get", "id", VOTER_SUBJECT_ANY, NULL},
     {"todo", "member", VOTER_SUBJECT_ANY, NULL},
     {"poll.waiting", "member", VOTER_SUBJECT_ANY, NULL},
@@ -30,29 +30,16 @@ static const struct voter_read {
     {"record.receipt", "author", VOTER_SUBJECT_ANY, NULL},
 };
 
-/* Returns a parameter that is a valid id, or an empty slice. The query refuses repeated ones. */
-static struct slice id_in(const msgpack_object_map *params, const char *name)
+/* Returns a parameter, or nil. The query refuses repeated ones. */
+static const msgpack_object *find(const msgpack_object_map *params, const char *name)
 {
+    static const msgpack_object nil = {.type = MSGPACK_OBJECT_NIL};
     for (uint32_t i = 0; name != NULL && i < params->size; i++) {
-        struct slice id;
-        if (codec_is_text(&params->ptr[i].key, slice_of_text(name)) &&
-            codec_get_string(&params->ptr[i].val, &id) == CONCLAVE_OK && envelope_id_valid(id)) {
-            return id;
+        if (codec_is_text(&params->ptr[i].key, slice_of_text(name))) {
+            return &params->ptr[i].val;
         }
     }
-    return slice_of_text("");
-}
-
-static uint64_t number_in(const msgpack_object_map *params, const char *name)
-{
-    for (uint32_t i = 0; i < params->size; i++) {
-        const msgpack_object_kv *pair = &params->ptr[i];
-        if (codec_is_text(&pair->key, slice_of_text(name)) &&
-            pair->val.type == MSGPACK_OBJECT_POSITIVE_INTEGER) {
-            return pair->val.via.u64;
-        }
-    }
-    return 0;
+    return &nil;
 }
 
 bool voter_reads_subject(struct slice member, const char *method, const msgpack_object_map *params,
@@ -61,14 +48,19 @@ bool voter_reads_subject(struct slice member, const char *method, const msgpack_
     for (size_t i = 0; i < sizeof reads / sizeof reads[0]; i++) {
         const struct voter_read *read = &reads[i];
         if (strcmp(read->method, method) == 0 &&
-            (read->own == NULL || slice_equal(id_in(params, read->own), member))) {
-            struct slice id = id_in(params, read->id);
+            (read->own == NULL || codec_is_text(find(params, read->own), member))) {
+            struct slice id = slice_of_text("");
+            bool has_id = codec_get_string(find(params, read->id), &id) == CONCLAVE_OK;
             (void)snprintf(subject, VOTER_SUBJECT_BYTES, "%s%.*s", read->prefix, (int)id.size,
                            (const char *)id.data);
-            return true;
+            return read->id == NULL || (has_id && envelope_id_valid(id));
         }
     }
-    (void)snprintf(subject, VOTER_SUBJECT_BYTES, "%" PRIu64 ".%" PRIu64, number_in(params, "index"),
-                   number_in(params, "position"));
-    return strcmp(method, "record.receipt") == 0;
+    /* Without a position, the receipt could be that of another poll's closing. */
+    uint64_t index = 0;
+    uint64_t position = 0;
+    bool has_place = codec_get_u64(find(params, "index"), &index) == CONCLAVE_OK &&
+                     codec_get_u64(find(params, "position"), &position) == CONCLAVE_OK;
+    (void)snprintf(subject, VOTER_SUBJECT_BYTES, "%" PRIu64 ".%" PRIu64, index, position);
+    return has_place && strcmp(method, "record.receipt") == 0;
 }

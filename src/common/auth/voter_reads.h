@@ -9,9 +9,10 @@
 #include "common/codec/object.h"
 
 #define VOTER_SUBJECT_ANY   "any"
+#define VOTER_SUBJECT_RULES "rules" /* any poll that the cluster has opened, as for amendments */
 #define VOTER_SUBJECT_BYTES (sizeof "proposal/" + LIMIT_ID_BYTES)
 
-/* Sets `subject` to poll/ID, proposal/ID, VOTER_SUBJECT_ANY, or the INDEX.POSITION of a command.
+/* Sets `subject` to poll/ID, proposal/ID, one of those two, or the INDEX.POSITION of a command.
  * Returns false if no ballot of the member needs this read. */
 bool voter_reads_subject(struct slice member, const char *method, const msgpack_object_map *params,
                          char subject[VOTER_SUBJECT_BYTES]);

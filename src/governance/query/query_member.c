@@ -11,7 +11,6 @@
 #include "governance/member/out.h"
 #include "governance/query/member_filter.h"
 #include "governance/query/poll/has_vote.h"
-#include "governance/state/head.h"
 #include "governance/trustee/trustee.h"
 
 static void pair_key_or_nil(struct buffer *buffer, const char *name, bool has, const uint8_t *key)

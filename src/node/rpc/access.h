@@ -1,7 +1,7 @@
 /* Decides what a connection may do: applies the rules of common/auth/roles.h to the session's
  * member.
  *
- * `prove` binds a session to a member. The session lasts while the member is active or retired and
+ * `prove` binds a session to a member. The session lasts while access_admits allows it and
  * the key used to prove it is in force. Revoking another key of the member does not end the
  * session. Roles and settings read from the state are cached for at most a second, and dropped
  * earlier if an event reports a change of members or of the cluster.

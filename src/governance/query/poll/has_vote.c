@@ -17,7 +17,7 @@
 
 /* Returns NOT_FOUND unless the member is on the roll of the open poll `id`, or of any if NULL. */
 static enum conclave_code check_poll(const struct query *query, const struct member *member,
-                                     const struct slice *id)
+                                     const struct slice *id, bool by_cluster)
 {
     struct open_polls polls;
     struct roll_voter voter;
@@ -25,7 +25,8 @@ static enum conclave_code check_poll(const struct query *query, const struct mem
     enum conclave_code code = open_polls_begin(&polls, query->transaction, member);
     while (code == CONCLAVE_OK && found == CONCLAVE_NOT_FOUND &&
            (code = open_polls_next(&polls)) == CONCLAVE_OK) {
-        if (polls.may_vote && (id == NULL || slice_equal(polls.poll->id, *id))) {
+        if (polls.may_vote && !(by_cluster && polls.poll->author.size > 0) &&
+            (id == NULL || slice_equal(polls.poll->id, *id))) {
             found = roll_find(query->transaction, polls.poll->roll, member->number, &voter);
         }
     }
@@ -41,11 +42,11 @@ static enum conclave_code check_proposal(const struct query *query, const struct
     struct workflow_run run;
     TRY(proposal_load(query->transaction, id, &proposal));
     if (proposal.stage == PROPOSAL_VOTING) {
-        return check_poll(query, member, &proposal.poll);
+        return check_poll(query, member, &proposal.poll, false);
     }
     TRY(workflow_run_load(query->transaction, proposal.number, NULL, &run));
     TRY(workflow_run_load(query->transaction, run.main, NULL, &run));
-    return check_poll(query, member, &run.poll);
+    return check_poll(query, member, &run.poll, false);
 }
 
 /* Reads INDEX.POSITION. Returns NOT_FOUND unless the log has a command there. */
@@ -84,7 +85,7 @@ static enum conclave_code check_command(const struct query *query, const struct 
         struct slice poll = texts_bytes(texts_field(envelope.body, "poll"));
         bool is_needed = slice_equal(envelope.author, member->id) ||
                          slice_is_text(envelope.kind, "trustee.confirm");
-        code = is_needed ? check_poll(query, member, &poll) : CONCLAVE_NOT_FOUND;
+        code = is_needed ? check_poll(query, member, &poll, false) : CONCLAVE_NOT_FOUND;
         envelope_close(&envelope);
     }
     buffer_close(&bytes);
@@ -100,11 +101,14 @@ enum conclave_code has_vote_write(const struct query *query, const struct member
     if (head.state_version < STATE_VERSION_6) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code =
-        slice_is_text(subject, VOTER_SUBJECT_ANY) ? check_poll(query, member, NULL)
-        : !subject_parse(subject, &parsed)        ? check_command(query, member, subject)
-        : parsed.kind == SUBJECT_PROPOSAL         ? check_proposal(query, member, parsed.id)
-                                                  : check_poll(query, member, &parsed.id);
+    const bool by_cluster = slice_is_text(subject, VOTER_SUBJECT_RULES);
+    const bool is_any = by_cluster || slice_is_text(subject, VOTER_SUBJECT_ANY);
+    enum conclave_code code = is_any ? check_poll(query, member, NULL, by_cluster)
+                              : !subject_parse(subject, &parsed)
+                                  ? check_command(query, member, subject)
+                              : parsed.kind == SUBJECT_PROPOSAL
+                                  ? check_proposal(query, member, parsed.id)
+                                  : check_poll(query, member, &parsed.id, false);
     pair_bool(query->answer, "has_vote", code == CONCLAVE_OK);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
