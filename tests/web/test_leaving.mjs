@@ -78,6 +78,7 @@ test('leaving and departures', async (t) => {
     const ask = async (id, request, options) =>
       (await askAgent(cluster, team.keyFile(id), [request], options)).responses[0].result;
     await as('bob', 'departure', 'record', 'eva', '--reason', 'Silent');
+    assert.match((await ask('eva', call('todo', {}))).content[0].text, /"action": ?"object"/);
     await ask('eva', call('departure', { action: 'object', id: 'eva' }), {
       args: ['--confirm', 'never'],
     });

@@ -224,7 +224,10 @@ static json_t *show_item(struct agent *agent, const struct todo_way *way, struct
         reading_add_secrecy(agent, shown, answer_text(item, "id"), index);
     }
     add_call(agent, shown, "read", item, &way->read);
-    add_call(agent, shown, "settle", item, &way->settle);
+    /* An agent that settles its list would otherwise bar every departure for a year. */
+    if (!answer_is(item, "kind", "departure") || answer_is(item, "id", agent->cli->author)) {
+        add_call(agent, shown, "settle", item, &way->settle);
+    }
     return shown;
 }
 

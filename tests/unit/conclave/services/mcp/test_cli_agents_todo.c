@@ -116,6 +116,9 @@ static void expect_tools(const char *hidden)
         if ((item == NULL) != arguments_has(hidden, kind)) {
             fail_msg("reading_todo.c does not say how an agent settles \"%s\"", kind);
         }
+        if (strcmp(kind, "departure") == 0) { /* of another member */
+            assert_null(json_object_get(item, "settle"));
+        }
         static const char *const calls[] = {"read", "settle"};
         for (size_t j = 0; j < sizeof calls / sizeof calls[0]; j++) {
             if (json_object_get(item, calls[j]) != NULL) {
