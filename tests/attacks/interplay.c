@@ -146,18 +146,14 @@ ATTACK(take_the_seat_of_a_winner_before_the_term_begins)
     expect_holders("council", "m1..m5");
 }
 
-/* Two old holders have no successor, so they stay until their holdover ends. */
-ATTACK(seat_more_winners_than_an_amendment_has_left_seats)
+ATTACK(keep_winners_out_by_abolishing_seats_during_their_vote)
 {
     open_election_of_five();
     act("ada", "constitution.apply", "%s", amended("groups.council", "seats", "3"));
     wait_for_count(FIRST);
     wait_for(7 * DAY);
-    expect_election(FIRST, "seated", "['m1','m2','m3']");
-    expect_holders("council", "dee eve m1..m3");
+    expect_holders("council", "m1..m5");
     expect_running("council", "null");
-    wait_for(60 * DAY);
-    expect_holders("council", "m1..m3");
 }
 
 /* --- Amending --- */

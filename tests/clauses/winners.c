@@ -4,6 +4,7 @@
 #include "clauses/elections.h"
 #include "client/words/effect.h"
 #include "client/words/election.h"
+#include "client/words/outcome.h"
 
 #define FIRST  "election.board.1"
 #define SECOND "election.board.2"
@@ -214,14 +215,73 @@ STORY(winners_without_a_seat_are_told_why)
     vote("m4", "['m1','m2']", FIRST);
     vote("m5", "['m1']", FIRST);
     act("ada", "member.update", "{'id':'m1','status':'retired'}");
-    amend("groups.board", "seats", "1");
     count_vote(FIRST, "['m1','m2','m3']");
-    expect_holders("board", "m2");
-    expect_status("m3." FIRST, "rejected");
+    expect_holders("board", "m2 m3");
+    expect_proposal("m1." FIRST, "step.reason", "'option_skipped'");
     assert_string_equal(
         words_skipped(answer_at(stage_ask("proposal.get", "{'id':'" FIRST "'}"), "election")),
-        "m1 is no longer a member, and gets no seat; "
-        "m3 gets no seat, because another decision has abolished or filled it");
+        "m1 is no longer a member, and gets no seat");
+}
+
+static void lower_seats_during_the_vote(void)
+{
+    open_vote(FIRST, "m4..m6");
+    amend("groups.board", "seats", "1");
+    count_vote(FIRST, "['m4','m5','m6']");
+    wait_for(17 * DAY);
+    expect_holders("board", "m4..m6");
+}
+
+STORY(winners_get_vacant_seats_that_were_abolished_during_the_vote)
+{
+    found("");
+    lower_seats_during_the_vote();
+    wait_for(64 * DAY);
+    expect_election(SECOND, "seats", "1");
+}
+
+STORY(winners_get_abolished_seats_without_terms)
+{
+    write_in("groups", "board", "{'seats':3}");
+    found("");
+    lower_seats_during_the_vote();
+}
+
+STORY(winners_succeed_to_seats_that_were_abolished_during_the_vote)
+{
+    found("m1 m2");
+    wait_for(80 * DAY);
+    lower_seats_during_the_vote();
+}
+
+#define COOPT                                                               \
+    "{'effects':[{'group.elect':{'group':'board','members':['$member']}}]," \
+    "'steps':[{'name':'vote','kind':'vote','policy':'majority','open_for':172800000}]}"
+
+STORY(winners_lose_no_seat_to_a_board_that_elects_itself)
+{
+    write_in("tracks", "coopt", COOPT);
+    found("m1..m3");
+    wait_for(79 * DAY);
+    propose("m1", "again", TRACK("coopt") ABOUT("m1"));
+    settle("again", "m1..m3", "");
+    expect_proposal("again", "step.reason", "'election_runs'");
+    REFUSED("election_runs", propose("m1", "friend", TRACK("coopt") ABOUT("m7")));
+    elect(FIRST, "m4..m6");
+    wait_for(17 * DAY);
+    expect_holders("board", "m4..m6");
+}
+
+STORY(winners_replace_a_member_who_was_coopted_to_a_vacancy)
+{
+    write_in("tracks", "coopt", COOPT);
+    found("m1");
+    stand("m4 m5", FIRST);
+    propose("m1", "friend", TRACK("coopt") ABOUT("m7"));
+    settle("friend", "m1", "");
+    expect_holders("board", "m1 m7");
+    count_vote(FIRST, "['m4','m5']");
+    expect_holders("board", "m1 m4 m5");
 }
 
 STORY(winners_step_in_when_holders_resign_or_leave)
@@ -322,7 +382,47 @@ STORY(winners_cannot_dodge_the_limit_on_terms)
     resign("m1", "board");
     call("c", CALL("all", "whole"));
     REFUSED("seat_terms_served", stand("m1", FIRST));
-    REFUSED("seat_terms_served", stand("m2", FIRST));
+    open_vote(FIRST, "m2 m3"); /* or a call alone would unseat them */
+    resign("m3", "board");
+    count_vote(FIRST, "['m2','m3']");
+    expect_holders("board", "m2");
+    expect_term_end("m2", 100);
+    expect_election(FIRST, "reasons", "['seat_terms_served']");
+}
+
+STORY(winners_of_a_call_gain_no_time_against_the_limit_on_terms)
+{
+    write_in("groups.board", "max_terms", "1");
+    found("m1..m3");
+    wait_for(45 * DAY);
+    call("c", CALL("all", "whole"));
+    elect(FIRST, "m1 m2 m4");
+    expect_term_end("m1", 100);
+    expect_term_end("m4", 150);
+    expect_running("board", "null");
+}
+
+STORY(winners_alone_end_or_renew_a_term_however_often_elections_are_called)
+{
+    found("m1..m3");
+    for (unsigned i = 0; i < 12; i++) {
+        call(TEXT("c%u", i), CALL("all", "whole"));
+        wait_for(9 * DAY);
+        expect_holders("board", "m1..m3");
+    }
+    wait_for(11 * DAY); /* the term and its holdover last 130 days */
+    expect_holders("board", "");
+}
+
+STORY(winners_who_wait_cannot_be_called_off_by_the_losers)
+{
+    found("m1..m3");
+    wait_for(80 * DAY);
+    elect(FIRST, "m4..m6");
+    call("c", CALL("all", "whole"));
+    wait_for(16 * DAY);
+    expect_holders("board", "m4..m6");
+    expect_running("board", "null");
 }
 
 STORY(winners_of_a_late_vacancy_get_the_next_term_too)
@@ -408,6 +508,7 @@ STORY(winners_of_an_upgrade_while_they_wait)
     wait_for(DAY);
     expect_holders("board", "m2 m3");
     upgrade();
+    expect_holders("board", "m2..m4");
     resign("m2", "board");
     wait_for(MOMENT);
     expect_holders("board", "m3..m5");

@@ -234,6 +234,7 @@ set(UNIT_MUTANTS
     "work_never_ends|governance/workflow/workflow_step.c|test_audit_workflow|work does not end with its last task"
     "cap_one_too_high|governance/roster/cap.c|test_audit_offices_random|a group takes one holder more than its cap"
     "ineligible_added|governance/roster/holder.c|test_audit_offices_random|a group takes a member who may not hold its seats"
+    "successor_kept_waiting|governance/group/seats.c|test_audit_offices_random|a successor does not get a seat that falls vacant"
     "election_ignores_cap|governance/workflow/election/election_seat.c|test_audit_offices_random|an election seats winners beyond the cap"
     "election_too_early|governance/group/election_plan.c|test_audit_offices_random|an election begins twice as long before the terms end"
     "quick_votes_make_inactive|governance/group/absence.c|test_audit_offices_random|missed votes need not span 30 days"

@@ -104,7 +104,8 @@ enum conclave_code election_count_seats(struct kv_transaction *transaction,
     }
     enum conclave_code code = group_counts_load(transaction, group, &counts);
     uint32_t kept = counts.taken - stake->caretaker_count;
-    *count = stake->vacant && kept < group->seats ? group->seats - kept : 0;
+    uint32_t all = group->seats < stake->seats ? stake->seats : group->seats;
+    *count = stake->vacant && kept < all ? all - kept : 0;
     return code;
 }
 

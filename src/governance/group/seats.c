@@ -164,7 +164,8 @@ enum conclave_code seats_save(struct machine_context *context, const struct grou
         is_awaited |= seats->items[i].successor != 0 && seats->items[i].holder == 0;
     }
     TRY(move_timer(context, group, seats, head.timer_ms));
-    if (is_awaited && !seats->offered && context->head.state_version >= STATE_VERSION_6) {
+    if (is_awaited && !MUTANT(successor_kept_waiting) && !seats->offered &&
+        context->head.state_version >= STATE_VERSION_6) {
         TRY(timer_set(context, context->head.time_ms, TIMER_TERM, group->number));
     }
     struct key key;
@@ -232,6 +233,12 @@ bool seat_at_stake(const struct seat *seat, const struct stake *stake)
             stake_has_caretaker(stake, seat->holder));
 }
 
+bool seat_is_called_early(const struct seat *seat, const struct stake *stake)
+{
+    return stake->called_index != 0 && seat != NULL && seat->successor == 0 &&
+           seat->until_ms > stake->until_ms;
+}
+
 uint64_t seat_due_ms(const struct group *group, const struct seat *seat)
 {
     if (is_unused(seat)) {
@@ -268,5 +275,6 @@ uint32_t seats_count_at_stake(const struct group *group, const struct seats *sea
         closed += !seat_at_stake(&seats->items[i], stake);
     }
     uint32_t all = seats->count < group->seats ? seats->count : group->seats;
+    all = all < stake->seats ? stake->seats : all;
     return closed < all ? all - closed : 0;
 }

@@ -30,6 +30,7 @@ struct stake {
     uint64_t until_ms; /* and all whose term ends by then */
     bool last_quarter; /* and all whose term has at most a quarter left by then */
     bool rest;         /* a winner who is seated at once gets only the rest of a running term */
+    uint32_t seats; /* of the group when the election began, or 0. Lowering them stops no winner */
     /* With `vacant`, also the seats of caretakers, who give way to a winner at once. These are the
      * holders who were appointed after one log entry, or not elected since another (mandate.h). */
     uint64_t after_index;
@@ -42,6 +43,9 @@ bool stake_has_caretaker(const struct stake *stake, uint32_t member);
 void stake_drop_caretaker(struct stake *stake, uint32_t member);
 
 bool seat_at_stake(const struct seat *seat, const struct stake *stake);
+
+/* Returns whether a seat, which may be NULL, is at stake only because all seats were called. */
+bool seat_is_called_early(const struct seat *seat, const struct stake *stake);
 
 /* Counts the seats that an election can fill. After an amendment has lowered `seats`, these are
  * fewer than the seats at stake. */

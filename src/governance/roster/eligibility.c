@@ -81,9 +81,9 @@ static enum conclave_code check_membership(struct machine_context *context,
                         .group = group_name(group), .time = since_ms + member_for_ms);
 }
 
-enum conclave_code eligibility_check(struct machine_context *context, const struct group *group,
-                                     const struct member *member,
-                                     enum eligibility_occasion occasion)
+static enum conclave_code check(struct machine_context *context, const struct group *group,
+                                const struct member *member, enum eligibility_occasion occasion,
+                                bool defends)
 {
     struct eligibility rules;
     TRY(eligibility_load(context->transaction, group->number, &rules));
@@ -104,7 +104,7 @@ enum conclave_code eligibility_check(struct machine_context *context, const stru
                           .group = group_name(group), .other = rules.required.items[i]);
         }
     }
-    if (rules.max_terms > 0 && occasion != ELIGIBILITY_BALLOT) {
+    if (rules.max_terms > 0 && occasion != ELIGIBILITY_BALLOT && !defends) {
         TRY(check_terms(context, group, member, &rules));
     }
     return rules.member_for_ms > 0 && occasion != ELIGIBILITY_BALLOT
@@ -112,12 +112,27 @@ enum conclave_code eligibility_check(struct machine_context *context, const stru
                : CONCLAVE_OK;
 }
 
-static enum conclave_code load_elected(struct kv_transaction *transaction, uint32_t proposal,
-                                       struct group *group)
+enum conclave_code eligibility_check(struct machine_context *context, const struct group *group,
+                                     const struct member *member,
+                                     enum eligibility_occasion occasion)
 {
-    struct election election;
-    TRY(election_load(transaction, proposal, &election));
-    return group_load(transaction, slice_of_text(election.group), group);
+    return check(context, group, member, occasion, false);
+}
+
+enum conclave_code eligibility_check_terms(struct machine_context *context,
+                                           const struct group *group, const struct member *member)
+{
+    struct eligibility rules;
+    TRY(eligibility_load(context->transaction, group->number, &rules));
+    return rules.max_terms > 0 && !rules.waived ? check_terms(context, group, member, &rules)
+                                                : CONCLAVE_OK;
+}
+
+static enum conclave_code load_elected(struct kv_transaction *transaction, uint32_t proposal,
+                                       struct election *election, struct group *group)
+{
+    TRY(election_load(transaction, proposal, election));
+    return group_load(transaction, slice_of_text(election->group), group);
 }
 
 enum conclave_code eligibility_check_candidate(struct machine_context *context, uint32_t proposal,
@@ -125,12 +140,19 @@ enum conclave_code eligibility_check_candidate(struct machine_context *context, 
 {
     struct group group;
     struct member candidate;
-    enum conclave_code code = load_elected(context->transaction, proposal, &group);
+    struct seats seats;
+    struct election election;
+    enum conclave_code code = load_elected(context->transaction, proposal, &election, &group);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     TRY(member_load(context->transaction, member, &candidate));
-    return eligibility_check(context, &group, &candidate, occasion);
+    if (occasion == ELIGIBILITY_BALLOT) {
+        return eligibility_check(context, &group, &candidate, occasion);
+    }
+    TRY(seats_load(context->transaction, &group, &seats));
+    return check(context, &group, &candidate, occasion,
+                 seat_is_called_early(seats_held_by(&seats, member), &election.stake));
 }
 
 enum conclave_code eligibility_nobody_stands(struct machine_context *context, uint32_t proposal)
@@ -138,7 +160,8 @@ enum conclave_code eligibility_nobody_stands(struct machine_context *context, ui
     struct group group;
     struct group_counts counts;
     struct eligibility rules;
-    enum conclave_code code = load_elected(context->transaction, proposal, &group);
+    struct election election;
+    enum conclave_code code = load_elected(context->transaction, proposal, &election, &group);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }

@@ -1,7 +1,7 @@
 /* Checks who may take a seat (docs/reference/CONSTITUTION.md, "Who may hold a seat").
  *
  * The rules only guard the ways into a group, so no change of another group unseats anybody. An
- * election checks its candidates before the vote and never after it, so every winner is seated. To
+ * election checks its candidates before the vote, so that every winner is seated. To
  * keep that safe, a candidacy and a promised term exclude other groups as a seat does. */
 #ifndef GOVERNANCE_ELIGIBILITY_H
 #define GOVERNANCE_ELIGIBILITY_H
@@ -20,7 +20,14 @@ enum conclave_code eligibility_check(struct machine_context *context, const stru
                                      const struct member *member,
                                      enum eligibility_occasion occasion) MUST_USE;
 
-/* The same for the group of an election. Accepts any member if the proposal elects no group. */
+/* Refuses a candidate only for `max_terms`. */
+enum conclave_code eligibility_check_terms(struct machine_context *context,
+                                           const struct group *group, const struct member *member)
+    MUST_USE;
+
+/* Like eligibility_check, for the group of an election. Accepts any member if the proposal elects
+ * no group. Holders may defend their running terms despite `max_terms`, or a call would unseat
+ * them. */
 enum conclave_code eligibility_check_candidate(struct machine_context *context, uint32_t proposal,
                                                uint32_t member, enum eligibility_occasion occasion)
     MUST_USE;

@@ -1,9 +1,11 @@
 /* The commands group.add, group.call-election, group.elect and group.remove. */
+#include "common/base/state_version.h"
 #include "common/schema/group.h"
 #include "governance/group/election_plan.h"
 #include "governance/group/mandate.h"
 #include "governance/group/power.h"
 #include "governance/roster/group_term.h"
+#include "governance/run/election_record.h"
 #include "governance/state/body.h"
 #include "governance/trial/trial.h"
 
@@ -39,10 +41,41 @@ static enum conclave_code add(struct holders *holders, const struct change *chan
     return CONCLAVE_OK;
 }
 
-/* Elects the present holders first, so that newcomers do not take their seats. */
+/* Counts the winners that the running election of the group could seat. */
+static enum conclave_code count_contested(struct holders *holders, const struct election_plan *plan,
+                                          uint32_t *count)
+{
+    struct kv_transaction *transaction = holders->context->transaction;
+    struct workflow_view view;
+    struct election election;
+    *count = 0;
+    if (plan->running == 0 || holders->context->head.state_version < STATE_VERSION_6) {
+        return CONCLAVE_OK;
+    }
+    TRY(workflow_view_load(transaction, plan->running, &view));
+    if (view.run.state != RUN_ACTIVE || view.proposal.stage == PROPOSAL_ACCEPTED) {
+        return CONCLAVE_OK;
+    }
+    TRY(election_load(transaction, plan->running, &election));
+    TRY(mandate_find_caretakers(transaction, &holders->group, &election.stake));
+    TRY(election_count_seats(transaction, &holders->group, &holders->seats, &election.stake,
+                             count));
+    *count = *count < election.seats ? *count : election.seats;
+    return CONCLAVE_OK;
+}
+
+/* Elects the present holders first, so that newcomers do not take their seats. Refuses to take a
+ * seat from a running election. */
 static enum conclave_code elect(struct holders *holders, const struct change *change)
 {
     bool elected[LIMIT_NAMED_MEMBERS] = {false};
+    char id[LIMIT_ID_BYTES + 1];
+    struct election_plan plan;
+    uint32_t before = 0;
+    uint32_t after;
+    enum conclave_code code =
+        election_plan_load(holders->context->transaction, holders->group.number, &plan);
+    TRY(store_failed(code) ? code : count_contested(holders, &plan, &before));
     for (int pass = 0; pass < 2; pass++) {
         for (uint32_t i = 0; i < change->members->size; i++) {
             struct member member;
@@ -54,7 +87,10 @@ static enum conclave_code elect(struct holders *holders, const struct change *ch
             }
         }
     }
-    return CONCLAVE_OK;
+    TRY(count_contested(holders, &plan, &after));
+    return after < before ? refuse(holders->context, REFUSAL_ELECTION_RUNS,
+                                   .proposal = election_id(id, holders->group.name, plan.count))
+                          : CONCLAVE_OK;
 }
 
 static enum conclave_code remove_named(struct holders *holders, const struct change *change)

@@ -130,16 +130,24 @@ static enum conclave_code take_with_term(struct holders *holders, const struct m
     if (seats_count_at_stake(group, seats, stake) == 0) {
         return refuse(context, REFUSAL_GROUP_NO_OPEN_SEAT, .group = group_name(group));
     }
-    ASSERT(seat != NULL);
+    if (seat == NULL) { /* an amendment has abolished it during the election */
+        ASSERT(seats->count > 0 && seats->count < stake->seats);
+        seat = &seats->items[seats->count++];
+        *seat = (struct seat){.until_ms = seats->items[0].until_ms, .term_ms = group->term_ms};
+    }
     if (seat->holder != 0 && seat->until_ms >= now_ms &&
         !stake_has_caretaker(stake, seat->holder)) {
         return promise(holders, seat, member);
     }
-    /* Nobody gets a fresh term by resigning, and standing in the election that this causes. */
+    /* Nobody gets a fresh term by resigning, and standing in the election that this causes.
+     * Under a limit on terms, no holder gets one by a call either. */
     struct mandate mandate;
+    struct eligibility rules;
+    TRY(eligibility_load(context->transaction, group->number, &rules));
     TRY(mandate_load(context->transaction, group, member->number, &mandate));
     bool has_quit = !stake->last_quarter && mandate.quit_until_ms > stake->until_ms;
-    bool is_whole = seat->until_ms < now_ms || !(stake->rest || has_quit);
+    bool keeps_term = rules.max_terms > 0 && seat_is_called_early(own, stake);
+    bool is_whole = !keeps_term && (seat->until_ms < now_ms || !(stake->rest || has_quit));
     if (seat == own && is_whole) {
         TRY(add_notice(holders, "group.elect", member->id));
     } else if (seat != own && seat->holder != 0) {
@@ -158,8 +166,8 @@ static enum conclave_code take_without_term(struct holders *holders, const struc
 {
     struct group_counts counts;
     TRY(group_counts_load(holders->context->transaction, &holders->group, &counts));
-    if (counts.taken >= holders->group.seats && !stake_has_caretaker(stake, member->number)) {
-        ASSERT(stake->caretaker_count > 0);
+    if (counts.taken >= holders->group.seats && stake->caretaker_count > 0 &&
+        !stake_has_caretaker(stake, member->number)) {
         TRY(end_term(holders, stake->caretakers[0]));
         stake_drop_caretaker(stake, stake->caretakers[0]);
     }
@@ -300,6 +308,18 @@ static uint32_t seats_of_timer(const struct machine_head *head)
     uint32_t seats = (TIMER_US + head->members / MEMBERS_A_US) /
                      (SEAT_US + head->open_polls * SEAT_AND_POLL_US);
     return seats < 1 ? 1 : seats < SEATS_A_TIMER ? seats : SEATS_A_TIMER;
+}
+
+enum conclave_code group_terms_upgraded(struct machine_context *context)
+{
+    struct scan scan;
+    struct group group;
+    enum conclave_code code;
+    group_scan(&scan);
+    while ((code = group_next(context->transaction, &scan, &group)) == CONCLAVE_OK) {
+        TRY(timer_set(context, context->head.time_ms, TIMER_TERM, group.number));
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code group_timer_term(struct machine_context *context, uint32_t number)

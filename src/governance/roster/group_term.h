@@ -19,4 +19,7 @@ enum conclave_code holder_elect(struct holders *holders, const struct member *me
 enum conclave_code holder_take_seat(struct holders *holders, const struct member *member,
                                     struct stake *stake) MUST_USE;
 
+/* Offers the seats that fell vacant before STATE_VERSION_6 to their successors. */
+enum conclave_code group_terms_upgraded(struct machine_context *context) MUST_USE;
+
 #endif

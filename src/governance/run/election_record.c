@@ -33,6 +33,7 @@ enum conclave_code election_load(struct kv_transaction *transaction, uint32_t pr
     if (!decoder_done(&decoder)) {
         election->is_called = decode_u8(&decoder) != 0;
         election->stake.rest = decode_u8(&decoder) != 0;
+        election->stake.seats = decode_u32(&decoder);
         election->stake.after_index = decode_u64(&decoder);
         election->stake.called_index = decode_u64(&decoder);
         for (uint32_t bits = election->skipped; bits != 0; bits &= bits - 1) {
@@ -56,6 +57,7 @@ enum conclave_code election_save(struct machine_context *context, uint32_t propo
     if (context->head.state_version >= STATE_VERSION_6) {
         encode_u8(record, election->is_called);
         encode_u8(record, election->stake.rest);
+        encode_u32(record, election->stake.seats);
         encode_u64(record, election->stake.after_index);
         encode_u64(record, election->stake.called_index);
         for (uint32_t bits = election->skipped; bits != 0; bits &= bits - 1) {

@@ -334,9 +334,9 @@ enum conclave_code slate_skip_vote(struct workflow *workflow)
 
 /* --- The end --- */
 
-/* Accepts or rejects an option. */
+/* Rejects an option for a reason, or accepts it if that is REFUSAL_NONE. */
 static enum conclave_code end_option(const struct workflow *workflow, struct slice id,
-                                     bool is_chosen)
+                                     enum refusal_reason reason)
 {
     struct proposal proposal;
     struct workflow option;
@@ -346,9 +346,9 @@ static enum conclave_code end_option(const struct workflow *workflow, struct sli
     }
     code = workflow_open(&option, workflow->context, proposal.number);
     if (code == CONCLAVE_OK) {
-        code = is_chosen ? workflow_halt(&option, RUN_DONE, NULL)
-                         : workflow_halt_for(&option, RUN_REJECTED, REFUSAL_OPTION_NOT_CHOSEN,
-                                             .proposal = workflow->run.id);
+        code = reason == REFUSAL_NONE
+                   ? workflow_halt(&option, RUN_DONE, NULL)
+                   : workflow_halt_for(&option, RUN_REJECTED, reason, .proposal = workflow->run.id);
     }
     workflow_close(&option);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
@@ -364,10 +364,14 @@ enum conclave_code slate_end(struct workflow *workflow, bool is_enacted)
     }
     code = slate_remove(context, workflow->run.number);
     contest_set chosen = is_enacted && slate.decided != 0 ? slate.chosen : CONTEST_SET_EMPTY;
+    uint32_t won = slate.decided != 0 && context->head.state_version >= STATE_VERSION_6 ? slate.to
+                                                                                        : 0;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < slate.count; i++) {
         struct slice id = slice_of_text(slate.options[i].proposal);
         if (!slice_equal(id, workflow->run.id)) {
-            code = end_option(workflow, id, contest_set_has(&chosen, i));
+            enum refusal_reason reason = i < won ? REFUSAL_OPTION_SKIPPED
+                                                 : REFUSAL_OPTION_NOT_CHOSEN;
+            code = end_option(workflow, id, contest_set_has(&chosen, i) ? REFUSAL_NONE : reason);
         }
     }
     timer_add_load(context, slate.count);

@@ -89,6 +89,7 @@ static enum conclave_code begin(struct machine_context *context, const struct gr
                                 .seats = due->seats < LIMIT_OPTIONS ? due->seats : LIMIT_OPTIONS,
                                 .stake = due->stake,
                                 .is_called = plan->called != ELECTION_TERM_UNSET};
+    election.stake.seats = group->seats;
     election.stake.after_index = context->index - 1;
     memcpy(election.group, group->name, strlen(group->name));
     plan->running = context->head.proposals + 1;

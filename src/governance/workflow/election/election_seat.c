@@ -7,6 +7,7 @@
 #include "governance/group/mandate.h"
 #include "governance/member/affiliation.h"
 #include "governance/roster/cap.h"
+#include "governance/roster/eligibility.h"
 #include "governance/roster/group_term.h"
 #include "governance/run/slate.h"
 #include "governance/state/query.h"
@@ -90,6 +91,11 @@ static enum conclave_code check_winner(struct seating *seating, const struct mem
     uint32_t alike = 0;
     TRY(check_member(holders, election, member));
     TRY(holder_check_labels(holders, member));
+    /* A holder may have stood only to defend a term, and have left it since. */
+    if (election->stake.called_index != 0 &&
+        seats_held_by(&holders->seats, member->number) == NULL) {
+        TRY(eligibility_check_terms(holders->context, &holders->group, member));
+    }
     if (holders->group.cap > 0) {
         /* The check of the cap reads the affiliations of all holders. */
         timer_add_load(holders->context, holders->group.seats / SEATS_A_LOAD);
@@ -109,7 +115,7 @@ static enum conclave_code choose(struct seating *seating, uint32_t seats)
     struct holders *holders = &seating->holders;
     uint32_t winners[LIMIT_OPTIONS];
     uint32_t count = 0;
-    /* Winners are skipped too if their seats have been abolished or promised meanwhile. */
+    /* An election that began before STATE_VERSION_6 can have lost seats meanwhile. */
     uint32_t won = holders->context->head.state_version >= STATE_VERSION_6 ? seating->slate.to : 0;
     for (uint32_t i = 0; i < seating->slate.ranked && (count < seats || i < won); i++) {
         struct member member;

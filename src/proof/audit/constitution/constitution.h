@@ -200,6 +200,10 @@ enum audit_way {
     AUDIT_WAY_BALLOT
 };
 
+/* Returns true if the person has reached the `max_terms` of the group. */
+bool audit_terms_are_served(const struct audit *audit, const struct audit_group *group,
+                            const struct audit_person *person);
+
 /* Returns why this way into the group is closed to the person, or NULL. Both may be NULL. */
 const char *audit_eligibility_object(const struct audit *audit, const struct audit_group *group,
                                      const struct audit_person *person, enum audit_way way);

@@ -49,7 +49,8 @@ bool audit_election_is_stalled(const struct audit *audit, const struct audit_aut
 static uint64_t count_seats(const struct audit *audit, struct audit_group *group,
                             const struct audit_stake *stake)
 {
-    uint64_t kept = group->term_ms > 0 ? 0 : stake->vacant ? group->taken : group->seat_limit;
+    uint64_t limit = stake->seat_limit > group->seat_limit ? stake->seat_limit : group->seat_limit;
+    uint64_t kept = group->term_ms > 0 ? 0 : stake->vacant ? group->taken : limit;
     for (size_t i = 0; group->term_ms > 0 && i < group->seat_count; i++) {
         kept += !audit_seat_at_stake(group, &group->seats[i], stake);
     }
@@ -57,7 +58,18 @@ static uint64_t count_seats(const struct audit *audit, struct audit_group *group
     for (size_t i = 0; group->term_ms == 0 && i < group->joined_count; i++) {
         kept -= audit_is_caretaker(group, audit->people.all[group->joined[i]], stake);
     }
-    return kept < group->seat_limit ? group->seat_limit - kept : 0;
+    return kept < limit ? limit - kept : 0;
+}
+
+uint64_t audit_election_contested(const struct audit *audit, struct audit_group *group)
+{
+    const struct audit_authorship *last = group->election;
+    if (audit->links.rules < AUDIT_RULES_LIFE || last == NULL ||
+        last->run.state != AUDIT_RUN_ACTIVE || last->accepted_by != NULL) {
+        return 0;
+    }
+    uint64_t seats = count_seats(audit, group, &last->election.stake);
+    return seats < last->election.seats ? seats : last->election.seats;
 }
 
 /* Returns true if a seat is vacant, or has had no election since the entry `called`. */
@@ -182,6 +194,7 @@ static enum conclave_code begin(struct audit *audit, const char *id, const msgpa
                            objection != NULL ? objection : "it has another number of seats");
     }
     TRY(audit_authorship_add_own(&audit->rights, slice_of_text(id), made));
+    stake.seat_limit = audit->links.rules >= AUDIT_RULES_LIFE ? group->seat_limit : 0;
     stake.began = audit->summary.last_index;
     group->calls[0].owed = group->calls[1].owed = NULL;
     (*made)->election = (struct audit_election){.group = group,
@@ -225,6 +238,33 @@ static uint64_t pause_end_ms(const struct audit_election *last, const struct aud
     return last->since_ms + (last->file_version == file->version ? PAUSE_MAX_MS : 2 * PAUSE_MIN_MS);
 }
 
+/* Returns true if the group does not take the person past the limit of groups of its kind. */
+static bool has_room(const struct audit *audit, const struct audit_group *group,
+                     const struct audit_person *person)
+{
+    uint32_t others = audit_groups_count(&audit->constitution.groups, person, group->in_roles) -
+                      audit_group_has(group, person);
+    return others < (group->in_roles ? LIMIT_ROLES : LIMIT_CLASSES);
+}
+
+/* Checks that no successor waits for a vacant seat, unless a timer is about to run. */
+static enum conclave_code check_successors(struct audit *audit, struct audit_group *group,
+                                           bool has_timer)
+{
+    for (size_t i = 0; audit->links.rules >= AUDIT_RULES_LIFE && i < group->seat_count; i++) {
+        struct audit_seat *seat = &group->seats[i];
+        bool waits = seat->holder == NULL && seat->successor != NULL &&
+                     !audit_group_has_place(group, seat->successor);
+        seat->is_excused = waits && (seat->is_excused || !has_room(audit, group, seat->successor));
+        if (waits && !seat->is_excused && !has_timer) {
+            return audit_break(audit, AUDIT_INVARIANT_SEATS,
+                               "no timer gives \"%s\" the vacant seat in the group \"%s\"",
+                               seat->successor->id, group->name);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code audit_elections_check_timers(struct audit *audit)
 {
     struct audit_constitution *constitution = &audit->constitution;
@@ -234,8 +274,12 @@ enum conclave_code audit_elections_check_timers(struct audit *audit)
     if (audit->times.now_ms > constitution->latest_ms) {
         constitution->latest_ms = audit->times.now_ms;
     }
-    if (audit->replay.events.count == 0 || timer_ms <= constitution->latest_ms ||
-        timer_ms <= audit->times.again_ms) {
+    bool has_timer = timer_ms <= constitution->latest_ms || timer_ms <= audit->times.again_ms;
+    for (struct audit_group *group = constitution->groups.first; group != NULL;
+         group = group->next) {
+        TRY(check_successors(audit, group, has_timer));
+    }
+    if (audit->replay.events.count == 0 || has_timer) {
         return CONCLAVE_OK;
     }
     for (uint32_t i = 0; i < value_pairs(tracks); i++) {
@@ -263,15 +307,6 @@ enum conclave_code audit_elections_check_timers(struct audit *audit)
 
 /* --- Seating --- */
 
-/* Returns true if the group does not take the person past the limit of groups of its kind. */
-static bool has_room(const struct audit *audit, const struct audit_group *group,
-                     const struct audit_person *person)
-{
-    uint32_t others = audit_groups_count(&audit->constitution.groups, person, group->in_roles) -
-                      audit_group_has(group, person);
-    return others < (group->in_roles ? LIMIT_ROLES : LIMIT_CLASSES);
-}
-
 struct winners {
     struct audit_person *all[LIMIT_OPTIONS];
     uint32_t count;
@@ -289,6 +324,10 @@ static bool can_be_seated(struct audit *audit, const struct audit_election *elec
         (audit_group_has_place(group, person) &&
          !audit_is_caretaker(group, person, &election->stake) &&
          (own == NULL || own->until_ms > election->stake.until_ms))) {
+        return false;
+    }
+    if (election->stake.called != 0 && own == NULL && !group->waived &&
+        audit_terms_are_served(audit, group, person)) {
         return false;
     }
     for (uint32_t i = 0; i < winners->count; i++) {

@@ -43,6 +43,9 @@ enum conclave_code audit_election_enact(struct audit *audit, struct audit_author
 const msgpack_object *audit_election_track(const struct audit_file *file,
                                            const struct audit_group *group);
 
+/* Counts the winners that the running election could seat. Returns 0 before version 6. */
+uint64_t audit_election_contested(const struct audit *audit, struct audit_group *group);
+
 /* Records the effect group.call-election. */
 enum conclave_code audit_election_call(struct audit *audit, struct audit_group *group,
                                        const msgpack_object *body) MUST_USE;
@@ -63,7 +66,8 @@ enum conclave_code audit_mandate_note(struct audit *audit, struct audit_group *g
                                       const struct audit_person *person,
                                       enum audit_mandate_news news) MUST_USE;
 
-/* Checks that timers will begin the next election of each group, and end each stalled election. */
+/* Checks that timers will begin the next election of each group, end each stalled election, and
+ * give each vacant seat to its successor. */
 enum conclave_code audit_elections_check_timers(struct audit *audit) MUST_USE;
 
 #endif

@@ -63,6 +63,14 @@ static bool claims(const struct audit_group *group, const struct audit_person *p
     return audit_group_has_place(group, person) || audit_seat_promised(group, person) != NULL;
 }
 
+bool audit_terms_are_served(const struct audit *audit, const struct audit_group *group,
+                            const struct audit_person *person)
+{
+    uint64_t terms = value_u64(value_get(group->map, "max_terms"), 0);
+    return terms > 0 &&
+           2 * served_ms(group, person, audit->times.now_ms) >= (2 * terms - 1) * group->term_ms;
+}
+
 const char *audit_eligibility_object(const struct audit *audit, const struct audit_group *group,
                                      const struct audit_person *person, enum audit_way way)
 {
@@ -91,9 +99,10 @@ const char *audit_eligibility_object(const struct audit *audit, const struct aud
     if (way == AUDIT_WAY_BALLOT) {
         return NULL;
     }
-    uint64_t terms = value_u64(value_get(group->map, "max_terms"), 0);
     uint64_t wait_ms = value_u64(value_get(group->map, "member_for"), 0);
-    if (terms > 0 && 2 * served_ms(group, person, now_ms) >= (2 * terms - 1) * group->term_ms) {
+    if (audit_terms_are_served(audit, group, person) &&
+        (way == AUDIT_WAY_SEATED ||
+         !audit_defends_term(group, person, &group->election->election.stake))) {
         return "the member had served too many terms";
     }
     return wait_ms > 0 && person->since_ms > audit->constitution.first->time_ms &&

@@ -466,12 +466,20 @@ bool audit_is_caretaker(const struct audit_group *group, const struct audit_pers
                         const struct audit_stake *stake)
 {
     if (stake == NULL || !stake->vacant || (stake->began == 0 && stake->called == 0) ||
-        person == NULL || !audit_group_has_place(group, person)) {
+        group->seat_limit == 0 || person == NULL || !audit_group_has_place(group, person)) {
         return false;
     }
     const struct audit_mandate mandate = audit_mandate_of(group, person);
     return stake->called != 0 ? mandate.elected < stake->called
                               : mandate.elected == 0 && mandate.joined >= stake->began;
+}
+
+bool audit_defends_term(const struct audit_group *group, const struct audit_person *person,
+                        const struct audit_stake *stake)
+{
+    const struct audit_seat *own = audit_seat_held(group, person);
+    return value_get(group->map, "max_terms") != NULL && stake->called != 0 && own != NULL &&
+           own->successor == NULL && stake->until_ms < own->until_ms;
 }
 
 bool audit_seat_at_stake(const struct audit_group *group, const struct audit_seat *seat,

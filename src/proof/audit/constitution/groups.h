@@ -15,6 +15,7 @@ struct audit_seat {
     uint64_t until_ms;              /* the last moment of the term */
     uint64_t length_ms;             /* of the term, when it began */
     bool announced;                 /* a notice has told that its holder made way for `successor` */
+    bool is_excused;                /* `successor` had too many groups to step in */
 };
 
 /* Selects the seats that an election fills. A seat that has a successor is never at stake. */
@@ -25,6 +26,7 @@ struct audit_stake {
     bool rest;         /* a winner who does not have to wait only finishes the running term */
     /* The log entries in which the election began, and in which all seats were called; or 0. */
     uint64_t began, called;
+    uint64_t seat_limit; /* of the group when an election of version 6 began, or 0 */
 };
 
 /* When a member last joined a group with `seats`, and was elected since. Both are log entries. */
@@ -182,6 +184,10 @@ struct audit_mandate audit_mandate_of(const struct audit_group *group,
 
 /* Returns true if the person is a holder who must give way to a winner at once. */
 bool audit_is_caretaker(const struct audit_group *group, const struct audit_person *person,
+                        const struct audit_stake *stake);
+
+/* Returns true if the person can win only their own running term, because of `max_terms`. */
+bool audit_defends_term(const struct audit_group *group, const struct audit_person *person,
                         const struct audit_stake *stake);
 
 bool audit_seat_at_stake(const struct audit_group *group, const struct audit_seat *seat,

@@ -139,6 +139,11 @@ enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *gro
     }
     uint64_t now_ms = audit->times.now_ms;
     struct audit_seat *seat = choose_seat(group, person, stake);
+    if (seat == NULL && group->seat_count < stake->seat_limit) { /* it was abolished meanwhile */
+        TRY(audit_seat_add(&audit->constitution.groups, group, NULL, now_ms));
+        seat = &group->seats[group->seat_count - 1];
+        seat->until_ms = group->seats[0].until_ms;
+    }
     if (seat == NULL || !audit_groups_take(person)) {
         return audit_break(audit, AUDIT_INVARIANT_SEATS,
                            "\"%s\" was elected to the group \"%s\", in which no seat was open to "
@@ -155,14 +160,16 @@ enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *gro
                                     .until_ms = seat->until_ms,
                                     .length_ms = seat->length_ms};
     bool has_quit = stake->began != 0 && audit_mandate_of(group, person).quit_ms > stake->until_ms;
-    bool finishes = seat->until_ms >= now_ms && (stake->rest || has_quit);
+    bool finishes = audit_defends_term(group, person, stake) ||
+                    (seat->until_ms >= now_ms && (stake->rest || has_quit));
     bool succeeds = seat->holder != NULL && seat->holder != person;
     if (succeeds) {
         TRY(end_term(audit, group, seat->holder));
     } else if (seat->holder == person && !finishes) {
         TRY(expect_notice(audit));
     }
-    TRY(begin_term(audit, group, seat, person, now_ms, succeeds));
+    TRY(begin_term(audit, group, seat, person, now_ms,
+                   succeeds || group->seat_limit < stake->seat_limit));
     *seat = finishes ? rest : *seat;
     return CONCLAVE_OK;
 }
@@ -187,6 +194,7 @@ enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *gr
                                      const msgpack_object *members)
 {
     bool was_holder[LIMIT_NAMED_MEMBERS] = {false};
+    const uint64_t contested = audit_election_contested(audit, group);
     if (value_count(members) > LIMIT_NAMED_MEMBERS) {
         return CONCLAVE_BAD_REQUEST;
     }
@@ -203,7 +211,10 @@ enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *gr
             TRY(elect(audit, group, audit_people_find(&audit->people, value_name(members, i))));
         }
     }
-    return CONCLAVE_OK;
+    return audit_election_contested(audit, group) < contested
+               ? audit_break(audit, AUDIT_INVARIANT_SEATS,
+                             "a seat was taken from the running election of \"%s\"", group->name)
+               : CONCLAVE_OK;
 }
 
 /* --- Timers --- */

@@ -379,8 +379,32 @@ static void the_auditor_accepts_random_histories(void **state)
     }
 }
 
+/* Random histories rarely get here. Only the auditor judges whether the successor steps in. */
+static void a_holder_with_a_successor_resigns(void **state)
+{
+    (void)state;
+    machine_audit_open_endorsing_at(&fixture, 6);
+    machine_ok(&fixture, "chair", "member.admit", "{'id':'ann','key':'%s'}",
+               machine_real_key("ann"));
+    json_t *file = constitution_file(
+        "{'groups':{'head':{'seats':1,'term':" DAYS_40 ",'initial':['chair']}},'tracks':{'elect':"
+        "{'effects':[{'group.elect':{'group':'head','members':['ann']}}],'steps':[{'name':'ok',"
+        "'kind':'review','by':['head'],'approvals':1,'self_review':true,'within':" DAYS_2 "}]}}}");
+    constitution_put(&fixture, "chair", file);
+    tracks_pass(&fixture, 31 * DAY);
+    machine_ok(&fixture, "chair", "proposal.submit",
+               "{'id':'p','title':'T','body':'B','track':'elect'}");
+    machine_ok(&fixture, "chair", "proposal.review", "{'id':'p','verdict':'approve'}");
+    pass_a_day();
+    machine_ok(&fixture, "chair", "group.remove", "{'group':'head','members':['chair']}");
+    pass_a_day();
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(the_auditor_accepts_random_histories)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(the_auditor_accepts_random_histories),
+                                       cmocka_unit_test(a_holder_with_a_successor_resigns)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
